@@ -52,6 +52,10 @@ assize_record_dependency("ISA-L" 2.30 "${isal_VERSION}")
 find_package(re2 REQUIRED)
 assize_record_dependency("RE2" "" "")
 
+# The allocator of the programs: a run spends a sixth of its time in that of the C library.
+find_package(mimalloc 2.0 CONFIG REQUIRED)
+assize_record_dependency("mimalloc" 2.0 "${mimalloc_VERSION}")
+
 find_package(graphviz 2.43 REQUIRED)
 assize_record_dependency("Graphviz" 2.43 "${graphviz_VERSION}")
 

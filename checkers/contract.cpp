@@ -67,6 +67,15 @@ Clause whole_transactions(const TrialSetup& setup) {
     return promised("a transaction has one decision, and all its partitions get it");
 }
 
+/// Returns true if a setting of a topic is on, be it only by the defaults of one node.
+bool is_on_anywhere(const TrialSetup& setup, std::string_view topic, bool TopicSetup::*setting) {
+    const auto is_on = [&](const TopicSetup* found) { return found && found->*setting; };
+    return is_on(setup.topic(topic)) ||
+           std::ranges::any_of(setup.nodes, [&](const NodeSetup& node) {
+               return is_on(setup.topic_at(node.id, topic));
+           });
+}
+
 /// None when the property has nothing to do with how producers are configured.
 std::optional<Clause> clause_for_producer(std::string_view name, const ProducerSetup& producer) {
     if (name == property::kAckedSurvives || name == property::kAtLeastOnce) {
@@ -232,15 +241,16 @@ std::optional<std::string> Contract::excuse_for_committed_offset(
 
 bool Contract::may_elect_uncleanly(std::string_view partition) const {
     const std::string_view topic = topic_of(partition);
-    const TopicSetup* setup = setup_.topic(topic);
-    if (!setup || setup->unclean_leader_election) return true;
+    if (!setup_.topic(topic) ||
+        is_on_anywhere(setup_, topic, &TopicSetup::unclean_leader_election)) {
+        return true;
+    }
     return unclean_topics_.contains(topic) || unclean_topics_.contains("");
 }
 
 bool Contract::may_compact(std::string_view partition) const {
-    const std::string_view topic = partition.substr(0, partition.rfind('-'));
-    const TopicSetup* setup = setup_.topic(topic);
-    if (setup && setup->compacts) return true;
+    const std::string_view topic = topic_of(partition);
+    if (is_on_anywhere(setup_, topic, &TopicSetup::compacts)) return true;
     // Internal topics hold the latest state of groups and transactions.
     return topic.starts_with("__") || compacted_topics_.contains(topic) ||
            compacted_topics_.contains("");

@@ -81,6 +81,8 @@ public:
                                                          sim::Duration waited) const;
     /// Returns why replicas of a partition that run may stay out of the ISR for ever.
     std::optional<std::string> excuse_for_lagging_replicas(std::string_view partition) const;
+    /// Returns why a reassignment may not end although all replicas are in sync.
+    std::optional<std::string> excuse_for_endless_reassignment(std::string_view partition) const;
     /// The partition of __consumer_offsets that has the state of a group.
     std::string offsets_partition_of(std::string_view group) const {
         return offsets_topic_.partition_of(group);

@@ -119,10 +119,8 @@ std::optional<std::string> Contract::excuse_for_missing_leader(std::string_view 
     if (cluster.rebalances_leaders && waited >= cluster.imbalance_check_interval) {
         return std::nullopt;
     }
-    LossOracle::Brokers eligible = state->isr;
-    eligible.insert(state->elr.begin(), state->elr.end());
     std::vector<std::string> wiped;
-    for (const std::int32_t broker : eligible) {
+    for (const std::int32_t broker : state->eligible()) {
         std::string name = setup_.node_name(broker);
         if (!processes_.is_running(name)) continue;
         if (processes_.find(name).wipes == 0) return std::nullopt;
@@ -134,6 +132,19 @@ std::optional<std::string> Contract::excuse_for_missing_leader(std::string_view 
         "next check of the leader imbalance (every {} s)",
         partition, fmt::join(wiped, " "),
         cluster.imbalance_check_interval.nanoseconds() / 1'000'000'000);
+}
+
+/// A request of an operator can arrive after the next one, and replace that reassignment.
+/// Source: docs/kafka/rules.md#reassignment.
+std::optional<std::string> Contract::excuse_for_endless_reassignment(
+    std::string_view partition) const {
+    const LossOracle::InForce* state = losses_.in_force(partition);
+    if (!state || !state->adds_removed_replica) return std::nullopt;
+    return fmt::format(
+        "a reassignment of {} replaced another one, and removes a replica that the other one "
+        "added: "
+        "Kafka does not end it until it is cancelled",
+        partition);
 }
 
 /// A leader whose disk damaged a record refuses it to followers with CORRUPT_MESSAGE. They ask

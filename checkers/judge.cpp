@@ -99,6 +99,11 @@ void Judge::on_broken(std::string_view property, const Clause& clause) {
     if (options_.on_violation) options_.on_violation(property);
 }
 
+bool Judge::is_pending() const {
+    return std::ranges::any_of(checkers_,
+                               [&](const auto& checker) { return checker->is_pending(contract_); });
+}
+
 Verdict Judge::finish(const std::vector<Expectation>& expectations) {
     std::vector<PropertyVerdict> properties;
     for (const auto& checker : checkers_) properties.push_back(checker->finish(contract_));

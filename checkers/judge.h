@@ -45,6 +45,9 @@ public:
     /// An expectation of a property that there is not is never met.
     Verdict finish(const std::vector<Expectation>& expectations);
 
+    /// Returns true if a liveness property is not met yet. A run that ends now violates it.
+    bool is_pending() const;
+
     const Contract& contract() const { return contract_; }
     const WhiteBox& white_box() const { return white_box_; }
 

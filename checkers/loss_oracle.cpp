@@ -82,11 +82,14 @@ std::optional<std::int64_t> LossOracle::first_committed_missing(const PartitionS
 
 // --- Elections -----------------------------------------------------------------------------
 
-LossOracle::Brokers LossOracle::eligible_in(const Ghost& ghost) {
-    if (!ghost.in_force) return ghost.leader_isr;
-    Brokers both = ghost.in_force->isr;
-    both.insert(ghost.in_force->elr.begin(), ghost.in_force->elr.end());
+LossOracle::Brokers LossOracle::InForce::eligible() const {
+    Brokers both = isr;
+    both.insert(elr.begin(), elr.end());
     return both;
+}
+
+LossOracle::Brokers LossOracle::eligible_in(const Ghost& ghost) {
+    return ghost.in_force ? ghost.in_force->eligible() : ghost.leader_isr;
 }
 
 LossOracle::Brokers LossOracle::all_eligible_in(const Ghost& ghost) const {
@@ -113,7 +116,9 @@ void LossOracle::on_isr_proposed(const PartitionShadow& partition, std::int32_t 
 /// Source: Kafka, PartitionChangeBuilder.isValidNewLeader, which looks at the target ISR.
 bool LossOracle::is_from_outside(const Ghost& ghost, const InForce& state) {
     const InForce& before = *ghost.in_force;
-    if (!state.leader || state.leader == before.leader) return false;
+    // A reassignment that is cancelled can leave an ISR of a fenced replica, which leads later.
+    if (!state.leader) return !std::ranges::includes(before.eligible(), state.isr);
+    if (state.leader == before.leader) return false;
     if (eligible_in(ghost).contains(*state.leader)) return false;
     const auto proposed = ghost.proposed.find(before.partition_epoch);
     return proposed == ghost.proposed.end() || !proposed->second.contains(*state.leader);
@@ -124,7 +129,7 @@ namespace {
 /// KIP-966: when ISR and ELR are empty, but for a broker that leaves just now, the last known
 /// leader is elected. It has all committed records, but for those that faults took.
 bool elects_last_known_leader(const LossOracle::InForce& before, const LossOracle::InForce& now) {
-    return before.isr.empty() && before.elr.size() <= 1 &&
+    return now.leader && before.isr.empty() && before.elr.size() <= 1 &&
            before.last_known_elr == LossOracle::Brokers{*now.leader};
 }
 
@@ -201,7 +206,8 @@ void LossOracle::commit(const PartitionShadow& partition, std::int32_t leader, s
     Ghost& ghost = ghost_of(partition);
     const ReplicaShadow* shadow = partition.find(leader);
     if (!shadow || to <= ghost.committed_end) return;
-    ghost.committed.append_from(shadow->runs, ghost.committed_end, to);
+    ghost.committed.append_from(shadow->runs, std::max(ghost.committed_end, partition.deleted_end),
+                                to);
     ghost.committed_end = to;
 }
 
@@ -273,16 +279,21 @@ std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
 std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, std::int32_t leader,
                                               std::int32_t leader_epoch, sim::EventId at) {
     Ghost& ghost = ghost_of(partition);
-    const auto missing = first_committed_missing(partition, leader);
-    if (const ReplicaShadow* log = partition.find(leader)) {
-        ghost.committed.cut_begin(end_of_empty_beginning(*log));
-    }
+    auto missing = first_committed_missing(partition, leader);
+    const ReplicaShadow* log = partition.find(leader);
+    const std::int64_t log_end = log ? log->end : 0;
+    if (log) ghost.committed.cut_begin(end_of_empty_beginning(*log));
     if (!ghost.in_force && !eligible_in(ghost).contains(leader)) ghost.unclean = at;
     note_whether_all_lost(partition, ghost);
     const std::optional<sim::EventId> unclean = std::exchange(ghost.unclean, std::nullopt);
     const std::optional<Taints> all_lost = std::exchange(ghost.all_lost, std::nullopt);
     const auto old_leader = std::exchange(ghost.latest_leader, leader);
     ghost.is_led_from_outside = false;
+    // A fault took only deleted records: their offsets will be used again all the same.
+    if (!missing && all_lost && all_lost->contains(leader)) {
+        const std::int64_t from = std::max(log_end, all_lost->at(leader).from);
+        if (from < ghost.committed_end) missing = from;
+    }
     if (!missing && !unclean) return std::nullopt;
 
     Loss loss{.partition = partition.label,
@@ -292,13 +303,11 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
               .leader_epoch = leader_epoch,
               .elected_at = at,
               .excuse = Loss::Excuse::kNone};
-    if (missing) {
-        ghost.committed.cut_end(*missing);
-        ghost.committed_end = *missing;
-    }
-    if (!unclean) return add_loss_by_faults(std::move(loss), all_lost);
+    ghost.committed_end = std::min(missing.value_or(ghost.committed_end), log_end);
+    ghost.committed.cut_end(ghost.committed_end);
+    if (!unclean) return add_loss_by_faults(std::move(loss), log_end, all_lost);
     const std::int64_t parting = parting_of(partition, old_leader, leader);
-    loss.begin = std::min(missing.value_or(parting), parting);
+    loss.begin = std::min({missing.value_or(parting), parting, log_end});
     if (!missing) loss.end = loss.begin;
     loss.excuse = Loss::Excuse::kUncleanElection;
     loss.because = {*unclean};
@@ -307,17 +316,19 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
 }
 
 /// Splits a loss at the offset from which faults may have taken the new leader's records.
-std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss,
+std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_end,
                                                    const std::optional<Taints>& all_lost) {
     const auto taint = all_lost ? all_lost->find(loss.leader) : Taints::const_iterator();
     if (all_lost && taint != all_lost->end() && taint->second.from < loss.end) {
         Loss allowed = loss;
-        allowed.begin = std::max(loss.begin, taint->second.from);
+        const bool is_all_allowed = taint->second.from <= loss.begin;
+        // The log can end below the first committed record, among deleted or compacted ones.
+        allowed.begin = is_all_allowed ? std::min(loss.begin, log_end) : taint->second.from;
         allowed.excuse = Loss::Excuse::kAllLost;
         for (const auto& [broker, each] : *all_lost) allowed.because.push_back(each.since);
         std::ranges::sort(allowed.because);
         losses_.push_back(allowed);
-        if (allowed.begin == loss.begin) return allowed;
+        if (is_all_allowed) return allowed;
         loss.end = allowed.begin;
     } else if (metadata_lost_) {
         loss.excuse = Loss::Excuse::kMetadataLost;

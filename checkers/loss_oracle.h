@@ -80,8 +80,12 @@ public:
         Brokers elr = {};
         Brokers last_known_elr = {};
         std::int32_t min_isr = 1;
-        bool by_operator = false;  // An operator asked for an unclean election.
+        bool by_operator = false;           // An operator asked for an unclean election.
+        bool adds_removed_replica = false;  // A reassignment adds and removes the same replica.
         sim::EventId decided_at{0};
+
+        /// Returns the members of ISR and ELR.
+        Brokers eligible() const;
     };
 
     /// Returns true if unclean.leader.election.enable is on for a partition, "orders-0".
@@ -175,7 +179,8 @@ private:
     void note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost);
     static std::int64_t parting_of(const PartitionShadow& partition,
                                    std::optional<std::int32_t> old_leader, std::int32_t leader);
-    std::optional<Loss> add_loss_by_faults(Loss loss, const std::optional<Taints>& all_lost);
+    std::optional<Loss> add_loss_by_faults(Loss loss, std::int64_t log_end,
+                                           const std::optional<Taints>& all_lost);
 
     Shadows& shadows_;
     const Lives& lives_;

@@ -1,14 +1,22 @@
 #include "checkers/processes.h"
 
+#include <algorithm>
 #include "checkers/field.h"
 
 namespace assize::checkers {
 
+bool Processes::Process::has_connected_between(sim::EventId from, sim::EventId to) const {
+    const auto next = std::ranges::upper_bound(connected_at, from);
+    return next != connected_at.end() && *next < to;
+}
+
 void Processes::on_event(const Events& event) {
     const std::string_view name = event.name();
     if (name == "host_lost_power" || name == "host_wiped") return on_host(event);
-    if (!event.emitter || !name.starts_with("process_")) return;
+    const bool has_connected = name == "connection_opened";
+    if (!event.emitter || !(has_connected || name.starts_with("process_"))) return;
     Process& process = processes_[std::string(trace_.name(event.emitter->process))];
+    if (has_connected) return process.connected_at.push_back(event.id);
     const bool goes_on = name == "process_resumed" || name == "process_died";
     if (process.paused && goes_on) process.paused_for += event.at - process.paused_since;
     if (goes_on) process.paused = false;

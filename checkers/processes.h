@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include <vector>
 #include "checkers/event_of.h"
 #include "sim/trace.h"
 
@@ -28,6 +29,9 @@ public:
         sim::EventId changed_at{0};  // The last start, end, pause or resumption.
         sim::Instant paused_since = sim::Instant::origin();
         sim::Duration paused_for = sim::Duration::zero();  // In total, without the current pause.
+        std::vector<sim::EventId> connected_at = {};       // For each connection that it opened.
+
+        bool has_connected_between(sim::EventId from, sim::EventId to) const;
     };
 
     void on_event(const Events& event);

@@ -62,6 +62,9 @@ public:
     /// Called once, after the last event: the contract knows what really happened.
     virtual PropertyVerdict finish(const Contract& contract) = 0;
 
+    /// Returns true if the property needs something that may still happen: the run should go on.
+    virtual bool is_pending(const Contract&) const { return false; }
+
     void set_alarm(Alarm alarm) { alarm_ = std::move(alarm); }
 
 protected:

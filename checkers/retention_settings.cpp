@@ -133,7 +133,7 @@ void RetentionSettings::apply(const Change& change, std::string_view topic, Limi
 std::optional<RetentionTerms> RetentionSettings::terms(std::string_view partition,
                                                        std::int32_t broker, sim::Instant at) const {
     const std::string_view topic = topic_of(partition);
-    const TopicSetup* setup = setup_.topic(topic);
+    const TopicSetup* setup = setup_.topic_at(broker, topic);
     if (!setup) return std::nullopt;
     const auto found = applied_.find(broker);
     const Applied applied = found == applied_.end() ? Applied() : found->second;

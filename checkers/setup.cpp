@@ -11,6 +11,13 @@ const TopicSetup* TrialSetup::topic(std::string_view name) const {
     return found == topics.end() ? nullptr : &*found;
 }
 
+const TopicSetup* TrialSetup::topic_at(std::int32_t node, std::string_view name) const {
+    const auto own = std::ranges::find(nodes, node, &NodeSetup::id);
+    if (own == nodes.end()) return topic(name);
+    const auto found = std::ranges::find(own->topics, name, &TopicSetup::name);
+    return found == own->topics.end() ? topic(name) : &*found;
+}
+
 const ProducerSetup* TrialSetup::producer(std::string_view name) const {
     const auto found = std::ranges::find(producers, name, &ProducerSetup::name);
     return found == producers.end() ? nullptr : &*found;

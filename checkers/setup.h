@@ -103,6 +103,8 @@ struct NodeSetup {
     /// The error of its wall clock at the start of the run, and its drift in parts per billion.
     sim::Duration clock_ahead = sim::Duration::zero();
     std::int64_t clock_drift_ppb = 0;
+    /// The topics with the defaults of this node. Empty if it has no settings of its own.
+    std::vector<TopicSetup> topics = {};
 
     bool operator==(const NodeSetup&) const = default;
 };
@@ -135,6 +137,7 @@ struct TrialSetup {
 
     /// Returns null if the name is unknown.
     const TopicSetup* topic(std::string_view name) const;
+    const TopicSetup* topic_at(std::int32_t node, std::string_view name) const;
     const ProducerSetup* producer(std::string_view name) const;
     const ConsumerSetup* consumer(std::string_view name) const;
     /// Returns null if no pipeline has this group.

@@ -47,8 +47,7 @@ bool has_quorum(const Contract& contract) {
 std::string why_unread(std::string_view partition, const Contract& contract) {
     const LossOracle::InForce* state = contract.losses().in_force(partition);
     if (state) {
-        LossOracle::Brokers eligible = state->isr;
-        eligible.insert(state->elr.begin(), state->elr.end());
+        const LossOracle::Brokers eligible = state->eligible();
         std::vector<std::string> down;
         for (const std::int32_t broker : eligible) {
             std::string name = contract.setup().node_name(broker);

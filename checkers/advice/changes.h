@@ -3,11 +3,17 @@
 #include <cstdint>
 #include <vector>
 
+#include <string>
 #include "checkers/advice/situation.h"
 
 namespace assize::checkers {
 
 // The configurations that made a harm possible, each with the value that would have prevented it.
+
+/// Returns a duration as the value of a key that ends in ".ms".
+inline std::string in_milliseconds(sim::Duration duration) {
+    return std::to_string(duration / sim::Duration::milliseconds(1));
+}
 
 /// Returns a limit above `limit` that a record with a value of that size does not exceed.
 std::int64_t size_for(std::int64_t largest_value, std::int64_t limit);

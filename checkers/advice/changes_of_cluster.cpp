@@ -12,9 +12,6 @@ std::vector<Change> heartbeat_interval(const Situation& run) {
     const sim::Duration proposed =
         std::min(kDefault, cluster.session_timeout / kHeartbeatsPerSession);
     if (cluster.heartbeat_interval <= proposed) return {};
-    const auto in_milliseconds = [](sim::Duration duration) {
-        return std::to_string(duration / sim::Duration::milliseconds(1));
-    };
     return {{"brokers", in_milliseconds(cluster.heartbeat_interval), in_milliseconds(proposed)}};
 }
 

@@ -12,10 +12,6 @@ namespace {
 constexpr sim::Duration kDefaultDeliveryTimeout = sim::Duration::seconds(120);
 constexpr sim::Duration kDefaultRequestTimeout = sim::Duration::seconds(30);
 
-std::string in_milliseconds(sim::Duration duration) {
-    return std::to_string(duration / sim::Duration::milliseconds(1));
-}
-
 /// Calls make(setup of the producer) for each of these producers that the run has.
 template <class Make>
 std::vector<Change> for_each(const Situation& run, const std::set<std::string>& names, Make make) {

@@ -237,6 +237,33 @@ void Account::settle_compacted(std::uint32_t partition) {
         if (is_replaced || is_aborted(row)) replaced.push_back(offset);
     });
     for (const std::int64_t offset : replaced) rows.at(offset).fate = OffsetFate::kDeleted;
+    settle_replaced_by_lost(partition);
+}
+
+/// Marks the records that compaction deleted for a committed record which was lost afterwards.
+void Account::settle_replaced_by_lost(std::uint32_t partition) {
+    std::map<std::uint32_t, sim::EventId> last_written;  // By key.
+    for (const WrittenBatch& batch : logs_.written()) {
+        const bool is_lost = batch.committed != kNoEvent && !batch.survives;
+        if (batch.partition != partition || !is_lost || batch.sent == kNoNumber) continue;
+        if (batch.base >= logs_.partitions()[partition].cleaned_end) continue;
+        const SentBatch& sent = sends_.batches()[batch.sent];
+        sends_.for_each_send_in(sent, [&](std::uint32_t, std::uint32_t send) {
+            last_written.insert_or_assign(sends_.at({sent.producer, send}).key, batch.written);
+        });
+    }
+    last_written.erase(kNoNumber);
+    std::vector<std::int64_t> replaced;
+    offsets_[partition].for_each([&](std::int64_t offset, const OffsetRow& row) {
+        if (row.fate != OffsetFate::kUnread || !row.send.known()) return;
+        const auto later = last_written.find(sends_.at(row.send).key);
+        if (later != last_written.end() && logs_.written()[row.written].written < later->second) {
+            replaced.push_back(offset);
+        }
+    });
+    for (const std::int64_t offset : replaced) {
+        offsets_[partition].at(offset).fate = OffsetFate::kDeleted;
+    }
 }
 
 void Account::settle_offsets(std::uint32_t partition) {

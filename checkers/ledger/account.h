@@ -126,6 +126,7 @@ private:
     void enter_written(std::uint32_t number, std::int64_t offset, SendRef send);
     void enter_told();
     void settle_compacted(std::uint32_t partition);
+    void settle_replaced_by_lost(std::uint32_t partition);
     void settle_offsets(std::uint32_t partition);
     void settle_places();
 

@@ -68,6 +68,7 @@ struct SentBatch {
     std::uint32_t appends = 0;              // The number of times that a leader wrote it.
     std::uint32_t alike = kNoNumber;        // An older batch of the same partition and checksum.
     std::uint32_t retry_error = kNoNumber;  // The error of the first attempt that was retried.
+    std::int32_t broker = -1;               // The receiver of the first attempt.
     std::int64_t base_offset = kNoOffset;
     sim::EventId first_sent = kNoEvent;
     sim::EventId last_sent = kNoEvent;

@@ -45,6 +45,7 @@ void Logs::on(const model::LogLoaded& fact, const sim::Event& event) {
     cut(replica, fact.log_end, event.id);
     replica.cut.clear();
     replica.log_start = fact.log_start;
+    replica.has_led = false;
 }
 
 void Logs::on(const model::BatchAppended& fact, const sim::Event& event) {
@@ -149,6 +150,7 @@ void Logs::on(const model::BecameLeader& fact, const sim::Event& event) {
     if (fact.leader_epoch.value() < partition->leader_epoch) return;
     partition->leader_epoch = fact.leader_epoch.value();
     partition->leader = fact.broker.value();
+    partition->replicas[partition->leader].has_led = true;
 }
 
 void Logs::on(const model::TopicDeleted& fact, const sim::Event& event) {
@@ -161,11 +163,25 @@ void Logs::on(const model::TopicDeleted& fact, const sim::Event& event) {
     }
 }
 
+/// Returns the broker whose log counts at the end: the last leader. If it restarted and no replica
+/// has led since, records that it lost are not gone as long as a longer log has them.
+std::int32_t Logs::final_replica(const Partition& partition) const {
+    const auto leader = partition.replicas.find(partition.leader);
+    if (leader == partition.replicas.end() || leader->second.has_led) return partition.leader;
+    const auto position = [&](const auto& entry) {
+        const auto& held = entry.second.held;
+        if (held.empty()) return std::pair<std::int32_t, std::int64_t>(-1, 0);
+        return std::pair(written_[held.back()].leader_epoch, written_[held.back()].end());
+    };
+    return std::ranges::max_element(partition.replicas, {}, position)->first;
+}
+
 void Logs::close() {
     for (Partition& partition : all_) {
+        const std::int32_t last = final_replica(partition);
         // Without a word on who leads, what any replica holds counts.
         for (const auto& [broker, replica] : partition.replicas) {
-            if (!partition.elections.empty() && broker != partition.leader) continue;
+            if (!partition.elections.empty() && broker != last) continue;
             for (const std::uint32_t batch : replica.held) written_[batch].survives = true;
             close_transactions(partition, replica);
         }

@@ -59,6 +59,7 @@ public:
         std::size_t committed = 0;             // How many of `held` are known to be committed.
         std::int64_t log_start = 0;
         DeletedBy retention = DeletedBy::kRetentionMs;  // That deleted its last segment.
+        bool has_led = false;  // True if it became the leader since its log was loaded or created.
     };
     /// A transaction in one partition.
     struct OpenedTransaction {
@@ -137,6 +138,7 @@ private:
                         const sim::Event& event);
     std::uint32_t original_of(const Partition& partition, const model::BatchAppended& fact) const;
     void cut(Replica& replica, std::int64_t to, sim::EventId event);
+    std::int32_t final_replica(const Partition& partition) const;
     void close_transactions(Partition& partition, const Replica& replica);
 
     const sim::Trace& trace_;

@@ -96,6 +96,7 @@ SentBatch& Sends::new_batch(const model::ProducerBatchSent& fact, const sim::Eve
                                         .crc = fact.crc,
                                         .records = static_cast<std::uint32_t>(fact.records)});
     batch.first_sent = event.id;
+    batch.broker = fact.broker.value();
     batch.first_run = static_cast<std::uint32_t>(runs_.size());
     auto& sends = producers_[producer].sends;
     std::uint32_t index = 0;

@@ -20,10 +20,8 @@ bool is_down(std::int32_t id, const Contract& contract) {
 /// Returns a text such as "orders-0 has no leader: both members of ISR and ELR are down (...)".
 std::optional<std::string> excuse_of(const std::string& partition, const LossOracle::InForce& state,
                                      const Contract& contract) {
-    LossOracle::Brokers eligible = state.isr;
-    eligible.insert(state.elr.begin(), state.elr.end());
     std::vector<std::string> names;
-    for (const std::int32_t broker : eligible) {
+    for (const std::int32_t broker : state.eligible()) {
         if (!is_down(broker, contract)) return std::nullopt;
         names.push_back(contract.setup().node_name(broker));
     }
@@ -104,7 +102,8 @@ std::optional<std::string> ClusterRecovers::excuse(const std::vector<Unled>& unl
     return directory_excuse(contract);
 }
 
-/// Returns the reason why running replicas are not in sync, if each such partition has one.
+/// Returns the reason why running replicas are not in sync, if each such partition has one, or why
+/// a reassignment does not end.
 std::optional<std::string> ClusterRecovers::lagging_excuse(const Contract& contract) {
     std::optional<std::string> first;
     for (const TopicSetup& topic : contract.setup().topics) {
@@ -115,9 +114,9 @@ std::optional<std::string> ClusterRecovers::lagging_excuse(const Contract& contr
                 !state || std::ranges::all_of(state->replicas, [&](std::int32_t replica) {
                     return state->isr.contains(replica) || is_down(replica, contract);
                 });
-            if (is_whole) continue;
-            auto excuse = contract.excuse_for_lagging_replicas(name);
-            if (!excuse) return std::nullopt;
+            auto excuse = is_whole ? contract.excuse_for_endless_reassignment(name)
+                                   : contract.excuse_for_lagging_replicas(name);
+            if (!excuse && !is_whole) return std::nullopt;
             if (!first) first = std::move(excuse);
         }
     }

@@ -137,6 +137,19 @@ void GroupStabilises::look_at(Group& group, const sim::Event& event) const {
     if (unowned(group, event.at).empty()) group.stable_at = event.at;
 }
 
+bool GroupStabilises::has_running_member(const std::string& id, const Contract& contract) const {
+    return std::ranges::any_of(setup_.consumers, [&](const ConsumerSetup& each) {
+        return each.membership && each.membership->group == id &&
+               contract.processes().is_running(each.name);
+    });
+}
+
+bool GroupStabilises::is_pending(const Contract& contract) const {
+    return not_whole_.empty() && std::ranges::any_of(groups_, [&](const auto& group) {
+               return !group.second.stable_at && has_running_member(group.first, contract);
+           });
+}
+
 PropertyVerdict GroupStabilises::finish(const Contract& contract) {
     Clause clause = contract.of(property::kGroupStabilises);
     PropertyVerdict verdict{.name = std::string(property::kGroupStabilises),
@@ -147,11 +160,7 @@ PropertyVerdict GroupStabilises::finish(const Contract& contract) {
     for (const auto& [id, group] : groups_) {
         rebalances += group.rebalances;
         longest = std::max(longest, group.longest);
-        const bool runs = std::ranges::any_of(setup_.consumers, [&](const ConsumerSetup& each) {
-            return each.membership && each.membership->group == id &&
-                   contract.processes().is_running(each.name);
-        });
-        if (!runs) continue;
+        if (!has_running_member(id, contract)) continue;
         judged += 1;
         if (group.stable_at) continue;
         verdict.cases += 1;

@@ -34,6 +34,9 @@ public:
     void on_event(const Events& event);
     PropertyVerdict finish(const Contract& contract) override;
 
+    /// Returns true if a group has to become stable, and has not been since the faults ended.
+    bool is_pending(const Contract& contract) const override;
+
 private:
     struct Group {
         std::string state = {};  // Empty if no running broker coordinates the group.
@@ -52,6 +55,7 @@ private:
 
     void on(const model::GroupStateChanged& fact, const sim::Event& event);
     void on(const model::CoordinatorUnloaded& fact, const sim::Event& event);
+    bool has_running_member(const std::string& id, const Contract& contract) const;
     void on_process_died(const sim::Event& event);
     void look_at(Group& group, const sim::Event& event) const;
     void add_partition(const model::PartitionChanged& fact, sim::Instant at);

@@ -115,7 +115,27 @@ private:
                         "the log had no batch of the producer when it took the later one: it "
                         "compares sequence numbers from the first batch on"};
         }
-        return clause_for(contract_, property_, ledger_, earlier);
+        Clause clause = clause_for(contract_, property_, ledger_, earlier);
+        if (clause.promise == Promise::kPromised && given_up.acks == 0 &&
+            used_two_connections(earlier, later)) {
+            return {.promise = Promise::kNone,
+                    .reason =
+                        "with acks=0 a producer waits for no answer: a batch on another connection "
+                        "may overtake one that is still under way"};
+        }
+        return clause;
+    }
+
+    /// Returns true if the records went to different brokers, or the producer connected in between.
+    bool used_two_connections(SendRef earlier, SendRef later) const {
+        const ledger::Sends& sends = ledger_.sends();
+        if (sends.at(earlier).batch == kNoNumber || sends.at(later).batch == kNoNumber)
+            return false;
+        const ledger::SentBatch& first = sends.batches()[sends.at(earlier).batch];
+        const ledger::SentBatch& second = sends.batches()[sends.at(later).batch];
+        const auto& process = contract_.processes().find(sends.producer_name(earlier.producer));
+        return first.broker != second.broker ||
+               process.has_connected_between(first.first_sent, second.last_sent);
     }
 
     /// Returns true if the log has no record that the producer sent before this one. Such a log

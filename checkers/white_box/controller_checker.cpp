@@ -31,6 +31,16 @@ std::string list(const Numbers& numbers) {
 /// The reason of unclean elections that an ElectLeaders request caused.
 constexpr std::string_view kByOperator = "elect_leaders_unclean";
 
+/// Returns true if a reassignment was cancelled while only added replicas were in sync. Then the
+/// first original replica becomes the ISR, even if it is fenced: the loss oracle judges that as an
+/// unclean election. Source: docs/kafka/rules.md#reassignment.
+bool is_unclean_revert(const PartitionChanged& before, const PartitionChanged& now) {
+    const bool was_reassigning = !before.adding.empty() || !before.removing.empty();
+    return was_reassigning && includes(before.adding, before.isr) && now.adding.empty() &&
+           now.removing.empty() && are_apart(now.replicas, before.adding) && now.isr.size() == 1 &&
+           !now.replicas.empty() && now.isr.front() == now.replicas.front();
+}
+
 std::string name_of(const PartitionChanged& fact) {
     return fmt::format("{}-{}", fact.topic, fact.partition);
 }
@@ -156,6 +166,7 @@ void ControllerChecker::take(std::int64_t, const Pending& pending,
                                   .last_known_elr = last_known,
                                   .min_isr = now.min_isr,
                                   .by_operator = now.reason == kByOperator,
+                                  .adds_removed_replica = !are_apart(now.adding, now.removing),
                                   .decided_at = at});
     }
 }
@@ -224,7 +235,8 @@ void ControllerChecker::check_reassignment(const Partition& before, const Partit
 /// elected leader is unfenced.
 void ControllerChecker::check_brokers(const PartitionChanged* before, const PartitionChanged& now,
                                       sim::EventId at) {
-    for (std::size_t i = 0; before && i < now.isr.size(); ++i) {
+    const bool may_join = before && !is_unclean_revert(*before, now);
+    for (std::size_t i = 0; may_join && i < now.isr.size(); ++i) {
         const auto broker = brokers_.find(now.isr[i]);
         if (broker == brokers_.end() || contains(before->isr, now.isr[i])) continue;
         const bool is_current =

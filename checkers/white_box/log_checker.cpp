@@ -87,6 +87,10 @@ void LogChecker::write(const BatchAppended& fact, const Place& place) {
         batches.erase(first, batches.end());
     }
     batches.push_back(mark);
+    // After a loss, the latest leader may use the offsets of deleted records again.
+    if (fact.leader_epoch == place.partition.epochs.rbegin()->first) {
+        place.partition.deleted_end = std::min(place.partition.deleted_end, fact.base);
+    }
 }
 
 /// Handles records that compaction has removed from the leader as copied: followers never get them.
@@ -120,6 +124,7 @@ void LogChecker::copy(const BatchAppended& fact, const Place& place) {
     const auto epoch_before = is_first ? written.epoch_before : std::optional(fact.leader_epoch);
     if (!epoch_before || replica.cut_by_length || (!is_first && may_differ)) return;
     if (replica.runs.empty() || replica.runs.end() != fact.base) return;
+    if (fact.base <= place.partition.deleted_end) return;
     if (replica.runs.last_epoch() != *epoch_before) {
         violate("R6", place,
                 fmt::format("epoch {} before offset {}, as the leader of epoch {} had it",
@@ -270,8 +275,8 @@ void LogChecker::on(const LogStartMoved& fact, Place place) {
         violate("L7", place, fmt::format("a log start beyond {}", replica.log_start),
                 fmt::format("from {} to {}", fact.from, fact.to));
     }
-    replica.log_start = fact.to;
-    replica.runs.cut_begin(fact.to);
+    replica.move_log_start(fact.to);
+    place.partition.deleted_end = std::max(place.partition.deleted_end, fact.to);
     check_bounds(place);
 }
 

@@ -49,7 +49,7 @@ void LogChecker::on(const LogLoaded& fact, Place place) {
     replica.before_cut.reset();
     replica.is_restarting = false;
     replica.end = fact.log_end;
-    replica.log_start = fact.log_start;
+    replica.move_log_start(fact.log_start);
     replica.high_watermark = fact.high_watermark;
     replica.recovery_point = std::min(fact.recovery_point, fact.log_end);
     replica.segments.clear();

@@ -25,7 +25,15 @@ void OffsetsChecker::on_event(const Events& event) {
     }
 }
 
+OffsetsChecker::Log& OffsetsChecker::log_of(std::string_view group) {
+    const auto [partition, is_new] = partition_of_.try_emplace(std::string(group));
+    if (is_new) partition->second = topic_.partition_of(group);
+    return logs_[partition->second];
+}
+
 void OffsetsChecker::add(const model::OffsetPending& fact) {
+    // The records of a coordinator that was replaced are never committed.
+    if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch) return;
     pending_[std::string(fact.group)].push_back({.partition = std::string(fact.partition),
                                                  .producer_id = fact.producer_id,
                                                  .at = fact.written_at,
@@ -44,6 +52,7 @@ void OffsetsChecker::remove_pending(const model::CommittedOffsetRemoved& fact) {
 void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
     const auto found = pending_.find(fact.group);
     if (found == pending_.end()) return;
+    if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch) return;
     const auto is_decided = [&](const Pending& each) {
         return each.producer_id == fact.producer_id && each.at < fact.written_at;
     };
@@ -81,9 +90,7 @@ void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
 
 template <class F>
 void OffsetsChecker::add(const F& fact, bool is_tombstone) {
-    const auto [group, is_new] = partition_of_.try_emplace(std::string(fact.group));
-    if (is_new) group->second = topic_.partition_of(fact.group);
-    Log& log = logs_[group->second];
+    Log& log = log_of(fact.group);
     if (fact.coordinator_epoch < log.coordinator_epoch) return;  // An old coordinator.
     log.records[{std::string(fact.group), std::string(fact.partition)}].push_back(
         {.at = fact.written_at, .event = violations_.event(), .is_tombstone = is_tombstone});

@@ -50,6 +50,7 @@ private:
         std::map<std::pair<std::string, std::string>, std::vector<Record>> records = {};
     };
 
+    Log& log_of(std::string_view group);
     /// Requires: `fact` is an OffsetCommitted or a CommittedOffsetRemoved.
     template <class F>
     void add(const F& fact, bool is_tombstone);

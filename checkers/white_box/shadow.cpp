@@ -17,6 +17,19 @@ const BatchMark* WrittenInEpoch::find_around(std::int64_t offset) const {
     return offset < last.end() ? &last : nullptr;
 }
 
+void ReplicaShadow::move_log_start(std::int64_t to) {
+    if (to >= log_start) {
+        deleted.append_from(runs, log_start, to);
+        runs.cut_begin(to);
+    } else {
+        EpochRuns restored;
+        restored.append_from(deleted, to, std::min(log_start, end));
+        restored.append_from(runs, log_start, end);
+        runs = std::move(restored);
+    }
+    log_start = to;
+}
+
 std::int64_t ReplicaShadow::end_of_records_below(std::int64_t limit) const {
     for (auto gap = gaps.rbegin(); gap != gaps.rend(); ++gap) {
         if (gap->begin < limit && limit <= gap->end) limit = gap->begin;

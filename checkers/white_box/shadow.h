@@ -48,6 +48,8 @@ struct Gap {
 struct ReplicaShadow {
     bool exists = false;
     EpochRuns runs;
+    /// The records below the log start. A restart restores them if the log start was not durable.
+    EpochRuns deleted;
     std::int64_t log_start = 0;
     std::int64_t end = 0;
     std::int64_t high_watermark = 0;
@@ -73,6 +75,8 @@ struct ReplicaShadow {
     /// its end.
     bool cut_by_length = false;
 
+    /// Moves the records between the old and the new log start to `deleted`, or back to `runs`.
+    void move_log_start(std::int64_t to);
     /// Returns the log end offset after a restart that finds only the records below `limit`.
     std::int64_t end_of_records_below(std::int64_t limit) const;
 };
@@ -87,6 +91,9 @@ struct PartitionShadow {
     /// The largest end of a compacted part in any replica. Below it, batches may be missing or have
     /// fewer records than the leader wrote.
     std::int64_t cleaned_end = 0;
+    /// The end of the records that any replica has deleted. A leader knows no epochs below its log
+    /// start, so followers may keep other records there: docs/kafka/rules.md#promises-after-faults.
+    std::int64_t deleted_end = 0;
 
     /// Returns the records of [begin, end) that a replica had before it compacted its log, or null
     /// if no replica did.

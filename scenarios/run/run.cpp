@@ -244,6 +244,7 @@ bool Run::final_check() {
         return workload_->consumers_have_read(final_read_->ends()) &&
                (!committed_read_ || committed_read_->is_done(final_read_->ends()));
     });
+    if (caught_up) await(plan_.phases.healing.within, [&] { return !judge_.is_pending(); });
     state(model::ConsumersAwaited{.caught_up = caught_up});
     return true;
 }

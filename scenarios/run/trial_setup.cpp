@@ -18,9 +18,9 @@ namespace {
 
 using model::config::ProcessRoles;
 
-/// Returns the configuration of brokers without settings of their own.
-model::config::BrokerConfig broker_config(const Plan& plan) {
-    const model::config::Settings& settings = plan.cluster.settings;
+/// Returns the configuration of a broker with these settings of its own.
+model::config::BrokerConfig broker_config(const Plan& plan, model::config::Settings settings = {}) {
+    settings.insert(plan.cluster.settings.begin(), plan.cluster.settings.end());
     return model::config::parse<model::config::BrokerConfig>(settings,
                                                              model::config::UnknownKeys::kIgnored)
         .value_or(model::config::BrokerConfig());
@@ -79,6 +79,17 @@ bool has_groups(const Plan& plan) {
            std::ranges::any_of(plan.consumers, [](const ConsumerPlan& each) {
                return each.membership.has_value();
            });
+}
+
+std::vector<checkers::TopicSetup> topic_setups(const Plan& plan,
+                                               const model::config::BrokerConfig& broker) {
+    std::vector<checkers::TopicSetup> topics;
+    for (const TopicPlan& topic : topics_ever(plan.topics, plan.faults)) {
+        topics.push_back(topic_setup(topic, broker));
+    }
+    if (has_groups(plan)) topics.push_back(topic_setup(offsets_topic(broker), broker));
+    if (has_transactions(plan)) topics.push_back(topic_setup(transactions_topic(broker), broker));
+    return topics;
 }
 
 template <class Config>
@@ -215,13 +226,7 @@ checkers::TrialSetup trial_setup(const Plan& plan) {
         .transaction_version =
             transaction_version == features.end() ? 0 : transaction_version->second,
         .verifies_transactions = broker.transaction_partition_verification_enable};
-    for (const TopicPlan& topic : topics_ever(plan.topics, plan.faults)) {
-        setup.topics.push_back(topic_setup(topic, broker));
-    }
-    if (has_groups(plan)) setup.topics.push_back(topic_setup(offsets_topic(broker), broker));
-    if (has_transactions(plan)) {
-        setup.topics.push_back(topic_setup(transactions_topic(broker), broker));
-    }
+    setup.topics = topic_setups(plan, broker);
     for (const ProducerPlan& producer : plan.producers) {
         setup.producers.push_back(producer_setup(producer.name, settings_of(producer)));
         for (const SendPlan& send : producer.sends) {
@@ -236,6 +241,8 @@ checkers::TrialSetup trial_setup(const Plan& plan) {
     if (has_transactions(plan)) setup.consumers.push_back(committed_reader(plan));
     for (const model::NodeConfig& node : plan.cluster.nodes) {
         setup.nodes.push_back(node_setup(node));
+        if (node.settings.empty()) continue;
+        setup.nodes.back().topics = topic_setups(plan, broker_config(plan, node.settings));
     }
     return setup;
 }

@@ -107,6 +107,9 @@ ClassicMembership::Joined ClassicMembership::synchronise(
 void ClassicMembership::send_heartbeats(sim::Fiber& fiber) {
     for (;;) {
         const sim::MonotonicInstant now = fiber.now();
+        // A session begins anew when the coordinator is found, also by another fiber.
+        if (context_.coordinator.is_known())
+            timers_.on_coordinator(context_.coordinator.found_at());
         if (!member_.has_joined()) {
             membership_changed_.wait(fiber);
         } else if (!context_.coordinator.is_known()) {
@@ -126,11 +129,7 @@ void ClassicMembership::send_heartbeats(sim::Fiber& fiber) {
 void ClassicMembership::find_coordinator(sim::Fiber& fiber) {
     const auto found =
         context_.coordinator.find(fiber, fiber.after(context_.config.heartbeat_interval));
-    if (found) {
-        timers_.on_coordinator(context_.coordinator.found_at());
-    } else {
-        fiber.sleep(context_.config.retry_backoff);
-    }
+    if (!found) fiber.sleep(context_.config.retry_backoff);
 }
 
 void ClassicMembership::send_heartbeat(sim::Fiber& fiber) {

@@ -46,6 +46,8 @@ void PartitionState::on_leader(const PartitionLeader& leader) {
     if (state_ == FetchState::kFetching && position_epoch_ && leader.epoch) {
         state_ = FetchState::kAwaitValidation;
         version_ += 1;
+        // The position must not move while it is validated. Source: Kafka, FetchCollector.
+        fetched_.reset();
     }
 }
 

@@ -61,6 +61,7 @@ assize_library(
   white_box/open_transaction_checker.h
   white_box/producer_checker.h
   white_box/producer_fold.h
+  white_box/removed_offsets.h
   white_box/replication_checker.h
   white_box/retention_checker.h
   white_box/session_checker.h
@@ -125,6 +126,7 @@ assize_library(
   white_box/open_transaction_checker.cpp
   white_box/producer_checker.cpp
   white_box/producer_fold.cpp
+  white_box/removed_offsets.cpp
   white_box/replication_checker.cpp
   white_box/retention_checker.cpp
   white_box/session_checker.cpp

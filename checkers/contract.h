@@ -75,6 +75,11 @@ public:
     std::optional<std::string> excuse_for_topic(std::string_view topic) const;
     /// Returns the same for the states of groups and transactions.
     std::optional<std::string> excuse_for_coordinators() const;
+    /// Returns why a transaction that writes to the topic may never end: an allowed loss there or
+    /// at the coordinators, or too few running replicas to write a decision or a marker.
+    std::optional<std::string> excuse_for_open_transaction(std::string_view topic) const;
+    /// Returns why writes with acks=all to a topic may fail for ever: too few replicas run.
+    std::optional<std::string> excuse_for_refused_writes(std::string_view topic) const;
     /// Returns why a partition may have no leader although members of its ISR run. `waited` is the
     /// time since all faults ended.
     std::optional<std::string> excuse_for_missing_leader(std::string_view partition,

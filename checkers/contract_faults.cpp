@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <array>
 #include "checkers/contract.h"
 #include "checkers/property.h"
 #include "checkers/white_box/kraft_checker.h"
@@ -132,6 +133,31 @@ std::optional<std::string> Contract::excuse_for_missing_leader(std::string_view 
         "next check of the leader imbalance (every {} s)",
         partition, fmt::join(wiped, " "),
         cluster.imbalance_check_interval.nanoseconds() / 1'000'000'000);
+}
+
+std::optional<std::string> Contract::excuse_for_open_transaction(std::string_view topic) const {
+    for (const auto each :
+         std::to_array<std::string_view>({"__transaction_state", "__consumer_offsets", topic})) {
+        if (auto why = excuse_for_topic(each)) return why;
+        if (auto why = excuse_for_refused_writes(each)) return why;
+    }
+    return std::nullopt;
+}
+
+std::optional<std::string> Contract::excuse_for_refused_writes(std::string_view topic) const {
+    const TopicSetup* setup = setup_.topic(topic);
+    for (std::int32_t i = 0; setup && i < setup->partitions; ++i) {
+        const std::string partition = fmt::format("{}-{}", topic, i);
+        const LossOracle::InForce* state = losses_.in_force(partition);
+        if (!state) continue;
+        const auto running = std::ranges::count_if(state->replicas, [&](std::int32_t broker) {
+            return processes_.is_running(setup_.node_name(broker));
+        });
+        if (running >= state->min_isr) continue;
+        return fmt::format("{} takes no writes: {} of its replicas run, and min.insync.replicas={}",
+                           partition, running, state->min_isr);
+    }
+    return std::nullopt;
 }
 
 /// A request of an operator can arrive after the next one, and replace that reassignment.

@@ -77,7 +77,13 @@ std::optional<std::int64_t> LossOracle::first_committed_missing(const PartitionS
         if (ghost.committed.empty()) return std::nullopt;
         return ghost.committed.begin();
     }
-    return ghost.committed.first_missing_in(shadow->runs, shadow->log_start, ghost.committed_end);
+    const auto missing =
+        partition.removed.first_missing(ghost.committed, shadow->runs, shadow->log_start,
+                                        std::min(shadow->end, ghost.committed_end));
+    // A log must not end among removed records either: their offsets would be used again.
+    return missing
+               ? missing
+               : ghost.committed.first_missing_in(shadow->runs, shadow->end, ghost.committed_end);
 }
 
 // --- Elections -----------------------------------------------------------------------------
@@ -206,8 +212,7 @@ void LossOracle::commit(const PartitionShadow& partition, std::int32_t leader, s
     Ghost& ghost = ghost_of(partition);
     const ReplicaShadow* shadow = partition.find(leader);
     if (!shadow || to <= ghost.committed_end) return;
-    ghost.committed.append_from(shadow->runs, std::max(ghost.committed_end, partition.deleted_end),
-                                to);
+    ghost.committed.append_from(shadow->runs, ghost.committed_end, to);
     ghost.committed_end = to;
 }
 

@@ -240,16 +240,24 @@ void Account::settle_compacted(std::uint32_t partition) {
     settle_replaced_by_lost(partition);
 }
 
-/// Marks the records that compaction deleted for a committed record which was lost afterwards.
+/// Marks the records that compaction deleted for a committed record which was lost afterwards, or
+/// whose commit marker was.
 void Account::settle_replaced_by_lost(std::uint32_t partition) {
     std::map<std::uint32_t, sim::EventId> last_written;  // By key.
-    for (const WrittenBatch& batch : logs_.written()) {
-        const bool is_lost = batch.committed != kNoEvent && !batch.survives;
-        if (batch.partition != partition || !is_lost || batch.sent == kNoNumber) continue;
+    std::map<std::int64_t, bool> has_lost_commit;        // By producer id: for its next marker.
+    for (std::size_t number = logs_.written().size(); number-- > 0;) {
+        const WrittenBatch& batch = logs_.written()[number];
+        if (batch.partition != partition || batch.committed == kNoEvent) continue;
+        if (batch.is_marker()) {
+            has_lost_commit[batch.producer_id] =
+                batch.part == TransactionPart::kCommitMarker && !batch.survives;
+        }
+        const bool is_lost = !batch.survives || has_lost_commit[batch.producer_id];
+        if (!is_lost || batch.sent == kNoNumber) continue;
         if (batch.base >= logs_.partitions()[partition].cleaned_end) continue;
         const SentBatch& sent = sends_.batches()[batch.sent];
         sends_.for_each_send_in(sent, [&](std::uint32_t, std::uint32_t send) {
-            last_written.insert_or_assign(sends_.at({sent.producer, send}).key, batch.written);
+            last_written.try_emplace(sends_.at({sent.producer, send}).key, batch.written);
         });
     }
     last_written.erase(kNoNumber);
@@ -262,7 +270,9 @@ void Account::settle_replaced_by_lost(std::uint32_t partition) {
         }
     });
     for (const std::int64_t offset : replaced) {
-        offsets_[partition].at(offset).fate = OffsetFate::kDeleted;
+        OffsetRow& row = offsets_[partition].at(offset);
+        row.fate = OffsetFate::kDeleted;
+        row.replaced_by_lost = true;
     }
 }
 

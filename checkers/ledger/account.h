@@ -43,6 +43,7 @@ struct OffsetRow {
     std::uint32_t reading = kNoNumber;
     std::uint32_t written = kNoNumber;
     OffsetFate fate = OffsetFate::kCut;
+    bool replaced_by_lost = false;  // Compaction deleted it for a record that was lost later.
 };
 
 /// Where a send ends. In exactly one of these.

@@ -124,6 +124,10 @@ std::optional<Commits::RequestRef> Commits::request_of(OfPartition& commits,
 void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& event) {
     const auto found = pending_.find({groups_.of(fact.group), fact.producer_id});
     if (found == pending_.end()) return;
+    if (is_truncated(fact.group, fact.coordinator_epoch, fact.written_at)) return;
+    std::erase_if(found->second, [&](const Pending& each) {
+        return is_truncated(fact.group, each.offset.coordinator_epoch, each.offset.written_at);
+    });
     // A coordinator that loads its log states all decisions again, also earlier ones.
     const auto is_later = [&](const Pending& each) {
         return each.offset.written_at > fact.written_at;
@@ -145,6 +149,22 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
     }
     std::erase_if(found->second, [&](const Pending& each) { return !is_later(each); });
     if (found->second.empty()) pending_.erase(found);
+}
+
+void Commits::on(const model::CoordinatorLoaded& fact, const sim::Event&) {
+    loaded_ends_[std::string(fact.partition)][fact.coordinator_epoch] = fact.end;
+}
+
+void Commits::on(const model::PartitionChanged&, const sim::Event& event) {
+    topic_.on_event(event);
+}
+
+bool Commits::is_truncated(std::string_view group, std::int32_t coordinator_epoch,
+                           std::int64_t written_at) const {
+    const auto ends = loaded_ends_.find(topic_.partition_of(group));
+    return ends != loaded_ends_.end() &&
+           std::any_of(ends->second.upper_bound(coordinator_epoch), ends->second.end(),
+                       [&](const auto& loaded) { return loaded.second <= written_at; });
 }
 
 const Commits::OfPartition& Commits::find(std::uint32_t group, std::uint32_t partition) const {

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/groups/offsets_topic.h"
 #include "checkers/ledger/entries.h"
 #include "checkers/ledger/names.h"
 #include "checkers/ledger/transactions.h"
@@ -44,6 +45,8 @@ public:
     void on(const model::TransactionEnded& fact, const sim::Event& event);
     void on(const model::OffsetPending& fact, const sim::Event& event);
     void on(const model::PendingOffsetsDecided& fact, const sim::Event& event);
+    void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
+    void on(const model::PartitionChanged& fact, const sim::Event& event);
 
     /// Returns what is known of a partition by any of its numbers. Nothing: an empty entry.
     const OfPartition& find(std::uint32_t group, std::uint32_t partition) const;
@@ -68,6 +71,9 @@ private:
         CommittedOffset offset;
     };
 
+    /// Returns true if a later coordinator of the group loaded a log without this record.
+    bool is_truncated(std::string_view group, std::int32_t coordinator_epoch,
+                      std::int64_t written_at) const;
     OfPartition& of(std::string_view group, std::string_view partition);
     std::optional<RequestRef> request_of(OfPartition& commits,
                                          const model::OffsetPending& fact) const;
@@ -78,6 +84,9 @@ private:
     Names& groups_;
     Names& readers_;
     const Transactions& transactions_;
+    OffsetsTopic topic_;
+    /// The ends of the logs that coordinators loaded, by partition and coordinator epoch.
+    std::map<std::string, std::map<std::int32_t, std::int64_t>> loaded_ends_;
     std::map<std::pair<std::uint32_t, std::uint32_t>, OfPartition> all_;  // By group and partition.
     std::map<std::uint32_t, std::vector<RequestRef>> in_transaction_;     // Until it has ended.
     std::map<std::pair<std::uint32_t, std::int64_t>, std::vector<Pending>>

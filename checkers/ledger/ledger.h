@@ -55,7 +55,8 @@ public:
     using FactsOfCommits =
         EventOf<model::OffsetCommitBegan, model::OffsetCommitEnded, model::OffsetCommitted,
                 model::CommittedOffsetRemoved, model::TransactionOffsetSent,
-                model::TransactionEnded, model::OffsetPending, model::PendingOffsetsDecided>;
+                model::TransactionEnded, model::OffsetPending, model::PendingOffsetsDecided,
+                model::CoordinatorLoaded, model::PartitionChanged>;
     using Events = EventOfAll<FactsOfLogs, FactsOfSends, FactsOfReadings, FactsOfTransactions,
                               FactsOfCommits, EventOf<WorldFacts, model::TopicDeleted>>;
 

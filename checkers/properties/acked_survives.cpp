@@ -140,10 +140,14 @@ AckedSurvives::OffsetsByKey AckedSurvives::last_offsets(const std::string& name,
     return last;
 }
 
-bool AckedSurvives::is_aborted(const std::string& partition, std::int64_t offset) const {
+const ledger::OffsetRow* AckedSurvives::row_at(const std::string& partition,
+                                               std::int64_t offset) const {
     const std::uint32_t number = ledger_.find_partition(partition);
-    if (number == ledger::kNoNumber) return false;
-    const ledger::OffsetRow* row = ledger_.account().offsets(number).find(offset);
+    return number == ledger::kNoNumber ? nullptr : ledger_.account().offsets(number).find(offset);
+}
+
+bool AckedSurvives::is_aborted(const std::string& partition, std::int64_t offset) const {
+    const ledger::OffsetRow* row = row_at(partition, offset);
     return row && ledger_.fate_of(*row) == ledger::TransactionFate::kAborted;
 }
 
@@ -152,7 +156,9 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
     const bool is_compacted = contract.may_compact(name);
     const OffsetsByKey last = is_compacted ? last_offsets(name, partition) : OffsetsByKey();
     const auto is_replaced = [&](const Acked& acked) {
-        if (is_compacted && is_aborted(name, acked.offset)) return true;
+        if (!is_compacted) return false;
+        const ledger::OffsetRow* row = row_at(name, acked.offset);
+        if (is_aborted(name, acked.offset) || (row && row->replaced_by_lost)) return true;
         const auto found = acked.key ? last.find(*acked.key) : last.end();
         return found != last.end() && found->second > acked.offset;
     };

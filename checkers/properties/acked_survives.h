@@ -104,6 +104,7 @@ private:
     OffsetsByKey last_offsets(const std::string& name, const Partition& partition) const;
     /// Returns true for records of aborted transactions, which compaction removes.
     bool is_aborted(const std::string& partition, std::int64_t offset) const;
+    const ledger::OffsetRow* row_at(const std::string& partition, std::int64_t offset) const;
     Clause clause_of(const std::string& partition, const Acked& acked,
                      const Contract& contract) const;
     void judge(const std::string& name, const Partition& partition, const Contract& contract,

@@ -20,6 +20,19 @@ bool is_member(std::string_view consumer, const Contract& contract) {
     return setup && setup->membership;
 }
 
+/// Returns why the groups may be behind, if each has a reason. A pipeline waits for the end of the
+/// transactions that have its offsets or its results.
+std::optional<std::string> excuse_for_all(const std::vector<const GroupDelivery::Part*>& behind,
+                                          const Contract& contract) {
+    std::optional<std::string> excuse;
+    for (const GroupDelivery::Part* part : behind) {
+        excuse = part->pipeline ? contract.excuse_for_open_transaction(part->pipeline->output)
+                                : contract.excuse_for_refused_writes("__consumer_offsets");
+        if (!excuse) break;
+    }
+    return excuse;
+}
+
 }  // namespace
 
 void ConsumersCatchUp::on_event(const Events& event) {
@@ -130,6 +143,10 @@ PropertyVerdict ConsumersCatchUp::finish(const Contract& contract) {
         verdict.reason = "the cluster did not recover: " + not_whole_;
     } else if (is_behind && waited_until_) {
         verdict.status = Status::kViolated;
+        if (auto excuse = behind.empty() ? excuse_for_all(groups, contract) : std::nullopt) {
+            verdict.promise = Promise::kNone;
+            verdict.reason = std::move(*excuse);
+        }
     }
     return verdict;
 }

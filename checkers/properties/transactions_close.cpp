@@ -91,8 +91,12 @@ PropertyVerdict TransactionsClose::finish(const Contract& contract) {
                   .reason = "the cluster did not recover: " + not_whole_};
     }
     if (first && clause.promise == Promise::kPromised) {
-        auto excuse = contract.excuse_for_coordinators();
-        if (!excuse) excuse = contract.excuse_for_topic(topic_of(first->partition));
+        auto excuse = contract.excuse_for_open_transaction(topic_of(first->partition));
+        if (first->known) {
+            for (const std::string& partition : first->known->partitions) {
+                if (!excuse) excuse = contract.excuse_for_refused_writes(topic_of(partition));
+            }
+        }
         if (excuse) clause = {.promise = Promise::kNone, .reason = std::move(*excuse)};
     }
     PropertyVerdict verdict{.name = std::string(property::kTransactionsClose),

@@ -114,6 +114,12 @@ void ControllerChecker::on(const MetadataApplied& fact) {
 }
 
 void ControllerChecker::note_committed(std::int64_t begin, Run run) {
+    // A quorum that lost committed metadata commits other records at the same offsets.
+    if (quorum_.metadata_lost()) {
+        std::erase_if(committed_, [&](const auto& old) {
+            return begin <= old.first && old.first < run.end && old.second.epoch != run.epoch;
+        });
+    }
     const auto after = committed_.upper_bound(begin);
     if (after != committed_.begin()) {
         Run& before = std::prev(after)->second;

@@ -89,7 +89,7 @@ void LogChecker::write(const BatchAppended& fact, const Place& place) {
     batches.push_back(mark);
     // After a loss, the latest leader may use the offsets of deleted records again.
     if (fact.leader_epoch == place.partition.epochs.rbegin()->first) {
-        place.partition.deleted_end = std::min(place.partition.deleted_end, fact.base);
+        place.partition.removed.cut_end(fact.base);
     }
 }
 
@@ -98,6 +98,7 @@ void LogChecker::skip(const BatchAppended& fact, const Place& place) {
     ReplicaShadow& replica = place.replica;
     if (fact.base <= replica.end || fact.base > place.partition.cleaned_end) return;
     replica.gaps.push_back({.begin = replica.end, .end = fact.base});
+    place.partition.removed.add(replica.end, fact.base);
     const EpochRuns* all = place.partition.runs_before_cleaning(replica.end, fact.base);
     if (all && all != &replica.runs) replica.runs.append_from(*all, replica.end, fact.base);
 }
@@ -124,7 +125,7 @@ void LogChecker::copy(const BatchAppended& fact, const Place& place) {
     const auto epoch_before = is_first ? written.epoch_before : std::optional(fact.leader_epoch);
     if (!epoch_before || replica.cut_by_length || (!is_first && may_differ)) return;
     if (replica.runs.empty() || replica.runs.end() != fact.base) return;
-    if (fact.base <= place.partition.deleted_end) return;
+    if (place.partition.removed.contains(fact.base - 1)) return;
     if (replica.runs.last_epoch() != *epoch_before) {
         violate("R6", place,
                 fmt::format("epoch {} before offset {}, as the leader of epoch {} had it",
@@ -276,7 +277,9 @@ void LogChecker::on(const LogStartMoved& fact, Place place) {
                 fmt::format("from {} to {}", fact.from, fact.to));
     }
     replica.move_log_start(fact.to);
-    place.partition.deleted_end = std::max(place.partition.deleted_end, fact.to);
+    // Each node replaces its metadata log by snapshots of its own: that removes no epochs.
+    if (place.partition.label != "__cluster_metadata-0")
+        place.partition.removed.add(fact.from, fact.to);
     check_bounds(place);
 }
 

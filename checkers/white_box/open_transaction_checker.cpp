@@ -97,9 +97,10 @@ void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlac
 void OpenTransactionChecker::on(const LastStableOffsetChanged& fact, const ReplicaPlace& place) {
     const auto log = logs_.find(place.key);
     if (log == logs_.end()) return;
-    const auto unstable = std::ranges::find_if(log->second, [&](const InLog& each) {
-        return each.marker == kNoMarker || each.marker >= fact.high_watermark;
-    });
+    for (InLog& each : log->second) {
+        if (each.marker != kNoMarker && each.marker < fact.high_watermark) each.is_stable = true;
+    }
+    const auto unstable = std::ranges::find(log->second, false, &InLog::is_stable);
     const bool is_begun = unstable != log->second.end() && unstable->first < fact.high_watermark;
     const std::int64_t most = is_begun ? unstable->first : fact.high_watermark;
     const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
@@ -130,6 +131,7 @@ void OpenTransactionChecker::cut(const ReplicaPlace& place, std::int64_t end) {
                   [&](const InLog& each) { return each.first >= end || each.first < log_start; });
     for (InLog& each : log->second) {
         if (each.marker >= end) each.marker = kNoMarker;
+        if (each.marker == kNoMarker) each.is_stable = false;
         each.last_epoch = kNoEpoch;  // Its last records may be lost.
     }
 }

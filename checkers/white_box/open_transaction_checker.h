@@ -37,6 +37,7 @@ private:
         std::int64_t last_epoch;  // Of its records; kNoEpoch if unknown.
         std::int64_t marker;      // Its offset; kNoMarker if the transaction is open.
         sim::EventId began;
+        bool is_stable = false;  // Stays true if the high watermark of a follower goes back.
     };
     using Transactions = std::vector<InLog>;  // By their first offsets.
     static constexpr std::int64_t kNoMarker = -1;

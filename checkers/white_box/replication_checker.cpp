@@ -226,8 +226,8 @@ void ReplicationChecker::check_covered(const Place& place, const Replica& leader
         if (broker == place.broker || losses_.is_tainted(place.partition, broker)) return;
         const ReplicaShadow* shadow = place.partition.find(broker);
         if (!shadow || !shadow->exists) return;
-        const std::int64_t begin = std::max({from, shadow->log_start, place.partition.deleted_end});
-        const auto missing = runs.first_missing_in(shadow->runs, begin, to);
+        const auto missing = place.partition.removed.first_missing(
+            runs, shadow->runs, std::max(from, shadow->log_start), to);
         if (!missing) return;
         const bool is_short = shadow->end <= *missing;
         violate(is_short ? "R10" : "R7", place,

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checkers/white_box/epoch_runs.h"
+#include "checkers/white_box/removed_offsets.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -91,9 +92,7 @@ struct PartitionShadow {
     /// The largest end of a compacted part in any replica. Below it, batches may be missing or have
     /// fewer records than the leader wrote.
     std::int64_t cleaned_end = 0;
-    /// The end of the records that any replica has deleted. A leader knows no epochs below its log
-    /// start, so followers may keep other records there: docs/kafka/rules.md#promises-after-faults.
-    std::int64_t deleted_end = 0;
+    RemovedOffsets removed = {};
 
     /// Returns the records of [begin, end) that a replica had before it compacted its log, or null
     /// if no replica did.

@@ -32,6 +32,7 @@ assize_sources(
   shrink.h
   simplify.h
   swarm.h
+  swarm/episode.h
   trials.h
   witness_shape.h
   worker_main.h
@@ -78,6 +79,9 @@ assize_sources(
   simplify_faults.cpp
   simplify_time.cpp
   swarm.cpp
+  swarm/client_episodes.cpp
+  swarm/cluster_episodes.cpp
+  swarm/episode.cpp
   trials.cpp
   witness_shape.cpp
   worker_main.cpp

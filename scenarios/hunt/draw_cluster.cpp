@@ -20,13 +20,18 @@ void draw_nodes(const Features& features, Draws& draws, ClusterScenario& cluster
     } else {
         cluster.controllers = draws.one_of({1, 3, 3, 3, 3, 5});
     }
-    if (draws.percent(15)) cluster.racks = {"a", "b"};
+    if (draws.percent(15)) {
+        cluster.racks = {"a", "b"};
+        cluster.config["replica.selector.class"] =
+            "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+    }
+    if (draws.percent(40)) cluster.disk.nothing_unsynced_survives = sim::Chance::percent(80);
     if (!features.old_protocols) return;
     if (draws.percent(30)) cluster.defaults = Release::k3_9;
     if (draws.percent(50)) {
         cluster.features[std::string(model::metadata::kEligibleLeaderReplicasVersion)] = 0;
     }
-    if (draws.percent(60)) {
+    if (draws.percent(80)) {
         cluster.features[std::string(model::metadata::kTransactionVersion)] =
             draws.one_of<std::int16_t>({0, 1});
     }
@@ -85,6 +90,10 @@ void draw_storage(const Features& features, Draws& draws, Settings& config) {
         config["metadata.log.max.record.bytes.between.snapshots"] = "2000";
         config["metadata.max.retention.bytes"] = "4000";
         config["internal.metadata.log.segment.bytes"] = "1000";
+    }
+    if (features.unsafe_cluster && draws.percent(15)) {
+        set_ms(config, "producer.id.expiration.ms", 2000);
+        set_ms(config, "producer.id.expiration.check.interval.ms", 500);
     }
     if (features.bad_disks && draws.percent(50)) {
         config["log.dirs"] = "/data-a,/data-b";

@@ -1,9 +1,11 @@
+#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "scenarios/file/cast.h"
 #include "scenarios/hunt/features.h"
+#include "scenarios/hunt/swarm/episode.h"
 
 namespace assize::scenarios {
 
@@ -101,31 +103,45 @@ RandomFaults disk_trouble(const Features& features, Draws draws) {
 
 // --- Applications.
 
-FaultPlan drawn_at(sim::Duration at, FaultAction action) {
-    return {.action = std::move(action), .begins = AtTime{at}, .drawn = true};
-}
-
 /// The application of a member is too slow for max.poll.interval.ms.
 void slow_member(Draws& draws, Scenario& scenario) {
-    FaultPlan slow = drawn_at(draws.duration(0_s, scenario.phases.faults - 1_s),
-                              fault::SlowProcessing{.target = "random member of billing",
-                                                    .by = draws.duration(100_ms, 2_s)});
-    slow.lasts = draws.duration(500_ms, 3_s);
-    scenario.faults.push_back(std::move(slow));
+    Episode episode(scenario, draws.duration(0_s, scenario.phases.faults - 1_s));
+    const fault::SlowProcessing slow{.target = "random member of billing",
+                                     .by = draws.duration(100_ms, 2_s)};
+    episode.add(slow, draws.duration(500_ms, 3_s));
+}
+
+// --- Episodes and phases.
+
+/// Clients start, join and leave within this time: see draw_workload.cpp.
+constexpr sim::Duration kShortestFaultsPhase = 3_s;
+
+auto draw_episode_kind(const Features& features, Draws& draws) {
+    using namespace episodes;
+    if (features.transactions && draws.percent(70)) return &producer_is_late;
+    if (features.groups && draws.percent(50)) return &member_is_late;
+    return draws.one_of({&leadership_moves, &leadership_moves, &leadership_moves, &leadership_moves,
+                         &isr_change_is_late, &isr_change_is_late, &isr_change_is_late,
+                         &replicas_fail_in_turn, &replicas_fail_in_turn, &nodes_fail_together,
+                         &producer_is_late});
+}
+
+/// Adds an episode. The faults phase ends with it.
+void add_episode(void (*kind)(Episode&, Draws&), Draws draws, Scenario& scenario) {
+    Episode episode(scenario, draws.duration(0_s, 500_ms));
+    kind(episode, draws);
+    scenario.phases.faults = std::max(episode.now() + 200_ms, kShortestFaultsPhase);
 }
 
 void draw_phases(const Features& features, Draws draws, Scenario& scenario) {
     const bool needs_coordinators = features.has_groups() || features.has_transactions();
     scenario.phases = {.warm_up = needs_coordinators ? 1500_ms : 500_ms,
-                       .faults = draws.duration(3_s, 8_s),
+                       .faults = draws.duration(kShortestFaultsPhase, 8_s),
                        .within = 60_s};
     if (draws.percent(10)) scenario.phases.heal.what = HealingScenario::What::kRandomCore;
 }
 
-}  // namespace
-
-void draw_faults(const Features& features, const sim::Random& random, Scenario& scenario) {
-    draw_phases(features, Draws(random.split("phases")), scenario);
+void add_streams(const Features& features, const sim::Random& random, Scenario& scenario) {
     Draws draws(random.split("streams"));
     if (draws.percent(85)) {
         scenario.random_faults.push_back(disturbances(features, Draws(random.split("node"))));
@@ -140,6 +156,23 @@ void draw_faults(const Features& features, const sim::Random& random, Scenario& 
         scenario.random_faults.push_back(disk_trouble(features, Draws(random.split("disk"))));
     }
     if (features.groups && draws.percent(20)) slow_member(draws, scenario);
+}
+
+}  // namespace
+
+void draw_faults(const Features& features, const sim::Random& random, Scenario& scenario) {
+    draw_phases(features, Draws(random.split("phases")), scenario);
+    Draws draws(random.split("shape"));
+    const Draws of_episode(random.split("episode"));
+    // Rare and without other faults, because it takes more than a minute.
+    if (features.groups && draws.percent(1)) {
+        return add_episode(episodes::group_is_idle, of_episode, scenario);
+    }
+    const bool has_episode = draws.percent(60);
+    if (has_episode) add_episode(draw_episode_kind(features, draws), of_episode, scenario);
+    // Other faults often break the sequence of an episode, so most episodes are alone.
+    const bool needs_streams = !has_episode || features.bad_disks || features.bad_clocks;
+    if (needs_streams || draws.percent(10)) add_streams(features, random, scenario);
 }
 
 }  // namespace assize::scenarios

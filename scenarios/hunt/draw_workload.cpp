@@ -49,6 +49,8 @@ TopicPlan draw_topic(std::string_view name, const Features& features, Draws& dra
     topic.config["min.insync.replicas"] = text_of(minimum);
     if (features.compaction) compact(draws, topic.config);
     if (features.retention) retain_little(draws, topic.config);
+    // Producers have to split batches of more than three records.
+    if (draws.percent(4)) topic.config["max.message.bytes"] = "500";
     return topic;
 }
 
@@ -115,6 +117,7 @@ model::config::Settings consumer_config(const Features& features, Draws& draws) 
     const std::uint32_t committed = features.has_transactions() ? 70 : 10;
     if (draws.percent(committed)) config["isolation.level"] = "read_committed";
     if (draws.percent(20)) config["max.poll.records"] = "5";
+    if (draws.percent(30)) config["client.rack"] = "a";
     return config;
 }
 
@@ -153,7 +156,7 @@ void add_group(const Features& features, Draws draws, Scenario& scenario) {
     scenario.consumers.push_back(members);
     if (!draws.percent(30)) return;
     members.count = 1;
-    // Within the shortest phase of faults: see draw_phases().
+    // Within the shortest phase of faults: see kShortestFaultsPhase.
     members.joins = {draws.duration(500_ms, 1500_ms)};
     members.config.erase("group.instance.id");
     if (draws.percent(50))

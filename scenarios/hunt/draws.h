@@ -42,6 +42,11 @@ public:
         if (some.empty()) some.push_back(all[random_.below(all.size())]);
         return some;
     }
+    template <class T>
+    std::vector<T> in_any_order(std::vector<T> all) {
+        for (std::size_t i = all.size(); i > 1; --i) std::swap(all[i - 1], all[random_.below(i)]);
+        return all;
+    }
 
 private:
     sim::Random random_;

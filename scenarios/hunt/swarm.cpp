@@ -25,6 +25,8 @@ Features draw_features(Draws draws) {
     // Retention would delete the inputs of a pipeline, and compaction its state.
     if (features.pipeline) features.compaction = features.retention = false;
     if (features.compaction) features.retention = false;
+    // Transactions have three versions of their protocol.
+    if (features.transactions && draws.percent(35)) features.old_protocols = true;
     return features;
 }
 

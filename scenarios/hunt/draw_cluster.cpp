@@ -18,7 +18,7 @@ void draw_nodes(const Features& features, Draws& draws, ClusterScenario& cluster
     if (draws.percent(20)) {
         cluster.roles = Layout::kCombined;
     } else {
-        cluster.controllers = draws.one_of({1, 3, 3, 3, 3, 5});
+        cluster.controllers = draws.one_of({1, 1, 1, 1, 3, 3, 3, 5});
     }
     if (draws.percent(15)) {
         cluster.racks = {"a", "b"};
@@ -86,11 +86,7 @@ void draw_storage(const Features& features, Draws& draws, Settings& config) {
         set_ms(config, "log.flush.offset.checkpoint.interval.ms", 1000);
         set_ms(config, "replica.high.watermark.checkpoint.interval.ms", 1000);
     }
-    if (draws.percent(15)) {
-        config["metadata.log.max.record.bytes.between.snapshots"] = "2000";
-        config["metadata.max.retention.bytes"] = "4000";
-        config["internal.metadata.log.segment.bytes"] = "1000";
-    }
+    if (draws.percent(15)) keep_little_metadata(config);
     if (features.unsafe_cluster && draws.percent(15)) {
         set_ms(config, "producer.id.expiration.ms", 2000);
         set_ms(config, "producer.id.expiration.check.interval.ms", 500);
@@ -110,6 +106,12 @@ void draw_replication(const Features& features, Draws& draws, Settings& config) 
 }
 
 }  // namespace
+
+void keep_little_metadata(Settings& config) {
+    config["metadata.log.max.record.bytes.between.snapshots"] = "2000";
+    config["metadata.max.retention.bytes"] = "4000";
+    config["internal.metadata.log.segment.bytes"] = "1000";
+}
 
 void draw_cluster(const Features& features, Draws draws, ClusterScenario& cluster) {
     draw_nodes(features, draws, cluster);

@@ -119,11 +119,11 @@ constexpr sim::Duration kShortestFaultsPhase = 3_s;
 auto draw_episode_kind(const Features& features, Draws& draws) {
     using namespace episodes;
     if (features.transactions && draws.percent(70)) return &producer_is_late;
-    if (features.groups && draws.percent(50)) return &member_is_late;
-    return draws.one_of({&leadership_moves, &leadership_moves, &leadership_moves, &leadership_moves,
-                         &isr_change_is_late, &isr_change_is_late, &isr_change_is_late,
-                         &replicas_fail_in_turn, &replicas_fail_in_turn, &nodes_fail_together,
-                         &producer_is_late});
+    if (features.groups && draws.percent(60)) return &member_is_late;
+    if (draws.percent(35)) return &leadership_moves;
+    if (draws.percent(40)) return &isr_change_is_late;
+    if (draws.percent(65)) return draws.one_of({&replicas_fail_in_turn, &nodes_fail_together});
+    return draws.one_of({&partitions_fail_in_turn, &disk_is_behind, &producer_is_late});
 }
 
 /// Adds an episode. The faults phase ends with it.
@@ -166,9 +166,9 @@ void draw_faults(const Features& features, const sim::Random& random, Scenario& 
     const Draws of_episode(random.split("episode"));
     // Rare and without other faults, because it takes more than a minute.
     if (features.groups && draws.percent(1)) {
-        return add_episode(episodes::group_is_idle, of_episode, scenario);
+        return add_episode(episodes::absence_is_long, of_episode, scenario);
     }
-    const bool has_episode = draws.percent(60);
+    const bool has_episode = draws.percent(65);
     if (has_episode) add_episode(draw_episode_kind(features, draws), of_episode, scenario);
     // Other faults often break the sequence of an episode, so most episodes are alone.
     const bool needs_streams = !has_episode || features.bad_disks || features.bad_clocks;

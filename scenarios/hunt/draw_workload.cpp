@@ -132,8 +132,8 @@ void draw_protocol(Draws& draws, model::config::Settings& config) {
         config["group.protocol"] = "consumer";
         return;
     }
-    config["partition.assignment.strategy"] =
-        draws.one_of<std::string>({"range", "sticky", "cooperative-sticky", "roundrobin"});
+    config["partition.assignment.strategy"] = draws.one_of<std::string>(
+        {"range", "sticky", "sticky", "cooperative-sticky", "roundrobin"});
     config["session.timeout.ms"] = draws.one_of<std::string>({"1000", "2000"});
     config["heartbeat.interval.ms"] = "300";
 }
@@ -152,7 +152,9 @@ void add_group(const Features& features, Draws draws, Scenario& scenario) {
         members.config["auto.commit.interval.ms"] = draws.one_of<std::string>({"200", "1000"});
     }
     if (draws.percent(20)) members.config["group.instance.id"] = "worker";
-    if (draws.percent(20)) members.config["max.poll.interval.ms"] = "3000";
+    if (draws.percent(30)) {
+        members.config["max.poll.interval.ms"] = draws.one_of<std::string>({"1200", "3000"});
+    }
     scenario.consumers.push_back(members);
     if (!draws.percent(30)) return;
     members.count = 1;

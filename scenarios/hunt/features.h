@@ -33,8 +33,11 @@ std::string to_words(const Features& features);
 void draw_cluster(const Features& features, Draws draws, ClusterScenario& cluster);
 /// Draws topics, producers, consumers and pipelines.
 void draw_workload(const Features& features, const sim::Random& random, Scenario& scenario);
-/// Draws the phases, the random faults, and the times at which members are slow.
+/// Draws the phases, an episode or random faults, and the times at which members are slow.
 void draw_faults(const Features& features, const sim::Random& random, Scenario& scenario);
+
+/// Makes nodes write snapshots of the metadata often, and delete the log before them.
+void keep_little_metadata(model::config::Settings& config);
 
 SchedulePlan draw_schedule(Draws draws);
 

@@ -1,6 +1,7 @@
 #include "scenarios/hunt/worker_main.h"
 
 #include <execinfo.h>
+#include <malloc.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -27,6 +28,8 @@ constexpr std::array kFatalSignals{SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
 constexpr rlim_t kLogBytes = 1 << 20;
 /// An endless loop that allocates must end before the machine is out of memory.
 constexpr rlim_t kMemoryBytes = rlim_t{4} << 30;
+/// Free memory that is kept for the next run, which then needs no page faults to get it.
+constexpr int kKeptHeapBytes = 32 << 20;
 
 std::array<void*, 32> frames;
 alignas(16) std::array<std::byte, 256 * 1024> signal_stack;  // A fiber's stack can be full.
@@ -128,6 +131,8 @@ void serve_jobs(const WorkerEnds& ends, const std::function<Outcome(std::uint64_
     set_handler(SIGTERM, SIG_DFL);
     keep_only(ends);
     set_limits();
+    mallopt(M_TRIM_THRESHOLD, kKeptHeapBytes);
+    mallopt(M_MMAP_THRESHOLD, kKeptHeapBytes / 8);
     report_fatal_signals();
     std::uint64_t job = 0;
     while (read_all(ends.socket, &job, sizeof job)) {

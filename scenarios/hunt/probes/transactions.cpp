@@ -31,7 +31,7 @@ constexpr Rule kTransactionRules[]{
         }),
     rule<model::TransactionStateChanged>(
         "transactions.producer-id-replaced",
-        "a transactional id continued with a new producer id, because its epochs were used up",
+        "a transactional id got a new producer id: its epochs were used up, or its state was lost",
         [](const auto& fact, const sim::Event& event, const Past& past) {
             const auto name = subject_of(event, "transaction");
             const std::int64_t before = name ? past.transactions.at(*name).producer_id : -1;

@@ -36,33 +36,22 @@ void producer_is_late(Episode& episode, Draws& draws) {
 }
 
 void member_is_late(Episode& episode, Draws& draws) {
-    const Target member = draws.one_of({"member(billing, 0)", "member(billing, 1)"});
-    const sim::Duration silence = draws.duration(1_s, 4_s);
+    const auto members = draws.in_any_order<Target>({"member(billing, 0)", "member(billing, 1)"});
+    const Target& member = members.front();
+    const sim::Duration silence = draws.duration(1500_ms, 4_s);
     fault::Message late = delayed_requests(
         draws.one_of({"OffsetCommit", "OffsetCommit", "Heartbeat", "JoinGroup"}), silence);
     late.from = {member};
-    episode.add(draws.one_of<FaultAction>({fault::Pause{member}, fault::Pause{member}, late,
-                                           fault::Cut{.from = {member}, .to = {"brokers"}}}),
-                silence);
+    const fault::Message damaged{.api = "Heartbeat",
+                                 .side = fault::Message::Side::kResponse,
+                                 .to = {member},
+                                 .fate = fault::Message::Fate::kCorrupt};
+    const fault::Pause pause{member};
+    const fault::Cut cut{.from = {member}, .to = {"brokers"}};
+    episode.add(draws.one_of<FaultAction>({pause, pause, pause, cut, late, damaged}), silence);
+    // The group rebalances without the silent member.
+    if (draws.percent(30)) episode.add(fault::Crash{members.back()}, 100_ms);
     episode.wait(silence + 1_s);
-}
-
-void group_is_idle(Episode& episode, Draws& draws) {
-    Scenario& scenario = episode.scenario();
-    scenario.cluster.config["offsets.retention.minutes"] = "1";  // The smallest value.
-    scenario.cluster.config["offsets.retention.check.interval.ms"] = "1000";
-    for (ProducerScenario& producer : scenario.producers) producer.records = 50;
-    episode.wait(2_s);
-    ConsumerScenario successor = scenario.consumers.back();
-    for (ConsumerScenario& members : scenario.consumers) {
-        if (members.group) members.leaves = {episode.now()};
-    }
-    episode.wait(draws.duration(59_s, 66_s));
-    successor.joins = {episode.now()};
-    successor.leaves.clear();
-    successor.config.erase("group.instance.id");
-    scenario.consumers.push_back(std::move(successor));
-    episode.wait(1_s);
 }
 
 }  // namespace assize::scenarios::episodes

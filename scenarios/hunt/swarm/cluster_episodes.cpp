@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/hunt/features.h"
 #include "scenarios/hunt/swarm/episode.h"
 
 namespace assize::scenarios::episodes {
@@ -63,6 +64,19 @@ ReplicaIds hand_over(ReplicaIds replicas, Episode& episode, Draws& draws) {
         episode.wait(time_to_fence(episode));
     }
     return replicas;
+}
+
+/// All members leave their group, and new ones join it later.
+void replace_members(Scenario& scenario, sim::Duration leave, sim::Duration join) {
+    ConsumerScenario successor = scenario.consumers.back();
+    if (!successor.group) return;
+    for (ConsumerScenario& members : scenario.consumers) {
+        if (members.group) members.leaves = {leave};
+    }
+    successor.joins = {join};
+    successor.leaves.clear();
+    successor.config.erase("group.instance.id");
+    scenario.consumers.push_back(std::move(successor));
 }
 
 }  // namespace
@@ -135,8 +149,51 @@ void nodes_fail_together(Episode& episode, Draws& draws) {
     const auto nodes = draws.one_of<Target>({"controllers", "controllers", "brokers", "nodes"});
     const sim::Duration outage = draws.duration(50_ms, 2_s);
     episode.wait(draws.duration(0_ms, 2_s));
-    episode.add(draw_stop(nodes, draws), outage);
+    episode.add(draws.percent(50) ? fault::PowerLoss{nodes} : draw_stop(nodes, draws), outage);
     episode.wait(outage + 1_s);
+}
+
+void partitions_fail_in_turn(Episode& episode, Draws& draws) {
+    TopicPlan& topic = episode.scenario().topics.front();
+    const ReplicaIds brokers = draws.in_any_order<std::int32_t>({1, 2, 3});
+    topic.partitions = 2;
+    topic.replication_factor = 2;
+    topic.assignment = {{brokers[0], brokers[1]}, {brokers[0], brokers[2]}};
+    topic.config["min.insync.replicas"] = "2";
+    // Then most requests have records for both partitions.
+    episode.scenario().producers.front().config["linger.ms"] = "300";
+    episode.wait(500_ms);
+    episode.add(draw_stop(broker_target(brokers[1]), draws));
+    episode.wait(draws.duration(300_ms, 700_ms));
+    episode.add(fault::ShutDown{broker_target(brokers[2])});
+    episode.wait(time_to_shrink(episode));
+}
+
+void disk_is_behind(Episode& episode, Draws& draws) {
+    const Target broker = broker_target(assign_replicas(episode.scenario(), draws).front());
+    episode.scenario().topics.front().config["segment.ms"] = "300";
+    const sim::Duration behind = draws.duration(1_s, 3_s);
+    episode.add(fault::Disk{.target = broker,
+                            .fault = {.path = "*orders-*.log",
+                                      .operation = sim::DiskOperation::kSync,
+                                      .when = sim::FaultTiming::always(),
+                                      .effect = sim::disk_fault::Slow{behind}}},
+                behind);
+    episode.wait(behind);
+    episode.add(fault::PowerLoss{broker}, 200_ms);
+}
+
+void absence_is_long(Episode& episode, Draws& draws) {
+    Scenario& scenario = episode.scenario();
+    keep_little_metadata(scenario.cluster.config);
+    scenario.cluster.config["offsets.retention.minutes"] = "1";
+    scenario.cluster.config["offsets.retention.check.interval.ms"] = "1000";
+    for (ProducerScenario& producer : scenario.producers) producer.records = 50;
+    episode.wait(2_s);
+    const sim::Duration absence = draws.duration(59_s, 66_s);
+    episode.add(draw_stop("random broker", draws), absence);
+    replace_members(scenario, episode.now(), episode.now() + absence);
+    episode.wait(absence + 1_s);
 }
 
 }  // namespace assize::scenarios::episodes

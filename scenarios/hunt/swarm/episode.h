@@ -53,6 +53,13 @@ void isr_change_is_late(Episode& episode, Draws& draws);
 void replicas_fail_in_turn(Episode& episode, Draws& draws);
 /// All nodes of one kind fail at once.
 void nodes_fail_together(Episode& episode, Draws& draws);
+/// Two partitions have the same leader, and lose their only followers at different times.
+void partitions_fail_in_turn(Episode& episode, Draws& draws);
+/// A broker fails while its disk is behind with the syncs of several segments.
+void disk_is_behind(Episode& episode, Draws& draws);
+/// For about a minute a broker is down and groups have no members. That is the shortest time after
+/// which Kafka deletes offsets and old metadata.
+void absence_is_long(Episode& episode, Draws& draws);
 
 // Of clients.
 
@@ -60,8 +67,6 @@ void nodes_fail_together(Episode& episode, Draws& draws);
 void producer_is_late(Episode& episode, Draws& draws);
 /// A member of a group is silent for about its session, and returns. Requires: Features::groups.
 void member_is_late(Episode& episode, Draws& draws);
-/// All members leave a group for longer than its offsets are kept. Requires: Features::groups.
-void group_is_idle(Episode& episode, Draws& draws);
 
 }  // namespace episodes
 

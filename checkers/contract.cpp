@@ -108,6 +108,7 @@ void Contract::on_event(const Events& event) {
         has_split_.emplace(trace_.name(event.emitter->process));
     }
     if (const auto* phase = event.as<model::PhaseBegan>()) {
+        if (phase->phase == model::Phase::kFinalCheck) final_check_began_ = event.id;
         is_healed_ = is_healed_ || phase->phase == model::Phase::kFinalCheck ||
                      phase->phase == model::Phase::kHealing;
     }

@@ -50,6 +50,12 @@ public:
     const Processes& processes() const { return processes_; }
     const DownReasons& down_reasons() const { return down_reasons_; }
 
+    /// Returns true if an event came after the begin of the final check, which need not see its
+    /// effects. Only pipelines that are stuck still write then.
+    bool is_too_late_to_check(sim::EventId event) const {
+        return final_check_began_ && event > *final_check_began_;
+    }
+
     /// Returns the clause for the whole run: promised if it is promised to any producer.
     Clause of(std::string_view property) const;
     /// Returns whether an invariant of the white box that belongs to the property was promised,
@@ -78,6 +84,8 @@ public:
     /// Returns why a transaction that writes to the topic may never end: an allowed loss there or
     /// at the coordinators, or too few running replicas to write a decision or a marker.
     std::optional<std::string> excuse_for_open_transaction(std::string_view topic) const;
+    /// Returns why a group may neither become stable nor catch up.
+    std::optional<std::string> excuse_for_stuck_group(std::string_view group) const;
     /// Returns why writes with acks=all to a topic may fail for ever: too few replicas run.
     std::optional<std::string> excuse_for_refused_writes(std::string_view topic) const;
     /// Returns why a partition may have no leader although members of its ISR run. `waited` is the
@@ -105,6 +113,7 @@ public:
     const Deletion* deletion_of(std::string_view partition, std::int64_t offset) const;
 
 private:
+    std::optional<std::string> damage_at_leader(std::string_view partition) const;
     Clause of_control(std::string_view property) const;
     Clause of_transactions(std::string_view invariant, std::string_view property) const;
     Clause unless_void(std::string_view property, Clause clause) const;
@@ -127,6 +136,7 @@ private:
     std::set<std::string, std::less<>> compacted_topics_;  // The same.
     std::set<std::string, std::less<>> has_split_;         // Producers that split a batch.
     bool is_healed_ = false;
+    std::optional<sim::EventId> final_check_began_;
 };
 
 }  // namespace assize::checkers

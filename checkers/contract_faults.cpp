@@ -36,6 +36,10 @@ Clause Contract::of_violation(const Violation& violation, std::string_view prope
         }
     }
     if (invariant.starts_with('T')) return of_transactions(invariant, property);
+    // A coordinator that lost the last epochs of a transactional id assigns them again.
+    if (auto why = invariant == "P5" ? excuse_for_topic("__transaction_state") : std::nullopt) {
+        return not_promised_since(std::move(*why));
+    }
     // Faults that came later void nothing.
     return of_control(property);
 }
@@ -144,10 +148,19 @@ std::optional<std::string> Contract::excuse_for_open_transaction(std::string_vie
     return std::nullopt;
 }
 
+/// A worker of a pipeline reads the results before it continues, and waits for the end of the
+/// transactions that have these or its offsets.
+std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view group) const {
+    const PipelineSetup* pipeline = setup_.pipeline(group);
+    if (!pipeline) return excuse_for_refused_writes("__consumer_offsets");
+    for (const std::string& partition : setup_.partitions_of(pipeline->output)) {
+        if (auto why = damage_at_leader(partition)) return why;
+    }
+    return excuse_for_open_transaction(pipeline->output);
+}
+
 std::optional<std::string> Contract::excuse_for_refused_writes(std::string_view topic) const {
-    const TopicSetup* setup = setup_.topic(topic);
-    for (std::int32_t i = 0; setup && i < setup->partitions; ++i) {
-        const std::string partition = fmt::format("{}-{}", topic, i);
+    for (const std::string& partition : setup_.partitions_of(topic)) {
         const LossOracle::InForce* state = losses_.in_force(partition);
         if (!state) continue;
         const auto running = std::ranges::count_if(state->replicas, [&](std::int32_t broker) {
@@ -177,13 +190,17 @@ std::optional<std::string> Contract::excuse_for_endless_reassignment(
 /// again for ever: Kafka neither repairs the record nor gives up the leadership.
 /// Source: Kafka, AbstractFetcherThread.processFetchRequest.
 std::optional<std::string> Contract::excuse_for_lagging_replicas(std::string_view partition) const {
+    const auto damage = damage_at_leader(partition);
+    if (!damage) return std::nullopt;
+    return *damage + ": Kafka lets no follower copy it";
+}
+
+std::optional<std::string> Contract::damage_at_leader(std::string_view partition) const {
     const auto damaged = losses_.damaged_at_leader(partition);
     if (!damaged) return std::nullopt;
     const std::string leader = setup_.node_name(*losses_.in_force(partition)->leader);
-    return fmt::format(
-        "the record at {}@{} is damaged on the disk of its leader {}: Kafka lets no follower copy "
-        "it",
-        partition, *damaged, leader);
+    return fmt::format("the record at {}@{} is damaged on the disk of its leader {}", partition,
+                       *damaged, leader);
 }
 
 }  // namespace assize::checkers

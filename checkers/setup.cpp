@@ -33,6 +33,15 @@ const PipelineSetup* TrialSetup::pipeline(std::string_view group) const {
     return found == pipelines.end() ? nullptr : &*found;
 }
 
+std::vector<std::string> TrialSetup::partitions_of(std::string_view name) const {
+    std::vector<std::string> partitions;
+    const TopicSetup* found = topic(name);
+    for (std::int32_t i = 0; found && i < found->partitions; ++i) {
+        partitions.push_back(fmt::format("{}-{}", name, i));
+    }
+    return partitions;
+}
+
 std::string TrialSetup::node_name(std::int32_t id) const {
     const auto found = std::ranges::find(nodes, id, &NodeSetup::id);
     return found == nodes.end() ? fmt::format("broker-{}", id) : found->name;

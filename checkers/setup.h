@@ -143,6 +143,8 @@ struct TrialSetup {
     /// Returns null if no pipeline has this group.
     const PipelineSetup* pipeline(std::string_view group) const;
 
+    /// Returns "orders-0", "orders-1" and so on; nothing for an unknown topic.
+    std::vector<std::string> partitions_of(std::string_view name) const;
     /// Returns the name of its process, or "broker-7" for an unknown node.
     std::string node_name(std::int32_t id) const;
 };

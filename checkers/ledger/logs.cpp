@@ -17,6 +17,13 @@ const Logs::Deletion* Logs::Partition::deletion_of(std::int64_t offset) const {
     return found == deletions.end() ? nullptr : &*found;
 }
 
+bool Logs::Partition::has_expired(std::int64_t producer_id, sim::EventId from,
+                                  sim::EventId to) const {
+    return std::ranges::any_of(expired, [&](const Expiry& expiry) {
+        return expiry.producer_id == producer_id && from < expiry.event && expiry.event < to;
+    });
+}
+
 const Logs::Election* Logs::Partition::election_without(std::int64_t offset,
                                                         std::int32_t epoch) const {
     const auto found = std::ranges::find_if(elections, [&](const Election& election) {

@@ -87,6 +87,8 @@ public:
 
         /// The first leader after that epoch whose log ended at or before the offset. Null: none.
         const Election* election_without(std::int64_t offset, std::int32_t epoch) const;
+        /// Returns true if a replica forgot the producer between two events.
+        bool has_expired(std::int64_t producer_id, sim::EventId from, sim::EventId to) const;
         /// Returns the deletion of an offset, null if it is not known to be deleted.
         const Deletion* deletion_of(std::int64_t offset) const;
         std::int64_t deleted_below() const {

@@ -79,6 +79,12 @@ private:
             }
             return;
         }
+        if (survives && contract_.is_too_late_to_check(ledger_.sends().at(send).ended)) {
+            found_.unchecked += 1;
+            if (found_.why_unchecked.empty())
+                found_.why_unchecked = "they came after the final read";
+            return;
+        }
         const auto places = ledger_.account().places_of(send);
         Missing missing{.send = send, .reading = last};
         if (!places.empty()) missing.place = best(send, places);

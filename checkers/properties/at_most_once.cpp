@@ -121,6 +121,10 @@ private:
             return "the first copy was deleted before the second was written, and a replica that "
                    "began anew at the log start does not know the producer";
         }
+        if (partitions[first->partition].has_expired(first->producer_id, first->written,
+                                                     again->written)) {
+            return "the log had forgotten the producer after producer.id.expiration.ms";
+        }
         if (first->producer_id != again->producer_id ||
             first->producer_epoch != again->producer_epoch) {
             const bool has_reason = has_failed_send(duplicate, again->written) ||
@@ -129,13 +133,7 @@ private:
             return "the producer had to raise its epoch, and a log knows duplicates only within "
                    "one epoch (KIP-360)";
         }
-        const auto& expired = partitions[duplicate.one.partition].expired;
-        const bool was_forgotten = std::ranges::any_of(expired, [&](const auto& expiry) {
-            return expiry.producer_id == first->producer_id && expiry.event > first->written &&
-                   expiry.event < again->written;
-        });
-        if (!was_forgotten) return std::nullopt;
-        return "the log had forgotten the producer after producer.id.expiration.ms";
+        return std::nullopt;
     }
 
     bool was_deleted(const ledger::WrittenBatch& batch, sim::EventId before) const {

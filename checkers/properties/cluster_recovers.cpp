@@ -61,8 +61,7 @@ void ClusterRecovers::on_event(const Events& event) {
 std::vector<ClusterRecovers::Unled> ClusterRecovers::unled(const Contract& contract) const {
     std::vector<Unled> unled;
     for (const TopicSetup& topic : contract.setup().topics) {
-        for (std::int32_t i = 0; i < topic.partitions; ++i) {
-            std::string name = fmt::format("{}-{}", topic.name, i);
+        for (std::string& name : contract.setup().partitions_of(topic.name)) {
             const LossOracle::InForce* state = contract.losses().in_force(name);
             if (!state || (state->leader && !is_down(*state->leader, contract))) continue;
             unled.push_back({std::move(name), state});
@@ -107,8 +106,7 @@ std::optional<std::string> ClusterRecovers::excuse(const std::vector<Unled>& unl
 std::optional<std::string> ClusterRecovers::lagging_excuse(const Contract& contract) {
     std::optional<std::string> first;
     for (const TopicSetup& topic : contract.setup().topics) {
-        for (std::int32_t i = 0; i < topic.partitions; ++i) {
-            const std::string name = fmt::format("{}-{}", topic.name, i);
+        for (const std::string& name : contract.setup().partitions_of(topic.name)) {
             const LossOracle::InForce* state = contract.losses().in_force(name);
             const bool is_whole =
                 !state || std::ranges::all_of(state->replicas, [&](std::int32_t replica) {

@@ -20,14 +20,12 @@ bool is_member(std::string_view consumer, const Contract& contract) {
     return setup && setup->membership;
 }
 
-/// Returns why the groups may be behind, if each has a reason. A pipeline waits for the end of the
-/// transactions that have its offsets or its results.
+/// Returns why the groups may be behind, if each has a reason.
 std::optional<std::string> excuse_for_all(const std::vector<const GroupDelivery::Part*>& behind,
                                           const Contract& contract) {
     std::optional<std::string> excuse;
     for (const GroupDelivery::Part* part : behind) {
-        excuse = part->pipeline ? contract.excuse_for_open_transaction(part->pipeline->output)
-                                : contract.excuse_for_refused_writes("__consumer_offsets");
+        excuse = contract.excuse_for_stuck_group(part->group);
         if (!excuse) break;
     }
     return excuse;

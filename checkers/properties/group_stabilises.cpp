@@ -155,6 +155,7 @@ PropertyVerdict GroupStabilises::finish(const Contract& contract) {
     PropertyVerdict verdict{.name = std::string(property::kGroupStabilises),
                             .promise = clause.promise,
                             .reason = std::move(clause.reason)};
+    std::optional<std::string> excuse;
     std::int64_t rebalances = 0, judged = 0;
     sim::Duration longest = sim::Duration::zero();
     for (const auto& [id, group] : groups_) {
@@ -164,7 +165,10 @@ PropertyVerdict GroupStabilises::finish(const Contract& contract) {
         judged += 1;
         if (group.stable_at) continue;
         verdict.cases += 1;
-        if (verdict.cases == 1) explain(id, group, verdict);
+        // The verdict describes the first group without an excuse, if there is one.
+        if (verdict.cases > 1 && !excuse) continue;
+        excuse = contract.excuse_for_stuck_group(id);
+        explain(id, group, verdict);
     }
     verdict.exposure = {{"groups", judged},
                         {"rebalances", rebalances},
@@ -176,6 +180,9 @@ PropertyVerdict GroupStabilises::finish(const Contract& contract) {
         verdict.status = Status::kUndecided;
         verdict.promise = Promise::kNone;
         verdict.reason = "the cluster did not recover: " + not_whole_;
+    } else if (excuse) {
+        verdict.promise = Promise::kNone;
+        verdict.reason = std::move(*excuse);
     }
     return verdict;
 }

@@ -93,14 +93,15 @@ private:
             return;
         }
         const SendRef later{ref.producer, latest->second.number};
-        found_.add(clause(ref, later),
-                   {.earlier = ref,
-                    .earlier_at = place(ref, partition, offset),
-                    .later = later,
-                    .later_at = place(later, partition, latest->second.offset)});
+        const Overtaking found{.earlier = ref,
+                               .earlier_at = place(ref, partition, offset),
+                               .later = later,
+                               .later_at = place(later, partition, latest->second.offset)};
+        found_.add(clause(found), found);
     }
 
-    Clause clause(SendRef earlier, SendRef later) const {
+    Clause clause(const Overtaking& found) const {
+        const SendRef earlier = found.earlier, later = found.later;
         const Send& given_up = ledger_.sends().at(earlier);
         const sim::EventId sent = sent_at(later);
         if (!given_up.ok() && given_up.ended != kNoEvent && given_up.ended < sent) {
@@ -115,6 +116,12 @@ private:
                         "the log had no batch of the producer when it took the later one: it "
                         "compares sequence numbers from the first batch on"};
         }
+        if (was_forgotten(found)) {
+            return {.promise = Promise::kNone,
+                    .reason =
+                        "the log had forgotten the producer after producer.id.expiration.ms, and "
+                        "took the later batch with any sequence number"};
+        }
         Clause clause = clause_for(contract_, property_, ledger_, earlier);
         if (clause.promise == Promise::kPromised && given_up.acks == 0 &&
             used_two_connections(earlier, later)) {
@@ -124,6 +131,25 @@ private:
                         "may overtake one that is still under way"};
         }
         return clause;
+    }
+
+    /// Returns true if the producer expired between the last batch that the log took in order, and
+    /// the one that overtook.
+    bool was_forgotten(const Overtaking& found) const {
+        if (found.later_at.written == kNoNumber) return false;
+        const auto& written = ledger_.logs().written();
+        const ledger::WrittenBatch& later = written[found.later_at.written];
+        const auto& log = ledger_.logs().partitions()[later.partition];
+        if (log.expired.empty()) return false;
+        sim::EventId in_order = kNoEvent;
+        ledger_.account()
+            .offsets(later.partition)
+            .for_each_in(0, later.base, [&](std::int64_t, const OffsetRow& row) {
+                const bool is_before =
+                    row.send.producer == found.earlier.producer && row.send < found.earlier;
+                if (is_before && row.written != kNoNumber) in_order = written[row.written].written;
+            });
+        return log.has_expired(later.producer_id, in_order, later.written);
     }
 
     /// Returns true if the records went to different brokers, or the producer connected in between.

@@ -93,6 +93,7 @@ void GroupChecker::check_step(const GroupStateChanged& fact, const Group& group)
         violate("G1", group, fmt::format("a legal state after {}", group.state),
                 fmt::format("{} -> {}", fact.from, fact.to), group.changed_at);
     }
+    if (fact.to == "Dead") return;  // A deleted group has no generation.
     const bool is_new = fact.to == "CompletingRebalance" && group.is_classic();
     const std::int32_t least = group.generation + (is_new ? 1 : 0);
     if (fact.generation < least) {

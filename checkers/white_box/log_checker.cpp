@@ -177,6 +177,11 @@ std::int64_t LogChecker::end_of_whole_batches(const Place& place, std::int64_t c
     const auto epoch = place.replica.runs.epoch_at(cut_at - 1);
     const auto written = epoch ? place.partition.epochs.find(*epoch) : place.partition.epochs.end();
     if (written == place.partition.epochs.end()) return cut_at;
+    // The offsets were written twice, and the batches that this replica has are not known.
+    if (const auto forked = written->second.forked_from;
+        forked && *forked < cut_at && place.partition.label == "__cluster_metadata-0") {
+        return *forked;
+    }
     const BatchMark* const batch = written->second.find_around(cut_at - 1);
     return batch && batch->end() > cut_at ? batch->base : cut_at;
 }

@@ -67,7 +67,10 @@ sim::Process& World::add_client(const std::string& name, const ClientHost& host,
 
 sim::Process& World::add_helper(const std::string& name, sim::FiberBody body,
                                 const ClientHost& options) {
-    sim::Host& host = simulation_.add_host({.name = name, .clock = options.clock});
+    // The clocks of the cluster have run since the begin of the simulation.
+    sim::ClockOptions clock = options.clock;
+    clock.wall_at_start = clock.wall_at_start + simulation_.now().since_origin();
+    sim::Host& host = simulation_.add_host({.name = name, .clock = clock});
     if (options.bandwidth) simulation_.network().limit_host(host.id(), *options.bandwidth);
     sim::Process& process = host.start(name, std::move(body));
     others_[name] = &process;

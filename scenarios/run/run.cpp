@@ -225,7 +225,10 @@ bool Run::heal() {
         await(workload_->longest_send(), [&] { return workload_->sends_have_ended(); });
     state(model::SendsAwaited{.ended = ended});
     if (!plan_.pipelines.empty()) drain_pipelines();
-    return go_on(kSettling);
+    if (!go_on(kSettling)) return false;
+    // A late effect of a fault, such as an election, must not make the final read miss partitions.
+    if (whole) await(plan_.phases.healing.within, [&] { return wholeness.is_whole(); });
+    return !has_to_stop();
 }
 
 /// Lets the pipelines transform all their inputs, so that the final read finds the last outputs.

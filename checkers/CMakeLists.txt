@@ -48,6 +48,7 @@ assize_library(
   verdict.h
   white_box/broker_number.h
   white_box/controller_checker.h
+  white_box/coordinator_records.h
   white_box/directory_checker.h
   white_box/epoch_runs.h
   white_box/group_checker.h

@@ -112,6 +112,9 @@ void Contract::on_event(const Events& event) {
         is_healed_ = is_healed_ || phase->phase == model::Phase::kFinalCheck ||
                      phase->phase == model::Phase::kHealing;
     }
+    if (const auto* changed = event.as<model::GroupStateChanged>()) {
+        is_assigning_[std::string(changed->group)] = changed->to == "Assigning";
+    }
     if (const auto* config = event.as<model::ConfigChanged>()) {
         const bool is_on =
             config->key == "unclean.leader.election.enable" && config->value == "true";

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include <map>
 #include "checkers/damaged_messages.h"
 #include "checkers/down_reasons.h"
 #include "checkers/event_of.h"
@@ -35,10 +36,10 @@ struct Clause {
 /// Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for producers.
 class Contract {
 public:
-    using Events =
-        EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
-                   DamagedMessages::Events,
-                   EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged>>;
+    using Events = EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
+                              DamagedMessages::Events,
+                              EventOf<model::ProducerBatchSplit, model::PhaseBegan,
+                                      model::ConfigChanged, model::GroupStateChanged>>;
 
     /// Requires: all outlive this.
     Contract(const TrialSetup& setup, const sim::Trace& trace, const WhiteBox& white_box);
@@ -114,6 +115,7 @@ public:
 
 private:
     std::optional<std::string> damage_at_leader(std::string_view partition) const;
+    std::optional<std::string> excuse_by_clock_jump(std::string_view group) const;
     Clause of_control(std::string_view property) const;
     Clause of_transactions(std::string_view invariant, std::string_view property) const;
     Clause unless_void(std::string_view property, Clause clause) const;
@@ -132,9 +134,10 @@ private:
     DamagedMessages damaged_messages_{trace_};
     DownReasons down_reasons_{trace_};
     OffsetsTopic offsets_topic_;
-    std::set<std::string, std::less<>> unclean_topics_;    // By dynamic settings; "" for all.
-    std::set<std::string, std::less<>> compacted_topics_;  // The same.
-    std::set<std::string, std::less<>> has_split_;         // Producers that split a batch.
+    std::set<std::string, std::less<>> unclean_topics_;      // By dynamic settings; "" for all.
+    std::set<std::string, std::less<>> compacted_topics_;    // The same.
+    std::set<std::string, std::less<>> has_split_;           // Producers that split a batch.
+    std::map<std::string, bool, std::less<>> is_assigning_;  // By group.
     bool is_healed_ = false;
     std::optional<sim::EventId> final_check_began_;
 };

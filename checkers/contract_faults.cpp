@@ -151,12 +151,30 @@ std::optional<std::string> Contract::excuse_for_open_transaction(std::string_vie
 /// A worker of a pipeline reads the results before it continues, and waits for the end of the
 /// transactions that have these or its offsets.
 std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view group) const {
+    if (auto why = excuse_by_clock_jump(group)) return why;
     const PipelineSetup* pipeline = setup_.pipeline(group);
     if (!pipeline) return excuse_for_refused_writes("__consumer_offsets");
     for (const std::string& partition : setup_.partitions_of(pipeline->output)) {
         if (auto why = damage_at_leader(partition)) return why;
     }
     return excuse_for_open_transaction(pipeline->output);
+}
+
+/// A coordinator stores the time of an assignment by its wall clock, and computes the next one only
+/// after that time. Source: KAFKA-20266.
+std::optional<std::string> Contract::excuse_by_clock_jump(std::string_view group) const {
+    const auto assigning = is_assigning_.find(group);
+    const LossOracle::InForce* state = losses_.in_force(offsets_partition_of(group));
+    if (assigning == is_assigning_.end() || !assigning->second || !state) return std::nullopt;
+    for (const std::int32_t broker : state->replicas) {
+        const std::string name = setup_.node_name(broker);
+        if (processes_.find(name).clock_jumps == 0) continue;
+        return fmt::format(
+            "the clock of {} jumped, and group.consumer.assignment.interval.ms is measured by the "
+            "clock of the coordinator",
+            name);
+    }
+    return std::nullopt;
 }
 
 std::optional<std::string> Contract::excuse_for_refused_writes(std::string_view topic) const {

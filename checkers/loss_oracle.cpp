@@ -126,6 +126,7 @@ bool LossOracle::is_from_outside(const Ghost& ghost, const InForce& state) {
     if (!state.leader) return !std::ranges::includes(before.eligible(), state.isr);
     if (state.leader == before.leader) return false;
     if (eligible_in(ghost).contains(*state.leader)) return false;
+    if (!before.leader || state.replicas.contains(*before.leader)) return true;
     const auto proposed = ghost.proposed.find(before.partition_epoch);
     return proposed == ghost.proposed.end() || !proposed->second.contains(*state.leader);
 }

@@ -12,7 +12,9 @@ bool Processes::Process::has_connected_between(sim::EventId from, sim::EventId t
 
 void Processes::on_event(const Events& event) {
     const std::string_view name = event.name();
-    if (name == "host_lost_power" || name == "host_wiped") return on_host(event);
+    if (name == "host_lost_power" || name == "host_wiped" || name == "wall_clock_jumped") {
+        return on_host(event);
+    }
     const bool has_connected = name == "connection_opened";
     if (!event.emitter || !(has_connected || name.starts_with("process_"))) return;
     Process& process = processes_[std::string(trace_.name(event.emitter->process))];
@@ -37,7 +39,9 @@ void Processes::on_host(const sim::Event& event) {
     const std::int64_t host = number_in(event, "host").value_or(-1);
     for (auto& [name, process] : processes_) {
         if (process.host != host) continue;
-        (event.kind.name == "host_wiped" ? process.wipes : process.power_losses) += 1;
+        if (event.kind.name == "host_lost_power") process.power_losses += 1;
+        if (event.kind.name == "host_wiped") process.wipes += 1;
+        if (event.kind.name == "wall_clock_jumped") process.clock_jumps += 1;
     }
 }
 

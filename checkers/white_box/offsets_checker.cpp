@@ -32,19 +32,20 @@ OffsetsChecker::Log& OffsetsChecker::log_of(std::string_view group) {
 }
 
 void OffsetsChecker::add(const model::OffsetPending& fact) {
-    // The records of a coordinator that was replaced are never committed.
-    if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch) return;
-    pending_[std::string(fact.group)].push_back({.partition = std::string(fact.partition),
-                                                 .producer_id = fact.producer_id,
-                                                 .at = fact.written_at,
-                                                 .coordinator_epoch = fact.coordinator_epoch,
-                                                 .event = violations_.event()});
+    const bool is_replaced = fact.coordinator_epoch < log_of(fact.group).coordinator_epoch;
+    auto& pending = pending_[std::string(fact.group)];
+    (is_replaced ? pending.absent : pending.present)
+        .push_back({.partition = std::string(fact.partition),
+                    .producer_id = fact.producer_id,
+                    .written_at = fact.written_at,
+                    .coordinator_epoch = fact.coordinator_epoch,
+                    .event = violations_.event()});
 }
 
 void OffsetsChecker::remove_pending(const model::CommittedOffsetRemoved& fact) {
     const auto found = pending_.find(fact.group);
     if (found == pending_.end()) return;
-    std::erase_if(found->second,
+    std::erase_if(found->second.present,
                   [&](const Pending& each) { return each.partition == fact.partition; });
 }
 
@@ -54,26 +55,29 @@ void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
     if (found == pending_.end()) return;
     if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch) return;
     const auto is_decided = [&](const Pending& each) {
-        return each.producer_id == fact.producer_id && each.at < fact.written_at;
+        return each.producer_id == fact.producer_id && each.written_at < fact.written_at;
     };
-    for (const Pending& each : found->second) {
+    // The marker may be of an earlier epoch than the coordinator that reports it.
+    const EpochRuns& log =
+        shadows_.log_of_leader(topic_.partition_of(fact.group), fact.coordinator_epoch);
+    const Record marker{
+        .written_at = fact.written_at,
+        .event = violations_.event(),
+        .coordinator_epoch = log.epoch_at(fact.written_at).value_or(fact.coordinator_epoch),
+        .is_tombstone = false};
+    for (const Pending& each : found->second.present) {
         if (!fact.commit || !is_decided(each)) continue;
-        add(model::OffsetCommitted{.group = fact.group,
-                                   .partition = each.partition,
-                                   .offset = 0,
-                                   .member = "",
-                                   .generation = -1,
-                                   .coordinator_epoch = fact.coordinator_epoch,
-                                   .written_at = fact.written_at},
-            false);
+        log_of(fact.group)
+            .records[{std::string(fact.group), each.partition}]
+            .present.push_back(marker);
     }
-    std::erase_if(found->second, is_decided);
+    std::erase_if(found->second.present, is_decided);
 }
 
 void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
     const auto found = pending_.find(fact.group);
     if (!fact.require_stable || found == pending_.end()) return;
-    for (const Pending& each : found->second) {
+    for (const Pending& each : found->second.present) {
         const bool is_known = fact.coordinator_epoch >= each.coordinator_epoch;
         if (each.partition != fact.partition || !is_known) continue;
         violations_.add(
@@ -91,22 +95,28 @@ void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
 template <class F>
 void OffsetsChecker::add(const F& fact, bool is_tombstone) {
     Log& log = log_of(fact.group);
-    if (fact.coordinator_epoch < log.coordinator_epoch) return;  // An old coordinator.
-    log.records[{std::string(fact.group), std::string(fact.partition)}].push_back(
-        {.at = fact.written_at, .event = violations_.event(), .is_tombstone = is_tombstone});
+    const bool is_replaced = fact.coordinator_epoch < log.coordinator_epoch;
+    auto& records = log.records[{std::string(fact.group), std::string(fact.partition)}];
+    (is_replaced ? records.absent : records.present)
+        .push_back({.written_at = fact.written_at,
+                    .event = violations_.event(),
+                    .coordinator_epoch = fact.coordinator_epoch,
+                    .is_tombstone = is_tombstone});
 }
 
 void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
     Log& log = logs_[std::string(fact.partition)];
     log.coordinator_epoch = fact.coordinator_epoch;
+    const EpochRuns& loaded = shadows_.log_of_leader(fact.partition, fact.coordinator_epoch);
     for (auto& [group, pending] : pending_) {
         if (topic_.partition_of(group) != fact.partition) continue;
-        std::erase_if(pending, [&](const Pending& each) { return each.at >= fact.end; });
+        pending.on_loaded(loaded, fact.end);
     }
     std::int64_t offsets = 0;
     sim::EventId last{0};
-    for (auto& [key, records] : log.records) {
-        while (!records.empty() && records.back().at >= fact.end) records.pop_back();
+    for (auto& [key, all] : log.records) {
+        all.on_loaded(loaded, fact.end);
+        const std::vector<Record>& records = all.present;
         if (records.empty() || records.back().is_tombstone) continue;
         offsets += 1;
         last = std::max(last, records.back().event);

@@ -8,6 +8,8 @@
 
 #include "checkers/event_of.h"
 #include "checkers/groups/offsets_topic.h"
+#include "checkers/white_box/coordinator_records.h"
+#include "checkers/white_box/shadow.h"
 #include "checkers/white_box/violation.h"
 #include "model/facts.h"
 #include "sim/trace.h"
@@ -27,27 +29,29 @@ public:
                                       model::OffsetPending, model::PendingOffsetsDecided,
                                       model::CommittedOffsetFetched, model::CoordinatorLoaded>>;
 
-    explicit OffsetsChecker(Violations& violations) : violations_(violations) {}
+    OffsetsChecker(const Shadows& shadows, Violations& violations)
+        : shadows_(shadows), violations_(violations) {}
 
     void on_event(const Events& event);
 
 private:
     struct Record {
-        std::int64_t at;  // In __consumer_offsets.
+        std::int64_t written_at;  // In __consumer_offsets.
         sim::EventId event;
+        std::int32_t coordinator_epoch;
         bool is_tombstone;
     };
     /// An offset in an open transaction.
     struct Pending {
         std::string partition;
         std::int64_t producer_id;
-        std::int64_t at;  // In __consumer_offsets.
+        std::int64_t written_at;  // In __consumer_offsets.
         std::int32_t coordinator_epoch;
         sim::EventId event;
     };
     struct Log {
         std::int32_t coordinator_epoch = -1;  // Of the coordinator that loaded it last.
-        std::map<std::pair<std::string, std::string>, std::vector<Record>> records = {};
+        std::map<std::pair<std::string, std::string>, CoordinatorRecords<Record>> records = {};
     };
 
     Log& log_of(std::string_view group);
@@ -60,11 +64,12 @@ private:
     void check(const model::CommittedOffsetFetched& fact);
     void check(const model::CoordinatorLoaded& fact);
 
+    const Shadows& shadows_;
     Violations& violations_;
     OffsetsTopic topic_;
-    std::map<std::string, std::string, std::less<>> partition_of_;      // By group.
-    std::map<std::string, Log, std::less<>> logs_;                      // By partition.
-    std::map<std::string, std::vector<Pending>, std::less<>> pending_;  // By group.
+    std::map<std::string, std::string, std::less<>> partition_of_;             // By group.
+    std::map<std::string, Log, std::less<>> logs_;                             // By partition.
+    std::map<std::string, CoordinatorRecords<Pending>, std::less<>> pending_;  // By group.
 };
 
 }  // namespace assize::checkers

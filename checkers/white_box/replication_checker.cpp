@@ -99,6 +99,7 @@ void ReplicationChecker::on(const BecameLeader& fact, Place place) {
         place.ghost.latest_leader = place.broker;
     }
     const ReplicaShadow& shadow = place.partition.replicas[place.broker];
+    place.partition.leaders[epoch] = place.broker;
     replica = Replica{.role = Role::kLeader,
                       .since = violations_.event().value(),
                       .epoch = epoch,

@@ -60,6 +60,17 @@ PartitionShadow* Shadows::find_decided(const sim::Event& event, std::string_view
     return nullptr;
 }
 
+const EpochRuns& Shadows::log_of_leader(std::string_view label, std::int32_t epoch) const {
+    static const EpochRuns kUnknown;
+    for (const auto& lives : by_name_) {
+        if (lives.empty() || lives.back()->label != label) continue;
+        const PartitionShadow& partition = *lives.back();
+        const auto leader = partition.leaders.find(epoch);
+        if (leader != partition.leaders.end()) return partition.replicas.at(leader->second).runs;
+    }
+    return kUnknown;
+}
+
 PartitionShadow* Shadows::find(sim::NameId name, std::string_view topic_id) {
     const std::size_t index = name.value();
     if (index >= by_name_.size()) by_name_.resize(index + 1);

@@ -93,6 +93,7 @@ struct PartitionShadow {
     /// fewer records than the leader wrote.
     std::int64_t cleaned_end = 0;
     RemovedOffsets removed = {};
+    std::map<std::int32_t, std::int32_t> leaders = {};  // By epoch.
 
     /// Returns the records of [begin, end) that a replica had before it compacted its log, or null
     /// if no replica did.
@@ -127,6 +128,9 @@ public:
     PartitionShadow* find(const sim::Event& event, std::string_view topic_id);
     /// Returns the same for a decision, whose subjects are metadata records and a leader epoch.
     PartitionShadow* find_decided(const sim::Event& event, std::string_view topic_id);
+    /// Returns the records that the leader of an epoch of "orders-0" has now; none if unknown.
+    const EpochRuns& log_of_leader(std::string_view label, std::int32_t epoch) const;
+
     template <class Visit>
     void for_each(Visit visit) {
         for (auto& lives : by_name_) {

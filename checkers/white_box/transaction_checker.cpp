@@ -104,8 +104,8 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
     std::int32_t& epoch = loaded_epochs_[std::string(fact.partition)];
     epoch = std::max(epoch, fact.coordinator_epoch);
     for (auto& [id, known] : known_) {
-        if (known.log != fact.partition) continue;
-        std::erase_if(known.steps, [&](const Step& step) { return step.written_at >= fact.end; });
+        if (known.log != fact.partition || fact.coordinator_epoch < epoch) continue;
+        known.steps.on_loaded(shadows_.log_of_leader(known.log, epoch), fact.end);
     }
     if (!event.emitter) return;
     const auto [found, is_new] = coordinators_.try_emplace(
@@ -133,19 +133,21 @@ void TransactionChecker::on(const TransactionStateChanged& fact) {
     const auto loaded = loaded_epochs_.find(known.log);
     const bool is_replaced =
         loaded != loaded_epochs_.end() && fact.coordinator_epoch < loaded->second;
-    if (is_replaced) return;
-    check_step(known, now, fact.from);
-    if (now.is_prepared()) {
-        const bool raised = !known.steps.empty() &&
-                            known.steps.back().producer_id == now.producer_id &&
-                            known.steps.back().producer_epoch < now.producer_epoch;
-        decisions_[now.producer_id].push_back({.epoch = now.producer_epoch,
-                                               .commit = now.state == "PrepareCommit",
-                                               .raised_epoch = raised,
-                                               .event = now.event});
-    }
-    if (known.steps.size() == kStepsKept) known.steps.erase(known.steps.begin());
-    known.steps.push_back(std::move(now));
+    if (now.is_prepared()) note_decision(known, now);
+    if (!is_replaced) check_step(known, now, fact.from);
+    std::vector<Step>& steps = is_replaced ? known.steps.absent : known.steps.present;
+    if (steps.size() >= kStepsKept) steps.erase(steps.begin());
+    steps.push_back(std::move(now));
+}
+
+void TransactionChecker::note_decision(const Known& known, const Step& now) {
+    const std::vector<Step>& steps = known.steps.present;
+    const bool raised = !steps.empty() && steps.back().producer_id == now.producer_id &&
+                        steps.back().producer_epoch < now.producer_epoch;
+    decisions_[now.producer_id].push_back({.epoch = now.producer_epoch,
+                                           .commit = now.state == "PrepareCommit",
+                                           .raised_epoch = raised,
+                                           .event = now.event});
 }
 
 void TransactionChecker::check_step(const Known& known, const Step& now, std::string_view from) {
@@ -156,18 +158,19 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
                 fmt::format("producer id {} of {}", now.producer_id, owner->second),
                 sim::EventId(0));
     }
-    if (known.steps.empty()) return;
+    if (known.steps.present.empty()) return;
     // The coordinator ignores a record that was not committed in time.
     const std::string_view former = from == "PrepareEpochFence" ? "Ongoing" : from;
-    const auto last =
-        std::ranges::find(known.steps.rbegin(), known.steps.rend(), former, &Step::state);
+    const auto last = std::ranges::find(known.steps.present.rbegin(), known.steps.present.rend(),
+                                        former, &Step::state);
     const bool is_legal = std::ranges::find(kTransactionSteps, StateStep{former, now.state}) !=
                           kTransactionSteps.end();
-    const bool is_removed = from.empty() || known.steps.back().state == "Dead";
+    const bool is_removed = from.empty() || known.steps.present.back().state == "Dead";
     if (is_removed) return;
-    if (last == known.steps.rend() || !is_legal) {
-        violate("T1", about, fmt::format("a state that follows {}", known.steps.back().state),
-                fmt::format("{} -> {}", from, now.state), known.steps.back().event);
+    if (last == known.steps.present.rend() || !is_legal) {
+        violate("T1", about,
+                fmt::format("a state that follows {}", known.steps.present.back().state),
+                fmt::format("{} -> {}", from, now.state), known.steps.present.back().event);
         return;
     }
     if (now.producer_id == last->producer_id && now.producer_epoch < last->producer_epoch) {
@@ -204,9 +207,9 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
 /// without waiting for the high watermark.
 void TransactionChecker::on(const TransactionMarkersSent& fact) {
     const auto found = known_.find(fact.transactional_id);
-    if (found == known_.end() || found->second.steps.empty()) return;
+    if (found == known_.end() || found->second.steps.present.empty()) return;
     const Known& known = found->second;
-    const Step& last = known.steps.back();
+    const Step& last = known.steps.present.back();
     if (fact.coordinator_epoch < last.coordinator_epoch) return;
     const std::string about = fmt::format("transactional id {}", known.id);
     if (!last.is_prepared()) {
@@ -265,8 +268,8 @@ std::optional<std::string> TransactionChecker::why_not_open(std::int64_t produce
                                                             std::string_view partition) const {
     const auto id = ids_.find(producer_id);
     const auto known = id == ids_.end() ? known_.end() : known_.find(id->second);
-    if (known == known_.end() || known->second.steps.empty()) return std::nullopt;
-    const Step& last = known->second.steps.back();
+    if (known == known_.end() || known->second.steps.present.empty()) return std::nullopt;
+    const Step& last = known->second.steps.present.back();
     if (last.producer_id != producer_id) return "its transactional id has another producer id";
     if (last.state != "Ongoing" && !last.is_prepared()) {
         return fmt::format("its coordinator has it as {}", last.state);

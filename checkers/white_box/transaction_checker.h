@@ -11,6 +11,8 @@
 
 #include "checkers/event_of.h"
 #include "checkers/groups/offsets_topic.h"
+#include "checkers/white_box/coordinator_records.h"
+#include "checkers/white_box/shadow.h"
 #include "checkers/white_box/violation.h"
 #include "model/facts.h"
 #include "sim/trace.h"
@@ -29,8 +31,8 @@ public:
                            model::TxnMarkerAppended, model::TransactionStateChanged,
                            model::TransactionMarkersSent, model::TransactionCoordinatorLoaded>>;
 
-    TransactionChecker(const sim::Trace& trace, Violations& violations)
-        : trace_(trace), violations_(violations) {}
+    TransactionChecker(const sim::Trace& trace, const Shadows& shadows, Violations& violations)
+        : trace_(trace), shadows_(shadows), violations_(violations) {}
 
     void on_event(const Events& event);
 
@@ -57,8 +59,8 @@ private:
     };
     struct Known {
         std::string id;
-        std::string log;          // Its partition of __transaction_state.
-        std::vector<Step> steps;  // The most recent ones.
+        std::string log;                 // Its partition of __transaction_state.
+        CoordinatorRecords<Step> steps;  // The most recent ones.
     };
     struct Decision {
         std::int64_t epoch;  // Epoch of the markers.
@@ -80,6 +82,7 @@ private:
     void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
     void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
 
+    void note_decision(const Known& known, const Step& now);
     void check_step(const Known& known, const Step& now, std::string_view from);
     void check_complete(const Known& known, const Step& decision);
     std::int64_t committed_end(std::string_view partition) const;
@@ -87,6 +90,7 @@ private:
                  std::string observed, sim::EventId witness);
 
     const sim::Trace& trace_;
+    const Shadows& shadows_;
     Violations& violations_;
     OffsetsTopic topic_{"__transaction_state"};
     std::map<std::string, Known, std::less<>> known_;          // By transactional id.

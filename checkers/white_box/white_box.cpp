@@ -19,8 +19,8 @@ WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
       replication_(shadows_, lives_, damage_, losses_, violations_),
       controllers_(shadows_, quorum_, replication_, violations_),
       groups_(violations_),
-      offsets_(violations_),
-      transactions_(trace, violations_),
+      offsets_(shadows_, violations_),
+      transactions_(trace, shadows_, violations_),
       open_transactions_(shadows_, transactions_, violations_),
       sessions_(violations_),
       directories_(shadows_, lives_, damage_, violations_) {

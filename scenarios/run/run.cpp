@@ -46,6 +46,16 @@ std::vector<checkers::Expectation> expectations(const Plan& plan) {
     return expectations;
 }
 
+/// Returns how long a member may wait for the answer to a JoinGroup, which never comes if its
+/// coordinator lost power.
+sim::Duration longest_join(const checkers::TrialSetup& setup) {
+    sim::Duration longest = sim::Duration::zero();
+    for (const checkers::ConsumerSetup& each : setup.consumers) {
+        if (each.membership) longest = std::max(longest, each.membership->max_poll_interval);
+    }
+    return longest;
+}
+
 sim::Duration longest_start_up(const model::ClusterConfig& cluster) {
     return std::ranges::max(cluster.nodes, {}, &model::NodeConfig::start_up).start_up;
 }
@@ -243,11 +253,12 @@ bool Run::final_check() {
     final_read_ = std::make_unique<FinalRead>(*world_);
     await(plan_.phases.healing.within, [&] { return final_read_->is_done(); });
     if (has_transactions(plan_)) committed_read_ = std::make_unique<CommittedRead>(*world_);
+    await(plan_.phases.healing.within + longest_join(judge_.contract().setup()),
+          [&] { return !judge_.is_pending(); });
     const bool caught_up = await(plan_.phases.healing.within, [&] {
         return workload_->consumers_have_read(final_read_->ends()) &&
                (!committed_read_ || committed_read_->is_done(final_read_->ends()));
     });
-    if (caught_up) await(plan_.phases.healing.within, [&] { return !judge_.is_pending(); });
     state(model::ConsumersAwaited{.caught_up = caught_up});
     return true;
 }

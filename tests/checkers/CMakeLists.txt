@@ -3,6 +3,7 @@ assize_test(
   LABEL checkers
   SOURCES
   white_box/controller_checker_test.cpp
+  white_box/coordinator_records_test.cpp
   white_box/directory_checker_test.cpp
   white_box/epoch_runs_test.cpp
   white_box/group_checker_test.cpp
@@ -12,6 +13,7 @@ assize_test(
   white_box/log_damage_test.cpp
   white_box/producer_checker_test.cpp
   white_box/producer_fold_test.cpp
+  white_box/removed_offsets_test.cpp
   white_box/replication_checker_test.cpp
   white_box/retention_checker_test.cpp
   white_box/transaction_checker_test.cpp

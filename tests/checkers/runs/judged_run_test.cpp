@@ -40,7 +40,24 @@ TEST(JudgedRun, a_quiet_run_holds) {
     EXPECT_EQ(status(verdict, property::kClusterRecovers), Status::kVacuous);
 }
 
-TEST(JudgedRun, so_does_one_whose_leader_crashes) {
+TEST(JudgedRun, brokers_may_delete_by_a_retention_of_their_own) {
+    Plan plan = small_plan();
+    plan.cluster.settings["log.retention.check.interval.ms"] = "200";
+    plan.topics[0].config["segment.ms"] = "300";
+    for (model::NodeConfig& node : plan.cluster.nodes) node.settings["log.retention.ms"] = "1000";
+    const Verdict verdict = judged(plan);
+    EXPECT_GT(verdict.find(property::kAckedSurvives)->exposure.at("deleted"), 0);
+    EXPECT_EQ(verdict.result, Result::kHeld);
+}
+
+TEST(JudgedRun, clients_have_the_time_of_the_brokers_even_after_a_long_start) {
+    Plan plan = small_plan();
+    for (model::NodeConfig& node : plan.cluster.nodes) node.start_up = 20_s;
+    plan.topics[0].config["message.timestamp.before.max.ms"] = "5000";
+    EXPECT_EQ(status(judged(plan), property::kAckedSurvives), Status::kHeld);
+}
+
+TEST(JudgedRun, a_run_whose_leader_crashes_holds) {
     Plan plan = small_plan();
     all_to_one(plan, "all");
     plan.faults = {fault_at(1_s, fault::Crash{"leader(orders-0)"}, 2_s)};

@@ -245,10 +245,11 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
     const auto decisions = decisions_.find(fact.producer_id);
     const Decision* other = nullptr;
     if (decisions != decisions_.end()) {
-        for (const Decision& each : decisions->second) {
-            if (each.epoch != fact.producer_epoch) continue;
-            if (each.commit == fact.commit) return;
-            other = &each;
+        // Backwards: a marker is nearly always of the latest decision.
+        for (auto each = decisions->second.rbegin(); each != decisions->second.rend(); ++each) {
+            if (each->epoch != fact.producer_epoch) continue;
+            if (each->commit == fact.commit) return;
+            if (!other) other = &*each;
         }
     }
     const std::string about = fmt::format("{}@{} (producer id {}, epoch {})", label, fact.base,

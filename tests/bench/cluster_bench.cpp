@@ -49,14 +49,14 @@ void cluster_single_after(benchmark::State& state) {
 
 /// One item is a transaction.
 void cluster_transactions(benchmark::State& state) {
-    TransactionWorld world;
+    TransactionWorld world(TransactionWorld::Client::kProducer);
     for (auto _ : state) world.commit_transactions(kTransactions);
     state.SetItemsProcessed(state.iterations() * kTransactions);
 }
 
 /// One item is a record that a pipeline read, transformed and wrote exactly once.
 void cluster_exactly_once(benchmark::State& state) {
-    TransactionWorld world;
+    TransactionWorld world(TransactionWorld::Client::kPipeline);
     for (auto _ : state) world.transform_records(kTransformedRecords);
     state.SetItemsProcessed(state.iterations() * kTransformedRecords);
 }

@@ -56,8 +56,8 @@ void expect_success(const Result& result) {
 
 }  // namespace
 
-TransactionWorld::TransactionWorld()
-    : simulation_({.seed = 1}), cluster_(make_transaction_cluster(simulation_)) {
+TransactionWorld::TransactionWorld(Client kind)
+    : client_(kind), simulation_({.seed = 1}), cluster_(make_transaction_cluster(simulation_)) {
     cluster_->start();
     while (!cluster_->is_up()) simulation_.run_for(100_ms);
     create_topics();
@@ -68,7 +68,10 @@ TransactionWorld::TransactionWorld()
 void TransactionWorld::create_topics() {
     simulation_.add_host({.name = "admin"}).start("admin", [this](sim::Fiber& fiber) {
         client::Admin admin(fiber, cluster_->bootstrap(), {});
-        for (const char* name : {"payments", "input", "output"}) {
+        using Names = std::vector<const char*>;
+        const Names names =
+            client_ == Client::kProducer ? Names{"payments"} : Names{"input", "output"};
+        for (const char* name : names) {
             expect_success(admin.create_topic(fiber, {.name = name,
                                                       .partitions = kPartitionsOfTransactions,
                                                       .replication_factor = 3,
@@ -85,7 +88,7 @@ void TransactionWorld::start_clients() {
             (this->*work)(fiber);
         });
     };
-    start("producer-1", &TransactionWorld::commit);
+    if (client_ == Client::kProducer) return start("producer-1", &TransactionWorld::commit);
     start("producer-2", &TransactionWorld::fill_input);
     start("pipeline-1", &TransactionWorld::transform);
 }

@@ -11,17 +11,19 @@
 namespace assize::bench {
 
 /// 3 brokers and 3 controllers, with topics of 3 partitions on 3 replicas, and internal topics of
-/// one partition. Two clients work on demand: a producer that writes transactions of ten records
-/// over three partitions, and a pipeline that reads, transforms and writes records exactly once.
+/// one partition. Its client works on demand: a producer that writes transactions of ten records
+/// over three partitions, or a pipeline that reads, transforms and writes records exactly once.
 class TransactionWorld {
 public:
-    /// Returns when the topics exist and the clients wait for work.
-    TransactionWorld();
+    enum class Client : std::uint8_t { kProducer, kPipeline };
 
-    /// Returns when the producer has committed this number of transactions.
+    /// Returns when the topics exist and the clients wait for work.
+    explicit TransactionWorld(Client kind);
+
+    /// Returns when the producer has committed this number of transactions. Requires: kProducer.
     void commit_transactions(std::uint64_t count);
     /// Writes this number of records to the input of the pipeline, and returns when all of their
-    /// outputs are committed.
+    /// outputs are committed. Requires: kPipeline.
     void transform_records(std::uint64_t count);
 
 private:
@@ -39,6 +41,7 @@ private:
     void transform(sim::Fiber& fiber);
     void await(Work& work, std::uint64_t count);
 
+    const Client client_;
     Work transactions_;
     Work inputs_;   // Records written to the input.
     Work outputs_;  // Records whose outputs are committed.

@@ -88,11 +88,33 @@ std::optional<std::string> excuse_for_offset(const Incident& incident, const Con
                                                 written->coordinator_epoch);
 }
 
+/// Returns what made auto.offset.reset begin elsewhere: a deletion that was due, or an allowed
+/// loss that left the position behind the end of the log.
+std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
+                                            const ledger::Ledger& ledger) {
+    if (incident.position_by != model::PositionReason::kReset) return std::nullopt;
+    const std::string& partition = ledger.partition_name(incident.partition);
+    if (incident.anomaly == GroupAnomaly::kSkipped) {
+        if (incident.last >= contract.deleted_below(partition)) return std::nullopt;
+        const auto* deletion =
+            ledger.logs().partitions()[incident.partition].deletion_of(incident.last);
+        if (!deletion || deletion->event > incident.began) return std::nullopt;
+        return "the records were deleted before the next member came to them";
+    }
+    for (const Loss& loss : contract.losses().losses()) {
+        if (loss.partition == partition && loss.is_legal() && loss.elected_at < incident.began) {
+            return contract.excuse_for_loss(partition, loss.begin);
+        }
+    }
+    return std::nullopt;
+}
+
 /// Returns what allowed the next consumer to begin elsewhere than promised; none if nothing did.
 std::optional<std::string> excuse_for(const Incident& incident, const Contract& contract,
                                       const ledger::Ledger& ledger, const std::string& group) {
     const std::string& partition = ledger.partition_name(incident.partition);
     if (auto loss = contract.excuse_for_loss(partition, incident.last)) return loss;
+    if (auto reset = excuse_for_reset(incident, contract, ledger)) return reset;
     if (incident.position_by == model::PositionReason::kSeek) {
         return "the application set the position of its consumer";
     }

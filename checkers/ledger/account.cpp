@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -237,42 +238,34 @@ void Account::settle_compacted(std::uint32_t partition) {
         if (is_replaced || is_aborted(row)) replaced.push_back(offset);
     });
     for (const std::int64_t offset : replaced) rows.at(offset).fate = OffsetFate::kDeleted;
-    settle_replaced_by_lost(partition);
+    settle_compacted_before_loss(partition);
 }
 
-/// Marks the records that compaction deleted for a committed record which was lost afterwards, or
-/// whose commit marker was.
-void Account::settle_replaced_by_lost(std::uint32_t partition) {
-    std::map<std::uint32_t, sim::EventId> last_written;  // By key.
-    std::map<std::int64_t, bool> has_lost_commit;        // By producer id: for its next marker.
+/// Marks the records that compaction deleted because of a committed batch that was lost afterwards:
+/// a later record of their key, the commit marker of that record, or their own abort marker.
+void Account::settle_compacted_before_loss(std::uint32_t partition) {
+    std::set<std::uint32_t> replaced_keys;
+    std::map<std::int64_t, TransactionPart> lost_marker;  // The next marker of each producer id.
     for (std::size_t number = logs_.written().size(); number-- > 0;) {
         const WrittenBatch& batch = logs_.written()[number];
         if (batch.partition != partition || batch.committed == kNoEvent) continue;
-        if (batch.is_marker()) {
-            has_lost_commit[batch.producer_id] =
-                batch.part == TransactionPart::kCommitMarker && !batch.survives;
-        }
-        const bool is_lost = !batch.survives || has_lost_commit[batch.producer_id];
-        if (!is_lost || batch.sent == kNoNumber) continue;
-        if (batch.base >= logs_.partitions()[partition].cleaned_end) continue;
+        TransactionPart& marker = lost_marker[batch.producer_id];
+        if (batch.is_marker()) marker = batch.survives ? TransactionPart::kNone : batch.part;
+        const bool was_cleaned = batch.base < logs_.partitions()[partition].cleaned_end;
+        if (!was_cleaned || batch.sent == kNoNumber) continue;
+
         const SentBatch& sent = sends_.batches()[batch.sent];
-        sends_.for_each_send_in(sent, [&](std::uint32_t, std::uint32_t send) {
-            last_written.try_emplace(sends_.at({sent.producer, send}).key, batch.written);
+        sends_.for_each_send_in(sent, [&](std::uint32_t index, std::uint32_t send) {
+            const std::uint32_t key = sends_.at({sent.producer, send}).key;
+            if (!batch.survives || marker == TransactionPart::kCommitMarker)
+                replaced_keys.insert(key);
+            const bool may_be_gone =
+                marker == TransactionPart::kAbortMarker || replaced_keys.contains(key);
+            OffsetRow& row = offsets_[partition].at(batch.base + index);
+            if (!batch.survives || !may_be_gone || row.fate != OffsetFate::kUnread) return;
+            row.fate = OffsetFate::kDeleted;
+            row.compacted_before_loss = true;
         });
-    }
-    last_written.erase(kNoNumber);
-    std::vector<std::int64_t> replaced;
-    offsets_[partition].for_each([&](std::int64_t offset, const OffsetRow& row) {
-        if (row.fate != OffsetFate::kUnread || !row.send.known()) return;
-        const auto later = last_written.find(sends_.at(row.send).key);
-        if (later != last_written.end() && logs_.written()[row.written].written < later->second) {
-            replaced.push_back(offset);
-        }
-    });
-    for (const std::int64_t offset : replaced) {
-        OffsetRow& row = offsets_[partition].at(offset);
-        row.fate = OffsetFate::kDeleted;
-        row.replaced_by_lost = true;
     }
 }
 

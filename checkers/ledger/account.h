@@ -43,7 +43,7 @@ struct OffsetRow {
     std::uint32_t reading = kNoNumber;
     std::uint32_t written = kNoNumber;
     OffsetFate fate = OffsetFate::kCut;
-    bool replaced_by_lost = false;  // Compaction deleted it for a record that was lost later.
+    bool compacted_before_loss = false;  // Compaction deleted it for a batch that was lost later.
 };
 
 /// Where a send ends. In exactly one of these.
@@ -127,7 +127,7 @@ private:
     void enter_written(std::uint32_t number, std::int64_t offset, SendRef send);
     void enter_told();
     void settle_compacted(std::uint32_t partition);
-    void settle_replaced_by_lost(std::uint32_t partition);
+    void settle_compacted_before_loss(std::uint32_t partition);
     void settle_offsets(std::uint32_t partition);
     void settle_places();
 

@@ -107,6 +107,7 @@ struct WrittenBatch {
     std::int16_t producer_epoch = -1;
     std::uint32_t closed_by = kNoNumber;  // The marker of its transaction, if it survives.
     std::int64_t producer_id = -1;
+    std::int64_t base_sequence = -1;
 
     std::int64_t end() const { return base + count; }
     bool is_marker() const {

@@ -64,6 +64,7 @@ void Logs::on(const model::BatchAppended& fact, const sim::Event& event) {
     Replica& replica = partition->replicas[fact.broker];
     cut(replica, fact.base, event.id);
     replica.cut.clear();
+    if (copied) inherit_removed(*partition, replica, fact.base);
     replica.held.push_back(batch);
 }
 
@@ -103,6 +104,7 @@ void Logs::on(const model::LogRestarted& fact, const sim::Event& event) {
     Replica& replica = partition->replicas[fact.broker];
     cut(replica, 0, event.id);
     replica = Replica{.log_start = fact.at};
+    inherit_removed(*partition, replica, fact.at);
 }
 
 void Logs::on(const model::SegmentDeleted& fact, const sim::Event& event) {
@@ -293,7 +295,8 @@ std::uint32_t Logs::write(Partition& partition, const model::BatchAppended& fact
                      .part = fact.transactional && !fact.control ? TransactionPart::kRecords
                                                                  : TransactionPart::kNone,
                      .producer_epoch = static_cast<std::int16_t>(fact.producer_epoch.value_or(-1)),
-                     .producer_id = fact.producer_id.value_or(-1)});
+                     .producer_id = fact.producer_id.value_or(-1),
+                     .base_sequence = fact.base_sequence.value_or(-1)});
     if (by_client) {
         const std::uint32_t sent_crc = fact.sent_crc.value_or(fact.crc);
         batch.sent = sends_.note_append(batch.partition, sent_crc, batch.count);
@@ -318,6 +321,22 @@ std::uint32_t Logs::original_of(const Partition& partition,
     const bool same =
         batch.base == fact.base && batch.end() == fact.end && (batch.crc == fact.crc || may_differ);
     return same ? *found : kNoNumber;
+}
+
+/// Gives a follower the batches that it passes because the leader has deleted or compacted them.
+/// They are part of its log's history, with their transactions, as in the logs that once had them.
+void Logs::inherit_removed(const Partition& partition, Replica& replica, std::int64_t below) const {
+    const std::int64_t from = replica.held.empty() ? 0 : written_[replica.held.back()].end();
+    below = std::min(below, std::max(partition.cleaned_end, partition.deleted_below()));
+    if (from >= below) return;
+    const auto leader = partition.replicas.find(partition.leader);
+    if (leader == partition.replicas.end() || &leader->second == &replica) return;
+    const std::vector<std::uint32_t>& all = leader->second.held;
+    const auto base_of = [&](std::uint32_t batch) { return written_[batch].base; };
+    for (auto each = std::ranges::lower_bound(all, from, {}, base_of);
+         each != all.end() && written_[*each].end() <= below; ++each) {
+        replica.held.push_back(*each);
+    }
 }
 
 void Logs::cut(Replica& replica, std::int64_t to, sim::EventId event) {

@@ -139,6 +139,7 @@ private:
     std::uint32_t write(Partition& partition, const model::BatchAppended& fact,
                         const sim::Event& event);
     std::uint32_t original_of(const Partition& partition, const model::BatchAppended& fact) const;
+    void inherit_removed(const Partition& partition, Replica& replica, std::int64_t below) const;
     void cut(Replica& replica, std::int64_t to, sim::EventId event);
     std::int32_t final_replica(const Partition& partition) const;
     void close_transactions(Partition& partition, const Replica& replica);

@@ -158,7 +158,7 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
     const auto is_replaced = [&](const Acked& acked) {
         if (!is_compacted) return false;
         const ledger::OffsetRow* row = row_at(name, acked.offset);
-        if (is_aborted(name, acked.offset) || (row && row->replaced_by_lost)) return true;
+        if (is_aborted(name, acked.offset) || (row && row->compacted_before_loss)) return true;
         const auto found = acked.key ? last.find(*acked.key) : last.end();
         return found != last.end() && found->second > acked.offset;
     };

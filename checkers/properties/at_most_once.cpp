@@ -128,12 +128,28 @@ private:
         if (first->producer_id != again->producer_id ||
             first->producer_epoch != again->producer_epoch) {
             const bool has_reason = has_failed_send(duplicate, again->written) ||
-                                    has_lost_records(again->written) || was_loaded(*first, *again);
+                                    has_lost_records(again->written) ||
+                                    was_loaded(*first, *again) || took_any_sequence(*first);
             if (!has_reason) return std::nullopt;
             return "the producer had to raise its epoch, and a log knows duplicates only within "
                    "one epoch (KIP-360)";
         }
         return std::nullopt;
+    }
+
+    /// Returns true if the log did not know the producer when it took this batch or one before: it
+    /// had forgotten it, or got a later batch first. It then refuses the earlier ones for good.
+    /// Source: Kafka, ProducerAppendInfo.checkSequence.
+    bool took_any_sequence(const ledger::WrittenBatch& batch) const {
+        const auto& log = ledger_.logs().partitions()[batch.partition];
+        if (log.has_expired(batch.producer_id, kNoEvent, batch.written)) return true;
+        const auto& written = ledger_.logs().written();
+        const auto first = std::ranges::find_if(written, [&](const ledger::WrittenBatch& each) {
+            return each.partition == batch.partition && each.producer_id == batch.producer_id &&
+                   each.survives;
+        });
+        return first != written.end() && first->base_sequence > 0 &&
+               first->producer_epoch == batch.producer_epoch;
     }
 
     bool was_deleted(const ledger::WrittenBatch& batch, sim::EventId before) const {

@@ -58,6 +58,11 @@ void ConsumersCatchUp::on_event(const Events& event) {
         Position& position = positions_[{std::string(process), std::string(delivered->partition)}];
         position.delivered_at = event.id;
         position.next = delivered->offset + 1;
+    } else if (const auto* set = event.as<model::ConsumerPositionSet>()) {
+        // Records that a reset passes are a matter of delivery.at-least-once.
+        const auto known = positions_.find({std::string(process), std::string(set->partition)});
+        if (known == positions_.end() || set->reason != model::PositionReason::kReset) return;
+        known->second.next = std::max(known->second.next.value_or(0), set->position_after.value());
     } else if (const auto* ended = event.as<model::FinalReadEnded>()) {
         FinalRead& read = final_reads_[std::string(ended->partition)];
         read.ended_at = event.id;

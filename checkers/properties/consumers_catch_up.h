@@ -28,7 +28,8 @@ namespace assize::checkers {
 class ConsumersCatchUp final : public PropertyChecker {
 public:
     using Events = EventOf<model::HealingEnded, model::TopicDeleted, model::ConsumersAwaited,
-                           model::ReaderAssigned, model::RecordDelivered, model::FinalReadEnded>;
+                           model::ReaderAssigned, model::RecordDelivered, model::FinalReadEnded,
+                           model::ConsumerPositionSet>;
 
     /// Requires: the arguments outlive this object.
     ConsumersCatchUp(const sim::Trace& trace, const ledger::Ledger& ledger,

@@ -271,13 +271,16 @@ void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
     if (!latest || !latest->exists || losses_.is_tainted(place.partition, ghost.latest_leader)) {
         return;
     }
+    // A fault may have taken them since, even if that leader is no longer eligible.
+    const sim::EventId elected = ghost.leaders.at(ghost.latest_epoch).said_at;
+    if (damage_.struck_at(place.partition, ghost.latest_leader) > elected.value()) return;
     if (const auto missing =
             runs.first_missing_in(latest->runs, std::max(*uncommitted, latest->log_start), end)) {
         violate("R13", place,
                 fmt::format("offset {} on {}, which leads in epoch {}", *missing,
                             ghost.latest_leader, ghost.latest_epoch),
                 fmt::format("acks=all answered by the leader of epoch {}", replica.epoch),
-                {ghost.leaders.at(ghost.latest_epoch).said_at});
+                {elected});
     }
 }
 

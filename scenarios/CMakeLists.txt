@@ -2,8 +2,6 @@ assize_library(
   scenarios
   HEADERS
   cli/exit_code.h
-  cli/input_file.h
-  cli/output_file.h
   event_kinds.h
   fault.h
   near_miss.h
@@ -11,8 +9,6 @@ assize_library(
   scenario.h
   topic_plan.h
   SOURCES
-  cli/input_file.cpp
-  cli/output_file.cpp
   event_kinds.cpp
   fault.cpp
   near_miss.cpp
@@ -33,3 +29,4 @@ add_subdirectory(cli)
 add_subdirectory(file)
 add_subdirectory(hunt)
 add_subdirectory(run)
+add_subdirectory(system)

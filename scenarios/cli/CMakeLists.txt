@@ -66,7 +66,6 @@ add_library(
   seed.cpp
   show.cpp
   shrink.cpp
-  subprocess.cpp
   summary.cpp
   timeline.cpp
   timeline_files.cpp

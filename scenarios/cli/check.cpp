@@ -10,8 +10,8 @@
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/complain.h"
 #include "scenarios/cli/history_report.h"
-#include "scenarios/cli/input_file.h"
 #include "scenarios/near_miss.h"
+#include "scenarios/system/input_file.h"
 
 namespace assize::scenarios {
 

@@ -1,4 +1,4 @@
-#include "scenarios/hunt/corpus.h"
+#include "scenarios/hunt/results/corpus.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -15,8 +15,8 @@
 #include "scenarios/cli/failing_plan.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/progress.h"
-#include "scenarios/hunt/plan_comment.h"
-#include "scenarios/hunt/run_plans.h"
+#include "scenarios/hunt/results/plan_comment.h"
+#include "scenarios/hunt/workers/run_plans.h"
 #include "scenarios/near_miss.h"
 
 namespace assize::scenarios {

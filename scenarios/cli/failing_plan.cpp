@@ -10,7 +10,7 @@
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/run_folder.h"
 #include "scenarios/file/plan_file.h"
-#include "scenarios/hunt/run_plans.h"
+#include "scenarios/hunt/workers/run_plans.h"
 
 namespace assize::scenarios {
 

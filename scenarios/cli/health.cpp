@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "scenarios/cli/build_info.h"
-#include "scenarios/cli/subprocess.h"
+#include "scenarios/system/subprocess.h"
 
 namespace assize::scenarios {
 

@@ -22,6 +22,7 @@
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/progress.h"
 #include "scenarios/cli/seed.h"
+#include "scenarios/system/subprocess.h"
 
 namespace assize::scenarios {
 

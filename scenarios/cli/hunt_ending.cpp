@@ -14,8 +14,8 @@
 #include "scenarios/cli/color.h"
 #include "scenarios/cli/complain.h"
 #include "scenarios/cli/hunt_report.h"
-#include "scenarios/hunt/hunt_json.h"
 #include "scenarios/hunt/probes.h"
+#include "scenarios/hunt/results/hunt_json.h"
 
 namespace assize::scenarios {
 

@@ -2,7 +2,7 @@
 
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/exit_code.h"
-#include "scenarios/hunt/hunt_result.h"
+#include "scenarios/hunt/results/hunt_result.h"
 
 namespace assize::scenarios {
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/hunt/hunt_result.h"
-#include "scenarios/hunt/junit.h"
+#include "scenarios/hunt/results/hunt_result.h"
+#include "scenarios/hunt/results/junit.h"
 
 namespace assize::scenarios {
 

@@ -9,7 +9,7 @@
 #include "scenarios/file/plan_file.h"
 #include "scenarios/file/plan_of.h"
 #include "scenarios/file/read_scenario.h"
-#include "scenarios/hunt/swarm.h"
+#include "scenarios/hunt/swarm/swarm.h"
 
 namespace assize::scenarios {
 

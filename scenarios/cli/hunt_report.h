@@ -3,7 +3,7 @@
 #include <string>
 
 #include "reports/terminal.h"
-#include "scenarios/hunt/hunt_result.h"
+#include "scenarios/hunt/results/hunt_result.h"
 
 namespace assize::scenarios {
 

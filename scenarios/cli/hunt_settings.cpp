@@ -11,10 +11,10 @@
 #include "scenarios/cli/hunt_ending.h"
 #include "scenarios/cli/hunt_plans.h"
 #include "scenarios/cli/seed.h"
-#include "scenarios/cli/subprocess.h"
 #include "scenarios/cli/variant_name.h"
 #include "scenarios/file/units.h"
 #include "scenarios/run/stopwatch.h"
+#include "scenarios/system/subprocess.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {

@@ -7,7 +7,7 @@
 
 #include "reports/trace_reader.h"
 #include "reports/verdict_json.h"
-#include "scenarios/cli/input_file.h"
+#include "scenarios/system/input_file.h"
 
 namespace assize::scenarios {
 

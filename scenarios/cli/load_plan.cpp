@@ -2,15 +2,15 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <utility>
 
-#include "scenarios/cli/input_file.h"
 #include "scenarios/cli/seed.h"
 #include "scenarios/file/plan_file.h"
 #include "scenarios/file/plan_of.h"
 #include "scenarios/file/read_scenario.h"
-#include "scenarios/hunt/swarm.h"
+#include "scenarios/hunt/swarm/swarm.h"
+#include "scenarios/system/input_file.h"
+#include "scenarios/system/subprocess.h"
 
 namespace assize::scenarios {
 
@@ -21,18 +21,6 @@ LoadError bad_input(std::string why) {
 }
 
 }  // namespace
-
-std::string for_shell(const std::string& word) {
-    constexpr std::string_view kPlain = "+-./:=@_,";
-    const bool is_plain = std::ranges::all_of(word, [&](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               kPlain.find(c) != std::string_view::npos;
-    });
-    if (is_plain && !word.empty()) return word;
-    std::string quoted = "'";
-    for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return quoted + "'";
-}
 
 sim::Result<std::string, LoadError> read_text(const std::string& path) {
     auto text = read_whole_file(path);

@@ -40,9 +40,6 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice);
 /// unless others are given.
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice);
 
-/// Returns the word as a shell reads it: unchanged, or in single quotes.
-std::string for_shell(const std::string& word);
-
 /// Returns the command that creates this plan: "assize run scenarios/x.toml --seed 0x5eed41".
 std::string command_for(const PlanChoice& choice, std::uint64_t seed);
 

@@ -13,8 +13,8 @@
 #include "scenarios/cli/hunt_ending.h"
 #include "scenarios/cli/hunt_files.h"
 #include "scenarios/cli/load_plan.h"
-#include "scenarios/hunt/corpus.h"
-#include "scenarios/hunt/hunt_json.h"
+#include "scenarios/hunt/results/corpus.h"
+#include "scenarios/hunt/results/hunt_json.h"
 
 namespace assize::scenarios {
 

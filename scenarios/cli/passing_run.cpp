@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/cli/fault_story.h"
-#include "scenarios/hunt/plan_variations.h"
+#include "scenarios/hunt/why/plan_variations.h"
 
 namespace assize::scenarios {
 

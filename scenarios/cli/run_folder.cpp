@@ -4,7 +4,7 @@
 
 #include <system_error>
 
-#include "scenarios/cli/output_file.h"
+#include "scenarios/system/output_file.h"
 
 namespace assize::scenarios {
 

@@ -1,4 +1,4 @@
-#include "scenarios/hunt/shrink.h"
+#include "scenarios/hunt/shrink/shrink.h"
 
 #include <fmt/format.h>
 
@@ -12,10 +12,10 @@
 #include "scenarios/cli/cores.h"
 #include "scenarios/cli/failing_plan.h"
 #include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/output_file.h"
 #include "scenarios/cli/progress.h"
-#include "scenarios/hunt/plan_comment.h"
+#include "scenarios/hunt/results/plan_comment.h"
 #include "scenarios/run/stopwatch.h"
+#include "scenarios/system/output_file.h"
 
 namespace assize::scenarios {
 
@@ -36,10 +36,8 @@ public:
         : path_(std::move(path)), original_(original) {}
 
     void write(const Shrunk& shrunk) {
-        auto file = OutputFile::create(path_);
-        const auto written = file ? file->write(commented_plan(shrunk.plan, shrunk.failure,
-                                                               note_of(shrunk, original_)))
-                                  : sim::Result<void, std::string>(sim::Failure(file.error()));
+        const auto written = write_whole_file(
+            path_, commented_plan(shrunk.plan, shrunk.failure, note_of(shrunk, original_)));
         if (!written) error_ = written.error();
     }
     /// Returns the last error message, or an empty text.

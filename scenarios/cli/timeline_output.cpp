@@ -9,7 +9,7 @@
 
 #include "reports/drawing/draw.h"
 #include "reports/html/html_report.h"
-#include "scenarios/cli/output_file.h"
+#include "scenarios/system/output_file.h"
 
 namespace assize::scenarios {
 

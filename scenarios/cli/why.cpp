@@ -13,7 +13,7 @@
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/progress.h"
 #include "scenarios/cli/why_report.h"
-#include "scenarios/hunt/explanation.h"
+#include "scenarios/hunt/why/explanation.h"
 
 namespace assize::scenarios {
 

@@ -4,7 +4,7 @@
 
 #include "checkers/verdict.h"
 #include "scenarios/cli/examined_run.h"
-#include "scenarios/hunt/explanation.h"
+#include "scenarios/hunt/why/explanation.h"
 
 namespace assize::scenarios {
 

@@ -3,65 +3,45 @@ assize_sources(
   scenarios
   HEADERS
   attempt.h
-  choices.h
-  corpus.h
   crash_failure.h
-  dangling.h
-  draws.h
-  explanation.h
-  failure_json.h
-  features.h
-  findings.h
-  futures.h
   hunt.h
-  hunt_json.h
-  hunt_result.h
-  junit.h
-  needed_faults.h
   outcome.h
-  outcome_record.h
-  owned_descriptor.h
-  parts.h
-  plan_comment.h
-  plan_variations.h
   probes.h
   probes/past.h
   probes/rule.h
-  run_plans.h
+  results/corpus.h
+  results/failure_json.h
+  results/findings.h
+  results/hunt_json.h
+  results/hunt_result.h
+  results/junit.h
+  results/plan_comment.h
   shard.h
-  shrink.h
-  simplify.h
-  swarm.h
+  shrink/choices.h
+  shrink/dangling.h
+  shrink/needed_faults.h
+  shrink/parts.h
+  shrink/shrink.h
+  shrink/simplify.h
+  shrink/trials.h
+  swarm/draws.h
   swarm/episode.h
-  trials.h
+  swarm/features.h
+  swarm/swarm.h
+  why/explanation.h
+  why/futures.h
+  why/plan_variations.h
   witness_shape.h
-  worker_main.h
-  worker_process.h
-  workers.h
+  workers/outcome_record.h
+  workers/owned_descriptor.h
+  workers/run_plans.h
+  workers/worker_main.h
+  workers/worker_process.h
+  workers/workers.h
   SOURCES
   attempt.cpp
-  choices.cpp
-  corpus.cpp
   crash_failure.cpp
-  dangling.cpp
-  draw_cluster.cpp
-  draw_faults.cpp
-  draw_from_scenario.cpp
-  draw_schedule.cpp
-  draw_workload.cpp
-  explanation.cpp
-  failure_json.cpp
-  findings.cpp
-  futures.cpp
   hunt.cpp
-  hunt_json.cpp
-  hunt_result.cpp
-  junit.cpp
-  needed_faults.cpp
-  outcome_record.cpp
-  parts.cpp
-  plan_comment.cpp
-  plan_variations.cpp
   probes.cpp
   probes/clients.cpp
   probes/controller.cpp
@@ -70,20 +50,40 @@ assize_sources(
   probes/past.cpp
   probes/replication.cpp
   probes/transactions.cpp
-  run_plans.cpp
+  results/corpus.cpp
+  results/failure_json.cpp
+  results/findings.cpp
+  results/hunt_json.cpp
+  results/hunt_result.cpp
+  results/junit.cpp
+  results/plan_comment.cpp
   shard.cpp
-  shrink.cpp
-  simplify.cpp
-  simplify_clients.cpp
-  simplify_cluster.cpp
-  simplify_faults.cpp
-  simplify_time.cpp
-  swarm.cpp
+  shrink/choices.cpp
+  shrink/dangling.cpp
+  shrink/needed_faults.cpp
+  shrink/parts.cpp
+  shrink/shrink.cpp
+  shrink/simplify.cpp
+  shrink/simplify_clients.cpp
+  shrink/simplify_cluster.cpp
+  shrink/simplify_faults.cpp
+  shrink/simplify_time.cpp
+  shrink/trials.cpp
   swarm/client_episodes.cpp
   swarm/cluster_episodes.cpp
+  swarm/draw_cluster.cpp
+  swarm/draw_faults.cpp
+  swarm/draw_from_scenario.cpp
+  swarm/draw_schedule.cpp
+  swarm/draw_workload.cpp
   swarm/episode.cpp
-  trials.cpp
+  swarm/swarm.cpp
+  why/explanation.cpp
+  why/futures.cpp
+  why/plan_variations.cpp
   witness_shape.cpp
-  worker_main.cpp
-  worker_process.cpp
-  workers.cpp)
+  workers/outcome_record.cpp
+  workers/run_plans.cpp
+  workers/worker_main.cpp
+  workers/worker_process.cpp
+  workers/workers.cpp)

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/hunt/hunt_result.h"
+#include "scenarios/hunt/results/hunt_result.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {

@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
-#include "scenarios/hunt/findings.h"
-#include "scenarios/hunt/workers.h"
+#include "scenarios/hunt/results/findings.h"
+#include "scenarios/hunt/workers/workers.h"
 #include "scenarios/run/stopwatch.h"
 
 namespace assize::scenarios {

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "scenarios/hunt/attempt.h"
-#include "scenarios/hunt/corpus.h"
-#include "scenarios/hunt/hunt_result.h"
+#include "scenarios/hunt/results/corpus.h"
+#include "scenarios/hunt/results/hunt_result.h"
 #include "scenarios/hunt/shard.h"
-#include "scenarios/hunt/shrink.h"
+#include "scenarios/hunt/shrink/shrink.h"
 #include "scenarios/plan.h"
 
 namespace assize::scenarios {

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "scenarios/hunt/swarm.h"
-#include "scenarios/hunt/workers.h"
+#include "scenarios/hunt/swarm/swarm.h"
+#include "scenarios/hunt/workers/workers.h"
 #include "scenarios/run/stopwatch.h"
 #include "tests/bench/reports.h"
 

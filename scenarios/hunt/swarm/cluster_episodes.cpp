@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/hunt/features.h"
 #include "scenarios/hunt/swarm/episode.h"
+#include "scenarios/hunt/swarm/features.h"
 
 namespace assize::scenarios::episodes {
 

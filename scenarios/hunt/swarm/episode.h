@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/hunt/draws.h"
+#include "scenarios/hunt/swarm/draws.h"
 #include "scenarios/scenario.h"
 
 namespace assize::scenarios {

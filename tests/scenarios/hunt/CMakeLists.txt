@@ -4,19 +4,19 @@ assize_test(
   SOURCES
   ../file/arbitrary_plan.cpp
   ../run/plans.cpp
-  corpus_test.cpp
-  dangling_test.cpp
-  explanation_test.cpp
-  hunt_files_test.cpp
   hunt_test.cpp
   kept_failures_test.cpp
-  outcome_record_test.cpp
   probes_test.cpp
+  results/corpus_test.cpp
+  results/hunt_files_test.cpp
   shard_test.cpp
-  shrink_test.cpp
-  shrinkable_plan.cpp
-  swarm_test.cpp
-  workers_test.cpp
+  shrink/dangling_test.cpp
+  shrink/shrink_test.cpp
+  shrink/shrinkable_plan.cpp
+  swarm/swarm_test.cpp
+  why/explanation_test.cpp
+  workers/outcome_record_test.cpp
+  workers/workers_test.cpp
   DEPENDS
   assize::scenarios)
 target_compile_definitions(scenarios_hunt_test

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <ostream>
 
-#include "scenarios/hunt/swarm.h"
+#include "scenarios/hunt/swarm/swarm.h"
 #include "scenarios/plan.h"
 
 namespace assize::scenarios {
@@ -20,7 +20,7 @@ inline void showValue(const Plan& plan, std::ostream& out) {
 namespace rc {
 
 /// Generates the plans of the default hunt. RapidCheck does not shrink them, because the plan of a
-/// smaller seed is not simpler: see scenarios/hunt/shrink.h.
+/// smaller seed is not simpler: see scenarios/hunt/shrink/shrink.h.
 template <>
 struct Arbitrary<assize::scenarios::Plan> {
     static Gen<assize::scenarios::Plan> arbitrary() {

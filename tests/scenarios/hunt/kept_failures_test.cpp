@@ -5,7 +5,7 @@
 #include <string>
 
 #include "scenarios/hunt/attempt.h"
-#include "scenarios/hunt/corpus.h"
+#include "scenarios/hunt/results/corpus.h"
 
 namespace assize::scenarios {
 namespace {

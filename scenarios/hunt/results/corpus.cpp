@@ -1,0 +1,129 @@
+#include "scenarios/hunt/results/corpus.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "scenarios/file/plan_file.h"
+#include "scenarios/file/properties.h"
+#include "scenarios/hunt/results/plan_comment.h"
+#include "scenarios/system/input_file.h"
+#include "scenarios/system/output_file.h"
+
+namespace assize::scenarios {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// Line of the comment in the file of a failure that was fixed.
+constexpr std::string_view kFixed = "# fixed\n";
+
+sim::Result<KeptFailure, std::string> read_kept(const std::string& path) {
+    const auto text = read_whole_file(path);
+    if (!text) return sim::Failure(text.error());
+    const std::string comment = comment_at_top(*text);
+    auto failure = read_failure(comment);
+    if (!failure) {
+        return sim::Failure(fmt::format(
+            "{}: the comment at the top does not say which failure this is; see assize corpus add",
+            path));
+    }
+    KeptFailure kept{.path = path,
+                     .plan = {},
+                     .failure = std::move(*failure),
+                     .is_marked_fixed = comment.find(kFixed) != std::string::npos};
+    if (auto plan = read_plan(*text, path)) {
+        kept.plan = std::move(*plan);
+    } else {
+        kept.error = to_string(plan.error());
+    }
+    return kept;
+}
+
+/// Returns false for failures that are no violation of a property, such as crashes.
+bool can_be_expected(const Failure& failure) {
+    const std::vector<std::string>& names = file::property_names();
+    return std::ranges::find(names, failure.property) != names.end();
+}
+
+std::vector<std::string> plan_files_in(const std::string& folder) {
+    std::vector<std::string> paths;
+    std::error_code ignored;
+    for (auto it = fs::recursive_directory_iterator(folder, ignored);
+         it != fs::recursive_directory_iterator(); it.increment(ignored)) {
+        if (it->path().extension() == ".toml") paths.push_back(it->path().string());
+    }
+    std::ranges::sort(paths);
+    return paths;
+}
+
+}  // namespace
+
+std::string place_in_corpus(const Failure& failure) {
+    return fmt::format("{}/{}.toml", failure.property, failure.signature);
+}
+
+bool KeptFailure::is_open() const {
+    if (is_marked_fixed) return false;
+    if (!can_be_expected(failure)) return true;
+    const auto expected = plan.expect.find(failure.property);
+    return expected != plan.expect.end() && expected->second == checkers::Status::kViolated;
+}
+
+sim::Result<std::vector<KeptFailure>, std::string> read_corpus(const std::string& folder) {
+    std::vector<KeptFailure> corpus;
+    for (const std::string& path : plan_files_in(folder)) {
+        auto kept = read_kept(path);
+        if (!kept) return sim::Failure(kept.error());
+        corpus.push_back(std::move(*kept));
+    }
+    return corpus;
+}
+
+sim::Result<std::string, std::string> keep(const std::string& folder, const Plan& plan,
+                                           const Failure& failure, const std::string& note) {
+    const fs::path path = fs::path(folder) / place_in_corpus(failure);
+    Plan open = plan;
+    if (can_be_expected(failure)) open.expect[failure.property] = checkers::Status::kViolated;
+    if (auto written = write_whole_file(path, commented_plan(open, failure, note)); !written) {
+        return sim::Failure(written.error());
+    }
+    return path.string();
+}
+
+sim::Result<void, std::string> mark_fixed(const KeptFailure& kept) {
+    const auto text = read_whole_file(kept.path);
+    if (!text) return sim::Failure(text.error());
+    Plan plan = kept.plan;
+    plan.expect.erase(kept.failure.property);
+    return write_whole_file(kept.path, fmt::format("{}{}\n{}", comment_at_top(*text), kFixed,
+                                                   to_toml(plan, Defaults::kOmitted)));
+}
+
+std::string_view to_string(Standing standing) {
+    switch (standing) {
+        case Standing::kStillFails: return "still fails";
+        case Standing::kFixed: return "fixed";
+        case Standing::kStillHolds: return "still holds";
+        case Standing::kFailsAgain: return "fails again";
+        case Standing::kFailsAnew: return "fails in another way";
+        case Standing::kStale: return "stale";
+    }
+    return "";
+}
+
+Standing standing_of(const KeptFailure& kept, const Outcome& outcome) {
+    if (!kept.error.empty() || outcome.ending == Outcome::Ending::kNoVerdict)
+        return Standing::kStale;
+    const bool fails = !outcome.failures.empty();
+    if (!kept.is_open()) return fails ? Standing::kFailsAgain : Standing::kStillHolds;
+    if (!fails) return Standing::kFixed;
+    const auto same =
+        std::ranges::find(outcome.failures, kept.failure.signature, &Failure::signature);
+    return same == outcome.failures.end() ? Standing::kFailsAnew : Standing::kStillFails;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,161 @@
+#include "scenarios/hunt/results/findings.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/hunt/results/plan_comment.h"
+#include "sim/running_hash.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+void add_seed(FailureKind& kind, std::uint64_t seed) {
+    ++kind.runs;
+    const auto at = std::ranges::lower_bound(kind.seeds, seed);
+    if (at != kind.seeds.end() && *at == seed) return;
+    kind.seeds.insert(at, seed);
+    if (kind.seeds.size() > kSeedsOfKind) kind.seeds.pop_back();
+}
+
+/// Hashes are combined with XOR, so that the order in which runs end does not matter.
+std::uint64_t hash_of_run(std::uint64_t seed, std::uint64_t trace_hash) {
+    sim::RunningHash hash;
+    hash.add(seed);
+    hash.add(trace_hash);
+    return hash.value();
+}
+
+Failure difference(const Outcome& first, const Outcome& second) {
+    return {
+        .property = kDeterminismProperty,
+        .signature = kDeterminismProperty,
+        .summary = "two runs of the same plan differ",
+        .expected = fmt::format("trace {:016x}, {}", first.trace_hash, to_string(first.ending)),
+        .observed = fmt::format("trace {:016x}, {}", second.trace_hash, to_string(second.ending))};
+}
+
+}  // namespace
+
+Findings::Findings(const HuntOptions& options) : options_(options) {
+    result_.seed = options.seed;
+}
+
+void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
+    ++result_.runs;
+    ++result_.endings[std::string(to_string(outcome.ending))];
+    result_.trace_hash ^= hash_of_run(seed, outcome.trace_hash);
+    result_.events += static_cast<std::int64_t>(outcome.stats.events);
+    result_.virtual_time += outcome.stats.virtual_time;
+    for (const std::string& probe : outcome.probes) {
+        if (++result_.probes[probe] == 1) result_.last_new_run = result_.runs;
+    }
+    if (outcome.failures.empty()) {
+        if (outcome.ending != Outcome::Ending::kHeld) add_open(seed, outcome);
+        return;
+    }
+    const Failure& failure = outcome.failures.front();
+    FailureKind* kind = find_kind(result_.kinds, failure);
+    if (!kind) kind = &add_kind(failure, options_.source.plan(seed), outcome);
+    const auto shortest = shortest_.find(failure.signature);
+    if (shortest != shortest_.end() && outcome.stats.events < shortest->second.events) {
+        shortest->second = {options_.source.plan(seed), outcome.stats.events};
+    }
+    if (kind->scenario.empty()) kind->scenario = options_.source.file(seed);
+    add_seed(*kind, seed);
+    if (kind->runs == 1) report();
+}
+
+void Findings::add_open(std::uint64_t seed, const Outcome& outcome) {
+    const std::string reason = outcome.why.substr(0, outcome.why.find(": "));
+    OpenRuns& open = result_.open[fmt::format("{}: {}", to_string(outcome.ending), reason)];
+    if (++open.runs == 1) {
+        open.seed = seed;
+        open.why = outcome.why;
+    }
+}
+
+void Findings::add_replayed(const KeptFailure& kept, const Outcome& outcome) {
+    ++result_.replayed;
+    ++result_.corpus[std::string(to_string(standing_of(kept, outcome)))];
+    if (outcome.failures.empty()) return;
+    const auto recorded =
+        std::ranges::find(outcome.failures, kept.failure.signature, &Failure::signature);
+    const bool is_recorded = recorded != outcome.failures.end();
+    const Failure& failure = is_recorded ? *recorded : outcome.failures.front();
+    if (find_kind(result_.kinds, failure)) return;
+    if (!is_recorded) {
+        add_kind(failure, kept.plan, outcome);
+        report();
+        return;
+    }
+    result_.kinds.push_back({.failure = failure,
+                             .trace_hash = outcome.trace_hash,
+                             .reproduce = "assize replay " + kept.path,
+                             .plan_file = kept.path,
+                             .was_known = true,
+                             .faults = kept.plan.faults.size(),
+                             .faults_found = kept.plan.faults.size()});
+}
+
+void Findings::add_difference(const Plan& plan, const Outcome& first, const Outcome& second) {
+    const Failure failure = difference(first, second);
+    FailureKind* kind = find_kind(result_.kinds, failure);
+    if (!kind) kind = &add_kind(failure, plan, first);
+    add_seed(*kind, plan.seed);
+    if (kind->runs == 1) report();
+}
+
+void Findings::report() const {
+    if (options_.on_new_kind) options_.on_new_kind(result_);
+}
+
+/// Keeps the plan in the corpus at once: the hunt can end at any time.
+FailureKind& Findings::add_kind(const Failure& failure, const Plan& plan, const Outcome& outcome) {
+    FailureKind& kind =
+        result_.kinds.emplace_back(FailureKind{.failure = failure,
+                                               .trace_hash = outcome.trace_hash,
+                                               .reproduce = options_.source.reproduce(plan.seed),
+                                               .faults = plan.faults.size(),
+                                               .faults_found = plan.faults.size()});
+    for (const Failure& other : outcome.failures) {
+        if (other.property != failure.property) kind.also.push_back(other.property);
+    }
+    result_.last_new_run = result_.runs;
+    shortest_.emplace(failure.signature, FailedRun{plan, outcome.stats.events});
+    keep_plan(kind, plan, origin_of(kind));
+    return kind;
+}
+
+std::string Findings::origin_of(const FailureKind& kind) const {
+    return fmt::format("found by assize {} with: {}", options_.git, kind.reproduce);
+}
+
+/// A failure that cannot be written is not lost: the result has its seed.
+void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string& note) {
+    if (kind.failure.signature.ends_with(kNotAsExpected)) return;  // The scenario has it all.
+    const auto kept = keep(options_.keep_in, plan, kind.failure, note);
+    if (kept) {
+        kind.plan_file = *kept;
+    } else {
+        result_.errors.push_back(kept.error());
+    }
+}
+
+void Findings::add_shrunk(std::size_t index, const Shrunk& shrunk) {
+    FailureKind& kind = result_.kinds.at(index);
+    const Plan& original = plan_of(kind);
+    kind.faults_found = original.faults.size();
+    kind.failure = shrunk.failure;
+    kind.faults = shrunk.plan.faults.size();
+    kind.shrink_runs = shrunk.tries;
+    keep_plan(kind, shrunk.plan, origin_of(kind) + "\n" + note_of(shrunk, original));
+    report();
+}
+
+std::int64_t Findings::new_kinds() const {
+    return std::ranges::count(result_.kinds, false, &FailureKind::was_known);
+}
+
+}  // namespace assize::scenarios

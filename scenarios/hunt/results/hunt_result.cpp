@@ -1,0 +1,62 @@
+#include "scenarios/hunt/results/hunt_result.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace assize::scenarios {
+
+namespace {
+
+void add_counts(std::map<std::string, std::int64_t>& into,
+                const std::map<std::string, std::int64_t>& more) {
+    for (const auto& [name, count] : more) into[name] += count;
+}
+
+void merge_kind(FailureKind& into, const FailureKind& other) {
+    FailureKind merged = other.faults < into.faults ? other : into;
+    merged.runs = into.runs + other.runs;
+    merged.was_known = into.was_known || other.was_known;
+    merged.seeds.clear();
+    std::ranges::set_union(into.seeds, other.seeds, std::back_inserter(merged.seeds));
+    if (merged.seeds.size() > kSeedsOfKind) merged.seeds.resize(kSeedsOfKind);
+    into = std::move(merged);
+}
+
+}  // namespace
+
+FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure) {
+    const auto found = std::ranges::find_if(kinds, [&](const FailureKind& each) {
+        return each.failure.signature == failure.signature;
+    });
+    return found == kinds.end() ? nullptr : &*found;
+}
+
+void merge(HuntResult& into, const HuntResult& part) {
+    into.runs += part.runs;
+    into.replayed += part.replayed;
+    into.repeated += part.repeated;
+    add_counts(into.endings, part.endings);
+    add_counts(into.corpus, part.corpus);
+    add_counts(into.probes, part.probes);
+    for (const auto& [reason, open] : part.open) {
+        OpenRuns& known = into.open[reason];
+        if (known.runs == 0) known = {.seed = open.seed, .why = open.why};
+        known.runs += open.runs;
+    }
+    for (const FailureKind& kind : part.kinds) {
+        if (FailureKind* known = find_kind(into.kinds, kind.failure)) {
+            merge_kind(*known, kind);
+        } else {
+            into.kinds.push_back(kind);
+        }
+    }
+    into.trace_hash ^= part.trace_hash;
+    into.events += part.events;
+    into.virtual_time += part.virtual_time;
+    into.wall_ns = std::max(into.wall_ns, part.wall_ns);
+    std::ranges::copy(part.errors, std::back_inserter(into.errors));
+    into.interrupted = into.interrupted || part.interrupted;
+}
+
+}  // namespace assize::scenarios

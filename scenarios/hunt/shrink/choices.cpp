@@ -1,0 +1,84 @@
+#include "scenarios/hunt/shrink/choices.h"
+
+#include <fmt/format.h>
+
+#include <memory>
+#include <sstream>
+#include <string_view>
+
+#include "model/facts/controller.h"
+#include "model/facts/trial.h"
+#include "scenarios/run/run.h"
+#include "scenarios/run/world.h"
+#include "sim/trace.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+std::vector<std::string> words_in(const std::string& text) {
+    std::istringstream stream(text);
+    std::vector<std::string> words;
+    for (std::string word; stream >> word;) words.push_back(word);
+    return words;
+}
+
+/// Returns the sides of "cut {broker-1} | {broker-2 broker-3}". A fault without braces has one
+/// side.
+std::vector<std::vector<std::string>> sides_of(const model::FaultBegan& fault) {
+    std::vector<std::vector<std::string>> sides;
+    std::size_t end = 0;
+    for (std::size_t open = 0; (open = fault.what.find('{', end)) != std::string::npos;) {
+        end = fault.what.find('}', open);
+        if (end == std::string::npos) break;
+        sides.push_back(words_in(fault.what.substr(open + 1, end - open - 1)));
+    }
+    if (sides.empty()) sides.push_back(words_in(fault.targets));
+    return sides;
+}
+
+class ChoiceRecorder final : public sim::TraceSubscriber {
+public:
+    ChoiceRecorder(sim::Trace& trace, Choices& choices) : trace_(trace), choices_(choices) {
+        trace_.subscribe(*this);
+    }
+    ~ChoiceRecorder() override { trace_.unsubscribe(*this); }
+    ChoiceRecorder(const ChoiceRecorder&) = delete;
+    ChoiceRecorder& operator=(const ChoiceRecorder&) = delete;
+
+    void on_event(const sim::Event& event) override {
+        if (const auto* phase = event.as<model::PhaseBegan>()) {
+            if (phase->phase == model::Phase::kFaults) begun_ = event.at;
+        } else if (const auto* fault = event.as<model::FaultBegan>()) {
+            choices_.faults.emplace(
+                static_cast<std::size_t>(fault->fault),
+                Choices::BegunFault{.at = event.at - begun_, .sides = sides_of(*fault)});
+        } else if (const auto* send = event.as<model::SendEnded>()) {
+            const auto partition = parse_partition(send->partition);
+            if (!partition || !event.emitter) return;
+            const std::string producer(trace_.name(event.emitter->process));
+            choices_.partitions.emplace(std::pair{producer, send->send}, partition->partition);
+        } else if (const auto* changed = event.as<model::PartitionChanged>()) {
+            choices_.replicas.emplace(fmt::format("{}-{}", changed->topic, changed->partition),
+                                      changed->replicas);
+        }
+    }
+
+private:
+    sim::Trace& trace_;
+    Choices& choices_;
+    sim::Instant begun_ = sim::Instant::origin();
+};
+
+}  // namespace
+
+Choices choices_of(const Plan& plan) {
+    Choices choices;
+    RunOptions options;
+    options.observers.push_back(
+        [&](sim::Trace& trace) { return std::make_unique<ChoiceRecorder>(trace, choices); });
+    run(plan, options);
+    return choices;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,202 @@
+#include "scenarios/hunt/shrink/dangling.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "model/metadata/topic_name.h"
+#include "scenarios/file/target_text.h"
+#include "scenarios/run/world.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// The names that a plan defines.
+class Defined {
+public:
+    explicit Defined(const Plan& plan)
+        : plan_(plan), topics_(topics_ever(plan.topics, plan.faults)) {}
+
+    bool has_broker(std::int32_t id) const {
+        return std::ranges::any_of(plan_.cluster.nodes, [id](const model::NodeConfig& node) {
+            return node.is_broker() && node.id.value() == id;
+        });
+    }
+    bool has_topic(const std::string& name) const {
+        return std::ranges::find(topics_, name, &TopicPlan::name) != topics_.end();
+    }
+    bool has_partition(const std::string& topic, std::int32_t partition) const {
+        if (model::metadata::is_internal_topic(topic)) return true;  // The cluster creates it.
+        const auto found = std::ranges::find(topics_, topic, &TopicPlan::name);
+        return found != topics_.end() && partition < found->partitions;
+    }
+    bool has_partition(const std::string& text) const {
+        const auto partition = parse_partition(text);
+        return partition && has_partition(partition->topic, partition->partition);
+    }
+    bool has_group(const std::string& name) const { return !names_of_members(plan_, name).empty(); }
+    bool has_transactional_id(const std::string& id) const {
+        const auto is_it = [&](const ProducerPlan& each) {
+            return each.transactions && each.transactions->transactional_id == id;
+        };
+        if (std::ranges::any_of(plan_.producers, is_it)) return true;
+        return std::ranges::any_of(plan_.pipelines, [&](const PipelinePlan& pipeline) {
+            const std::vector<WorkerPlan> workers = workers_of(pipeline);
+            return std::ranges::find(workers, id, &WorkerPlan::transactional_id) != workers.end();
+        });
+    }
+    bool has(const Target& target) const;
+
+private:
+    bool has_process(const std::string& name) const;
+    bool has_clients() const {
+        return !plan_.producers.empty() || !plan_.consumers.empty() || !plan_.pipelines.empty();
+    }
+
+    const Plan& plan_;
+    const std::vector<TopicPlan> topics_;
+};
+
+bool Defined::has_process(const std::string& name) const {
+    const auto is_it = [&](const auto& each) { return each.name == name; };
+    return std::ranges::any_of(plan_.cluster.nodes,
+                               [&](const auto& node) { return node.name() == name; }) ||
+           std::ranges::any_of(plan_.producers, is_it) ||
+           std::ranges::any_of(plan_.consumers, is_it) ||
+           std::ranges::any_of(plan_.pipelines, [&](const PipelinePlan& pipeline) {
+               return std::ranges::any_of(workers_of(pipeline), is_it);
+           });
+}
+
+bool Defined::has(const Target& target) const {
+    using Kind = file::TargetText::Kind;
+    const auto text = file::parse_target(target);
+    if (!text) return false;
+    if (text->partition) {
+        return has_partition(text->partition->topic, text->partition->partition);
+    }
+    switch (text->kind) {
+        case Kind::kName: return has_process(text->name);
+        case Kind::kClients: return has_clients();
+        case Kind::kCoordinator: return has_group(text->name) || has_transactional_id(text->name);
+        case Kind::kMember: return text->nth < std::ssize(names_of_members(plan_, text->name));
+        default: return true;
+    }
+}
+
+/// Removes what is not defined from a fault. Returns false if the rest makes no sense.
+class FaultFitter {
+public:
+    explicit FaultFitter(const Defined& defined) : defined_(defined) {}
+
+    template <class Fault>
+    bool operator()(Fault& fault) const {
+        if constexpr (requires { fault.target; }) {
+            if (!defined_.has(fault.target)) return false;
+        }
+        if constexpr (requires { fault.partition; }) return defined_.has_partition(fault.partition);
+        if constexpr (requires { fault.group; }) return defined_.has_group(fault.group);
+        if constexpr (requires { fault.from; }) return fit(fault.from) && fit(fault.to);
+        return true;
+    }
+    bool operator()(fault::Partition& fault) const {
+        std::erase_if(fault.groups, [this](auto& group) { return !fit(group) || group.empty(); });
+        return fault.groups.size() > 1;
+    }
+    bool operator()(fault::Ring& fault) const { return fit(fault.nodes); }
+    bool operator()(fault::Message& fault) const {
+        const std::optional<std::string>& id = fault.transactional_id;
+        return fit(fault.from) && fit(fault.to) && (!id || defined_.has_transactional_id(*id));
+    }
+    bool operator()(fault::Reassign& fault) const {
+        std::erase_if(fault.replicas, [this](auto id) { return !defined_.has_broker(id); });
+        return defined_.has_partition(fault.partition) && !fault.replicas.empty();
+    }
+    bool operator()(fault::CreateTopic&) const { return true; }
+    bool operator()(fault::DeleteTopic& fault) const { return defined_.has_topic(fault.topic); }
+    bool operator()(fault::AddPartitions& fault) const { return defined_.has_topic(fault.topic); }
+    bool operator()(fault::AlterTopic& fault) const { return defined_.has_topic(fault.topic); }
+    bool operator()(fault::AlterBrokers& fault) const {
+        return !fault.broker || defined_.has_broker(*fault.broker);
+    }
+
+private:
+    /// Returns false if all targets of a list are gone.
+    bool fit(std::vector<Target>& targets) const {
+        const bool was_empty = targets.empty();
+        std::erase_if(targets, [this](const Target& each) { return !defined_.has(each); });
+        return was_empty || !targets.empty();
+    }
+
+    const Defined& defined_;
+};
+
+bool fits(const EventPattern& pattern, const Defined& defined) {
+    if (pattern.by && !defined.has(*pattern.by)) return false;
+    const auto partition = pattern.partition ? parse_partition(*pattern.partition) : std::nullopt;
+    return !partition || defined.has_partition(partition->topic, partition->partition);
+}
+
+bool fit(FaultPlan& fault, const Defined& defined) {
+    if (auto* event = std::get_if<AtEvent>(&fault.begins)) {
+        if (!fits(event->when, defined)) return false;
+        if (event->before && !fits(*event->before, defined)) event->before.reset();
+    }
+    return std::visit(FaultFitter(defined), fault.action);
+}
+
+void fit_replicas(TopicPlan& topic, const Plan& plan, const Defined& defined) {
+    const auto brokers = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
+    topic.replication_factor =
+        std::min(topic.replication_factor, static_cast<std::int16_t>(brokers));
+    std::size_t fewest = topic.assignment.empty() ? 0 : topic.assignment.front().size();
+    for (std::vector<std::int32_t>& replicas : topic.assignment) {
+        std::erase_if(replicas, [&](std::int32_t id) { return !defined.has_broker(id); });
+        fewest = std::min(fewest, replicas.size());
+    }
+    if (fewest == 0) return topic.assignment.clear();
+    for (std::vector<std::int32_t>& replicas : topic.assignment) replicas.resize(fewest);
+    topic.replication_factor = static_cast<std::int16_t>(fewest);
+}
+
+void fit_clients(Plan& plan, const Defined& defined) {
+    const auto is_gone = [&](const std::string& topic) { return !defined.has_topic(topic); };
+    for (ProducerPlan& producer : plan.producers) {
+        std::erase_if(producer.sends, [&](const SendPlan& send) {
+            return !defined.has_partition(send.topic, send.partition.value_or(0));
+        });
+    }
+    std::erase_if(plan.consumers, [&](ConsumerPlan& consumer) {
+        std::erase_if(consumer.topics, is_gone);
+        return consumer.topics.empty() && !(consumer.membership && consumer.membership->pattern);
+    });
+    std::erase_if(plan.pipelines, [&](PipelinePlan& pipeline) {
+        std::erase_if(pipeline.from, is_gone);
+        return pipeline.from.empty() || is_gone(pipeline.to);
+    });
+}
+
+}  // namespace
+
+void drop_dangling(Plan& plan) {
+    // Each removed fault or client may have defined names of its own.
+    std::size_t left = 0;
+    do {
+        left = plan.faults.size() + plan.consumers.size() + plan.pipelines.size();
+        for (TopicPlan& topic : plan.topics) fit_replicas(topic, plan, Defined(plan));
+        {
+            const Defined defined(plan);
+            fit_clients(plan, defined);
+        }
+        const Plan before = plan;
+        const Defined defined(before);
+        std::erase_if(plan.faults, [&](FaultPlan& fault) { return !fit(fault, defined); });
+        std::erase_if(plan.phases.healing.core,
+                      [&](const Target& target) { return !defined.has(target); });
+    } while (plan.faults.size() + plan.consumers.size() + plan.pipelines.size() < left);
+}
+
+}  // namespace assize::scenarios

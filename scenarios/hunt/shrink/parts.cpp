@@ -1,0 +1,125 @@
+#include "scenarios/hunt/shrink/parts.h"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <vector>
+
+#include "scenarios/hunt/shrink/dangling.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+template <class T>
+void erase_range(std::vector<T>& list, std::size_t begin, std::size_t end) {
+    const auto at = [&](std::size_t i) {
+        return list.begin() + static_cast<std::ptrdiff_t>(std::min(i, list.size()));
+    };
+    list.erase(at(begin), at(end));
+}
+
+/// The elements of one list of the plan.
+template <auto member>
+constexpr Parts list_parts(std::string_view name) {
+    return {.name = name,
+            .count = [](const Plan& plan) { return (plan.*member).size(); },
+            .remove = [](Plan& plan, std::size_t begin,
+                         std::size_t end) { erase_range(plan.*member, begin, end); }};
+}
+
+// --- Records: the sends of all producers, one after the other.
+
+void remove_records(Plan& plan, std::size_t begin, std::size_t end) {
+    for (ProducerPlan& producer : plan.producers) {
+        const std::size_t size = producer.sends.size();
+        erase_range(producer.sends, std::min(begin, size), std::min(end, size));
+        begin -= std::min(begin, size);
+        end -= std::min(end, size);
+    }
+}
+
+// --- Nodes.
+
+template <bool (model::NodeConfig::*has_role)() const>
+constexpr Parts node_parts(std::string_view name) {
+    return {.name = name,
+            .count =
+                [](const Plan& plan) {
+                    return static_cast<std::size_t>(
+                        std::ranges::count_if(plan.cluster.nodes, has_role));
+                },
+            .remove =
+                [](Plan& plan, std::size_t begin, std::size_t end) {
+                    std::size_t number = 0;
+                    std::erase_if(plan.cluster.nodes, [&](const model::NodeConfig& node) {
+                        if (!(node.*has_role)()) return false;
+                        const std::size_t mine = number++;
+                        return mine >= begin && mine < end;
+                    });
+                }};
+}
+
+// --- Kafka's keys, wherever the plan sets them.
+
+void each_settings(Plan& plan, const std::function<void(model::config::Settings&)>& visit) {
+    visit(plan.cluster.settings);
+    for (model::NodeConfig& node : plan.cluster.nodes) visit(node.settings);
+    for (TopicPlan& topic : plan.topics) visit(topic.config);
+    for (ProducerPlan& producer : plan.producers) visit(producer.config);
+    for (ConsumerPlan& consumer : plan.consumers) visit(consumer.config);
+    for (PipelinePlan& pipeline : plan.pipelines) {
+        visit(pipeline.consumer_config);
+        visit(pipeline.producer_config);
+    }
+}
+
+std::size_t count_settings(const Plan& plan) {
+    std::size_t count = 0;
+    Plan copy = plan;
+    each_settings(copy, [&](const model::config::Settings& each) { count += each.size(); });
+    return count;
+}
+
+void remove_settings(Plan& plan, std::size_t begin, std::size_t end) {
+    std::size_t number = 0;
+    each_settings(plan, [&](model::config::Settings& settings) {
+        std::erase_if(settings, [&](const auto&) {
+            const std::size_t mine = number++;
+            return mine >= begin && mine < end;
+        });
+    });
+}
+
+constexpr std::array kAllParts{
+    list_parts<&Plan::faults>("faults"),
+    list_parts<&Plan::pipelines>("pipelines"),
+    list_parts<&Plan::consumers>("consumers"),
+    list_parts<&Plan::producers>("producers"),
+    list_parts<&Plan::topics>("topics"),
+    Parts{.name = "records", .count = count_records, .remove = remove_records},
+    node_parts<&model::NodeConfig::is_broker>("brokers"),
+    node_parts<&model::NodeConfig::is_controller>("controllers"),
+    Parts{.name = "settings", .count = count_settings, .remove = remove_settings},
+};
+
+}  // namespace
+
+std::size_t count_records(const Plan& plan) {
+    std::size_t count = 0;
+    for (const ProducerPlan& producer : plan.producers) count += producer.sends.size();
+    return count;
+}
+
+std::span<const Parts> all_parts() {
+    return kAllParts;
+}
+
+Plan without(const Plan& plan, const Parts& parts, std::size_t begin, std::size_t end) {
+    Plan smaller = plan;
+    parts.remove(smaller, begin, end);
+    drop_dangling(smaller);
+    return smaller;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,11 @@
+# Real files and other programs.
+assize_sources(
+  scenarios
+  HEADERS
+  input_file.h
+  output_file.h
+  subprocess.h
+  SOURCES
+  input_file.cpp
+  output_file.cpp
+  subprocess.cpp)

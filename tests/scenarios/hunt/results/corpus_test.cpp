@@ -1,0 +1,130 @@
+#include "scenarios/hunt/results/corpus.h"
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "scenarios/hunt/results/plan_comment.h"
+#include "tests/scenarios/run/plans.h"
+
+namespace assize::scenarios {
+namespace {
+
+namespace fs = std::filesystem;
+using namespace sim::literals;
+
+const Failure kLost{.property = "durability.acked-survives",
+                    .signature = "durability.acked-survives-0badcafe",
+                    .summary = "record 7 was lost",
+                    .expected = "orders-0@7",
+                    .observed = "nothing\nat all"};
+
+/// A folder that is removed after the test.
+class Corpus : public testing::Test {
+protected:
+    Corpus() { fs::remove_all(folder_); }
+    ~Corpus() override { fs::remove_all(folder_); }
+
+    std::string keep_lost(const std::string& note = {}) const {
+        const auto path = keep(folder_, small_plan(), kLost, note);
+        EXPECT_TRUE(path) << path.error();
+        return path ? *path : "";
+    }
+    KeptFailure only() const {
+        const auto corpus = read_corpus(folder_);
+        EXPECT_TRUE(corpus && corpus->size() == 1);
+        return corpus->at(0);
+    }
+
+    const std::string folder_ = testing::TempDir() + "corpus-" +
+                                testing::UnitTest::GetInstance()->current_test_info()->name();
+};
+
+TEST_F(Corpus, IsEmptyWithoutAFolder) {
+    const auto corpus = read_corpus(folder_);
+    ASSERT_TRUE(corpus);
+    EXPECT_TRUE(corpus->empty());
+}
+
+TEST_F(Corpus, GivesBackWhatWasKept) {
+    const std::string path = keep_lost("Found by a test.");
+    EXPECT_EQ(path, folder_ + "/durability.acked-survives/" + kLost.signature + ".toml");
+    const KeptFailure kept = only();
+    EXPECT_EQ(kept.path, path);
+    EXPECT_EQ(kept.failure.signature, kLost.signature);
+    EXPECT_EQ(kept.failure.observed, "nothing at all");
+    EXPECT_TRUE(kept.is_open());
+    Plan plan = small_plan();
+    plan.expect = {{kLost.property, checkers::Status::kViolated}};
+    EXPECT_EQ(kept.plan, plan);
+}
+
+TEST_F(Corpus, ReplacesAnOlderPlanOfTheSameFailure) {
+    keep_lost();
+    keep_lost();
+    EXPECT_EQ(read_corpus(folder_)->size(), 1u);
+}
+
+TEST_F(Corpus, KeepsCrashesWhichNoPlanCanExpect) {
+    ASSERT_TRUE(keep(folder_, small_plan(),
+                     {.property = "crash", .signature = "crash-1", .summary = "it crashed"}));
+    EXPECT_TRUE(only().is_open());
+    EXPECT_TRUE(only().plan.expect.empty());
+}
+
+TEST_F(Corpus, TurnsAFixedFailureIntoARegressionTest) {
+    keep_lost("A note.");
+    ASSERT_TRUE(mark_fixed(only()));
+    const KeptFailure kept = only();
+    EXPECT_FALSE(kept.is_open());
+    EXPECT_EQ(kept.plan, small_plan());
+    EXPECT_EQ(kept.failure.signature, kLost.signature);
+}
+
+TEST_F(Corpus, NamesAFileThatIsNoPlanOfACorpus) {
+    fs::create_directories(folder_);
+    std::ofstream(folder_ + "/x.toml") << "plan = 1\n";
+    const auto corpus = read_corpus(folder_);
+    ASSERT_FALSE(corpus);
+    EXPECT_NE(corpus.error().find("x.toml"), std::string::npos);
+}
+
+TEST_F(Corpus, CallsAPlanStaleThatCannotBeReadAnyMore) {
+    std::ofstream(keep_lost(), std::ios::app) << "\n[[fault]]\nat = \"1s\"\nmelt = \"broker-1\"\n";
+    EXPECT_EQ(standing_of(only(), {}), Standing::kStale);
+}
+
+TEST_F(Corpus, ComparesAnOutcomeWithWhatWasRecorded) {
+    keep_lost();
+    const Outcome held{.ending = Outcome::Ending::kHeld};
+    const Outcome same{.ending = Outcome::Ending::kViolated, .failures = {kLost}};
+    Outcome other = same;
+    other.failures[0].signature = "order.partition-1";
+
+    KeptFailure kept = only();
+    EXPECT_EQ(standing_of(kept, same), Standing::kStillFails);
+    EXPECT_EQ(standing_of(kept, other), Standing::kFailsAnew);
+    EXPECT_EQ(standing_of(kept, held), Standing::kFixed);
+    kept.is_marked_fixed = true;
+    EXPECT_EQ(standing_of(kept, held), Standing::kStillHolds);
+    EXPECT_EQ(standing_of(kept, same), Standing::kFailsAgain);
+}
+
+TEST(PlanComment, NamesTheNeededFaultsAndTheirTimes) {
+    Shrunk shrunk{.plan = small_plan(), .failure = kLost, .tries = 50};
+    shrunk.plan.faults = {fault_at(2_s, fault::Crash{"broker-1"})};
+    shrunk.needed = {{.fault = 0, .earliest = 1500_ms, .latest = 2700_ms}};
+    const std::string note = note_of(shrunk, small_plan());
+    EXPECT_NE(note.find("crash = \"broker-1\""), std::string::npos) << note;
+    EXPECT_NE(note.find("at 2s; also fails if it begins between 1.5s and 2.7s"), std::string::npos)
+        << note;
+}
+
+TEST(PlanComment, GivesBackTheNote) {
+    const std::string text = commented_plan(small_plan(), kLost, "One line.\n\nAnother.");
+    EXPECT_EQ(note_in(comment_at_top(text)), "One line.\n\nAnother.\n");
+}
+
+}  // namespace
+}  // namespace assize::scenarios

@@ -1,0 +1,64 @@
+#include "scenarios/hunt/shrink/shrink.h"
+
+#include <gtest/gtest.h>
+
+#include "scenarios/hunt/attempt.h"
+#include "tests/scenarios/run/plans.h"
+
+namespace assize::scenarios {
+namespace {
+
+using namespace sim::literals;
+
+/// A cluster that acknowledges records too early. The crash of the leader, after its followers were
+/// cut off, loses some; the other faults are harmless.
+Plan losing_plan() {
+    Plan plan = small_plan();
+    plan.cluster.variant = model::Variant::kAcknowledgeBeforeIsr;
+    plan.faults = {
+        fault_at(200_ms, fault::Pause{"consumer-1"}, 300_ms),
+        fault_at(700_ms, fault::Cut{.from = {"leader(orders-0)"}, .to = {"followers(orders-0)"}}),
+        fault_at(900_ms, fault::Pause{"controller-103"}, 200_ms),
+        fault_at(1100_ms, fault::Crash{"leader(orders-0)"}, 2_s),
+    };
+    return plan;
+}
+
+Shrunk shrink_losing_plan(int workers, std::function<void(const Shrunk&)> on_progress = {}) {
+    const Plan plan = losing_plan();
+    const Outcome outcome = attempt(plan);
+    EXPECT_FALSE(outcome.failures.empty());
+    if (outcome.failures.empty()) return {};
+    return shrink(plan, outcome.failures.front(),
+                  {.workers = workers, .on_progress = std::move(on_progress), .wall_seconds = 600});
+}
+
+TEST(Shrink, LeavesWhatTheFailureNeeds) {
+    std::size_t steps = 0;
+    const Shrunk shrunk = shrink_losing_plan(2, [&](const Shrunk&) { ++steps; });
+    EXPECT_GT(steps, 5u);
+    EXPECT_LE(shrunk.plan.faults.size(), 2u);
+    EXPECT_EQ(shrunk.needed.size(), shrunk.plan.faults.size());
+    EXPECT_LE(shrunk.plan.cluster.nodes.size(), 4u);
+    EXPECT_LT(shrunk.events, shrunk.events_at_first / 2);
+
+    const Outcome again = attempt(shrunk.plan);
+    ASSERT_FALSE(again.failures.empty());
+    EXPECT_EQ(again.failures.front(), shrunk.failure);
+
+    // The number of workers changes nothing.
+    const Shrunk alone = shrink_losing_plan(1);
+    EXPECT_EQ(alone.plan, shrunk.plan);
+    EXPECT_EQ(alone.tries, shrunk.tries);
+}
+
+TEST(Shrink, ReturnsTheOriginalPlanIfItIsInterruptedAtOnce) {
+    const Plan plan = losing_plan();
+    const Shrunk shrunk =
+        shrink(plan, {.property = "order.partition", .signature = "x", .summary = ""},
+               {.interrupted = [] { return true; }});
+    EXPECT_EQ(shrunk.plan, plan);
+}
+
+}  // namespace
+}  // namespace assize::scenarios

@@ -1,0 +1,123 @@
+// Random plans are possible and readable, and the unmodified model keeps its promises in them.
+//
+// Longer searches: $ASSIZE_SEEDS and $ASSIZE_SEED are the number of plans and the first seed,
+// $ASSIZE_VARIANT plants a bug (assize list variants) and stops at the first plan that finds it.
+
+#include "scenarios/hunt/swarm/swarm.h"
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
+
+#include <cstdlib>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/file/plan_file.h"
+#include "scenarios/file/plan_of.h"
+#include "scenarios/file/read_scenario.h"
+#include "scenarios/hunt/attempt.h"
+#include "tests/scenarios/hunt/any_plan.h"
+
+namespace assize::scenarios {
+namespace {
+
+constexpr std::uint64_t kPlansToRun = 10;
+
+std::uint64_t setting(const char* name, std::uint64_t otherwise) {
+    const char* value = std::getenv(name);
+    return value ? std::stoull(value) : otherwise;
+}
+
+RC_GTEST_PROP(Swarm, PlansCanBeWrittenAndReadAgain, (const Plan& plan)) {
+    const std::string text = to_toml(plan);
+    auto back = read_plan(text, "plan.toml");
+    if (!back) RC_FAIL(to_string(back.error()) + text);
+    for (FaultPlan& fault : back->faults) fault.line = 0;
+    if (*back != plan) RC_FAIL(text + "\n--- came back as\n" + to_toml(*back));
+}
+
+TEST(Swarm, DrawsAnotherPlanForEachSeed) {
+    EXPECT_EQ(draw_plan(1), draw_plan(1));
+    EXPECT_NE(to_toml(draw_plan(1)), to_toml(draw_plan(2)));
+}
+
+Scenario read(const std::string& text, const std::vector<std::string>& settings = {}) {
+    const auto scenario = read_scenario(text, "x.toml", settings);
+    EXPECT_TRUE(scenario) << to_string(scenario.error());
+    return scenario.value_or(Scenario{});
+}
+
+constexpr auto kTopicAndProducer = R"(
+[[topic]]
+name = "orders"
+[[producer]]
+topic = "orders"
+rate = 10
+)";
+
+TEST(HuntOfAScenario, DrawsOnlyItsRandomPartsIfItHasNoBounds) {
+    const Scenario scenario = read(kTopicAndProducer);
+    EXPECT_TRUE(draw_settings(scenario, 1).empty());
+    EXPECT_EQ(draw_plan(scenario, 1), plan_of(scenario, 1));
+}
+
+TEST(HuntOfAScenario, DrawsFaultsAndSettingsWithinItsBounds) {
+    const std::string text = std::string(kTopicAndProducer) + R"(
+[hunt]
+faults = ["crash", "pause"]
+vary = { "cluster.brokers" = [3, 5], "topic.0.partitions" = [2] }
+)";
+    std::set<std::string> kinds;
+    std::set<std::size_t> nodes;
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+        const std::vector<std::string> settings = draw_settings(read(text), seed);
+        const Plan plan = draw_plan(read(text, settings), seed);
+        EXPECT_EQ(plan.topics.front().partitions, 2);
+        nodes.insert(plan.cluster.nodes.size());
+        for (const FaultPlan& fault : plan.faults) kinds.emplace(name_of(fault.action));
+    }
+    EXPECT_EQ(nodes, (std::set<std::size_t>{6, 8}));
+    EXPECT_EQ(kinds, (std::set<std::string>{"crash", "pause"}));
+}
+
+std::string describe(std::uint64_t seed, const Plan& plan, const Outcome& outcome) {
+    auto text = fmt::format(
+        "seed {}: {}, {:.0f} ms, {} events, {:.1f} virtual s, {} records, {} of {} "
+        "faults ({} idle): {}\n",
+        seed, to_string(outcome.ending), static_cast<double>(outcome.stats.wall_ns) / 1e6,
+        outcome.stats.events, static_cast<double>(outcome.stats.virtual_time.nanoseconds()) / 1e9,
+        outcome.stats.records_acked, outcome.stats.faults, plan.faults.size(),
+        outcome.stats.faults_idle, plan.title);
+    if (!outcome.why.empty()) text += "    " + outcome.why + "\n";
+    for (const Failure& each : outcome.failures) {
+        text += fmt::format("    {}: {}; expected {}; observed {}\n", each.signature, each.summary,
+                            each.expected, each.observed);
+    }
+    return text;
+}
+
+TEST(Swarm, TheUnmodifiedModelKeepsItsPromises) {
+    const std::uint64_t first = setting("ASSIZE_SEED", 1);
+    const std::uint64_t count = setting("ASSIZE_SEEDS", kPlansToRun);
+    const bool verbose = std::getenv("ASSIZE_SEEDS") != nullptr;
+    const char* variant = std::getenv("ASSIZE_VARIANT");
+    std::map<std::string_view, int> endings;
+    for (std::uint64_t seed = first; seed < first + count; ++seed) {
+        Plan plan = draw_plan(seed);
+        if (variant) plan.cluster.variant = model::variant_of(variant);
+        const Outcome outcome = attempt(plan);
+        const std::string text = describe(seed, plan, outcome);
+        if (verbose) fmt::print("{}", text);
+        endings[to_string(outcome.ending)] += 1;
+        EXPECT_NE(outcome.ending, Outcome::Ending::kNoVerdict) << text;
+        EXPECT_TRUE(outcome.failures.empty()) << text;
+        if (variant && !outcome.failures.empty()) break;
+    }
+    for (const auto& [ending, number] : endings) fmt::print("{}: {}\n", ending, number);
+}
+
+}  // namespace
+}  // namespace assize::scenarios

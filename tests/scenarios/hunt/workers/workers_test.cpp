@@ -1,0 +1,188 @@
+#include "scenarios/hunt/workers/workers.h"
+
+#include <dirent.h>
+#include <gtest/gtest.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <fstream>
+#include <iterator>
+#include <map>
+#include <set>
+#include <stdexcept>
+#include <string>
+
+#include "sim/invariant.h"
+#include "tests/scenarios/run/plans.h"
+
+namespace assize::scenarios {
+namespace {
+
+using Ending = Outcome::Ending;
+
+/// Returns at once with kNoVerdict, because there is no node.
+Plan impossible_plan() {
+    return {.scenario = "impossible"};
+}
+
+/// Jobs whose worker does not survive. All other jobs have an impossible plan.
+enum Job : std::uint64_t { kAbort = 100, kInvariant, kSegfault, kThrow, kExit, kLoop, kKilled };
+
+Plan plan_of_job(std::uint64_t job) {
+    switch (job) {
+        case kAbort: std::fputs("something is wrong\n", stderr); std::abort();
+        case kInvariant: INVARIANT(job == 0, "offsets grow"); break;
+        case kSegfault: raise(SIGSEGV); break;
+        case kThrow: throw std::runtime_error("no such replica");
+        case kExit: _exit(3);
+        case kLoop:
+            for (;;) pause();
+        case kKilled: raise(SIGKILL); break;
+        default: break;
+    }
+    return impossible_plan();
+}
+
+std::map<std::uint64_t, Outcome> outcomes_of(const std::set<std::uint64_t>& jobs,
+                                             const Workers::Options& options) {
+    Workers workers(options, plan_of_job);
+    std::map<std::uint64_t, Outcome> outcomes;
+    const auto take = [&] {
+        auto done = workers.take();
+        ASSERT_TRUE(done);
+        EXPECT_TRUE(outcomes.emplace(done->job, std::move(done->outcome)).second);
+    };
+    for (const std::uint64_t job : jobs) {
+        if (!workers.has_room()) take();
+        workers.give(job);
+    }
+    while (outcomes.size() < jobs.size()) take();
+    EXPECT_FALSE(workers.take()) << "all jobs are done";
+    return outcomes;
+}
+
+std::set<std::string> open_descriptors() {
+    std::set<std::string> open;
+    DIR* folder = opendir("/proc/self/fd");
+    while (const dirent* entry = readdir(folder)) open.insert(entry->d_name);
+    closedir(folder);
+    return open;
+}
+
+/// The processes that were forked by this one.
+std::set<pid_t> children() {
+    std::ifstream file("/proc/self/task/" + std::to_string(getpid()) + "/children");
+    return {std::istream_iterator<pid_t>(file), std::istream_iterator<pid_t>()};
+}
+
+TEST(Workers, RunAPlanAsThisProcessDoes) {
+    const Plan plan = small_plan();
+    Workers workers({}, [&](std::uint64_t) { return plan; });
+    workers.give(7);
+    const auto done = workers.take();
+    ASSERT_TRUE(done);
+    EXPECT_EQ(done->job, 7U);
+    EXPECT_EQ(done->outcome.ending, Ending::kHeld) << done->outcome.why;
+    EXPECT_EQ(done->outcome.trace_hash, attempt(plan).trace_hash);
+}
+
+TEST(Workers, AttributeACrashToItsJobAndGoOn) {
+    const std::map<std::uint64_t, std::string> messages{
+        {kAbort, "something is wrong"},
+        {kInvariant, "invariant violated: offsets grow"},
+        {kSegfault, "Segmentation fault"},
+        {kThrow, "no such replica"},
+        {kExit, "the process ended itself with exit code 3"},
+    };
+    const auto outcomes =
+        outcomes_of({1, 2, kAbort, kInvariant, kSegfault, kThrow, kExit, 200, 201}, {.count = 2});
+    for (const auto& [job, outcome] : outcomes) {
+        const auto message = messages.find(job);
+        if (message == messages.end()) {
+            EXPECT_EQ(outcome.ending, Ending::kNoVerdict) << job;
+            continue;
+        }
+        EXPECT_EQ(outcome.ending, Ending::kCrashed) << job;
+        ASSERT_EQ(outcome.failures.size(), 1U) << job;
+        EXPECT_EQ(outcome.failures[0].property, "crash");
+        EXPECT_TRUE(outcome.failures[0].summary.starts_with(message->second))
+            << outcome.failures[0].summary;
+    }
+}
+
+TEST(Workers, StopAnEndlessLoopAtTheLimit) {
+    const auto outcomes = outcomes_of({1, kLoop, 2, 3}, {.count = 2, .wall_seconds = 1});
+    EXPECT_EQ(outcomes.at(kLoop).ending, Ending::kOverLimit);
+    EXPECT_EQ(outcomes.at(kLoop).why, "it ran for 1 s of real time");
+    EXPECT_EQ(outcomes.at(3).ending, Ending::kNoVerdict);
+}
+
+TEST(Workers, StopARunThatExceedsItsLimitOfEvents) {
+    Workers workers({.limits = {.max_events = 1000}}, [](std::uint64_t) { return small_plan(); });
+    workers.give(1);
+    EXPECT_EQ(workers.take()->outcome.ending, Ending::kOverLimit);
+}
+
+TEST(Workers, RunAJobAgainWhoseProcessWasKilled) {
+    Workers workers({.count = 2}, [](std::uint64_t) { return small_plan(); });
+    workers.give(1);
+    workers.give(2);
+    for (const pid_t child : children()) kill(child, SIGKILL);
+    std::set<std::uint64_t> done;
+    while (const auto each = workers.take()) {
+        EXPECT_EQ(each->outcome.ending, Ending::kHeld);
+        done.insert(each->job);
+    }
+    EXPECT_EQ(done, (std::set<std::uint64_t>{1, 2}));
+}
+
+TEST(Workers, GiveUpAJobWhoseProcessIsKilledEachTime) {
+    const Outcome outcome = outcomes_of({kKilled}, {}).at(kKilled);
+    EXPECT_EQ(outcome.ending, Ending::kOverLimit);
+    EXPECT_EQ(outcome.why, "its process was killed 5 times");
+}
+
+TEST(Workers, AnswerAnInterruptWhileARunGoesOn) {
+    Workers workers({}, plan_of_job);
+    workers.give(kLoop);
+    EXPECT_FALSE(workers.take([] { return true; }));
+}
+
+TEST(Workers, LeaveNoProcessAndNoDescriptor) {
+    const auto before = open_descriptors();
+    outcomes_of({1, 2, 3, kAbort, kThrow, 200}, {.count = 3});
+    {
+        Workers stopped({.count = 2}, plan_of_job);
+        stopped.give(kLoop);
+    }
+    EXPECT_EQ(open_descriptors(), before);
+    EXPECT_EQ(children(), std::set<pid_t>());
+}
+
+TEST(Workers, EndWithTheirParent) {
+    prctl(PR_SET_CHILD_SUBREAPER, 1);  // The workers of a child that is gone become ours.
+    const pid_t parent = fork();
+    if (parent == 0) {
+        Workers workers({.count = 2}, plan_of_job);
+        workers.give(kLoop);
+        kill(getpid(), SIGKILL);
+    }
+    int ended = 0;
+    for (int waits = 0; ended < 3 && waits < 200; ++waits) {
+        if (waitpid(-1, nullptr, WNOHANG) > 0) {
+            ++ended;
+        } else {
+            poll(nullptr, 0, 50);
+        }
+    }
+    prctl(PR_SET_CHILD_SUBREAPER, 0);
+    EXPECT_EQ(ended, 3) << "the parent and its workers";
+}
+
+}  // namespace
+}  // namespace assize::scenarios

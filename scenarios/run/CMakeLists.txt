@@ -9,6 +9,7 @@ assize_sources(
   faults/pattern.h
   faults/node_restarts.h
   faults/transactional_id.h
+  branch.h
   config_notes.h
   drain.h
   final_read.h
@@ -54,6 +55,7 @@ assize_sources(
   faults/pattern.cpp
   faults/node_restarts.cpp
   faults/transactional_id.cpp
+  branch.cpp
   config_notes.cpp
   drain.cpp
   final_read.cpp

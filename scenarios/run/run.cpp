@@ -82,6 +82,7 @@ public:
 
 private:
     void reseed_in_time();
+    const Plan& branch() const { return options_.branch ? options_.branch() : plan_; }
     bool open_files();
     bool boot();
     bool warm_up();
@@ -144,9 +145,8 @@ RunResult Run::go() {
 /// Called before anything else happens, so that it precedes all events of that time.
 void Run::reseed_in_time() {
     if (!plan_.reseed) return;
-    const ReseedPlan reseed = *plan_.reseed;
-    simulation_.at(simulation_.now() + reseed.at,
-                   [this, reseed] { reseeding_.emplace(reseed.seed); });
+    simulation_.at(simulation_.now() + plan_.reseed->at,
+                   [this] { reseeding_.emplace(branch().reseed->seed); });
 }
 
 bool Run::open_files() {
@@ -195,6 +195,7 @@ bool Run::warm_up() {
 }
 
 bool Run::do_faults() {
+    faults_->load(plan_.reseed ? plan_.faults : branch().faults);
     begin(model::Phase::kFaults);
     faults_->begin();
     return go_on(plan_.phases.faults);

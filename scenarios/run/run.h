@@ -24,6 +24,9 @@ struct RunOptions {
     std::vector<std::function<std::unique_ptr<sim::TraceSubscriber>(sim::Trace&)>> observers = {};
     /// Called at the end with the verdict, while the observers still exist.
     std::function<void(const checkers::Verdict&)> on_verdict = {};
+    /// Called at the branch point, where the caller can fork the process. Returns the plan with
+    /// which the run continues. Requires: it outlives the run, and can_branch() (branch.h).
+    std::function<const Plan&()> branch = {};
     /// Called periodically. Returns true if the user wants to stop the run.
     std::function<bool()> interrupted = {};
     bool stop_at_violation = false;  // Of a white-box invariant.

@@ -33,10 +33,17 @@ FaultDriver::FaultDriver(World& world, Operator& by)
       lives_(world),
       node_restarts_(world, lives_),
       tools_{world, lives_, by, nullptr} {
-    for (const FaultPlan& plan : world.plan().faults) {
+    if (watches_answers(world.plan())) watch_answers();
+}
+
+bool FaultDriver::watches_answers(const Plan& plan) {
+    return std::ranges::any_of(plan.faults, needs_answers);
+}
+
+void FaultDriver::load(const std::vector<FaultPlan>& faults) {
+    for (const FaultPlan& plan : faults) {
         courses_.push_back({.plan = &plan, .number = static_cast<std::int64_t>(courses_.size())});
     }
-    if (std::ranges::any_of(world.plan().faults, needs_answers)) watch_answers();
 }
 
 FaultDriver::~FaultDriver() {

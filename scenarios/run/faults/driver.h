@@ -33,6 +33,11 @@ public:
     FaultDriver(const FaultDriver&) = delete;
     FaultDriver& operator=(const FaultDriver&) = delete;
 
+    /// Returns true if the driver has to watch all requests of this plan from the warm-up on.
+    static bool watches_answers(const Plan& plan);
+
+    /// Sets the faults. Requires: called once, before begin(); `faults` outlive this object.
+    void load(const std::vector<FaultPlan>& faults);
     /// Called at the start of the phase of faults.
     void begin();
     /// Called at its end. Ends all faults, starts the nodes in `living`, and crashes all others.

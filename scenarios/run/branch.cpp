@@ -1,0 +1,37 @@
+#include "scenarios/run/branch.h"
+
+#include <algorithm>
+#include <variant>
+#include <vector>
+
+#include "scenarios/run/faults/driver.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// Returns true if clients and checkers are set up for this fault.
+bool changes_topics(const FaultPlan& plan) {
+    return std::holds_alternative<fault::CreateTopic>(plan.action) ||
+           std::holds_alternative<fault::DeleteTopic>(plan.action) ||
+           std::holds_alternative<fault::AddPartitions>(plan.action);
+}
+
+/// Returns the plan without the parts that only matter after its branch point.
+Plan before_branch_point(Plan plan) {
+    if (plan.reseed) {
+        plan.reseed->seed = 0;
+    } else {
+        std::erase_if(plan.faults, [](const FaultPlan& each) { return !changes_topics(each); });
+    }
+    return plan;
+}
+
+}  // namespace
+
+bool can_branch(const Plan& trunk, const Plan& branch) {
+    return FaultDriver::watches_answers(trunk) == FaultDriver::watches_answers(branch) &&
+           before_branch_point(trunk) == before_branch_point(branch);
+}
+
+}  // namespace assize::scenarios

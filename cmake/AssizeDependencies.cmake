@@ -66,6 +66,15 @@ file(STRINGS "${dygraphs_js}" dygraphs_license LIMIT_COUNT 1)
 string(REGEX MATCH "v([0-9.]+)" dygraphs_license "${dygraphs_license}")
 assize_record_dependency("dygraphs" 2.1 "${CMAKE_MATCH_1}")
 
+# Optional: without it each rank of mpirun is a shard of a hunt.
+if(ASSIZE_WITH_MPI)
+  set(MPI_CXX_SKIP_MPICXX ON)
+  find_package(MPI 3.0 QUIET COMPONENTS CXX)
+  if(MPI_CXX_FOUND)
+    assize_record_dependency("MPI" 3.0 "${MPI_CXX_VERSION}")
+  endif()
+endif()
+
 # Generates the messages of model/wire, and runs the tests that are scripts.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 assize_record_dependency("Python" 3.11 "${Python3_VERSION}")

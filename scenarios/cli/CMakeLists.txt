@@ -78,6 +78,7 @@ target_include_directories(assize_cli PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 target_link_libraries(assize_cli PUBLIC assize::checkers assize::sim assize::scenarios CLI11::CLI11
                                         nlohmann_json::nlohmann_json)
 target_link_libraries(assize_cli PRIVATE tomlplusplus::tomlplusplus)
+add_subdirectory(mpi)
 target_compile_definitions(
   assize_cli
   PRIVATE ASSIZE_VERSION="${PROJECT_VERSION}"
@@ -94,6 +95,9 @@ install(
   PATTERN "*.toml"
   PATTERN "cli" EXCLUDE
   PATTERN "file" EXCLUDE
+  PATTERN "hunt" EXCLUDE
+  PATTERN "system" EXCLUDE
+  PATTERN "testing" EXCLUDE
   PATTERN "run" EXCLUDE)
 
 include(AssizeRevision)
@@ -102,5 +106,5 @@ assize_revision(OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp" DEPENDS assize
 assize_program(
   assize
   SOURCES main.cpp "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp"
-  DEPENDS assize_cli
+  DEPENDS assize_cli assize_mpi
   DESTINATION "${CMAKE_INSTALL_BINDIR}")

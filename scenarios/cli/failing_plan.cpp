@@ -33,13 +33,7 @@ sim::Result<Plan, LoadError> read_only_plan(const std::string& path) {
 
 Outcome run_once(const Plan& plan) {
     const InterruptGuard interrupt_guard;
-    Outcome outcome;
-    run_plans({&plan}, {.interrupted = InterruptGuard::asked_to_leave_off},
-              [&](std::size_t, const Outcome& result) {
-                  outcome = result;
-                  return std::size_t{1};
-              });
-    return outcome;
+    return run_in_worker(plan, {.interrupted = InterruptGuard::asked_to_leave_off});
 }
 
 /// Explains why there is no failure to work with.
@@ -69,7 +63,11 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
     const std::string path = plan_path_of(run_or_plan);
     auto plan = read_only_plan(path);
     if (!plan) return sim::Failure(plan.error());
-    const Outcome outcome = run_once(*plan);
+    Outcome outcome = run_once(*plan);
+    // A plan of a corpus expects the failure that it was kept for.
+    std::ranges::stable_partition(outcome.failures, [&](const Failure& failure) {
+        return plan->expect.contains(failure.property);
+    });
     const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
         return property.empty() || failure.property == property;
     });

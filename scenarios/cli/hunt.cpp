@@ -20,6 +20,7 @@
 #include "scenarios/cli/hunt_report.h"
 #include "scenarios/cli/hunt_settings.h"
 #include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/mpi/mpi_ranks.h"
 #include "scenarios/cli/progress.h"
 #include "scenarios/cli/seed.h"
 #include "scenarios/system/subprocess.h"
@@ -33,11 +34,12 @@ void print_head(const HuntSettings& settings, const HuntOptions& options,
                 const CommonOptions& common) {
     if (common.quiet) return;
     fmt::print(
-        common.json ? stderr : stdout, "{}  hunt  {}  seed {}{}  {} workers\n\n", version_line(),
+        common.json ? stderr : stdout, "{}  hunt  {}  seed {}{}  {} workers{}\n\n", version_line(),
         settings.paths.empty() ? "default swarm"
                                : fmt::format("{}", fmt::join(settings.paths, " ")),
         seed_text(options.seed),
-        options.shard.count == 1 ? "" : "  shard " + to_string(options.shard), options.workers);
+        options.shard.count == 1 ? "" : "  shard " + to_string(options.shard), options.workers,
+        options.ranks ? fmt::format(" on each of {} ranks", options.ranks->count()) : "");
     std::fflush(stdout);
 }
 
@@ -56,33 +58,46 @@ void touch_shard_status_file() {
     if (const char* path = std::getenv("GTEST_SHARD_STATUS_FILE")) std::ofstream touched(path);
 }
 
-ExitCode run_hunt(const HuntSettings& settings, const CommonOptions& common) {
-    auto options = hunt_options(settings);
-    if (!options) return complain_of_lines(options.error().code, options.error().why);
+ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const CommonOptions& common) {
     touch_shard_status_file();
-    const HuntFiles files(settings.folder(options->shard), settings.junit);
+    const HuntFiles files(settings.folder(options.shard), settings.junit);
     const auto write_so_far = [&](const HuntResult& result) {
         files.write(result, HuntState::kRunning);
     };
-    write_so_far({.seed = options->seed});
-    print_head(settings, *options, common);
+    write_so_far({.seed = options.seed});
+    print_head(settings, options, common);
 
     HuntResult result;
     {
         const InterruptGuard interrupt_guard;
         ProgressLine progress(common, "hunting");
-        options->interrupted = InterruptGuard::asked_to_leave_off;
-        options->on_new_kind = write_so_far;
-        options->on_progress = [&](const HuntResult& so_far) {
+        options.interrupted = InterruptGuard::asked_to_leave_off;
+        options.on_new_kind = write_so_far;
+        options.on_progress = [&](const HuntResult& so_far) {
             progress.show([&] { return hunt_progress(so_far); });
         };
-        result = hunt(*options);
+        result = hunt(options);
     }
     for (std::string& error : files.write(result, HuntState::kEnded)) {
         result.errors.push_back(std::move(error));
     }
     const ExitCode code = end_hunt(result, command_of(settings, result), common);
     return settings.all_probes ? require_all_probes(result, code) : code;
+}
+
+ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
+    const std::unique_ptr<Ranks> ranks = join_mpi_ranks();
+    // The ranks share all seeds, and mpirun starts one rank for each core.
+    if (ranks && settings.shard.empty()) settings.shard = "1/1";
+    if (ranks && settings.workers.empty()) settings.workers = "1";
+    auto options = hunt_options(settings);
+    if (!options) return complain_of_lines(options.error().code, options.error().why);
+    options->ranks = ranks.get();
+    if (!ranks || ranks->own() == 0) return lead_hunt(settings, std::move(*options), common);
+    // If a rank ended at the SIGTERM of mpirun, rank 0 would be killed before its report.
+    const InterruptGuard interrupt_guard;
+    if (assist_hunt(*options)) return ExitCode::kHeld;
+    return complain(ExitCode::kInternal, "rank 0 does not answer");
 }
 
 }  // namespace

@@ -6,7 +6,6 @@
 
 #include "scenarios/cli/seed.h"
 #include "scenarios/file/plan_file.h"
-#include "scenarios/file/plan_of.h"
 #include "scenarios/file/read_scenario.h"
 #include "scenarios/hunt/swarm/swarm.h"
 #include "scenarios/system/input_file.h"
@@ -67,9 +66,7 @@ sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice) {
     }
     const auto scenario = read_scenario(*text, choice.path, choice.settings, *broker_file);
     if (!scenario) return sim::Failure(bad_input(to_string(scenario.error())));
-    const std::uint64_t seed = choice.seed.value_or(scenario->seed);
-    const bool hunted = scenario->hunt && scenario->hunt->in_runs;
-    Plan plan = hunted ? draw_plan(*scenario, seed) : plan_of(*scenario, seed);
+    Plan plan = plan_of_single_run(*scenario, choice.seed.value_or(scenario->seed));
     if (choice.variant) plan.cluster.variant = choice.variant;
     return plan;
 }

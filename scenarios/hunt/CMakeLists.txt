@@ -32,8 +32,13 @@ assize_sources(
   why/futures.h
   why/plan_variations.h
   witness_shape.h
+  workers/job_loop.h
+  workers/job_pool.h
   workers/outcome_record.h
   workers/owned_descriptor.h
+  workers/rank_pool.h
+  workers/rank_service.h
+  workers/ranks.h
   workers/run_plans.h
   workers/worker_main.h
   workers/worker_process.h
@@ -82,7 +87,10 @@ assize_sources(
   why/futures.cpp
   why/plan_variations.cpp
   witness_shape.cpp
+  workers/job_loop.cpp
   workers/outcome_record.cpp
+  workers/rank_pool.cpp
+  workers/rank_service.cpp
   workers/run_plans.cpp
   workers/worker_main.cpp
   workers/worker_process.cpp

@@ -94,13 +94,12 @@ void set_ending(Outcome& outcome, const RunResult& result) {
 
 }  // namespace
 
-Outcome attempt(const Plan& plan, const AttemptLimits& limits,
-                const std::function<bool()>& interrupted) {
+Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions options) {
     Outcome outcome;
     const WitnessShapes* shapes = nullptr;
     const ProbeRecorder* probes = nullptr;
-    RunOptions options{
-        .interrupted = interrupted, .max_events = limits.max_events, .max_time = limits.max_time};
+    options.max_events = limits.max_events;
+    options.max_time = limits.max_time;
     options.observers.push_back([&](sim::Trace& trace) {
         auto observer = std::make_unique<WitnessShapes>(trace);
         shapes = observer.get();

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <string_view>
 
 #include "scenarios/hunt/outcome.h"
@@ -29,9 +28,8 @@ struct AttemptLimits {
     Judged judged = Judged::kPromises;
 };
 
-/// Runs a plan in this process and sums up the result.
-/// Requires: no other simulation exists in this thread.
-Outcome attempt(const Plan& plan, const AttemptLimits& limits = {},
-                const std::function<bool()>& interrupted = {});
+/// Runs a plan in this process and sums up the result. Sets the limits and `on_verdict` of
+/// `options`. Requires: no other simulation exists in this thread.
+Outcome attempt(const Plan& plan, const AttemptLimits& limits = {}, RunOptions options = {});
 
 }  // namespace assize::scenarios

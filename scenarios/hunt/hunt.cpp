@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "scenarios/hunt/results/findings.h"
+#include "scenarios/hunt/workers/rank_pool.h"
+#include "scenarios/hunt/workers/rank_service.h"
 #include "scenarios/hunt/workers/workers.h"
 #include "scenarios/run/stopwatch.h"
 
@@ -59,6 +61,14 @@ bool is_same(const Outcome& first, const Outcome& second) {
     return first.trace_hash == second.trace_hash && first.ending == second.ending;
 }
 
+Workers::Options workers_for(const HuntOptions& options) {
+    Workers::Options workers{.count = options.workers,
+                             .limits = options.of_run,
+                             .wall_seconds = options.wall_seconds_of_run};
+    if (options.ranks) workers.poll_ms = kRankPollMs;
+    return workers;
+}
+
 class Hunt {
 public:
     explicit Hunt(const HuntOptions& options)
@@ -68,6 +78,7 @@ public:
 
 private:
     void search();
+    void search_with(JobPool& workers);
     std::optional<std::uint64_t> next_job();
     void add(std::uint64_t job, Outcome outcome);
     bool deserves_second_run(std::uint64_t job, const Outcome& outcome) const;
@@ -95,10 +106,15 @@ HuntResult Hunt::go() {
 }
 
 void Hunt::search() {
-    Workers workers({.count = options_.workers,
-                     .limits = options_.of_run,
-                     .wall_seconds = options_.wall_seconds_of_run},
-                    [this](std::uint64_t job) { return jobs_.plan(job); });
+    Workers local(workers_for(options_), [this](std::uint64_t job) { return jobs_.plan(job); });
+    if (!options_.ranks) return search_with(local);
+    RankPool all(*options_.ranks, local, [this](std::uint64_t job) {
+        return jobs_.is_replay(job) ? std::nullopt : std::optional(jobs_.seed(job));
+    });
+    search_with(all);
+}
+
+void Hunt::search_with(JobPool& workers) {
     for (;;) {
         while (workers.has_room()) {
             const auto job = next_job();
@@ -207,6 +223,11 @@ bool Hunt::is_over(std::int64_t percent_of_budget) const {
 
 HuntResult hunt(const HuntOptions& options) {
     return Hunt(options).go();
+}
+
+bool assist_hunt(const HuntOptions& options) {
+    Workers local(workers_for(options), options.source.plan);
+    return serve_rank_zero(*options.ranks, local, options.workers);
 }
 
 }  // namespace assize::scenarios

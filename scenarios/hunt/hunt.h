@@ -11,6 +11,7 @@
 #include "scenarios/hunt/results/hunt_result.h"
 #include "scenarios/hunt/shard.h"
 #include "scenarios/hunt/shrink/shrink.h"
+#include "scenarios/hunt/workers/ranks.h"
 #include "scenarios/plan.h"
 
 namespace assize::scenarios {
@@ -37,6 +38,7 @@ struct HuntOptions {
     Shard shard = {};
     HuntLimits limits = {};
     int workers = 1;
+    Ranks* ranks = nullptr;  // Other processes that run seeds, too: see assist_hunt().
     AttemptLimits of_run = {};
     int wall_seconds_of_run = 60;
     std::vector<KeptFailure> corpus = {};  // Run first, by the shard with index 0.
@@ -56,5 +58,9 @@ struct HuntOptions {
 /// Each run that failed, and each 64th of the others, is run again. If the trace differs, that is a
 /// failure of the property "determinism".
 HuntResult hunt(const HuntOptions& options);
+
+/// Runs seeds for the hunt() of rank 0. Returns false if that rank was lost.
+/// Requires: `options` has ranks, and the same source of plans as rank 0.
+bool assist_hunt(const HuntOptions& options);
 
 }  // namespace assize::scenarios

@@ -54,4 +54,9 @@ Plan draw_plan(const Scenario& scenario, std::uint64_t seed) {
     return plan_of(hunted, seed);
 }
 
+Plan plan_of_single_run(const Scenario& scenario, std::uint64_t seed) {
+    const bool is_hunted = scenario.hunt && scenario.hunt->in_runs;
+    return is_hunted ? draw_plan(scenario, seed) : plan_of(scenario, seed);
+}
+
 }  // namespace assize::scenarios

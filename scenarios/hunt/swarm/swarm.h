@@ -28,4 +28,7 @@ std::vector<std::string> draw_settings(const Scenario& scenario, std::uint64_t s
 /// table adds. Without that table this is plan_of().
 Plan draw_plan(const Scenario& scenario, std::uint64_t seed);
 
+/// Returns the plan of a seed outside of a hunt: see HuntScenario::in_runs.
+Plan plan_of_single_run(const Scenario& scenario, std::uint64_t seed);
+
 }  // namespace assize::scenarios

@@ -18,15 +18,11 @@ constexpr sim::Duration kLead = 10_ms;
 
 std::optional<Failure> failure_of(const Plan& plan, const std::string& property,
                                   const ExplainOptions& options) {
-    std::optional<Failure> failure;
-    const RunPlansOptions run_options{.limits = {.judged = options.judged},
-                                      .interrupted = options.interrupted};
-    run_plans({&plan}, run_options, [&](std::size_t, const Outcome& outcome) {
-        const auto found = std::ranges::find(outcome.failures, property, &Failure::property);
-        if (found != outcome.failures.end()) failure = *found;
-        return std::size_t{1};
-    });
-    return failure;
+    const Outcome outcome = run_in_worker(
+        plan, {.limits = {.judged = options.judged}, .interrupted = options.interrupted});
+    const auto found = std::ranges::find(outcome.failures, property, &Failure::property);
+    if (found == outcome.failures.end()) return std::nullopt;
+    return *found;
 }
 
 /// The times at which the futures of the steps begin. Never before an earlier step.

@@ -5,13 +5,28 @@
 #include <set>
 
 #include "scenarios/hunt/workers/workers.h"
+#include "scenarios/run/branch.h"
 
 namespace assize::scenarios {
+
+namespace {
+
+/// A fork copies the pages that its run changes, which takes about as long as a short warm-up. So
+/// it only saves time if each worker has several plans with the same past.
+RunStart start_for(const std::vector<const Plan*>& plans, int workers) {
+    const auto round = static_cast<std::size_t>(workers);
+    const bool saves_time = plans.size() > 4 * round && can_branch(*plans[0], *plans[2 * round]);
+    return saves_time ? RunStart::kBranchPoint : RunStart::kBeginning;
+}
+
+}  // namespace
 
 void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& options,
                const OnOutcome& on_outcome) {
     if (plans.empty()) return;
-    Workers workers({.count = options.workers, .limits = options.limits},
+    Workers workers({.count = options.workers,
+                     .limits = options.limits,
+                     .start = start_for(plans, options.workers)},
                     [&plans](std::uint64_t job) { return *plans[job]; });
     std::size_t needed = plans.size();
     std::size_t next = 0;
@@ -28,6 +43,15 @@ void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& opt
         running.erase(done->job);
         needed = std::min(needed, on_outcome(done->job, done->outcome));
     }
+}
+
+Outcome run_in_worker(const Plan& plan, const RunPlansOptions& options) {
+    Outcome outcome;
+    run_plans({&plan}, options, [&](std::size_t, const Outcome& result) {
+        outcome = result;
+        return std::size_t{1};
+    });
+    return outcome;
 }
 
 }  // namespace assize::scenarios

@@ -22,7 +22,11 @@ using OnOutcome = std::function<std::size_t(std::size_t index, const Outcome& ou
 
 /// Runs plans, several at once, until all that are needed have ended or `interrupted` returns true.
 /// Outcomes arrive in any order; some can be of plans that are not needed any more.
+/// If many plans have the same past, each worker runs it once and forks it for each plan.
 void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& options,
                const OnOutcome& on_outcome);
+
+/// Runs one plan in another process. The outcome is kNoVerdict if it was interrupted.
+Outcome run_in_worker(const Plan& plan, const RunPlansOptions& options);
 
 }  // namespace assize::scenarios

@@ -1,23 +1,16 @@
 #include "scenarios/hunt/workers/worker_main.h"
 
 #include <execinfo.h>
-#include <malloc.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
 #include <csignal>
 #include <cstddef>
 #include <cstring>
-#include <exception>
-#include <string>
 #include <string_view>
-
-#include "scenarios/hunt/crash_failure.h"
-#include "scenarios/hunt/workers/outcome_record.h"
 
 namespace assize::scenarios {
 
@@ -28,8 +21,6 @@ constexpr std::array kFatalSignals{SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
 constexpr rlim_t kLogBytes = 1 << 20;
 /// An endless loop that allocates must end before the machine is out of memory.
 constexpr rlim_t kMemoryBytes = rlim_t{4} << 30;
-/// Free memory that is kept for the next run, which then needs no page faults to get it.
-constexpr int kKeptHeapBytes = 32 << 20;
 
 std::array<void*, 32> frames;
 alignas(16) std::array<std::byte, 256 * 1024> signal_stack;  // A fiber's stack can be full.
@@ -86,63 +77,17 @@ void keep_only(const WorkerEnds& ends) {
     close_range(kept + 1, ~0U, 0);
 }
 
-void clear_log() {
-    if (lseek(STDERR_FILENO, 0, SEEK_CUR) == 0) return;
-    [[maybe_unused]] const int cleared = ftruncate(STDERR_FILENO, 0);
-    lseek(STDERR_FILENO, 0, SEEK_SET);
-}
-
-/// Returns false if the parent has closed the socket.
-bool read_all(int socket, void* into, std::size_t size) {
-    auto* at = static_cast<char*>(into);
-    while (size > 0) {
-        const ssize_t count = read(socket, at, size);
-        if (count < 0 && errno == EINTR) continue;
-        if (count <= 0) return false;
-        at += count;
-        size -= static_cast<std::size_t>(count);
-    }
-    return true;
-}
-
-void write_all(int socket, std::string_view text) {
-    while (!text.empty()) {
-        const ssize_t count = write(socket, text.data(), text.size());
-        if (count < 0 && errno == EINTR) continue;
-        if (count <= 0) _exit(0);  // The parent has gone.
-        text.remove_prefix(static_cast<std::size_t>(count));
-    }
-}
-
-Outcome outcome_of(std::uint64_t job, const std::function<Outcome(std::uint64_t)>& run_job) {
-    try {
-        return run_job(job);
-    } catch (const std::exception& error) {
-        return {.ending = Outcome::Ending::kCrashed, .failures = {crash_failure(error.what())}};
-    }
-}
-
 }  // namespace
 
-void serve_jobs(const WorkerEnds& ends, const std::function<Outcome(std::uint64_t)>& run_job) {
+void serve_jobs(const WorkerEnds& ends, const WorkerJobs& jobs) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (getppid() != ends.parent) _exit(0);
     set_handler(SIGINT, SIG_IGN);  // Ctrl-C reaches the whole group: the parent decides.
     set_handler(SIGTERM, SIG_DFL);
     keep_only(ends);
     set_limits();
-    mallopt(M_TRIM_THRESHOLD, kKeptHeapBytes);
-    mallopt(M_MMAP_THRESHOLD, kKeptHeapBytes / 8);
     report_fatal_signals();
-    std::uint64_t job = 0;
-    while (read_all(ends.socket, &job, sizeof job)) {
-        clear_log();
-        const std::string record = to_record(outcome_of(job, run_job));
-        const std::uint64_t size = record.size();
-        write_all(ends.socket, {reinterpret_cast<const char*>(&size), sizeof size});
-        write_all(ends.socket, record);
-    }
-    _exit(0);
+    run_job_loop(ends.socket, jobs);
 }
 
 }  // namespace assize::scenarios

@@ -2,10 +2,7 @@
 
 #include <sys/types.h>
 
-#include <cstdint>
-#include <functional>
-
-#include "scenarios/hunt/outcome.h"
+#include "scenarios/hunt/workers/job_loop.h"
 
 namespace assize::scenarios {
 
@@ -16,7 +13,6 @@ struct WorkerEnds {
 };
 
 /// Runs jobs until the parent closes the socket, then ends this process. Called in a forked child.
-[[noreturn]] void serve_jobs(const WorkerEnds& ends,
-                             const std::function<Outcome(std::uint64_t job)>& run_job);
+[[noreturn]] void serve_jobs(const WorkerEnds& ends, const WorkerJobs& jobs);
 
 }  // namespace assize::scenarios

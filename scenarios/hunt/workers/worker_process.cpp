@@ -61,7 +61,7 @@ bool is_from_outside(int status) {
 
 }  // namespace
 
-WorkerProcess::WorkerProcess(const RunJob& run_job) {
+WorkerProcess::WorkerProcess(const WorkerJobs& jobs) {
     std::array<int, 2> ends{};
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) fail("socketpair");
     socket_ = OwnedDescriptor(ends[0]);
@@ -72,7 +72,7 @@ WorkerProcess::WorkerProcess(const RunJob& run_job) {
     const WorkerEnds worker{.socket = of_child.get(), .log = log_.get(), .parent = getpid()};
     process_ = fork();
     if (process_ < 0) fail("fork");
-    if (process_ == 0) serve_jobs(worker, run_job);
+    if (process_ == 0) serve_jobs(worker, jobs);
 }
 
 WorkerProcess::~WorkerProcess() {

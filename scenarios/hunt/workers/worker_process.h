@@ -3,11 +3,11 @@
 #include <sys/types.h>
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <string>
 
 #include "scenarios/hunt/outcome.h"
+#include "scenarios/hunt/workers/job_loop.h"
 #include "scenarios/hunt/workers/owned_descriptor.h"
 
 namespace assize::scenarios {
@@ -16,10 +16,8 @@ namespace assize::scenarios {
 /// with its parent, and ignores Ctrl-C.
 class WorkerProcess {
 public:
-    using RunJob = std::function<Outcome(std::uint64_t job)>;
-
     /// Forks. Fails: throws std::system_error if the system has no process or memory left.
-    explicit WorkerProcess(const RunJob& run_job);
+    explicit WorkerProcess(const WorkerJobs& jobs);
     /// Kills the process.
     ~WorkerProcess();
     WorkerProcess(const WorkerProcess&) = delete;

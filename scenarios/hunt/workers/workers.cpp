@@ -17,8 +17,6 @@ namespace assize::scenarios {
 namespace {
 
 constexpr std::int64_t kSecondNs = 1'000'000'000;
-/// Wall clock limits are checked this often.
-constexpr int kPollMs = 100;
 /// A job whose process was killed from outside is run again, but not for ever: it may be the job
 /// that exhausts the memory of the machine.
 constexpr int kMaxKills = 5;
@@ -33,9 +31,8 @@ class Workers::Impl {
 public:
     Impl(const Options& options, MakePlan make_plan)
         : options_(options),
-          run_job_([limits = options.limits, make = std::move(make_plan)](std::uint64_t job) {
-              return attempt(make(job), limits);
-          }),
+          jobs_{
+              .make_plan = std::move(make_plan), .limits = options.limits, .start = options.start},
           seats_(static_cast<std::size_t>(std::max(options.count, 1))) {}
 
     bool has_room() const {
@@ -62,7 +59,7 @@ private:
     std::optional<Outcome> stop_if_too_long(Seat& seat) const;
 
     const Options options_;
-    const WorkerProcess::RunJob run_job_;
+    const WorkerJobs jobs_;
     std::vector<Seat> seats_;
 };
 
@@ -73,7 +70,7 @@ void Workers::Impl::give(std::uint64_t job) {
     const bool is_first =
         std::ranges::none_of(seats_, [](const Seat& each) { return each.process != nullptr; });
     for (Seat& each : seats_) {
-        if (is_first) each.process = std::make_unique<WorkerProcess>(run_job_);
+        if (is_first) each.process = std::make_unique<WorkerProcess>(jobs_);
     }
     seat->task = Task{.job = job};
     begin(*seat);
@@ -83,7 +80,7 @@ void Workers::Impl::give(std::uint64_t job) {
 void Workers::Impl::begin(Seat& seat) {
     seat.task->begun = Stopwatch();
     if (seat.process && seat.process->give(seat.task->job)) return;
-    seat.process = std::make_unique<WorkerProcess>(run_job_);
+    seat.process = std::make_unique<WorkerProcess>(jobs_);
     seat.process->give(seat.task->job);
 }
 
@@ -109,7 +106,7 @@ void Workers::Impl::wait_for_news() const {
         if (!seat.task) continue;
         sockets.push_back({.fd = seat.process->descriptor(), .events = POLLIN, .revents = 0});
     }
-    poll(sockets.data(), sockets.size(), kPollMs);
+    poll(sockets.data(), sockets.size(), options_.poll_ms);
 }
 
 /// Returns none if the task is still running.

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Hunts with the real program: what it finds, keeps and answers, also when it is disturbed.
 
-    hunt_test.py PROGRAM
+    hunt_test.py PROGRAM [--mpirun=PATH]
 """
 
 import json
@@ -18,6 +18,8 @@ import xml.etree.ElementTree as ElementTree
 from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
+HAS_MPI = len(sys.argv) > 1 and sys.argv[1].startswith("--mpirun=")
+MPIRUN = sys.argv.pop(1).partition("=")[2] if HAS_MPI else None
 
 HELD, VIOLATED, NOTHING_RAN, USAGE, BAD_INPUT = 0, 1, 4, 64, 65
 CANNOT_WRITE, INTERRUPTED = 74, 130  # As in scenarios/cli/exit_code.h.
@@ -63,6 +65,11 @@ BUG = ["--variant", "acknowledge_before_isr", "--no-shrink"]
 FOREIGN = re.compile("GTEST_|OMPI_|SLURM_|CI_NODE_|JOB_COMPLETION|GITHUB_")
 
 
+def children_of(pid):
+    return [int(child) for task in Path(f"/proc/{pid}/task").iterdir()
+            for child in (task / "children").read_text().split()]
+
+
 class Hunts(unittest.TestCase):
     def setUp(self):
         scratch = tempfile.TemporaryDirectory()
@@ -81,6 +88,27 @@ class Hunts(unittest.TestCase):
 
     def kept(self):
         return json.loads((self.result / "hunt.json").read_text())
+
+    def wait_for(self, process, condition):
+        while not condition():
+            self.assertIsNone(process.poll())
+            time.sleep(0.01)
+
+    def wait_for_failure(self, process):
+        self.wait_for(process, lambda: self.kept()["kinds"])
+
+    def assert_failure_is_kept(self):
+        replay = self.assize("replay", self.kept()["kinds"][0]["plan"])
+        self.assertEqual(replay.returncode, HELD, "it fails as the plan expects")
+
+    def begin(self, *arguments, launcher=()):
+        process = subprocess.Popen(
+            [*launcher, PROGRAM, "hunt", "small.toml", "--seed", "1", "-j", "2", *arguments],
+            cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+        self.enterContext(process)
+        self.addCleanup(process.terminate)
+        process.stdout.readline()  # The head: the hunt begins.
+        return process
 
     def failures_of_junit(self):
         suite = ElementTree.parse(self.folder / "junit.xml").getroot().find("testsuite")
@@ -106,6 +134,8 @@ class Hunt(Hunts):
         self.assertEqual(self.failures_of_junit()[kind["property"]], ["failure"])
         self.assertEqual(self.assize(*kind["reproduce"].split()[1:]).returncode, VIOLATED)
         self.assertEqual(self.assize("replay", kind["plan"]).returncode, HELD, "as expected")
+        self.assize("shrink", kind["plan"], "-o", "shrunk.toml")
+        self.assertIn(kind["signature"], (self.folder / "shrunk.toml").read_text())
         again = self.hunt("--runs", "0", *BUG)
         self.assertEqual(again.returncode, VIOLATED, "the corpus is run first")
         self.assertIn("known from the corpus", again.stdout)
@@ -136,19 +166,6 @@ class Hunt(Hunts):
 
 
 class DisturbedHunt(Hunts):
-    def begin(self, *arguments):
-        process = subprocess.Popen(
-            [PROGRAM, "hunt", "small.toml", "--seed", "1", "-j", "2", *arguments],
-            cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
-        self.addCleanup(process.stdout.close)
-        self.addCleanup(process.stderr.close)
-        process.stdout.readline()  # The head: the hunt begins.
-        return process
-
-    def workers_of(self, process):
-        children = Path(f"/proc/{process.pid}/task/{process.pid}/children")
-        return [int(child) for child in children.read_text().split()]
-
     def test_by_ctrl_c_keeps_what_it_found(self):
         process = self.begin("--budget", "60s", *BUG)
         while not list(self.result.glob("corpus/*/*.toml")):
@@ -165,13 +182,41 @@ class DisturbedHunt(Hunts):
         process = self.begin("--runs", "12")
         for _ in range(2):
             time.sleep(0.1)
-            for worker in self.workers_of(process):
+            for worker in children_of(process.pid):
                 os.kill(worker, signal.SIGKILL)
         process.communicate(timeout=60)
         self.assertEqual(process.returncode, HELD)
         disturbed = self.kept()
         self.hunt("--runs", "12")
         self.assertEqual(disturbed["trace_hash"], self.kept()["trace_hash"])
+
+    def test_by_killed_workers_loses_no_failure(self):
+        process = self.begin("--budget", "5m", *BUG)
+        self.wait_for_failure(process)
+        workers = set(children_of(process.pid))
+        for worker in workers:
+            os.kill(worker, signal.SIGKILL)
+        self.wait_for(process, lambda: set(children_of(process.pid)) - workers)
+        process.send_signal(signal.SIGINT)
+        process.communicate()
+        self.assertNotIn("crashed", self.kept()["endings"])
+        self.assert_failure_is_kept()
+
+    def test_by_its_own_death_keeps_what_it_found(self):
+        process = self.begin("--budget", "5m", *BUG)
+        self.wait_for_failure(process)
+        process.kill()
+        process.communicate()
+        self.assert_failure_is_kept()
+
+    def test_by_a_disk_that_fills_up_keeps_its_earlier_files(self):
+        process = self.begin("--budget", "5m", *BUG,
+                             launcher=["sh", "-c", 'trap "" XFSZ; exec "$@"', "sh"])
+        self.wait_for_failure(process)
+        resource.prlimit(process.pid, resource.RLIMIT_FSIZE, (100, resource.RLIM_INFINITY))
+        process.send_signal(signal.SIGINT)
+        self.assertIn("cannot write", process.communicate()[1])
+        self.assert_failure_is_kept()
 
     def test_by_a_full_disk_prints_what_it_found(self):
         def no_space():
@@ -183,6 +228,46 @@ class DisturbedHunt(Hunts):
         self.assertRegex(answer.stdout, "reproduce  assize run small.toml --seed 0x")
         self.assertIn("cannot write", answer.stderr)
         self.assertEqual(list(self.folder.rglob("*.part")), [])
+
+
+@unittest.skipUnless(MPIRUN, "the program was built without MPI")
+class HuntOfRanks(Hunts):
+    def begin_ranks(self, *arguments, options=()):
+        return self.begin(*arguments, "-j", "1", *BUG, launcher=[
+            MPIRUN, "--allow-run-as-root", "--oversubscribe", *options, "-n", "3"])
+
+    def kill_working_rank(self, process):
+        rank = next(pid for pid in children_of(process.pid)
+                    if b"OMPI_COMM_WORLD_RANK=1\0" in Path(f"/proc/{pid}/environ").read_bytes())
+        self.wait_for(process, lambda: children_of(rank))  # It forks at its first job.
+        os.kill(rank, signal.SIGKILL)
+
+    def assert_same_as_alone(self, runs):
+        alone = json.loads(self.hunt("--runs", runs, "--json", "--out", "alone", *BUG).stdout)
+        for key in ("runs", "trace_hash", "endings", "probes"):
+            self.assertEqual(self.kept()[key], alone[key])
+        self.assert_failure_is_kept()
+
+    def test_is_one_hunt(self):
+        process = self.begin_ranks("--runs", "12")
+        output, errors = process.communicate()
+        self.assertEqual(process.returncode, VIOLATED, output + errors)
+        self.assertEqual(list(self.result.parent.iterdir()), [self.result])
+        self.assert_same_as_alone("12")
+
+    def test_runs_the_seeds_of_a_lost_rank_elsewhere(self):
+        process = self.begin_ranks("--runs", "100", options=["--enable-recovery"])
+        self.kill_working_rank(process)
+        process.communicate()
+        self.assert_same_as_alone("100")
+
+    def test_that_mpirun_ends_keeps_what_it_found(self):
+        process = self.begin_ranks("--budget", "5m")
+        self.wait_for_failure(process)
+        self.kill_working_rank(process)
+        process.communicate()
+        self.assertNotEqual(process.returncode, HELD)
+        self.assert_failure_is_kept()
 
 
 class Refused(Hunts):

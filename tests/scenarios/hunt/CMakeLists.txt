@@ -13,8 +13,10 @@ assize_test(
   shrink/dangling_test.cpp
   shrink/shrink_test.cpp
   shrink/shrinkable_plan.cpp
+  swarm/planted.cpp
   swarm/swarm_test.cpp
   why/explanation_test.cpp
+  workers/job_loop_test.cpp
   workers/outcome_record_test.cpp
   workers/workers_test.cpp
   DEPENDS

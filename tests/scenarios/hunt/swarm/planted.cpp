@@ -1,0 +1,27 @@
+#include "tests/scenarios/hunt/swarm/planted.h"
+
+#include "scenarios/hunt/swarm/swarm.h"
+#include "scenarios/hunt/workers/run_plans.h"
+#include "scenarios/hunt/workers/workers.h"
+
+namespace assize::scenarios {
+
+std::optional<FoundBug> find_planted(model::Variant bug, std::uint64_t first_seed) {
+    const auto with_bug = [bug](std::uint64_t seed) {
+        Plan plan = draw_plan(seed);
+        plan.cluster.variant = bug;
+        return plan;
+    };
+    Workers worker({}, with_bug);
+    for (std::uint64_t runs = 1; runs <= kRunsToFindMost; ++runs) {
+        const std::uint64_t seed = first_seed + runs - 1;
+        worker.give(seed);
+        const Outcome outcome = worker.take()->outcome;
+        if (outcome.ending != Outcome::Ending::kViolated) continue;
+        if (run_in_worker(draw_plan(seed), {}).ending != Outcome::Ending::kHeld) continue;
+        return FoundBug{.runs = runs, .plan = with_bug(seed), .failure = outcome.failures.front()};
+    }
+    return std::nullopt;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,38 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+
+#include "model/variant.h"
+#include "scenarios/hunt/outcome.h"
+#include "scenarios/plan.h"
+
+namespace assize::scenarios {
+
+/// The ten historical bugs of docs/variants.md.
+inline constexpr std::array kHistoricalBugs{model::Variant::kTruncateToHighWatermark,
+                                            model::Variant::kEpochEndWithoutEpoch,
+                                            model::Variant::kFetchNotFenced,
+                                            model::Variant::kAlterPartitionWithoutBrokerEpoch,
+                                            model::Variant::kShrinkBeforeConfirmed,
+                                            model::Variant::kNoEligibleLeaderReplicas,
+                                            model::Variant::kProduceNotVerified,
+                                            model::Variant::kEndTxnNotFenced,
+                                            model::Variant::kOwnedPartitionsWithoutGeneration,
+                                            model::Variant::kMetadataNotFlushed};
+
+/// The number of runs within which the default swarm has to find each of them.
+inline constexpr std::uint64_t kRunsToFindMost = 5'000;
+
+struct FoundBug {
+    std::uint64_t runs;  // Including the one that failed.
+    Plan plan;
+    Failure failure;
+};
+
+/// Returns the first plan of the default swarm, from that seed on, that breaks a promise with the
+/// bug and holds without it. Returns none after kRunsToFindMost runs.
+std::optional<FoundBug> find_planted(model::Variant bug, std::uint64_t first_seed);
+
+}  // namespace assize::scenarios

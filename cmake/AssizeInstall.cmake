@@ -11,7 +11,8 @@ install(
 
 configure_package_config_file(
   "${PROJECT_SOURCE_DIR}/cmake/assizeConfig.cmake.in" "${PROJECT_BINARY_DIR}/assizeConfig.cmake"
-  INSTALL_DESTINATION "${assize_package_dir}")
+  INSTALL_DESTINATION "${assize_package_dir}"
+  PATH_VARS CMAKE_INSTALL_BINDIR)
 
 # Before 1.0 a minor version may be incompatible.
 write_basic_package_version_file(

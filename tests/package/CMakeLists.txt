@@ -5,20 +5,29 @@ add_test(NAME package_installs COMMAND "${CMAKE_COMMAND}" -D "BUILD=${PROJECT_BI
                                        "PREFIX=${prefix}" -P
                                        "${CMAKE_CURRENT_SOURCE_DIR}/install_afresh.cmake")
 
-add_test(
-  NAME package_is_usable
-  COMMAND
-    "${CMAKE_CTEST_COMMAND}" --build-and-test "${CMAKE_CURRENT_SOURCE_DIR}/outside"
-    "${CMAKE_CURRENT_BINARY_DIR}/outside" --build-generator Ninja --build-options
-    "-DCMAKE_PREFIX_PATH=${prefix}" "-DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}"
-    "-DCMAKE_CXX_FLAGS=${CMAKE_CXX_FLAGS}" "-DCMAKE_BUILD_TYPE=${CMAKE_BUILD_TYPE}" --test-command
-    "${CMAKE_CURRENT_BINARY_DIR}/outside/outside")
+# Adds a test that builds the project in a folder, and then runs the remaining arguments.
+function(add_outside_project name folder)
+  add_test(
+    NAME ${name}
+    COMMAND
+      "${CMAKE_CTEST_COMMAND}" --build-and-test "${CMAKE_CURRENT_SOURCE_DIR}/${folder}"
+      "${CMAKE_CURRENT_BINARY_DIR}/${folder}" --build-generator Ninja --build-options
+      "-DCMAKE_PREFIX_PATH=${prefix}" "-DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}"
+      "-DCMAKE_CXX_FLAGS=${CMAKE_CXX_FLAGS}" "-DCMAKE_BUILD_TYPE=${CMAKE_BUILD_TYPE}"
+      --test-command ${ARGN})
+endfunction()
+
+add_outside_project(package_is_usable outside "${CMAKE_CURRENT_BINARY_DIR}/outside/outside")
+add_outside_project(
+  package_runs_properties properties "${Python3_EXECUTABLE}" -B
+  "${CMAKE_CURRENT_SOURCE_DIR}/properties_test.py"
+  "${CMAKE_CURRENT_BINARY_DIR}/properties/properties")
 
 add_test(NAME package_has_the_program COMMAND "${prefix}/${CMAKE_INSTALL_BINDIR}/assize" --version)
 
 set_tests_properties(package_installs PROPERTIES FIXTURES_SETUP package)
-set_tests_properties(package_is_usable package_has_the_program PROPERTIES FIXTURES_REQUIRED package)
-set_tests_properties(package_installs package_is_usable package_has_the_program
-                     PROPERTIES LABELS house TIMEOUT 300)
+set(users package_is_usable package_runs_properties package_has_the_program)
+set_tests_properties(${users} PROPERTIES FIXTURES_REQUIRED package)
+set_tests_properties(package_installs ${users} PROPERTIES LABELS house TIMEOUT 300)
 
 assize_script_test(readme_shows_the_package SCRIPT readme_test.py LABEL house)

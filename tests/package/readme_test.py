@@ -21,6 +21,12 @@ class Readme(unittest.TestCase):
     def test_the_code_example_is_the_one_we_build(self):
         self.assert_shows("cpp", OUTSIDE / "main.cpp")
 
+    def test_the_examples_of_properties_are_parts_of_what_we_build(self):
+        page = (ROOT / "docs" / "library.md").read_text(encoding="utf-8")
+        for language, name in (("cmake", "CMakeLists.txt"), ("cpp", "properties.cpp")):
+            block = page.split(f"```{language}\n")[1].split("```")[0]
+            self.assertIn(block, (OUTSIDE.parent / "properties" / name).read_text(encoding="utf-8"))
+
 
 if __name__ == "__main__":
     unittest.main()

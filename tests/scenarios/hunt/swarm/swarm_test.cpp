@@ -19,7 +19,8 @@
 #include "scenarios/file/plan_of.h"
 #include "scenarios/file/read_scenario.h"
 #include "scenarios/hunt/attempt.h"
-#include "tests/scenarios/hunt/any_plan.h"
+#include "scenarios/testing/any_plan.h"
+#include "tests/scenarios/hunt/swarm/planted.h"
 
 namespace assize::scenarios {
 namespace {
@@ -118,6 +119,15 @@ TEST(Swarm, TheUnmodifiedModelKeepsItsPromises) {
     }
     for (const auto& [ending, number] : endings) fmt::print("{}: {}\n", ending, number);
 }
+
+class HistoricalBug : public ::testing::TestWithParam<model::Variant> {};
+
+TEST_P(HistoricalBug, IsFoundByTheSwarm) {
+    EXPECT_TRUE(find_planted(GetParam(), 1));
+}
+
+INSTANTIATE_TEST_SUITE_P(Each, HistoricalBug, ::testing::ValuesIn(kHistoricalBugs),
+                         [](const auto& each) { return std::string(to_string(each.param)); });
 
 }  // namespace
 }  // namespace assize::scenarios

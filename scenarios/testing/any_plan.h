@@ -10,7 +10,7 @@
 
 namespace assize::scenarios {
 
-/// Shown for a counterexample. `assize hunt --seed` draws the same plan.
+/// Shown for a counterexample. `assize run swarm --seed` draws the same plan.
 inline void showValue(const Plan& plan, std::ostream& out) {
     out << "the plan of seed " << plan.seed << ": " << plan.title;
 }
@@ -24,7 +24,8 @@ namespace rc {
 template <>
 struct Arbitrary<assize::scenarios::Plan> {
     static Gen<assize::scenarios::Plan> arbitrary() {
-        return gen::map(gen::noShrink(gen::arbitrary<std::uint64_t>()),
+        // At the small sizes of the first cases, RapidCheck would draw the same few seeds.
+        return gen::map(gen::noShrink(gen::resize(kNominalSize, gen::arbitrary<std::uint64_t>())),
                         [](std::uint64_t seed) { return assize::scenarios::draw_plan(seed); });
     }
 };

@@ -1,0 +1,84 @@
+#pragma once
+
+// Assertions about plans, for GoogleTest and RapidCheck: see docs/library.md.
+
+#include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
+
+#include <cstdlib>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "scenarios/testing/any_plan.h"
+#include "scenarios/testing/plan_check.h"
+
+// The CMake target assize::gtest defines the path of the installed program.
+#ifndef ASSIZE_PROGRAM
+#define ASSIZE_PROGRAM "assize"
+#endif
+
+namespace assize {
+
+using scenarios::Plan;
+
+namespace scenarios::gtest {
+
+inline const ::testing::TestInfo& current_test() {
+    return *::testing::UnitTest::GetInstance()->current_test_info();
+}
+
+/// Each failure of a test gets its own folder.
+inline PlanCheckOptions options_for(std::string property = {}) {
+    const char* out = std::getenv("ASSIZE_OUT");
+    const ::testing::TestInfo& test = current_test();
+    return {.property = std::move(property),
+            .folder = std::string(out ? out : "out/tests") + "/" + test.test_suite_name() + "." +
+                      test.name() + "-" + std::to_string(test.result()->total_part_count() + 1),
+            .program = ASSIZE_PROGRAM};
+}
+
+inline void expect_held(const PlanCheck& check, const char* file, int line) {
+    if (check.result == PlanCheck::Result::kHeld) return;
+    ::testing::Test::RecordProperty("report", check.report);
+    ::testing::Test::RecordProperty("reproduce", check.reproduce);
+    ADD_FAILURE_AT(file, line) << check.message;
+}
+
+inline bool has_reported_failure() {
+    const ::testing::TestResult& result = *current_test().result();
+    for (int i = 0; i < result.test_property_count(); ++i) {
+        if (std::string_view(result.GetTestProperty(i).key()) == "reproduce") return true;
+    }
+    return false;
+}
+
+inline void assert_in_property(const char* file, int line, const Plan& plan,
+                               std::string property = {}) {
+    // RapidCheck now shrinks the other arguments. Each try would shrink another plan.
+    if (has_reported_failure()) RC_DISCARD("the plan is shrunk already");
+    if (::testing::Test::HasFailure()) {
+        RC_FAIL("An EXPECT or ASSERT failed. RapidCheck does not see those: use RC_ASSERT.");
+    }
+    const PlanCheck check = check_plan(plan, options_for(std::move(property)));
+    if (check.result == PlanCheck::Result::kUndecided) RC_DISCARD(check.message);
+    expect_held(check, file, line);
+    if (check.result == PlanCheck::Result::kFailed) RC_FAIL("See the failure above.");
+}
+
+}  // namespace scenarios::gtest
+
+}  // namespace assize
+
+/// Asserts in a RapidCheck property that a plan keeps all promised guarantees, or the one that a
+/// second argument names. An undecided run is discarded.
+#define ASSIZE_RC_ASSERT_HOLDS(...) \
+    ::assize::scenarios::gtest::assert_in_property(__FILE__, __LINE__, __VA_ARGS__)
+
+/// Defines a test that runs a scenario file or a plan file. An undecided run fails.
+#define ASSIZE_SCENARIO_TEST(Suite, Name, path)                                           \
+    TEST(Suite, Name) {                                                                   \
+        namespace ours = ::assize::scenarios;                                             \
+        ours::gtest::expect_held(ours::check_plan_file(path, ours::gtest::options_for()), \
+                                 __FILE__, __LINE__);                                     \
+    }

@@ -1,0 +1,96 @@
+#include "scenarios/testing/plan_check.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "scenarios/file/plan_file.h"
+#include "scenarios/file/properties.h"
+#include "scenarios/file/read_scenario.h"
+#include "scenarios/hunt/results/hunt_result.h"
+#include "scenarios/hunt/results/plan_comment.h"
+#include "scenarios/hunt/shrink/shrink.h"
+#include "scenarios/hunt/swarm/swarm.h"
+#include "scenarios/hunt/workers/run_plans.h"
+#include "scenarios/near_miss.h"
+#include "scenarios/system/input_file.h"
+#include "scenarios/system/output_file.h"
+#include "scenarios/system/subprocess.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+PlanCheck failed_check(std::string message) {
+    return {.result = PlanCheck::Result::kFailed, .message = std::move(message)};
+}
+
+/// Returns the path of the report of a plan file. Empty if its run has none.
+std::string write_report_of(const std::filesystem::path& plan, const std::string& program) {
+    const std::filesystem::path folder = plan.parent_path();
+    std::error_code ignored;
+    std::filesystem::remove(folder / "latest", ignored);
+    run_and_capture({program, "run", plan.string(), "--quiet", "--out", folder.string()},
+                    StandardError::kDropped);
+    return std::filesystem::canonical(folder / "latest" / "report.html", ignored).string();
+}
+
+PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
+                        const PlanCheckOptions& options) {
+    const std::string text = commented_plan(shrunk.plan, shrunk.failure, note);
+    const auto path = std::filesystem::absolute(options.folder) / "failure.toml";
+    if (const auto written = write_whole_file(path, text); !written) {
+        return failed_check(fmt::format("{}\n{}", text, written.error()));
+    }
+    PlanCheck check = failed_check(comment_at_top(text));
+    check.report = write_report_of(path, options.program);
+    check.reproduce =
+        fmt::format("{} replay {}{}", for_shell(options.program), for_shell(path.string()),
+                    options.property.empty() ? "" : " --strict");
+    if (!check.report.empty()) check.message += fmt::format("report     {}\n", check.report);
+    check.message += fmt::format("reproduce  {}\n", check.reproduce);
+    return check;
+}
+
+PlanCheck check_without_failure(const Outcome& outcome) {
+    using enum Outcome::Ending;
+    if (outcome.ending == kNoVerdict) return failed_check("the plan cannot run: " + outcome.why);
+    const bool is_open = outcome.ending == kUndecided || outcome.ending == kOverLimit;
+    if (!is_open) return {.result = PlanCheck::Result::kHeld};
+    return {.result = PlanCheck::Result::kUndecided, .message = "undecided: " + outcome.why};
+}
+
+}  // namespace
+
+PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
+    const std::string& wanted = options.property;
+    if (!wanted.empty() && std::ranges::count(file::property_names(), wanted) == 0) {
+        return failed_check(unknown_word("guarantee", wanted, file::property_names()));
+    }
+    const Judged judged = wanted.empty() ? Judged::kUnexpected : Judged::kAll;
+    const Outcome outcome = run_in_worker(plan, {.limits = {.judged = judged}});
+    const auto failure = std::ranges::find_if(outcome.failures, [&](const Failure& each) {
+        return wanted.empty() || each.property == wanted || each.property == kCrashProperty;
+    });
+    if (failure == outcome.failures.end()) return check_without_failure(outcome);
+    // An empty plan also lacks an expected violation, so that failure cannot be shrunk.
+    if (failure->signature.ends_with(kNotAsExpected)) {
+        return keep_for_test({.plan = plan, .failure = *failure}, "", options);
+    }
+    const Shrunk shrunk = shrink(plan, *failure, {.judged = judged});
+    return keep_for_test(shrunk, note_of(shrunk, plan), options);
+}
+
+PlanCheck check_plan_file(const std::string& path, const PlanCheckOptions& options) {
+    const auto text = read_whole_file(path);
+    if (!text) return failed_check(text.error());
+    const auto plan = is_plan(*text) ? read_plan(*text, path)
+                                     : read_scenario(*text, path).map([](const Scenario& scenario) {
+                                           return plan_of_single_run(scenario, scenario.seed);
+                                       });
+    return plan ? check_plan(*plan, options) : failed_check(to_string(plan.error()));
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,27 @@
+// Tests of another project. Most of them fail on purpose: see ../properties_test.py.
+
+#include "scenarios/testing/gtest.h"
+
+RC_GTEST_PROP(Durability, AckedRecordsSurviveWithAcksOne, (assize::Plan plan)) {
+    RC_PRE(!has_transactions(plan));
+    for (auto& producer : plan.producers) {
+        producer.config["acks"] = "1";
+        producer.config["enable.idempotence"] = "false";
+    }
+    ASSIZE_RC_ASSERT_HOLDS(plan, "durability.acked-survives");
+}
+
+RC_GTEST_PROP(Cluster, KeepsItsPromises, (const assize::Plan& plan)) {
+    ASSIZE_RC_ASSERT_HOLDS(plan);
+}
+
+ASSIZE_SCENARIO_TEST(Cluster, SurvivesOurScenario, "ours.toml")
+
+RC_GTEST_PROP(Mistake, UnknownGuarantee, (const assize::Plan& plan)) {
+    ASSIZE_RC_ASSERT_HOLDS(plan, "durability.acked-survive");
+}
+
+RC_GTEST_PROP(Mistake, ExpectInAProperty, (const assize::Plan& plan)) {
+    EXPECT_TRUE(plan.topics.empty());
+    ASSIZE_RC_ASSERT_HOLDS(plan);
+}

@@ -9,6 +9,7 @@ assize_program(
   fiber_ring.cpp
   group_world.cpp
   hunt_report.cpp
+  ../scenarios/hunt/swarm/planted.cpp
   io_worlds.cpp
   kernel_bench.cpp
   kernel_report.cpp

@@ -6,10 +6,12 @@
 #include <cstdint>
 #include <vector>
 
+#include "scenarios/hunt/shrink/shrink.h"
 #include "scenarios/hunt/swarm/swarm.h"
 #include "scenarios/hunt/workers/workers.h"
 #include "scenarios/run/stopwatch.h"
 #include "tests/bench/reports.h"
+#include "tests/scenarios/hunt/swarm/planted.h"
 
 namespace assize::bench {
 
@@ -52,6 +54,41 @@ double rss_mib_of_largest_worker() {
     return static_cast<double>(usage.ru_maxrss) / 1024;
 }
 
+/// Hunts for a bug several times, and shrinks the plan of the median hunt with two workers. The
+/// figures are null if most hunts do not find it.
+Figures planted_figures(model::Variant bug) {
+    std::vector<scenarios::FoundBug> found;
+    for (std::size_t round = 0; round < kHuntRounds; ++round) {
+        auto one = scenarios::find_planted(bug, 1 + round * scenarios::kRunsToFindMost);
+        if (one) found.push_back(std::move(*one));
+    }
+    Figures figures{{"variant", to_string(bug)},
+                    {"median_runs_to_find", nullptr},
+                    {"shrunk_faults", nullptr},
+                    {"shrink_s", nullptr}};
+    if (found.size() <= kHuntRounds / 2) return figures;
+    std::ranges::stable_sort(found, {}, &scenarios::FoundBug::runs);
+    const scenarios::FoundBug& middle = found[kHuntRounds / 2];
+    const scenarios::Stopwatch stopwatch;
+    const scenarios::Shrunk shrunk = shrink(middle.plan, middle.failure, {.workers = 2});
+    figures["median_runs_to_find"] = middle.runs;
+    figures["shrunk_faults"] = shrunk.plan.faults.size();
+    figures["shrink_s"] = static_cast<double>(stopwatch.elapsed_ns() / 100'000'000) / 10;
+    figures["seed"] = middle.plan.seed;
+    return figures;
+}
+
+void print_planted(const Figures& planted) {
+    constexpr std::string_view kRow = "{:<40}{:>14}{:>15}{:>19}\n";
+    fmt::print("\n");
+    fmt::print(kRow, "Planted bug (median of 5 hunts)", "runs to find", "shrunk faults",
+               "seconds to shrink");
+    for (const Figures& each : planted) {
+        fmt::print(kRow, each["variant"].get<std::string>(), each["median_runs_to_find"].dump(),
+                   each["shrunk_faults"].dump(), each["shrink_s"].dump());
+    }
+}
+
 }  // namespace
 
 std::optional<Figures> measure_hunt() {
@@ -71,6 +108,9 @@ std::optional<Figures> measure_hunt() {
     figures["virtual_s_per_wall_s"] = median_of(speedup);
     figures["rss_mib"] = rss_mib_of_largest_worker();
     figures["scaling_2"] = median_of(scaling);
+    for (const model::Variant bug : scenarios::kHistoricalBugs) {
+        figures["planted"].push_back(planted_figures(bug));
+    }
     return figures;
 }
 
@@ -83,6 +123,7 @@ void print_hunt(const Figures& figures) {
     line("Virtual seconds in a second, on one core", "virtual_s_per_wall_s", "");
     line("Memory of the largest worker", "rss_mib", "MiB");
     line("Speed of two workers compared with one", "scaling_2", "x");
+    print_planted(figures["planted"]);
 }
 
 }  // namespace assize::bench

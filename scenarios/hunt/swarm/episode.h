@@ -49,7 +49,7 @@ void leadership_moves(Episode& episode, Draws& draws);
 /// A follower leaves the ISR and returns. One of these changes reaches the controller late, and
 /// replicas fail meanwhile.
 void isr_change_is_late(Episode& episode, Draws& draws);
-/// The replicas of a partition fail one after the other, and return in any order.
+/// The replicas of a partition fail one after the other. The last one returns first.
 void replicas_fail_in_turn(Episode& episode, Draws& draws);
 /// All nodes of one kind fail at once.
 void nodes_fail_together(Episode& episode, Draws& draws);

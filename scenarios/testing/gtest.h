@@ -55,8 +55,8 @@ inline bool has_reported_failure() {
 
 inline void assert_in_property(const char* file, int line, const Plan& plan,
                                std::string property = {}) {
-    // RapidCheck now shrinks the other arguments. Each try would shrink another plan.
-    if (has_reported_failure()) RC_DISCARD("the plan is shrunk already");
+    // RapidCheck repeats a failed case and shrinks its arguments. Each try would shrink a plan.
+    if (has_reported_failure()) RC_DISCARD("See the failure above.");
     if (::testing::Test::HasFailure()) {
         RC_FAIL("An EXPECT or ASSERT failed. RapidCheck does not see those: use RC_ASSERT.");
     }

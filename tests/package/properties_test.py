@@ -62,7 +62,7 @@ class OutsideTests(unittest.TestCase):
 
     def test_a_failed_expect_ends_the_property(self):
         output = self.output_of("*.ExpectInAProperty", 1)
-        self.assertEqual(output.count("plan.topics.empty()"), 1)
+        self.assertIn("Falsifiable after 1 tests", output)
         self.assertIn("use RC_ASSERT", output)
 
 

@@ -22,7 +22,7 @@ class Readme(unittest.TestCase):
         self.assert_shows("cpp", OUTSIDE / "main.cpp")
 
     def test_the_examples_of_properties_are_parts_of_what_we_build(self):
-        page = (ROOT / "docs" / "library.md").read_text(encoding="utf-8")
+        page = (ROOT / "docs/library.md").read_text(encoding="utf-8")
         for language, name in (("cmake", "CMakeLists.txt"), ("cpp", "properties.cpp")):
             block = page.split(f"```{language}\n")[1].split("```")[0]
             self.assertIn(block, (OUTSIDE.parent / "properties" / name).read_text(encoding="utf-8"))

@@ -189,7 +189,7 @@ bool Workload::has_read(const Group& group, const Ends& ends) {
         const auto& [partition, offset] = end;
         if (std::ranges::find(group.topics, partition.topic) == group.topics.end()) return true;
         return std::ranges::any_of(group.members, [&](const GroupMemberUser* member) {
-            return member->has_reached(partition, offset);
+            return member->has_reached(end.first, end.second);
         });
     });
 }

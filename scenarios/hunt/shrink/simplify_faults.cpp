@@ -26,7 +26,9 @@ public:
     bool operator()(Fault& fault) const {
         if constexpr (requires { fault.target; }) return replace(fault.target);
         if constexpr (requires { fault.from; }) {
-            return sides_.size() == 2 && replace(fault.from, 0) | replace(fault.to, 1);
+            if (sides_.size() != 2) return false;
+            const bool is_changed = replace(fault.from, 0);
+            return replace(fault.to, 1) || is_changed;
         }
         return false;
     }

@@ -108,7 +108,7 @@ void isr_change_is_late(Episode& episode, Draws& draws) {
         broker_target(draws.one_of({replicas[1], replicas[1], replicas.back()}));
     const fault::Cut lag{.from = {follower}, .to = {leader}};
     const sim::Duration absence = time_to_shrink(episode) + draws.duration(100_ms, 600_ms);
-    const sim::Duration delay = time_to_fence(episode) + draws.duration(500_ms, 2_s);
+    const sim::Duration delay = time_to_fence(episode) + draws.duration(1500_ms, 3_s);
     using Message = fault::Message;
     const Message late{
         .api = "AlterPartition",
@@ -120,14 +120,16 @@ void isr_change_is_late(Episode& episode, Draws& draws) {
     if (!is_removal_late) episode.wait(absence);
     const sim::Duration until_proposed =
         is_removal_late ? absence : draws.duration(300_ms, 1500_ms);
-    episode.add(late, until_proposed);
+    episode.add(late);  // Also the next change, which could undo this one.
     episode.wait(until_proposed);
-    if (draws.percent(70)) episode.add(lag);
+    if (draws.percent(85)) episode.add(lag);
     if (draws.percent(is_removal_late ? 20 : 80)) {
-        episode.add(draw_stop(follower, draws), draws.duration(50_ms, 500_ms));
+        const FaultAction stop =
+            draws.percent(50) ? fault::PowerLoss{follower} : draw_stop(follower, draws);
+        episode.add(stop, draws.duration(50_ms, 500_ms));
         episode.wait(delay);
     }
-    if (draws.percent(70)) episode.add(draw_stop(leader, draws));
+    if (draws.percent(85)) episode.add(draw_stop(leader, draws));
     episode.wait(time_to_fence(episode));
 }
 

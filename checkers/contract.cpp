@@ -103,6 +103,7 @@ void Contract::on_event(const Events& event) {
     processes_.on_event(event);
     down_reasons_.on_event(event);
     offsets_topic_.on_event(event);
+    assignments_.on_event(event);
     damaged_messages_.on_event(event);
     if (event.as<model::ProducerBatchSplit>() && event.emitter) {
         has_split_.emplace(trace_.name(event.emitter->process));
@@ -111,9 +112,6 @@ void Contract::on_event(const Events& event) {
         if (phase->phase == model::Phase::kFinalCheck) final_check_began_ = event.id;
         is_healed_ = is_healed_ || phase->phase == model::Phase::kFinalCheck ||
                      phase->phase == model::Phase::kHealing;
-    }
-    if (const auto* changed = event.as<model::GroupStateChanged>()) {
-        is_assigning_[std::string(changed->group)] = changed->to == "Assigning";
     }
     if (const auto* config = event.as<model::ConfigChanged>()) {
         const bool is_on =

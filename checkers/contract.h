@@ -6,11 +6,11 @@
 #include <string>
 #include <string_view>
 
-#include <map>
 #include "checkers/damaged_messages.h"
 #include "checkers/down_reasons.h"
 #include "checkers/event_of.h"
 #include "checkers/groups/offsets_topic.h"
+#include "checkers/groups/stale_assignments.h"
 #include "checkers/loss_oracle.h"
 #include "checkers/processes.h"
 #include "checkers/setup.h"
@@ -36,10 +36,10 @@ struct Clause {
 /// Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for producers.
 class Contract {
 public:
-    using Events = EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
-                              DamagedMessages::Events,
-                              EventOf<model::ProducerBatchSplit, model::PhaseBegan,
-                                      model::ConfigChanged, model::GroupStateChanged>>;
+    using Events =
+        EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
+                   DamagedMessages::Events, StaleAssignments::Events,
+                   EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged>>;
 
     /// Requires: all outlive this.
     Contract(const TrialSetup& setup, const sim::Trace& trace, const WhiteBox& white_box);
@@ -134,10 +134,10 @@ private:
     DamagedMessages damaged_messages_{trace_};
     DownReasons down_reasons_{trace_};
     OffsetsTopic offsets_topic_;
-    std::set<std::string, std::less<>> unclean_topics_;      // By dynamic settings; "" for all.
-    std::set<std::string, std::less<>> compacted_topics_;    // The same.
-    std::set<std::string, std::less<>> has_split_;           // Producers that split a batch.
-    std::map<std::string, bool, std::less<>> is_assigning_;  // By group.
+    StaleAssignments assignments_;
+    std::set<std::string, std::less<>> unclean_topics_;    // By dynamic settings; "" for all.
+    std::set<std::string, std::less<>> compacted_topics_;  // The same.
+    std::set<std::string, std::less<>> has_split_;         // Producers that split a batch.
     bool is_healed_ = false;
     std::optional<sim::EventId> final_check_began_;
 };

@@ -152,6 +152,10 @@ std::optional<std::string> Contract::excuse_for_open_transaction(std::string_vie
 /// transactions that have these or its offsets.
 std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view group) const {
     if (auto why = excuse_by_clock_jump(group)) return why;
+    if (assignments_.of(group).has_skipped_assignment) {
+        return "a static member returned without a rebalance: as the leader of its group it does "
+               "not assign partitions that were added while it was away (KIP-814)";
+    }
     const PipelineSetup* pipeline = setup_.pipeline(group);
     if (!pipeline) return excuse_for_refused_writes("__consumer_offsets");
     for (const std::string& partition : setup_.partitions_of(pipeline->output)) {
@@ -163,9 +167,8 @@ std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view gro
 /// A coordinator stores the time of an assignment by its wall clock, and computes the next one only
 /// after that time. Source: KAFKA-20266.
 std::optional<std::string> Contract::excuse_by_clock_jump(std::string_view group) const {
-    const auto assigning = is_assigning_.find(group);
     const LossOracle::InForce* state = losses_.in_force(offsets_partition_of(group));
-    if (assigning == is_assigning_.end() || !assigning->second || !state) return std::nullopt;
+    if (!assignments_.of(group).is_assigning || !state) return std::nullopt;
     for (const std::int32_t broker : state->replicas) {
         const std::string name = setup_.node_name(broker);
         if (processes_.find(name).clock_jumps == 0) continue;

@@ -64,7 +64,9 @@ bool LossOracle::is_tainted(const PartitionShadow& partition, std::int32_t broke
     const ReplicaShadow* shadow = partition.find(broker);
     const bool was_read = shadow && shadow->exists &&
                           shadow->loaded_at.value() > damage_.struck_at(partition, broker);
-    if (!was_read || first_committed_missing(partition, broker)) return true;
+    if (!was_read || shadow->end < ghost.committed_end ||
+        first_committed_missing(partition, broker))
+        return true;
     ghost.tainted.erase(broker);
     return false;
 }

@@ -11,6 +11,7 @@ assize_sources(
   promises.h
   repeats.h
   skips.h
+  stale_assignments.h
   telling.h
   SOURCES
   delivery.cpp
@@ -24,4 +25,5 @@ assize_sources(
   promises.cpp
   repeats.cpp
   skips.cpp
+  stale_assignments.cpp
   telling.cpp)

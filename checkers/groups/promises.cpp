@@ -88,6 +88,20 @@ std::optional<std::string> excuse_for_offset(const Incident& incident, const Con
                                                 written->coordinator_epoch);
 }
 
+/// Returns why a commit behind the records may be gone, although a lower one was the last.
+std::optional<std::string> excuse_for_higher_offset(const Incident& incident,
+                                                    const Contract& contract,
+                                                    const ledger::Ledger& ledger) {
+    for (const ledger::CommittedOffset& each :
+         ledger.commits().find(incident.group, incident.partition).written) {
+        if (each.offset <= incident.last || each.written > incident.began) continue;
+        auto excuse = contract.excuse_for_committed_offset(ledger.group_name(incident.group),
+                                                           each.written_at, each.coordinator_epoch);
+        if (excuse) return excuse;
+    }
+    return std::nullopt;
+}
+
 /// Returns what made auto.offset.reset begin elsewhere: a deletion that was due, or an allowed
 /// loss that left the position behind the end of the log.
 std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
@@ -121,6 +135,8 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
     const bool outside = incident.written && incident.written->generation < 0;
     switch (incident.kind) {
         case CauseKind::kOffsetWentBack:
+            if (!outside) return excuse_for_higher_offset(incident, contract, ledger);
+            [[fallthrough]];
         case CauseKind::kCommittedFromOutside:
             if (!outside) return std::nullopt;
             return fmt::format("offset {} was committed from outside of the group",

@@ -1,0 +1,28 @@
+#include "checkers/groups/stale_assignments.h"
+
+namespace assize::checkers {
+
+void StaleAssignments::on_event(const Events& event) {
+    if (const auto* changed = event.as<model::GroupStateChanged>()) {
+        Group& group = groups_[std::string(changed->group)];
+        group.is_classic = changed->protocol == "classic";
+        group.is_assigning = changed->to == "Assigning";
+        if (changed->to != "Stable") group.has_skipped_assignment = false;
+    } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
+        if (removed->reason != model::MemberRemoval::kReplaced) return;
+        Group& group = groups_[std::string(removed->group)];
+        group.has_skipped_assignment = group.is_classic && has_new_partitions_;
+    } else if (const auto* partition = event.as<model::PartitionChanged>()) {
+        const bool is_new = partition->partition_epoch == 0 && !partition->topic.starts_with("__");
+        if (is_new && clients_run_) has_new_partitions_ = true;
+    } else if (event.as<model::PhaseBegan>()) {
+        clients_run_ = true;
+    }
+}
+
+StaleAssignments::Group StaleAssignments::of(std::string_view group) const {
+    const auto found = groups_.find(group);
+    return found == groups_.end() ? Group() : found->second;
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,36 @@
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "checkers/event_of.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Tracks the groups whose assignment may be out of date, although no rebalance is under way.
+/// Source: docs/kafka/rules.md#promises-after-faults.
+class StaleAssignments {
+public:
+    using Events = EventOf<model::GroupStateChanged, model::GroupMemberRemoved,
+                           model::PartitionChanged, model::PhaseBegan>;
+
+    struct Group {
+        bool is_classic = false;
+        /// Its coordinator has yet to compute the next assignment (KIP-848).
+        bool is_assigning = false;
+        /// A static member returned without a rebalance, after partitions had been added (KIP-814).
+        bool has_skipped_assignment = false;
+    };
+
+    void on_event(const Events& event);
+    Group of(std::string_view group) const;
+
+private:
+    std::map<std::string, Group, std::less<>> groups_;
+    bool clients_run_ = false;
+    bool has_new_partitions_ = false;
+};
+
+}  // namespace assize::checkers

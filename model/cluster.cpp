@@ -81,6 +81,15 @@ std::string NodeConfig::name() const {
 
 namespace {
 
+/// Replaces the default listeners by those in the settings of one broker. Those in the settings of
+/// the cluster are ignored: they come from the file of a single node, with its addresses.
+void take_own_listeners(const NodeConfig& node, config::Settings& file) {
+    if (node.settings.contains("listeners")) file.erase("advertised.listeners");
+    for (const char* key : broker::kListenerKeys) {
+        if (node.settings.contains(key)) file[key] = node.settings.at(key);
+    }
+}
+
 /// Returns the node's server.properties: the user's settings, and those that the cluster
 /// determines.
 config::Settings server_properties(const ClusterConfig& cluster, const NodeConfig& node) {
@@ -102,6 +111,7 @@ config::Settings server_properties(const ClusterConfig& cluster, const NodeConfi
     file["listeners"] = listeners;
     file["controller.listener.names"] = "CONTROLLER";
     file["listener.security.protocol.map"] = "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT";
+    if (node.is_broker()) take_own_listeners(node, file);
     file["controller.quorum.voters"] = voters_text(cluster);
     file["process.roles"] = roles_text(node.roles);
     file["node.id"] = std::to_string(node.id.value());
@@ -121,6 +131,10 @@ sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& c
                                                           const NodeConfig& node) {
     config::Settings file = server_properties(cluster, node);
     auto parsed = config::parse<config::BrokerConfig>(file, config::UnknownKeys::kIgnored);
+    if (parsed && node.is_broker()) {
+        const auto listeners = broker::listeners_of(file, node.name());
+        if (!listeners) parsed = sim::Failure(listeners.error());
+    }
     if (!parsed) {
         const std::string& key = parsed.error().key;
         return sim::Failure(
@@ -198,7 +212,11 @@ sim::Result<std::unique_ptr<Cluster>, ClusterError> Cluster::make(sim::Simulatio
                                            .controls = std::make_shared<broker::NodeControls>(),
                                            .host = &host});
     }
-    for (auto& [name, node] : cluster->nodes_) node.setup.voters = voters;
+    for (auto& [name, node] : cluster->nodes_) {
+        node.setup.voters = voters;
+        if (!node.setup.is_broker()) continue;
+        node.setup.listeners = *broker::listeners_of(node.setup.config.settings_of_file(), name);
+    }
     return cluster;
 }
 
@@ -256,7 +274,8 @@ std::vector<sim::Address> Cluster::bootstrap() const {
     std::vector<sim::Address> addresses;
     for (const auto& [id, name] : names_) {
         const Node& one = node(name);
-        if (one.setup.is_broker()) addresses.push_back({one.host->id(), rpc::kBrokerPort});
+        if (!one.setup.is_broker()) continue;
+        addresses.push_back({one.host->id(), one.setup.listeners.front().port});
     }
     return addresses;
 }

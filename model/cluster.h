@@ -75,8 +75,9 @@ struct ClusterError {
 /// Returns the error with which Cluster::make() would fail, or none.
 std::optional<ClusterError> check(const ClusterConfig& config);
 /// Returns the configuration of a node: its own settings override the cluster's. The list of nodes
-/// overrides both (node.id, listeners, ...). Unknown keys are ignored.
-/// Fails: like Cluster::make(), for errors of this node. Requires: `node` is one of the nodes.
+/// overrides both (node.id, ...). Listeners count only in a broker's own settings. Unknown keys are
+/// ignored. Fails: like Cluster::make(), for errors of this node. Requires: `node` is one of the
+/// nodes.
 sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& cluster,
                                                           const NodeConfig& node);
 
@@ -116,7 +117,7 @@ public:
     sim::Process& process(std::string_view node) const;
     sim::Host& host(std::string_view node) const { return process(node).host(); }
     const config::BrokerConfig& config_of(std::string_view node) const;
-    /// Returns the addresses of all brokers, for clients.
+    /// Returns the addresses of all brokers, for clients: their inter-broker listeners.
     std::vector<sim::Address> bootstrap() const;
 
     // --- Current state, as known by running nodes. For tests.

@@ -44,6 +44,7 @@ assize_sources(
   handlers/transactions.h
   kraft_control_plane.h
   lifecycle.h
+  listeners.h
   metadata_feed.h
   node.h
   node_setup.h
@@ -94,6 +95,7 @@ assize_sources(
   handlers/transactions.cpp
   kraft_control_plane.cpp
   lifecycle.cpp
+  listeners.cpp
   metadata_feed.cpp
   node.cpp
   quorum_changes.cpp

@@ -90,12 +90,12 @@ LifecycleOptions Broker::lifecycle_options() const {
     for (const auto& directory : around_.logs.directories()) {
         if (directory->online()) directories.push_back(directory->id());
     }
+    std::vector<metadata::Endpoint> endpoints;
+    for (const BrokerListener& each : around_.setup.listeners) endpoints.push_back(each.advertised);
     return {.broker = config.node_id,
             .cluster_id = around_.setup.cluster_id,
             .incarnation_id = draw_uuid(random_of(life_, "broker.incarnation")),
-            .endpoints = {{.name = "PLAINTEXT",
-                           .host = around_.setup.host,
-                           .port = rpc::kBrokerPort.value()}},
+            .endpoints = std::move(endpoints),
             .rack = config.broker_rack,
             .directories = std::move(directories),
             .previous_epoch = around_.logs.previous_broker_epoch(),
@@ -105,9 +105,9 @@ LifecycleOptions Broker::lifecycle_options() const {
 }
 
 std::optional<sim::Address> Broker::address_of(const metadata::BrokerRegistration& broker) const {
-    if (broker.endpoints.empty()) return std::nullopt;
-    const metadata::Endpoint& endpoint = broker.endpoints.front();
-    return rpc::resolve(life_.process().simulation(), endpoint.host, endpoint.port);
+    const auto* endpoint = broker.endpoint(around_.setup.listeners.front().advertised.name);
+    if (!endpoint) return std::nullopt;
+    return rpc::resolve(life_.process().simulation(), endpoint->host, endpoint->port);
 }
 
 std::optional<sim::Address> Broker::transaction_coordinator(const std::string& id) const {
@@ -138,7 +138,9 @@ void Broker::run(sim::Fiber& fiber) {
     {
         sim::TaskGroup serving(fiber);
         if (started_) {
-            serving.spawn([this](sim::Fiber& task) { serve(task); });
+            for (const BrokerListener& listener : around_.setup.listeners) {
+                serving.spawn([this, &listener](sim::Fiber& task) { serve(task, listener); });
+            }
             lifecycle_.set_ready_to_unfence();
         }
         lifecycle_.wait_for(fiber, BrokerState::kShuttingDown);
@@ -202,13 +204,14 @@ bool Broker::has_replica(const metadata::MetadataImage& image, const TopicPartit
     return state && metadata::contains(state->replicas, around_.setup.config.node_id);
 }
 
-void Broker::serve(sim::Fiber& fiber) {
+void Broker::serve(sim::Fiber& fiber, const BrokerListener& listener) {
     const config::BrokerConfig& config = around_.setup.config;
     rpc::Server server(
-        {.port = rpc::kBrokerPort,
+        {.port = listener.port,
          .apis = offered_versions(config),
          .request_bytes_max = static_cast<std::size_t>(config.socket_request_max_bytes),
-         .idle_max = config.connections_max_idle},
+         .idle_max = config.connections_max_idle,
+         .listener = listener.advertised.name},
         RequestDispatch<BrokerServices>(broker_requests(), services_, around_.cpu));
     [[maybe_unused]] const auto ended = server.serve(fiber);
     lifecycle_.shut_down();

@@ -73,7 +73,7 @@ private:
     log::LogConfig log_config(const metadata::MetadataImage& image, std::string_view topic) const;
     bool has_replica(const metadata::MetadataImage& image, const TopicPartition& partition,
                      const Uuid& topic_id) const;
-    void serve(sim::Fiber& fiber);
+    void serve(sim::Fiber& fiber, const BrokerListener& listener);
     void mind_directories(sim::Fiber& fiber);
     void end_if_unreported(sim::Fiber& fiber, const log::LogDirectory& failed);
     void end_in_order(sim::Fiber& fiber);

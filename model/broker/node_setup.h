@@ -1,8 +1,10 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "model/broker/cpu.h"
+#include "model/broker/listeners.h"
 #include "model/broker/raft_transport.h"
 #include "model/config/broker_config.h"
 #include "model/metadata/features.h"
@@ -19,6 +21,7 @@ struct NodeSetup {
     CpuProfile cpu = {};
     metadata::FeatureLevels features = metadata::initial_levels({});  // For a new cluster.
     sim::Duration start_up = sim::Duration::zero();                   // Of the process.
+    std::vector<BrokerListener> listeners = {};  // Of a broker: see listeners_of().
 
     bool is_broker() const { return config.process_roles != config::ProcessRoles::kController; }
     bool is_controller() const { return config.process_roles != config::ProcessRoles::kBroker; }

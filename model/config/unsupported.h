@@ -28,7 +28,7 @@ inline constexpr WithoutEffect kWithoutEffect[] = {
     {WithoutEffect::Of::kNodes,
      "listeners advertised.listeners early.start.listeners inter.broker.listener.name "
      "controller.listener.names listener.security.protocol.map",
-     "each node has one listener for clients and brokers and one for controllers"},
+     "only the `config` of a single broker can change listeners, and only its own"},
     {WithoutEffect::Of::kClients, "bootstrap.* client.dns.lookup metadata.cluster.check.enable",
      "clients start with the addresses of all brokers"},
     {WithoutEffect::Of::kNodes,

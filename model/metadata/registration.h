@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -12,7 +13,7 @@ namespace assize::model::metadata {
 
 using BrokerIds = std::vector<BrokerId>;
 
-/// Address of a listener. The host is the name of a simulated host.
+/// Address of a listener. Simulated clients can reach it if the host is a simulated one.
 struct Endpoint {
     std::string name;  // Name of the listener: "PLAINTEXT", "CONTROLLER".
     std::string host;
@@ -46,6 +47,11 @@ struct BrokerRegistration {
     bool is_active() const { return !fenced && !in_controlled_shutdown; }
     /// Returns true if a replica in that directory is online; also if unassigned.
     bool has_online(const Uuid& directory) const;
+    /// Returns null if the broker has no listener of that name.
+    const Endpoint* endpoint(std::string_view listener) const {
+        const auto found = std::ranges::find(endpoints, listener, &Endpoint::name);
+        return found == endpoints.end() ? nullptr : &*found;
+    }
     bool operator==(const BrokerRegistration&) const = default;
 };
 

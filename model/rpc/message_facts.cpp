@@ -33,25 +33,26 @@ bool changes_something(wire::ApiKey api) {
     }
 }
 
-void tell_sent(sim::Fiber& fiber, const Message& message, sim::MessageId frame) {
+void tell_sent(const sim::Life& life, const Message& message, sim::MessageId frame) {
     std::optional<std::string_view> error;
     if (wire::is_error(message.error)) error = to_string(message.error);
-    fiber.life().emit(MessageSent{.api = to_string(message.api),
-                                  .side = message.side,
-                                  .peer = message.peer,
-                                  .correlation_id = message.correlation_id,
-                                  .bytes = message.bytes,
-                                  .error = error},
-                      about(message, frame));
+    life.emit(MessageSent{.api = to_string(message.api),
+                          .side = message.side,
+                          .peer = message.peer,
+                          .correlation_id = message.correlation_id,
+                          .bytes = message.bytes,
+                          .error = error},
+              about(message, frame));
 }
 
-void tell_received(sim::Fiber& fiber, const Message& message, std::optional<sim::MessageId> frame) {
-    fiber.life().emit(MessageReceived{.api = to_string(message.api),
-                                      .side = message.side,
-                                      .peer = message.peer,
-                                      .correlation_id = message.correlation_id,
-                                      .bytes = message.bytes},
-                      about(message, frame));
+void tell_received(const sim::Life& life, const Message& message,
+                   std::optional<sim::MessageId> frame) {
+    life.emit(MessageReceived{.api = to_string(message.api),
+                              .side = message.side,
+                              .peer = message.peer,
+                              .correlation_id = message.correlation_id,
+                              .bytes = message.bytes},
+              about(message, frame));
 }
 
 }  // namespace assize::model::rpc

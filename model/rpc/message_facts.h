@@ -7,8 +7,8 @@
 #include "model/facts/rpc.h"
 #include "model/wire/api_key.h"
 #include "model/wire/error_code.h"
-#include "sim/fiber.h"
 #include "sim/id.h"
+#include "sim/process.h"
 
 namespace assize::model::rpc {
 
@@ -28,7 +28,8 @@ struct Message {
 bool changes_something(wire::ApiKey api);
 
 /// Emit message_sent and message_received. `frame` carries the message.
-void tell_sent(sim::Fiber& fiber, const Message& message, sim::MessageId frame);
-void tell_received(sim::Fiber& fiber, const Message& message, std::optional<sim::MessageId> frame);
+void tell_sent(const sim::Life& life, const Message& message, sim::MessageId frame);
+void tell_received(const sim::Life& life, const Message& message,
+                   std::optional<sim::MessageId> frame);
 
 }  // namespace assize::model::rpc

@@ -52,8 +52,11 @@ sim::Result<void, sim::NetworkError> Server::serve(sim::Fiber& fiber) {
 
 void Server::serve_connection(sim::Fiber& fiber, sim::Connection& connection) const {
     FrameReader frames(options_.request_bytes_max);
-    RequestContext context{
-        .header = {}, .peer = connection.remote(), .message = {}, .size_bytes = 0};
+    RequestContext context{.header = {},
+                           .peer = connection.remote(),
+                           .message = {},
+                           .size_bytes = 0,
+                           .listener = options_.listener};
     for (;;) {
         auto frame = frames.next(fiber, connection, fiber.after(options_.idle_max));
         context.message = connection.last_received();
@@ -82,7 +85,7 @@ bool Server::send(sim::Fiber& fiber, sim::Connection& connection, const RequestC
     const std::size_t bytes = response.size();
     const auto sent = connection.send(fiber, std::move(response));
     if (!sent) return false;
-    tell_sent(fiber, message(context, MessageSide::kResponse, bytes, answer.error()), *sent);
+    tell_sent(fiber.life(), message(context, MessageSide::kResponse, bytes, answer.error()), *sent);
     return true;
 }
 
@@ -94,7 +97,8 @@ Answer Server::answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reade
     }
     context.header = std::move(*header);
     const std::size_t bytes = wire::kFramePrefixSize + context.size_bytes;
-    tell_received(fiber, message(context, MessageSide::kRequest, bytes, wire::ErrorCode::kNone),
+    tell_received(fiber.life(),
+                  message(context, MessageSide::kRequest, bytes, wire::ErrorCode::kNone),
                   context.message);
     const wire::ApiKey key = context.header.api_key;
     const ApiVersionRange* range = options_.apis.find(key);

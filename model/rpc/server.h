@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -29,6 +30,7 @@ struct RequestContext {
     sim::Address peer;
     std::optional<sim::MessageId> message;  // Frame that contained the request.
     std::size_t size_bytes;
+    std::string_view listener = {};  // Name of the listener that received it.
 };
 
 /// The result of a handler: a response, no response, or closing the connection.
@@ -73,6 +75,7 @@ struct ServerOptions {
     ApiVersionTable apis;
     std::size_t request_bytes_max = 100u << 20;                // socket.request.max.bytes
     sim::Duration idle_max = sim::Duration::seconds(10 * 60);  // connections.max.idle.ms
+    std::string listener = {};                                 // Its name, for the handler.
 };
 
 /// Listens on a port. A fiber for each connection reads a request, calls the handler, and sends the

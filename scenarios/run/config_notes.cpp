@@ -33,7 +33,13 @@ private:
 SettingsByScope settings_in(const Plan& plan) {
     SettingsByScope settings;
     settings.add(Scope::kBroker, plan.cluster.settings);
-    for (const auto& node : plan.cluster.nodes) settings.add(Scope::kBroker, node.settings);
+    for (const auto& node : plan.cluster.nodes) {
+        Settings own = node.settings;
+        for (const char* key : model::broker::kListenerKeys) {
+            if (node.is_broker()) own.erase(key);
+        }
+        settings.add(Scope::kBroker, own);
+    }
     for (const auto& topic : plan.topics) settings.add(Scope::kTopic, topic.config);
     for (const auto& producer : plan.producers) settings.add(Scope::kProducer, producer.config);
     for (const auto& consumer : plan.consumers) settings.add(Scope::kConsumer, consumer.config);

@@ -9,13 +9,14 @@ namespace assize::model::broker {
 
 enum class FencedBrokers : std::uint8_t { kLeaveOut, kInclude };
 
-/// Lists the registered brokers with their addresses, ordered by id.
+/// Lists the registered brokers with their addresses on a listener, ordered by id.
 template <class Broker>
-void list_brokers(const metadata::MetadataImage& image, FencedBrokers fenced,
-                  std::vector<Broker>& brokers) {
+void list_brokers(const metadata::MetadataImage& image, std::string_view listener,
+                  FencedBrokers fenced, std::vector<Broker>& brokers) {
     for (const auto& [id, registration] : *image.brokers) {
         if (registration.fenced && fenced == FencedBrokers::kLeaveOut) continue;
-        if (registration.endpoints.empty()) continue;
+        const metadata::Endpoint* endpoint = registration.endpoint(listener);
+        if (!endpoint) continue;
         Broker& broker = brokers.emplace_back();
         if constexpr (requires { broker.node_id; }) {
             broker.node_id = id.value();
@@ -23,8 +24,8 @@ void list_brokers(const metadata::MetadataImage& image, FencedBrokers fenced,
             broker.broker_id = id.value();
             broker.is_fenced = registration.fenced;
         }
-        broker.host = registration.endpoints.front().host;
-        broker.port = registration.endpoints.front().port;
+        broker.host = endpoint->host;
+        broker.port = endpoint->port;
         broker.rack = registration.rack;
     }
 }

@@ -16,7 +16,7 @@ constexpr std::int8_t kControllers = 2;
 }  // namespace
 
 wire::DescribeClusterResponse on_describe_cluster(sim::Fiber&, BrokerServices& broker,
-                                                  const rpc::RequestContext&,
+                                                  const rpc::RequestContext& context,
                                                   const wire::DescribeClusterRequest& request) {
     wire::DescribeClusterResponse response;
     response.endpoint_type = kBrokers;
@@ -33,7 +33,7 @@ wire::DescribeClusterResponse on_describe_cluster(sim::Fiber&, BrokerServices& b
     response.cluster_id = broker.cluster_id;
     response.controller_id = broker.broker.value();
     list_brokers(
-        broker.image(),
+        broker.image(), context.listener,
         request.include_fenced_brokers ? FencedBrokers::kInclude : FencedBrokers::kLeaveOut,
         response.brokers);
     if (request.include_cluster_authorized_operations) {

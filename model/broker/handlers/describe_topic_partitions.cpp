@@ -52,17 +52,18 @@ Response refuse(const Request& request, ErrorCode error) {
     return response;
 }
 
-Response::Topic::Partition describe(const metadata::MetadataImage& image, std::int32_t index,
+Response::Topic::Partition describe(const metadata::MetadataImage& image, std::string_view listener,
+                                    std::int32_t index,
                                     const metadata::PartitionRegistration& state) {
     Response::Topic::Partition partition;
     partition.partition_index = index;
-    partition.leader_id = or_minus_one(reachable_leader(image, state));
+    partition.leader_id = or_minus_one(reachable_leader(image, listener, state));
     partition.leader_epoch = state.leader_epoch.value();
     partition.replica_nodes = metadata::to_wire(state.replicas);
     partition.isr_nodes = metadata::to_wire(state.isr);
     partition.eligible_leader_replicas = metadata::to_wire(state.elr);
     partition.last_known_elr = metadata::to_wire(state.last_known_elr);
-    partition.offline_replicas = offline_replicas(image, state);
+    partition.offline_replicas = offline_replicas(image, listener, state);
     return partition;
 }
 
@@ -77,8 +78,8 @@ Response::Topic describe_missing(const std::string& name) {
 }
 
 /// Describes the partitions [first, end) of a topic.
-Response::Topic describe(const metadata::MetadataImage& image, const metadata::TopicImage& topic,
-                         std::int64_t first, std::int64_t end) {
+Response::Topic describe(const metadata::MetadataImage& image, std::string_view listener,
+                         const metadata::TopicImage& topic, std::int64_t first, std::int64_t end) {
     Response::Topic described;
     described.name = topic.name;
     described.topic_id = topic.id;
@@ -86,7 +87,8 @@ Response::Topic describe(const metadata::MetadataImage& image, const metadata::T
     described.topic_authorized_operations = kTopicOperations;
     for (std::int64_t index = first; index < end; ++index) {
         const auto partition = static_cast<std::int32_t>(index);
-        described.partitions.push_back(describe(image, partition, *topic.partition(partition)));
+        described.partitions.push_back(
+            describe(image, listener, partition, *topic.partition(partition)));
     }
     return described;
 }
@@ -94,7 +96,7 @@ Response::Topic describe(const metadata::MetadataImage& image, const metadata::T
 }  // namespace
 
 wire::DescribeTopicPartitionsResponse on_describe_topic_partitions(
-    sim::Fiber&, BrokerServices& broker, const rpc::RequestContext&,
+    sim::Fiber&, BrokerServices& broker, const rpc::RequestContext& context,
     const wire::DescribeTopicPartitionsRequest& request) {
     const metadata::MetadataImage& image = broker.image();
     const std::set<std::string> names = topics_from(image, request);
@@ -117,7 +119,7 @@ wire::DescribeTopicPartitionsResponse on_describe_topic_partitions(
         const std::int64_t first = is_cursor ? request.cursor->partition_index : 0;
         const auto count = std::ssize(topic->partitions);
         const std::int64_t end = std::min<std::int64_t>(count, first + left);
-        response.topics.push_back(describe(image, *topic, first, end));
+        response.topics.push_back(describe(image, context.listener, *topic, first, end));
         left -= std::max<std::int64_t>(end - first, 0);
         if (end < count) {
             response.next_cursor = {.topic_name = name,

@@ -11,7 +11,8 @@ namespace {
 constexpr std::int16_t kFirstWithEndpoints = 16;
 
 // Clients whose version supports such hints identify topics by id.
-void hint_at_leaders(const metadata::MetadataImage& image, wire::FetchResponse& response) {
+void hint_at_leaders(const metadata::MetadataImage& image, std::string_view listener,
+                     wire::FetchResponse& response) {
     for (auto& topic : response.responses) {
         for (auto& partition : topic.partitions) {
             if (partition.error_code != wire::ErrorCode::kNotLeaderOrFollower &&
@@ -20,7 +21,8 @@ void hint_at_leaders(const metadata::MetadataImage& image, wire::FetchResponse& 
             }
             const auto* state = image.topics.find(topic.topic_id, partition.partition_index);
             if (!state) continue;
-            hint_at_leader(image, *state, partition.current_leader, response.node_endpoints);
+            hint_at_leader(image, listener, *state, partition.current_leader,
+                           response.node_endpoints);
         }
     }
 }
@@ -33,7 +35,7 @@ wire::FetchResponse on_fetch(sim::Fiber& fiber, BrokerServices& broker,
     const std::int16_t version = context.header.api_version;
     wire::FetchResponse response =
         handle_fetch(fiber, broker.replicas, broker.fetch_sessions, request, version);
-    if (version >= kFirstWithEndpoints) hint_at_leaders(broker.image(), response);
+    if (version >= kFirstWithEndpoints) hint_at_leaders(broker.image(), context.listener, response);
     return response;
 }
 

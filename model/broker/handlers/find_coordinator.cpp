@@ -29,7 +29,8 @@ Coordinator no_coordinator(const std::string& key, ErrorCode error) {
             .error_message = std::string(to_string(error))};
 }
 
-Coordinator find_coordinator(BrokerServices& broker, std::int8_t key_type, const std::string& key) {
+Coordinator find_coordinator(BrokerServices& broker, std::string_view listener,
+                             std::int8_t key_type, const std::string& key) {
     const bool is_group = key_type == static_cast<std::int8_t>(KeyType::kGroup);
     if (!is_group && key_type != static_cast<std::int8_t>(KeyType::kTransaction)) {
         return no_coordinator(key, ErrorCode::kInvalidRequest);
@@ -43,9 +44,9 @@ Coordinator find_coordinator(BrokerServices& broker, std::int8_t key_type, const
     }
     const auto partitions = static_cast<std::int32_t>(known->partitions.size());
     const auto* partition = known->partition(coordinator::partition_for(key, partitions));
-    const auto leader = partition ? reachable_leader(image, *partition) : std::nullopt;
+    const auto leader = partition ? reachable_leader(image, listener, *partition) : std::nullopt;
     if (!leader) return no_coordinator(key, ErrorCode::kCoordinatorNotAvailable);
-    const metadata::Endpoint& endpoint = image.broker(*leader)->endpoints.front();
+    const metadata::Endpoint& endpoint = *image.broker(*leader)->endpoint(listener);
     return {.key = key,
             .node_id = leader->value(),
             .host = endpoint.host,
@@ -62,11 +63,12 @@ wire::FindCoordinatorResponse on_find_coordinator(sim::Fiber&, BrokerServices& b
     wire::FindCoordinatorResponse response;
     if (context.header.api_version >= kFirstWithSeveralKeys) {
         for (const std::string& key : request.coordinator_keys) {
-            response.coordinators.push_back(find_coordinator(broker, request.key_type, key));
+            response.coordinators.push_back(
+                find_coordinator(broker, context.listener, request.key_type, key));
         }
         return response;
     }
-    Coordinator found = find_coordinator(broker, request.key_type, request.key);
+    Coordinator found = find_coordinator(broker, context.listener, request.key_type, request.key);
     response.error_code = found.error_code;
     response.error_message = std::move(found.error_message);
     response.node_id = found.node_id;

@@ -11,33 +11,34 @@
 namespace assize::model::broker {
 
 /// Sets the current leader of a partition for a client that sent its request to another broker
-/// (KIP-951), and adds its address to `endpoints`, which are ordered by id.
+/// (KIP-951), and adds its address on `listener` to `endpoints`, which are ordered by id.
 template <class CurrentLeader, class NodeEndpoint>
-void hint_at_leader(const metadata::MetadataImage& image,
+void hint_at_leader(const metadata::MetadataImage& image, std::string_view listener,
                     const metadata::PartitionRegistration& partition, CurrentLeader& current_leader,
                     std::vector<NodeEndpoint>& endpoints) {
     if (!partition.leader) return;
     current_leader.leader_id = partition.leader->value();
     current_leader.leader_epoch = partition.leader_epoch.value();
     const metadata::BrokerRegistration* leader = image.broker(*partition.leader);
-    if (!leader || leader->endpoints.empty()) return;
+    const metadata::Endpoint* address = leader ? leader->endpoint(listener) : nullptr;
+    if (!address) return;
     const std::int32_t id = leader->id.value();
     const auto place = std::ranges::lower_bound(endpoints, id, {}, &NodeEndpoint::node_id);
     if (place != endpoints.end() && place->node_id == id) return;
     NodeEndpoint& endpoint = *endpoints.insert(place, NodeEndpoint());
     endpoint.node_id = id;
-    endpoint.host = leader->endpoints.front().host;
-    endpoint.port = leader->endpoints.front().port;
+    endpoint.host = address->host;
+    endpoint.port = address->port;
     endpoint.rack = leader->rack;
 }
 
 template <class CurrentLeader, class NodeEndpoint>
-void hint_at_leader(const metadata::MetadataImage& image, std::string_view topic,
-                    std::int32_t partition, CurrentLeader& current_leader,
+void hint_at_leader(const metadata::MetadataImage& image, std::string_view listener,
+                    std::string_view topic, std::int32_t partition, CurrentLeader& current_leader,
                     std::vector<NodeEndpoint>& endpoints) {
     const metadata::TopicImage* known = image.topics.find(topic);
     const auto* state = known ? known->partition(partition) : nullptr;
-    if (state) hint_at_leader(image, *state, current_leader, endpoints);
+    if (state) hint_at_leader(image, listener, *state, current_leader, endpoints);
 }
 
 }  // namespace assize::model::broker

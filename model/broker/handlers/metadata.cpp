@@ -66,17 +66,22 @@ std::vector<std::int32_t> listed(const MetadataImage& image, const metadata::Bro
 
 DescribedTopic::Partition describe(const MetadataImage& image, std::int32_t index,
                                    const metadata::PartitionRegistration& state,
-                                   std::int16_t version) {
+                                   const rpc::RequestContext& context) {
+    constexpr std::int16_t kFirstWithListenerError = 6;
+    const std::int16_t version = context.header.api_version;
     DescribedTopic::Partition partition;
     partition.partition_index = index;
     partition.leader_epoch = state.leader_epoch.value();
     partition.replica_nodes = listed(image, state.replicas, version);
     partition.isr_nodes = listed(image, state.isr, version);
-    partition.offline_replicas = offline_replicas(image, state);
-    const std::optional<BrokerId> leader = reachable_leader(image, state);
+    partition.offline_replicas = offline_replicas(image, context.listener, state);
+    const std::optional<BrokerId> leader = reachable_leader(image, context.listener, state);
     partition.leader_id = or_minus_one(leader);
     if (!leader) {
-        partition.error_code = ErrorCode::kLeaderNotAvailable;
+        const bool is_registered = state.leader && image.broker(*state.leader);
+        partition.error_code = is_registered && version >= kFirstWithListenerError
+                                   ? ErrorCode::kListenerNotFound
+                                   : ErrorCode::kLeaderNotAvailable;
     } else if (partition.replica_nodes.size() < state.replicas.size() ||
                partition.isr_nodes.size() < state.isr.size()) {
         partition.error_code = ErrorCode::kReplicaNotAvailable;
@@ -85,14 +90,14 @@ DescribedTopic::Partition describe(const MetadataImage& image, std::int32_t inde
 }
 
 DescribedTopic describe(const MetadataImage& image, const metadata::TopicImage& topic,
-                        std::int16_t version) {
+                        const rpc::RequestContext& context) {
     DescribedTopic described;
     described.name = topic.name;
     described.topic_id = topic.id;
     described.is_internal = metadata::is_internal_topic(topic.name);
     for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
         described.partitions.push_back(
-            describe(image, static_cast<std::int32_t>(i), *topic.partitions[i], version));
+            describe(image, static_cast<std::int32_t>(i), *topic.partitions[i], context));
     }
     return described;
 }
@@ -114,20 +119,20 @@ DescribedTopic describe_missing(BrokerServices& broker, const wire::MetadataRequ
 }
 
 void describe_by_name(BrokerServices& broker, const wire::MetadataRequest& request,
-                      std::int16_t version, std::vector<DescribedTopic>& topics) {
+                      const rpc::RequestContext& context, std::vector<DescribedTopic>& topics) {
     std::set<std::string> described;
     for (const auto& asked : *request.topics) {
         const std::string& name = *asked.name;
         if (!described.insert(name).second) continue;
         const metadata::TopicImage* topic = broker.image().topics.find(name);
-        topics.push_back(topic ? describe(broker.image(), *topic, version)
+        topics.push_back(topic ? describe(broker.image(), *topic, context)
                                : describe_missing(broker, request, name));
     }
 }
 
 /// Returns the unknown topics separately: they have no authorized operations.
 std::vector<DescribedTopic> describe_by_id(const MetadataImage& image, const AskedTopics& asked,
-                                           std::int16_t version,
+                                           const rpc::RequestContext& context,
                                            std::vector<DescribedTopic>& topics) {
     std::set<Uuid> ids;
     for (const auto& topic : asked) ids.insert(topic.topic_id);
@@ -135,7 +140,7 @@ std::vector<DescribedTopic> describe_by_id(const MetadataImage& image, const Ask
     std::vector<DescribedTopic> unknown;
     for (const Uuid& id : ids) {
         if (const metadata::TopicImage* topic = image.topics.find(id)) {
-            topics.push_back(describe(image, *topic, version));
+            topics.push_back(describe(image, *topic, context));
             continue;
         }
         DescribedTopic& topic = unknown.emplace_back();
@@ -162,16 +167,16 @@ wire::MetadataResponse on_metadata(sim::Fiber&, BrokerServices& broker,
     wire::MetadataResponse response;
     response.cluster_id = broker.cluster_id;
     response.controller_id = broker.broker.value();
-    list_brokers(image, FencedBrokers::kLeaveOut, response.brokers);
+    list_brokers(image, context.listener, FencedBrokers::kLeaveOut, response.brokers);
     std::vector<DescribedTopic> unknown;
     if (wants_all) {
         for (const auto& [name, id] : image.topics.ids_by_name()) {
-            response.topics.push_back(describe(image, *image.topics.find(id), version));
+            response.topics.push_back(describe(image, *image.topics.find(id), context));
         }
     } else if (names_ids(*request.topics)) {
-        unknown = describe_by_id(image, *request.topics, version, response.topics);
+        unknown = describe_by_id(image, *request.topics, context, response.topics);
     } else {
-        describe_by_name(broker, request, version, response.topics);
+        describe_by_name(broker, request, context, response.topics);
     }
 
     if (request.include_topic_authorized_operations) {

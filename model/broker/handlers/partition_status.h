@@ -11,12 +11,15 @@ namespace assize::model::broker {
 
 // The state of a partition's replicas in responses to clients.
 
-/// Returns the leader, if there is one and its address is known.
+/// Returns the leader, if there is one and it has that listener.
 std::optional<BrokerId> reachable_leader(const metadata::MetadataImage& image,
+                                         std::string_view listener,
                                          const metadata::PartitionRegistration& partition);
 
-/// Returns the replicas whose broker is fenced or unregistered, or whose log directory is offline.
+/// Returns the replicas whose broker is fenced, unregistered or without that listener, or whose log
+/// directory is offline.
 std::vector<std::int32_t> offline_replicas(const metadata::MetadataImage& image,
+                                           std::string_view listener,
                                            const metadata::PartitionRegistration& partition);
 
 }  // namespace assize::model::broker

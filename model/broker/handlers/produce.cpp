@@ -77,6 +77,7 @@ public:
         : broker_(broker),
           request_(request),
           version_(context.header.api_version),
+          listener_(context.listener),
           may_write_internal_(context.header.client_id == kAdminClient) {}
 
     wire::ProduceResponse run(sim::Fiber& fiber) {
@@ -196,7 +197,7 @@ private:
         for (std::size_t i = 0; i < places_.size(); ++i) {
             PartitionResponse& partition = at(places_[i]);
             if (partition.error_code != ErrorCode::kNotLeaderOrFollower) continue;
-            hint_at_leader(broker_.image(), appends_[i].topic, appends_[i].partition,
+            hint_at_leader(broker_.image(), listener_, appends_[i].topic, appends_[i].partition,
                            partition.current_leader, response_.node_endpoints);
         }
     }
@@ -231,6 +232,7 @@ private:
     BrokerServices& broker_;
     const wire::ProduceRequest& request_;
     const std::int16_t version_;
+    const std::string_view listener_;
     const bool may_write_internal_;
     wire::ProduceResponse response_;
     std::vector<replication::PartitionAppend> appends_;

@@ -6,6 +6,7 @@ assize_test(
   death_test.cpp
   disk_test.cpp
   groups_test.cpp
+  listeners_test.cpp
   requests_test.cpp
   snapshot_test.cpp
   start_test.cpp

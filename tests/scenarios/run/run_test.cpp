@@ -58,14 +58,15 @@ TEST(Run, IsHeldToWhatThePlanExpects) {
 TEST(Run, SaysWhichKeysOfKafkaHaveNoEffect) {
     Plan plan = small_plan();
     plan.cluster.settings["num.io.threads"] = "8";
-    plan.cluster.nodes[0].settings["listeners"] = "PLAINTEXT://:9092";
+    plan.cluster.settings["listeners"] = "PLAINTEXT://:9092";
+    plan.cluster.nodes[0].settings["advertised.listeners"] = "PLAINTEXT://:9092";
     plan.producers[0].config["client.dns.lookup"] = "use_all_dns_ips";
     plan.producers[1].config["client.dns.lookup"] = "use_all_dns_ips";
 
     EXPECT_EQ(run(plan).notes,
               (std::vector<std::string>{
-                  "`listeners` has no effect here: each node has one listener for clients and "
-                  "brokers and one for controllers",
+                  "`listeners` has no effect here: only the `config` of a single broker can "
+                  "change listeners, and only its own",
                   "`num.io.threads` has no effect here: requests cost CPU time by `[cluster.cpu]`",
                   "`client.dns.lookup` has no effect here: clients start with the addresses of all "
                   "brokers"}));

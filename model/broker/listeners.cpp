@@ -1,0 +1,134 @@
+#include "model/broker/listeners.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "model/broker/quorum_changes.h"
+#include "model/config/key_text.h"
+#include "model/config/words.h"
+#include "model/rpc/resolve.h"
+
+namespace assize::model::broker {
+
+namespace {
+
+/// Reads the listener keys of one file.
+class ListenerKeys {
+public:
+    using Endpoints = std::vector<metadata::Endpoint>;
+
+    explicit ListenerKeys(const config::Settings& file) : file_(file) {}
+
+    std::string_view value_of(const std::string& key) const {
+        const auto found = file_.find(key);
+        return found == file_.end() ? std::string_view() : found->second;
+    }
+
+    auto invalid(const std::string& key, std::string_view why) const {
+        return sim::Failure(config::ConfigError{
+            key,
+            fmt::format("Invalid value {} for configuration {}: {}", value_of(key), key, why)});
+    }
+
+    /// Returns the entries of a list, except that of the controller.
+    sim::Result<Endpoints, config::ConfigError> endpoints(const std::string& key) const {
+        Endpoints all;
+        for (const std::string_view entry : config::Words(value_of(key), ',')) {
+            const auto one = parse_entry(config::trimmed(entry));
+            if (!one) return invalid(key, "each entry must be NAME://HOST:PORT");
+            if (named(all, one->name)) return invalid(key, "each listener needs its own name");
+            if (one->name != kControllerListener) all.push_back(*one);
+        }
+        return all;
+    }
+
+    bool is_plaintext(const std::string& name) const {
+        for (const auto entry : config::Words(value_of("listener.security.protocol.map"), ',')) {
+            if (in_capitals(config::trimmed(entry)) == name + ":PLAINTEXT") return true;
+        }
+        return false;
+    }
+
+    /// Returns null if no endpoint has that name.
+    static const metadata::Endpoint* named(const Endpoints& all, const std::string& name) {
+        const auto found = std::ranges::find(all, name, &metadata::Endpoint::name);
+        return found == all.end() ? nullptr : &*found;
+    }
+
+    static std::string in_capitals(std::string_view text) {
+        std::string capitals(text);
+        for (char& c : capitals) {
+            if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
+        }
+        return capitals;
+    }
+
+private:
+    static std::optional<metadata::Endpoint> parse_entry(std::string_view text) {
+        const std::size_t name_end = text.find("://");
+        const std::size_t colon = text.rfind(':');
+        if (name_end == 0 || name_end >= colon) return std::nullopt;
+        std::uint16_t port = 0;
+        const char* const end = text.data() + text.size();
+        const auto read = std::from_chars(text.data() + colon + 1, end, port);
+        if (read.ec != std::errc() || read.ptr != end || port == 0) return std::nullopt;
+        std::string_view host = text.substr(name_end + 3, colon - name_end - 3);
+        if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
+        return metadata::Endpoint{
+            .name = in_capitals(text.substr(0, name_end)), .host = std::string(host), .port = port};
+    }
+
+    const config::Settings& file_;
+};
+
+}  // namespace
+
+sim::Result<std::vector<BrokerListener>, config::ConfigError> listeners_of(
+    const config::Settings& file, const std::string& host) {
+    const ListenerKeys keys(file);
+    const auto bound = keys.endpoints("listeners");
+    if (!bound) return sim::Failure(bound.error());
+    const auto advertised = keys.endpoints("advertised.listeners");
+    if (!advertised) return sim::Failure(advertised.error());
+    for (const metadata::Endpoint& each : *advertised) {
+        if (ListenerKeys::named(*bound, each.name)) continue;
+        return keys.invalid("advertised.listeners", each.name + " is not in listeners");
+    }
+    const std::string inner =
+        ListenerKeys::in_capitals(keys.value_of("inter.broker.listener.name"));
+    if (!ListenerKeys::named(*bound, inner)) {
+        return keys.invalid("inter.broker.listener.name", "it must be a name in listeners");
+    }
+
+    std::set<sim::Port> ports;
+    if (keys.value_of("process.roles").ends_with("controller")) ports.insert(rpc::kControllerPort);
+    std::vector<BrokerListener> all;
+    for (const metadata::Endpoint& each : *bound) {
+        const metadata::Endpoint* other = ListenerKeys::named(*advertised, each.name);
+        BrokerListener one{sim::Port(each.port), other ? *other : each};
+        if (!ports.insert(one.port).second) {
+            return keys.invalid("listeners", fmt::format("port {} is used twice", each.port));
+        }
+        if (!keys.is_plaintext(each.name)) {
+            return keys.invalid(
+                "listener.security.protocol.map",
+                fmt::format("it needs {}:PLAINTEXT; TLS and SASL are not simulated", each.name));
+        }
+        if (one.advertised.host == "0.0.0.0") {
+            return keys.invalid("advertised.listeners", "clients cannot connect to 0.0.0.0");
+        }
+        if (one.advertised.host.empty()) one.advertised.host = host;
+        all.insert(each.name == inner ? all.begin() : all.end(), std::move(one));
+    }
+    return all;
+}
+
+}  // namespace assize::model::broker

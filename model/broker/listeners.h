@@ -1,0 +1,33 @@
+#pragma once
+
+#include <array>
+#include <string>
+#include <vector>
+
+#include "model/config/parse.h"
+#include "model/metadata/registration.h"
+#include "sim/network/address.h"
+#include "sim/result.h"
+
+namespace assize::model::broker {
+
+/// The keys that define the listeners of a broker.
+inline constexpr std::array<const char*, 4> kListenerKeys{"listeners", "advertised.listeners",
+                                                          "listener.security.protocol.map",
+                                                          "inter.broker.listener.name"};
+
+/// A port on which a broker accepts clients, and the address that it registers for it.
+struct BrokerListener {
+    sim::Port port;
+    metadata::Endpoint advertised;
+};
+
+/// Returns the listeners in the server.properties of a broker on `host`, without that of a
+/// controller. The first one is for other brokers.
+/// Fails: if Kafka would not start with them, or if one needs TLS or SASL.
+/// Source: docs/kafka/rules.md#listeners. Departs: a host has one network interface, so the host
+/// in `listeners` is only the default for `advertised.listeners`.
+sim::Result<std::vector<BrokerListener>, config::ConfigError> listeners_of(
+    const config::Settings& file, const std::string& host);
+
+}  // namespace assize::model::broker

@@ -48,6 +48,7 @@ void Simulation::end() {
 }
 
 Host& Simulation::add_host(HostOptions options) {
+    options.clock.wall_at_start = options.clock.wall_at_start + options_.date_shift;
     const HostId id(static_cast<std::uint32_t>(hosts_.size()));
     return *hosts_.emplace_back(std::make_unique<Host>(*this, id, std::move(options)));
 }

@@ -31,6 +31,7 @@ struct SimulationOptions {
     std::vector<std::uint64_t> priority_changes = {};
     LinkProfile link = {};       // Default for all links.
     std::string reproduce = {};  // Command that reproduces this run, for error messages.
+    Duration date_shift = Duration::zero();  // Added to the wall clock of each host.
 };
 
 /// Thrown when an exception left a process and ended the simulation. what() names the process, the

@@ -1,5 +1,6 @@
 #include "sim/trace_line.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <string>
 
@@ -61,6 +62,8 @@ void append_causes(fmt::appender out, const ListOf<EventId>& causes) {
 }  // namespace
 
 std::string json_quoted(std::string_view text) {
+    const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
+    if (std::ranges::all_of(text, is_plain)) return fmt::format("\"{}\"", text);
     return json(text).dump(-1, ' ', false, json::error_handler_t::replace);
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <exception>
@@ -55,6 +56,8 @@ public:
     std::uint64_t events_handled() const { return events_handled_; }
     /// Returns the number of pending events, including deadlines that no fiber waits for any more.
     std::size_t events_waiting() const { return events_.size() + timers_.size(); }
+    /// Returns the time of the first of them, or Instant::never() if there is none.
+    Instant next_time() { return std::min(events_.next_time(), timers_.next_time()); }
 
     /// Posts an event. Requires: `at` is not in the past.
     /// Inline, so that the event need not be stored in memory for a call.

@@ -41,6 +41,9 @@ Clause no_duplicates(const ProducerSetup& producer) {
 
 Clause order_of_sends(const ProducerSetup& producer) {
     if (producer.enable_idempotence) return promised("an idempotent producer keeps its order");
+    if (producer.is_real) {
+        return not_promised("without enable.idempotence a retry may come after a later batch");
+    }
     if (producer.max_in_flight == 1) {
         return promised("with max.in.flight.requests.per.connection=1 no batch overtakes another");
     }

@@ -48,6 +48,8 @@ public:
     /// Returns true if a liveness property is not met yet. A run that ends now violates it.
     bool is_pending() const;
 
+    /// Returns the setup, to add the clients and topics that appear during a run.
+    TrialSetup& setup() { return setup_; }
     const Contract& contract() const { return contract_; }
     const WhiteBox& white_box() const { return white_box_; }
 

@@ -140,7 +140,8 @@ std::optional<RetentionTerms> RetentionSettings::terms(std::string_view partitio
     const bool settles = at - applied.changed_at < kSettling;
 
     Limits limits{setup->retention_ms, setup->retention_bytes, setup->deletes};
-    RetentionTerms in_force{.clock_ahead_ms = clock_ahead_ms(broker, at)};
+    RetentionTerms in_force{.clock_ahead_ms = clock_ahead_ms(broker, at),
+                            .date_shift = setup_.date_shift};
     const auto allow = [&] {
         if (!limits.deletes) return;
         in_force.ms = lower_of(in_force.ms, limits.ms);

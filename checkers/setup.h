@@ -43,6 +43,8 @@ struct ProducerSetup {
     sim::Duration linger = sim::Duration::milliseconds(5);
     std::int32_t max_request_size = 1'048'576;
     std::int32_t largest_value = 0;  // Of the application's records, in bytes.
+    /// True for a real client. Its requests show only acks, idempotence and the transactional id.
+    bool is_real = false;
 
     bool operator==(const ProducerSetup&) const = default;
 };
@@ -134,6 +136,7 @@ struct TrialSetup {
     std::int32_t transaction_version = 2;  // transaction.version
     bool verifies_transactions = true;     // transaction.partition.verification.enable
     std::string reader = "reader-1";       // The consumer of the final check.
+    sim::Duration date_shift = sim::Duration::zero();  // From 1 January 2026 to the start.
 
     /// Returns null if the name is unknown.
     const TopicSetup* topic(std::string_view name) const;

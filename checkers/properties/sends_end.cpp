@@ -48,6 +48,8 @@ void SendsEnd::on_event(const Events& event) {
     if (!invoked && !ended) return;
     const std::string producer(trace_.name(event.emitter->process));
     if (invoked) {
+        const ProducerSetup* known = setup_.producer(producer);
+        if (known && known->is_real) return;  // Its timeouts are unknown.
         open_.insert_or_assign(Key(producer, invoked->send),
                                Send{.invoked_at = event.id,
                                     .invoked = event.at,

@@ -129,7 +129,7 @@ void RetentionChecker::judge_age(Deletion& deletion, const ReplicaPlace& place,
     }
     const auto batches = indexes_.sum(place.key, {deletion.begin, deletion.end});
     if (!batches || batches->largest_timestamp_ms < 0) return;  // Unknown age.
-    const std::int64_t age_ms = true_ms(at) - batches->largest_timestamp_ms;
+    const std::int64_t age_ms = true_ms(at + terms.date_shift) - batches->largest_timestamp_ms;
     // A clock error of less than a hundredth of the limit is ignored.
     deletion.is_due = age_ms >= *terms.ms - *terms.ms / 100;
     if (age_ms + terms.clock_ahead_ms + 1 >= *terms.ms) {

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "model/legend.h"
+#include "scenarios/serve/facts.h"
 
 namespace assize::scenarios {
 
@@ -11,6 +12,7 @@ const std::vector<sim::LegendEntry>& event_kinds() {
     static const std::vector<sim::LegendEntry> kKinds = [] {
         std::vector<sim::LegendEntry> kinds = sim::legend();
         std::ranges::move(model::legend(), std::back_inserter(kinds));
+        kinds.push_back(sim::legend_entry<serve::ClientDropped>());
         return kinds;
     }();
     return kKinds;

@@ -16,6 +16,7 @@ assize_sources(
   healing.h
   history_file.h
   operator.h
+  outside.h
   run.h
   stopwatch.h
   targets.h

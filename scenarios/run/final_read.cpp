@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/facts/trial.h"
+#include "scenarios/run/outside.h"
 #include "scenarios/run/workload/record_facts.h"
 
 namespace assize::scenarios {
@@ -72,7 +73,12 @@ void FinalRead::read(sim::Fiber& fiber, Spans spans) {
         }
         for (const model::client::PartitionRecords& some : *polled) {
             for (const model::wire::Record& record : some.records) {
-                emit_delivered(fiber.life(), some.partition, record);
+                if (const Outside* outside = world_.outside()) {
+                    emit_delivered(fiber.life(), some.partition,
+                                   outside->labelled(some.partition, record));
+                } else {
+                    emit_delivered(fiber.life(), some.partition, record);
+                }
             }
         }
         drop_what_is_read(fiber, consumer, spans);

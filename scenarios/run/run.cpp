@@ -17,6 +17,7 @@
 #include "scenarios/run/final_read.h"
 #include "scenarios/run/healing.h"
 #include "scenarios/run/operator.h"
+#include "scenarios/run/outside.h"
 #include "scenarios/run/stopwatch.h"
 #include "scenarios/run/trial_setup.h"
 #include "scenarios/run/workload.h"
@@ -70,7 +71,8 @@ public:
                        .ready_order = plan.schedule.order,
                        .priority_changes = plan.schedule.changes,
                        .link = plan.link,
-                       .reproduce = options.reproduce}),
+                       .reproduce = options.reproduce,
+                       .date_shift = options.outside ? options.outside->date_shift() : 0_s}),
           judge_(trial_setup(plan), simulation_.trace(),
                  {.on_violation = [this](std::string_view) { violated_ = true; }}) {}
     /// Ends the fibers first: in a run that was stopped, they still use the objects below.
@@ -94,6 +96,8 @@ private:
     void finish();
 
     void begin(model::Phase phase);
+    bool is_serving() const { return options_.outside && options_.outside->is_open(); }
+    bool spend_phase(sim::Duration duration);
     bool go_on(sim::Duration duration);
     template <class Predicate>
     bool await(sim::Duration limit, Predicate holds);
@@ -184,6 +188,7 @@ bool Run::boot() {
 
 bool Run::warm_up() {
     begin(model::Phase::kWarmUp);
+    if (options_.outside) options_.outside->open(*world_, judge_.setup());
     auto workload = Workload::start(*world_);
     if (!workload) {
         give_up(workload.error());
@@ -191,14 +196,14 @@ bool Run::warm_up() {
     }
     workload_ = std::move(*workload);
     faults_ = std::make_unique<FaultDriver>(*world_, *operator_);
-    return go_on(plan_.phases.warm_up);
+    return spend_phase(plan_.phases.warm_up);
 }
 
 bool Run::do_faults() {
     faults_->load(plan_.reseed ? plan_.faults : branch().faults);
     begin(model::Phase::kFaults);
     faults_->begin();
-    return go_on(plan_.phases.faults);
+    return spend_phase(plan_.phases.faults);
 }
 
 /// Determines the nodes that run after healing: all, or a core of them.
@@ -222,6 +227,7 @@ bool Run::heal() {
     workload_->stop_sending();
     if (!find_living()) return false;
     faults_->heal(living_);
+    while (is_serving() && go_on(kStep)) faults_->tend(living_);
     const Wholeness wholeness(*world_, living_);
     const bool whole = await(plan_.phases.healing.within, [&] {
         faults_->tend(living_);
@@ -235,7 +241,7 @@ bool Run::heal() {
     const bool ended =
         await(workload_->longest_send(), [&] { return workload_->sends_have_ended(); });
     state(model::SendsAwaited{.ended = ended});
-    if (!plan_.pipelines.empty()) drain_pipelines();
+    if (!plan_.pipelines.empty() && !options_.outside) drain_pipelines();
     if (!go_on(kSettling)) return false;
     // A late effect of a fault, such as an election, must not make the final read miss partitions.
     if (whole) await(plan_.phases.healing.within, [&] { return wholeness.is_whole(); });
@@ -253,7 +259,9 @@ bool Run::final_check() {
     begin(model::Phase::kFinalCheck);
     final_read_ = std::make_unique<FinalRead>(*world_);
     await(plan_.phases.healing.within, [&] { return final_read_->is_done(); });
-    if (has_transactions(plan_)) committed_read_ = std::make_unique<CommittedRead>(*world_);
+    if (has_transactions(plan_) && !options_.outside) {
+        committed_read_ = std::make_unique<CommittedRead>(*world_);
+    }
     await(plan_.phases.healing.within + longest_join(judge_.contract().setup()),
           [&] { return !judge_.is_pending(); });
     const bool caught_up = await(plan_.phases.healing.within, [&] {
@@ -287,6 +295,7 @@ void Run::finish() {
         result_.stats.records_acked = workload_->acknowledged();
         result_.stats.records_delivered = workload_->delivered();
     }
+    if (options_.outside) options_.outside->report(result_);
     result_.verdict = judge_.finish(expectations(plan_));
     if (options_.on_verdict) options_.on_verdict(result_.verdict);
     observers_.clear();
@@ -298,12 +307,24 @@ void Run::begin(model::Phase phase) {
     state(model::PhaseBegan{.phase = phase});
 }
 
+/// Like go_on(), but ends when real clients have finished.
+bool Run::spend_phase(sim::Duration duration) {
+    if (!options_.outside) return go_on(duration);
+    await(duration, [&] { return !is_serving(); });
+    return !has_to_stop();
+}
+
 /// Returns false if the run has to stop earlier.
 bool Run::go_on(sim::Duration duration) {
     const sim::Instant limit = simulation_.now() + duration;
     while (simulation_.now() < limit) {
         if (has_to_stop()) return false;
-        simulation_.run_until(std::min(simulation_.now() + kStep, limit));
+        const sim::Instant next = std::min(simulation_.now() + kStep, limit);
+        if (is_serving()) {
+            options_.outside->run_until(next);
+        } else {
+            simulation_.run_until(next);
+        }
     }
     return !has_to_stop();
 }

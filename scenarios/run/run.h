@@ -15,7 +15,9 @@
 
 namespace assize::scenarios {
 
-/// Options of a run. They do not change its events, only when it is stopped.
+class Outside;
+
+/// Options of a run. Except for `outside` they do not change its events, only when it is stopped.
 struct RunOptions {
     std::string reproduce = {};   // The command that repeats this run, for messages.
     std::string trace_file = {};  // File for all facts, zstd-compressed. Empty: no file.
@@ -32,6 +34,7 @@ struct RunOptions {
     bool stop_at_violation = false;  // Of a white-box invariant.
     std::uint64_t max_events = 100'000'000;
     sim::Duration max_time = sim::Duration::seconds(24 * 3600);  // Virtual.
+    Outside* outside = nullptr;  // Real clients. Null: the clients of the plan run.
 };
 
 struct RunStats {
@@ -69,6 +72,7 @@ struct RunResult {
     std::optional<std::string> crash = std::nullopt;
     bool interrupted = false;
     bool stopped_early = false;  // At a violation, or at a limit.
+    bool served = false;         // It had real clients in place of those of the plan.
 
     /// Returns true if an error of the plan left nothing to judge.
     bool lacks_verdict() const {

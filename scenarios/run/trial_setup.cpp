@@ -247,4 +247,8 @@ checkers::TrialSetup trial_setup(const Plan& plan) {
     return setup;
 }
 
+checkers::TopicSetup setup_of_topic(const Plan& plan, const TopicPlan& topic) {
+    return topic_setup(topic, broker_config(plan));
+}
+
 }  // namespace assize::scenarios

@@ -9,4 +9,7 @@ namespace assize::scenarios {
 /// missing values. Invalid values (which World and Workload reject) are replaced by defaults.
 checkers::TrialSetup trial_setup(const Plan& plan);
 
+/// Returns the same for a topic that a client has created in the cluster of a plan.
+checkers::TopicSetup setup_of_topic(const Plan& plan, const TopicPlan& topic);
+
 }  // namespace assize::scenarios

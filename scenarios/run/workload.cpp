@@ -36,6 +36,7 @@ std::vector<model::TopicPartition> partitions_of(const World& world, const Consu
 
 sim::Result<std::unique_ptr<Workload>, std::string> Workload::start(World& world) {
     std::unique_ptr<Workload> workload(new Workload(world));
+    if (world.outside()) return workload;
     for (const ConsumerPlan& plan : world.plan().consumers) {
         if (auto added = workload->add_consumer(plan); !added) return sim::Failure(added.error());
     }

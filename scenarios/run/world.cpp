@@ -7,6 +7,7 @@
 
 #include "model/coordinator/java_text.h"
 #include "model/metadata/topic_name.h"
+#include "scenarios/run/outside.h"
 #include "sim/invariant.h"
 #include "sim/network/network.h"
 
@@ -77,6 +78,12 @@ sim::Process& World::add_helper(const std::string& name, sim::FiberBody body,
     return process;
 }
 
+sim::Process& World::add_outside(const Outside& outside) {
+    outside_ = &outside;
+    const std::string& name = clients_.emplace_back(kOutside);
+    return add_helper(name, [](sim::Fiber& fiber) { fiber.wait(nullptr, sim::Deadline::never()); });
+}
+
 sim::Process& World::process(std::string_view name) const {
     const auto other = others_.find(name);
     return other == others_.end() ? cluster_->process(name) : *other->second;
@@ -117,6 +124,14 @@ ClientUser* World::user_of(std::string_view client) const {
 }
 
 std::vector<model::TopicPartition> World::partitions() const {
+    if (const auto* image = outside_ ? cluster_->image() : nullptr) {
+        std::vector<model::TopicPartition> existing;
+        for (const auto& [name, id] : image->topics.ids_by_name()) {
+            if (!is_checked_topic(name)) continue;
+            std::ranges::move(partitions_now(name), std::back_inserter(existing));
+        }
+        return existing;
+    }
     std::vector<model::TopicPartition> all = fixed_partitions_;
     for (const std::string& name : changed_topics_) {
         std::ranges::move(partitions_now(name), std::back_inserter(all));

@@ -20,6 +20,8 @@
 
 namespace assize::scenarios {
 
+class Outside;
+
 /// The cluster of a plan and its clients, each on its own host, in a simulation. Hosts and
 /// processes are identified by name: "broker-1", "producer-1".
 class World {
@@ -52,6 +54,11 @@ public:
     sim::Process& add_helper(const std::string& name, sim::FiberBody body,
                              const ClientHost& host = {});
 
+    /// Adds the host of real clients as the only client. Requires: `outside` outlives this object.
+    sim::Process& add_outside(const Outside& outside);
+    /// Returns null if the run has no real clients.
+    const Outside* outside() const { return outside_; }
+
     /// Requires, for all functions below: a process has that name.
     sim::Process& process(std::string_view name) const;
     sim::Host& host(std::string_view name) const { return process(name).host(); }
@@ -78,7 +85,8 @@ public:
     const model::metadata::PartitionRegistration* registration(
         const model::TopicPartition& partition) const;
     /// Returns the partitions that exist now: for topics that an operator creates, deletes or
-    /// extends those of the active controller, for all others those of the plan.
+    /// extends those of the active controller, for all others those of the plan. Real clients can
+    /// change any topic.
     std::vector<model::TopicPartition> partitions() const;
     /// Returns the partitions that a topic ever has in the run.
     std::vector<model::TopicPartition> partitions_ever(std::string_view topic) const;
@@ -90,6 +98,7 @@ private:
 
     sim::Simulation& simulation_;
     const Plan& plan_;
+    const Outside* outside_ = nullptr;
     std::unique_ptr<model::Cluster> cluster_;
     std::vector<std::string> brokers_;
     std::vector<std::string> controllers_;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/facts/trial.h"
+#include "scenarios/run/outside.h"
 #include "scenarios/run/words.h"
 #include "sim/invariant.h"
 #include "sim/network/network.h"
@@ -102,6 +103,10 @@ void FaultDriver::look_at(Course& course, const sim::Event& event) {
 void FaultDriver::try_to_begin(Course& course, std::optional<sim::EventId> cause) {
     if (healed_) return;
     auto effect = effect_of(course.plan->action, tools_);
+    if (effect && kind_of(course.plan->action).area != model::FaultArea::kNetwork &&
+        std::ranges::count(effect->targets, kOutside) > 0) {
+        effect = sim::Failure(std::string("only faults of the network affect real clients"));
+    }
     if (effect) {
         course.effect = std::move(*effect);
         return begin(course, cause);

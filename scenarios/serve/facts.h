@@ -1,0 +1,43 @@
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+namespace assize::scenarios::serve {
+
+/// The reason why the gateway ended the connection of a real client.
+enum class DropReason : std::uint8_t {
+    kBadSize,  // The size of a frame is negative, or above `socket.request.max.bytes`.
+    kHalfFrame,
+    kNotReading,
+    kTooManyConnections,
+    kTooManyBytes,    // The buffers of all connections are full, and its own are the largest.
+    kTooManyRecords,  // In one request.
+    kTooManyClients,
+};
+constexpr std::string_view to_string(DropReason reason) {
+    switch (reason) {
+        case DropReason::kBadSize: return "bad_size";
+        case DropReason::kHalfFrame: return "half_frame";
+        case DropReason::kNotReading: return "not_reading";
+        case DropReason::kTooManyConnections: return "too_many_connections";
+        case DropReason::kTooManyBytes: return "too_many_bytes";
+        case DropReason::kTooManyRecords: return "too_many_records";
+        case DropReason::kTooManyClients: return "too_many_clients";
+    }
+    return "?";
+}
+
+struct ClientDropped {
+    static constexpr std::string_view kName = "client_dropped";
+    static constexpr std::string_view kMeaning = "the connection of a real client was ended";
+    std::uint32_t socket;
+    DropReason reason;
+    template <class Visitor>
+    static constexpr void fields(Visitor&& field) {
+        field("socket", &ClientDropped::socket, "number of the real connection, from 1");
+        field("reason", &ClientDropped::reason, "the rule or limit that it violated");
+    }
+};
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,184 @@
+#include "scenarios/serve/gateway.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "model/rpc/message_facts.h"
+#include "sim/network/facts.h"
+#include "sim/network/network.h"
+#include "sim/simulation.h"
+#include "sim/sync/task_group.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+/// The time in which the last requests of a closed connection can still reach the broker.
+constexpr sim::Duration kLinger = sim::Duration::seconds(10);
+constexpr std::size_t kLinksMax = 4'096;  // Including those that linger.
+
+model::rpc::Message message_of(const model::wire::RequestHeader& header, model::MessageSide side,
+                               const ServedBroker& broker, std::size_t bytes) {
+    return {.api = header.api_key,
+            .side = side,
+            .peer = broker.address.host,
+            .correlation_id = header.correlation_id,
+            .bytes = bytes};
+}
+
+}  // namespace
+
+Gateway::Gateway(sim::Process& process, std::vector<ServedBroker> brokers, Witness& witness)
+    : process_(process), brokers_(std::move(brokers)), witness_(witness) {
+    simulation().trace().subscribe(*this);
+}
+
+void Gateway::on_event(const sim::Event& event) {
+    const auto* opened = event.as<sim::ListenerOpened>();
+    const auto* closed = event.as<sim::ListenerClosed>();
+    if (!opened && !closed) return;
+    const sim::Address address = opened ? sim::Address{opened->host, opened->port}
+                                        : sim::Address{closed->host, closed->port};
+    const auto broker = std::ranges::find(brokers_, address, &ServedBroker::address);
+    if (broker != brokers_.end()) broker->listens = opened != nullptr;
+}
+
+Backlog Gateway::backlog_of(SocketId socket) const {
+    const auto found = links_.find(socket);
+    return found == links_.end() ? Backlog() : found->second.backlog;
+}
+
+std::size_t Gateway::backlog_bytes() const {
+    std::size_t bytes = 0;
+    for (const auto& [socket, link] : links_) bytes += link.backlog.bytes;
+    return bytes;
+}
+
+// --- Inputs.
+
+void Gateway::apply(const Input& input) {
+    if (ended_) return;
+    const auto found = links_.find(input.socket);
+    const bool is_open = found != links_.end() && !found->second.is_closed;
+    switch (input.kind) {
+        case Input::Kind::kOpen: return open(input.socket, input.detail);
+        case Input::Kind::kDrop: return drop(input.socket, static_cast<DropReason>(input.detail));
+        case Input::Kind::kFrame:
+            if (is_open) enqueue(found->second, input.frame);
+            return;
+        case Input::Kind::kClose:
+            if (is_open) close(found->second, Output::Kind::kClose);
+            return;
+        case Input::Kind::kEnd:
+            for (auto& [socket, link] : links_) close(link, Output::Kind::kClose);
+            witness_.finish();
+            ended_ = true;
+            return;
+    }
+}
+
+void Gateway::open(SocketId socket, std::size_t broker) {
+    if (broker >= brokers_.size() || links_.contains(socket)) return;
+    if (links_.size() >= kLinksMax) {
+        outputs_.push_back({Output::Kind::kReset, socket});
+        return drop(socket, DropReason::kTooManyConnections);
+    }
+    Link& link = links_[socket];
+    link.socket = socket;
+    link.broker = &brokers_[broker];
+    process_.spawn([this, &link, socket](sim::Fiber& fiber) {
+        own(fiber, link);
+        links_.erase(socket);
+    });
+}
+
+void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
+    if (frame.size() < model::wire::kFramePrefixSize) {
+        return drop(link.socket, DropReason::kHalfFrame);
+    }
+    std::vector<std::byte> bytes(frame.span().begin(), frame.span().end());
+    auto exchange = witness_.on_request(link.broker->id, bytes);
+    if (!exchange) return drop(link.socket, exchange.error());
+    const auto request =
+        std::make_shared<Request>(Request{std::move(*exchange), frame.size(), std::move(bytes)});
+    link.unsent.push_back(request);
+    if (request->exchange.has_response) link.unanswered.push_back(request);
+    link.backlog = {link.backlog.requests + 1, link.backlog.bytes + frame.size()};
+    link.changed.notify_all();
+    requests_ += 1;
+}
+
+void Gateway::drop(SocketId socket, DropReason reason) {
+    dropped_ += 1;
+    process_.life().emit(ClientDropped{socket, reason}, {.changed = sim::Changed::kYes});
+    const auto found = links_.find(socket);
+    if (found != links_.end()) close(found->second, Output::Kind::kReset);
+}
+
+void Gateway::close(Link& link, Output::Kind how) {
+    if (std::exchange(link.is_closed, true)) return;
+    for (const auto& request : link.unanswered) witness_.on_lost(request->exchange);
+    link.unanswered.clear();
+    outputs_.push_back({how, link.socket});
+    link.changed.notify_all();
+}
+
+// --- The fibers of a connection.
+
+void Gateway::own(sim::Fiber& fiber, Link& link) {
+    sim::TaskGroup carrying(fiber);
+    carrying.spawn([this, &link](sim::Fiber& task) {
+        const bool in_order = carry(task, link) == sim::NetworkError::kEnd;
+        close(link, in_order ? Output::Kind::kClose : Output::Kind::kReset);
+    });
+    link.changed.wait_until(fiber, sim::Deadline::never(), [&] { return link.is_closed; });
+    if (link.backlog.requests > 0) carrying.wait(fiber, fiber.after(kLinger));
+}
+
+/// Returns the reason why the simulated connection has ended.
+sim::NetworkError Gateway::carry(sim::Fiber& fiber, Link& link) {
+    auto connection = simulation().network().connect(fiber, link.broker->address);
+    if (!connection) return connection.error();
+    sim::TaskGroup sending(fiber);
+    sending.spawn([&](sim::Fiber& task) { send_all(task, link, *connection); });
+    for (;;) {
+        auto frame = connection->receive(fiber, std::numeric_limits<std::int32_t>::max());
+        if (!frame) return frame.error();
+        if (link.is_closed) continue;
+        pass_on(link, model::wire::Bytes(std::move(*frame)), connection->last_received());
+    }
+}
+
+void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connection) {
+    for (;;) {
+        link.changed.wait_until(fiber, sim::Deadline::never(),
+                                [&] { return link.is_closed || !link.unsent.empty(); });
+        if (link.unsent.empty()) return connection.shutdown_send();
+        const std::shared_ptr<Request> request = std::move(link.unsent.front());
+        link.unsent.pop_front();
+        const auto sent = connection.send(fiber, std::move(request->frame));
+        if (!sent) return;
+        const Exchange& exchange = request->exchange;
+        if (!exchange.has_response) link.release(*request);
+        if (!exchange.header) continue;
+        const auto side = model::MessageSide::kRequest;
+        tell_sent(exchange.client, message_of(*exchange.header, side, *link.broker, request->size),
+                  *sent);
+    }
+}
+
+void Gateway::pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::MessageId> message) {
+    outputs_.push_back({Output::Kind::kBytes, link.socket, frame});
+    if (link.unanswered.empty()) return;  // A fault has damaged a request with acks=0.
+    const std::shared_ptr<Request> request = std::move(link.unanswered.front());
+    link.unanswered.pop_front();
+    link.release(*request);
+    const Exchange& exchange = request->exchange;
+    if (!exchange.header) return;
+    const auto side = model::MessageSide::kResponse;
+    tell_received(exchange.client, message_of(*exchange.header, side, *link.broker, frame.size()),
+                  message);
+    witness_.on_response(exchange, frame);
+}
+
+}  // namespace assize::scenarios::serve

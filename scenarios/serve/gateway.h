@@ -1,0 +1,103 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "scenarios/serve/session.h"
+#include "scenarios/serve/witness.h"
+#include "sim/network/connection.h"
+
+namespace assize::scenarios::serve {
+
+/// The listener of a simulated broker for real clients.
+struct ServedBroker {
+    model::BrokerId id;
+    sim::Address address;
+    std::size_t request_bytes_max;  // socket.request.max.bytes
+    bool listens = true;
+};
+
+/// An action of the simulation towards a real client.
+struct Output {
+    enum class Kind : std::uint8_t { kBytes, kClose, kReset };
+    Kind kind;
+    SocketId socket;
+    model::wire::Bytes bytes = {};
+};
+
+/// The requests of a connection that are not yet sent or not yet answered.
+struct Backlog {
+    std::size_t requests = 0;
+    std::size_t bytes = 0;
+};
+
+/// The simulated connections of real clients, one for each socket. It knows neither sockets nor
+/// real time: equal inputs at equal instants give equal traces.
+class Gateway final : public sim::TraceSubscriber {
+public:
+    /// Requires: this object and `witness` outlive the simulation.
+    Gateway(sim::Process& process, std::vector<ServedBroker> brokers, Witness& witness);
+
+    /// Applies an input now, outside of all fibers. Ignores one for a connection that has ended.
+    void apply(const Input& input);
+    /// Returns the outputs since the last call.
+    std::vector<Output> take_outputs() { return std::exchange(outputs_, {}); }
+
+    sim::Simulation& simulation() const { return process_.simulation(); }
+    const std::vector<ServedBroker>& brokers() const { return brokers_; }
+    bool has_ended() const { return ended_; }
+    Backlog backlog_of(SocketId socket) const;
+    /// Returns the bytes of all backlogs, also of connections that their clients have closed.
+    std::size_t backlog_bytes() const;
+    /// Returns the number of requests so far, and of connections that were dropped.
+    std::int64_t requests() const { return requests_; }
+    std::int64_t dropped() const { return dropped_; }
+
+    void on_event(const sim::Event& event) override;
+
+private:
+    struct Request {
+        Exchange exchange;
+        std::size_t size;
+        std::vector<std::byte> frame;  // Empty once it is sent.
+    };
+    struct Link {
+        SocketId socket = 0;
+        const ServedBroker* broker = nullptr;
+        std::deque<std::shared_ptr<Request>> unsent;
+        std::deque<std::shared_ptr<Request>> unanswered;  // Sent or not.
+        Backlog backlog;
+        bool is_closed = false;  // For the client.
+        sim::Condition changed;
+
+        void release(const Request& request) {
+            backlog = {backlog.requests - 1, backlog.bytes - request.size};
+        }
+    };
+
+    void open(SocketId socket, std::size_t broker);
+    void enqueue(Link& link, const model::wire::Bytes& frame);
+    void drop(SocketId socket, DropReason reason);
+    void close(Link& link, Output::Kind how);
+    void own(sim::Fiber& fiber, Link& link);
+    sim::NetworkError carry(sim::Fiber& fiber, Link& link);
+    void send_all(sim::Fiber& fiber, Link& link, sim::Connection& connection);
+    void pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::MessageId> message);
+
+    sim::Process& process_;
+    std::vector<ServedBroker> brokers_;
+    Witness& witness_;
+    std::map<SocketId, Link> links_;  // Each is removed by its own fiber.
+    std::vector<Output> outputs_;
+    std::int64_t requests_ = 0;
+    std::int64_t dropped_ = 0;
+    bool ended_ = false;
+};
+
+}  // namespace assize::scenarios::serve

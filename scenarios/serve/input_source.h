@@ -1,0 +1,33 @@
+#pragma once
+
+#include <cstddef>
+
+#include "scenarios/serve/gateway.h"
+
+namespace assize::scenarios::serve {
+
+/// The origin of the inputs of a session: sockets, or a recording.
+///
+/// Two rules make a replay exact. An input at the instant t is applied after all events at t, in a
+/// call whose `limit` is later than t. And between inputs of one instant the simulation never runs.
+class InputSource {
+public:
+    virtual ~InputSource() = default;
+    /// Called once, when the cluster is ready for clients.
+    virtual void on_ready(Gateway&) {}
+    /// Runs the simulation up to `limit`, and applies inputs on the way.
+    virtual void run_until(Gateway& gateway, sim::Instant limit) = 0;
+};
+
+/// The inputs of a recorded session. One that was cut off ends a minute after its last input.
+class Recording final : public InputSource {
+public:
+    explicit Recording(Session session);
+    void run_until(Gateway& gateway, sim::Instant limit) override;
+
+private:
+    Session session_;
+    std::size_t next_ = 0;
+};
+
+}  // namespace assize::scenarios::serve

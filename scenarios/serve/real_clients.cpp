@@ -1,0 +1,104 @@
+#include "scenarios/serve/real_clients.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+#include <vector>
+
+#include "scenarios/run/run.h"
+#include "scenarios/run/trial_setup.h"
+#include "scenarios/run/world.h"
+#include "scenarios/serve/served_plan.h"
+
+namespace assize::scenarios::serve {
+
+void RealClients::open(World& world, checkers::TrialSetup& setup) {
+    world_ = &world;
+    setup_ = &setup;
+    setup.date_shift = date_shift_;
+    setup.producers.clear();
+    setup.consumers.clear();
+    setup.pipelines.clear();
+    began_ = world.simulation().now();
+
+    std::vector<ServedBroker> brokers;
+    for (const std::string& name : world.brokers()) {
+        const model::config::BrokerConfig& config = world.cluster().config_of(name);
+        const auto port = external_port(config);
+        INVARIANT(port.has_value(), "each served broker has an external listener");
+        brokers.push_back(
+            {.id = config.node_id,
+             .address = {world.host(name).id(), *port},
+             .request_bytes_max = static_cast<std::size_t>(config.socket_request_max_bytes)});
+    }
+    TopicNames names;
+    if (const auto* image = world.cluster().image()) {
+        for (const auto& [name, id] : image->topics.ids_by_name()) names.add(to_string(id), name);
+    }
+    sim::Process& process = world.add_outside(*this);
+    witness_ = std::make_unique<Witness>(process.host(), setup, std::move(names));
+    gateway_ = std::make_unique<Gateway>(process, std::move(brokers), *witness_);
+    source_.on_ready(*gateway_);
+}
+
+void RealClients::run_until(sim::Instant limit) {
+    // Inputs come after the events that the runner has caused at this instant.
+    world_->simulation().run_for(sim::Duration::zero());
+    source_.run_until(*gateway_, limit);
+    ended_ = limit;
+    note_topics();
+}
+
+/// Adds the topics and partitions that clients have created to the setup of the checkers.
+void RealClients::note_topics() {
+    const auto* image = world_->cluster().image();
+    if (!image || image->end_offset() == metadata_end_) return;
+    metadata_end_ = image->end_offset();
+    for (const auto& [name, id] : image->topics.ids_by_name()) {
+        const auto& partitions = image->topics.find(id)->partitions;
+        if (partitions.empty()) continue;
+        const auto [entry, is_new] = topics_.try_emplace(name, TopicPlan{.name = name});
+        TopicPlan& topic = entry->second;
+        if (!is_new && topic.partitions >= std::ssize(partitions)) continue;
+        topic.partitions = static_cast<std::int32_t>(partitions.size());
+        if (is_new) {
+            topic.replication_factor = static_cast<std::int16_t>(partitions[0]->replicas.size());
+            topic.config = image->configs_of({model::metadata::ConfigResourceType::kTopic, name});
+        }
+        const auto known = std::ranges::find(setup_->topics, name, &checkers::TopicSetup::name);
+        if (known == setup_->topics.end()) {
+            setup_->topics.push_back(setup_of_topic(world_->plan(), topic));
+        } else {
+            known->partitions = std::max(known->partitions, topic.partitions);
+        }
+    }
+}
+
+void RealClients::report(RunResult& result) const {
+    result.served = true;
+    if (!gateway_) return;
+    for (const SeenProducer& producer : witness_->producers()) {
+        result.stats.records_acked +=
+            std::ranges::count_if(producer.sends(), &SeenProducer::Send::acknowledged);
+    }
+    for (const SeenConsumer& consumer : witness_->consumers()) {
+        result.stats.records_delivered += consumer.delivered();
+    }
+    // Real clients decide what is sent and when the session ends, so the plan is not to blame.
+    const auto is_idle = [](const RunError& each) {
+        return each.kind == RunError::Kind::kIdleFault;
+    };
+    for (const RunError& error : result.errors) {
+        if (is_idle(error)) result.notes.push_back(error.what);
+    }
+    std::erase_if(result.errors, is_idle);
+    if (requests() == 0) result.notes.emplace_back("no client sent a request");
+    if (gateway_->dropped() == 0) return;
+    result.notes.push_back(
+        fmt::format("connections dropped: {}; the events client_dropped have the reasons",
+                    gateway_->dropped()));
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/host.h"
+#include "sim/process.h"
+#include "sim/sync/condition.h"
+
+namespace assize::scenarios::serve {
+
+/// The simulated processes that emit the facts of real clients, named after their `client.id`.
+/// Clients often share an id, so further producers or consumers of "rdkafka" are "rdkafka.2" ...
+class ClientProcesses {
+public:
+    explicit ClientProcesses(sim::Host& host) : host_(host) {}
+
+    /// Returns the first process of a client id.
+    sim::Life of(std::string_view client_id) { return nth(client(client_id), 0); }
+    /// Returns a process of a client id that has no producer yet, or no consumer.
+    sim::Life add_producer(std::string_view client_id);
+    sim::Life add_consumer(std::string_view client_id);
+
+    /// Returns true if no more producers may be added.
+    bool is_full() const;
+    /// Ends all processes in order.
+    void end();
+
+private:
+    struct Client {
+        std::string name;
+        std::vector<sim::Life> lives = {};
+        std::size_t producers = 0;
+        std::size_t consumers = 0;
+    };
+    Client& client(std::string_view client_id);
+    sim::Life nth(Client& client, std::size_t index);
+
+    sim::Host& host_;
+    std::map<std::string, Client> clients_;  // By name.
+    bool ended_ = false;
+    sim::Condition ending_;
+};
+
+}  // namespace assize::scenarios::serve

@@ -48,22 +48,27 @@ add_library(
   hunt_settings.cpp
   interrupt.cpp
   kept_run.cpp
+  kept_session.cpp
   list.cpp
   live_run.cpp
+  live_session.cpp
   load_plan.cpp
   log.cpp
   merge.cpp
   moment.cpp
   passing_run.cpp
+  plan_options.cpp
   progress.cpp
   replay.cpp
   run.cpp
   run_comparison.cpp
   run_folder.cpp
+  run_output.cpp
   scenario_library.cpp
   schema.cpp
   second_run.cpp
   seed.cpp
+  serve.cpp
   show.cpp
   shrink.cpp
   summary.cpp
@@ -98,7 +103,8 @@ install(
   PATTERN "hunt" EXCLUDE
   PATTERN "system" EXCLUDE
   PATTERN "testing" EXCLUDE
-  PATTERN "run" EXCLUDE)
+  PATTERN "run" EXCLUDE
+  PATTERN "serve" EXCLUDE)
 
 include(AssizeRevision)
 assize_revision(OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp" DEPENDS assize_cli assize_sim)

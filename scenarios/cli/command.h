@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "scenarios/cli/exit_code.h"
 
@@ -36,6 +37,8 @@ Command add_merge(CLI::App& line, const CommonOptions& common);
 Command add_replay(CLI::App& line, const CommonOptions& common);
 Command add_run(CLI::App& line, const CommonOptions& common);
 Command add_schema(CLI::App& line, const CommonOptions& common);
+Command add_serve(CLI::App& line, const CommonOptions& common,
+                  std::vector<std::string> client_command);
 Command add_show(CLI::App& line, const CommonOptions& common);
 Command add_shrink(CLI::App& line, const CommonOptions& common);
 Command add_timeline(CLI::App& line, const CommonOptions& common);

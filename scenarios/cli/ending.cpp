@@ -11,9 +11,10 @@ namespace assize::scenarios {
 
 namespace {
 
-bool has_work(const Plan& plan) {
-    return std::ranges::any_of(plan.producers,
-                               [](const ProducerPlan& each) { return !each.sends.empty(); });
+bool has_work(const Plan& plan, const RunResult& result) {
+    return result.served || std::ranges::any_of(plan.producers, [](const ProducerPlan& each) {
+               return !each.sends.empty();
+           });
 }
 
 ExitCode exit_code_of(checkers::Result result) {
@@ -35,7 +36,7 @@ void add_strict(CLI::App& parser, bool& strict) {
 
 bool has_verdict(const Plan& plan, const RunResult& result) {
     return result.file_errors.empty() && !result.lacks_verdict() && !result.crash &&
-           !result.interrupted && has_work(plan);
+           !result.interrupted && has_work(plan, result);
 }
 
 ExitCode exit_code_of(const Plan& plan, const RunResult& result, Strictness strictness) {
@@ -43,7 +44,7 @@ ExitCode exit_code_of(const Plan& plan, const RunResult& result, Strictness stri
     if (!result.file_errors.empty()) return ExitCode::kCannotWrite;
     if (result.interrupted) return ExitCode::kInterrupted;
     if (result.lacks_verdict()) return ExitCode::kBadInput;
-    if (!has_work(plan)) return ExitCode::kNothingRan;
+    if (!has_work(plan, result)) return ExitCode::kNothingRan;
     const bool is_harmed = checkers::has_harm_beyond_refusals(result.verdict.account);
     if (strictness == Strictness::kStrict && is_harmed) return ExitCode::kViolated;
     const ExitCode code = exit_code_of(result.verdict.result);

@@ -7,6 +7,7 @@
 
 #include "scenarios/cli/ending.h"
 #include "scenarios/cli/kept_run.h"
+#include "scenarios/cli/kept_session.h"
 #include "scenarios/cli/live_run.h"
 #include "scenarios/cli/run_folder.h"
 #include "scenarios/cli/summary.h"
@@ -49,6 +50,7 @@ sim::Result<ExaminedRun, LoadError> examine(const std::string& path, const Commo
         return examine(*plan, path, common);
     }
     const std::string plan_path = (fs::path(path) / kPlanFile).string();
+    if (has_session(plan_path)) return sim::Failure(needs_standalone_plan(plan_path));
     auto plan = load_plan({.path = plan_path});
     if (!plan) return sim::Failure(std::move(plan.error()));
     if (!fs::exists(fs::path(path) / kTraceFile, ignored)) return examine(*plan, plan_path, common);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/kept_session.h"
 #include "scenarios/cli/run_folder.h"
 #include "scenarios/file/plan_file.h"
 #include "scenarios/hunt/workers/run_plans.h"
@@ -19,6 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 
 sim::Result<Plan, LoadError> read_only_plan(const std::string& path) {
+    if (has_session(path)) return sim::Failure(needs_standalone_plan(path));
     const auto text = read_text(path);
     if (!text) return sim::Failure(text.error());
     if (!is_plan(*text)) {

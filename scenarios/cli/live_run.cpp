@@ -34,13 +34,17 @@ private:
 LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptions& common) {
     LiveRun kept;
     ProgressLine progress(common, fmt::format("running {}", plan.scenario));
-    RunOptions run_options{.reproduce = options.reproduce, .trace_file = options.trace_file};
+    RunOptions run_options{.reproduce = options.reproduce,
+                           .trace_file = options.trace_file,
+                           .outside = options.outside};
+    if (options.outside) run_options.max_time = sim::Duration::max();
     run_options.observers.push_back([&](sim::Trace& trace) {
         return std::make_unique<reports::EventRecorder>(trace, kept.log);
     });
     run_options.observers.push_back(
         [&](sim::Trace& trace) { return std::make_unique<HistoryKeeper>(trace, kept.history); });
     run_options.interrupted = [&] {
+        if (options.ends_itself) return false;
         progress.show([&] {
             const auto at = kept.log.empty() ? sim::Duration::zero()
                                              : kept.log[kept.log.size() - 1].at.since_origin();

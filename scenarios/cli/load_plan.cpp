@@ -55,16 +55,20 @@ sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice) {
     if (choice.path == kSwarmPath) return draw_chosen(choice);
     const auto text = read_text(choice.path);
     if (!text) return sim::Failure(text.error());
+    return load_plan(choice, *text);
+}
+
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text) {
     const auto broker_file = read_broker_file(choice.broker_config);
     if (!broker_file) return sim::Failure(broker_file.error());
-    if (is_plan(*text)) {
-        auto plan = read_plan(*text, choice.path, choice.settings, *broker_file);
+    if (is_plan(text)) {
+        auto plan = read_plan(text, choice.path, choice.settings, *broker_file);
         if (!plan) return sim::Failure(bad_input(to_string(plan.error())));
         if (choice.seed) plan->seed = *choice.seed;
         if (choice.variant) plan->cluster.variant = choice.variant;
         return std::move(*plan);
     }
-    const auto scenario = read_scenario(*text, choice.path, choice.settings, *broker_file);
+    const auto scenario = read_scenario(text, choice.path, choice.settings, *broker_file);
     if (!scenario) return sim::Failure(bad_input(to_string(scenario.error())));
     Plan plan = plan_of_single_run(*scenario, choice.seed.value_or(scenario->seed));
     if (choice.variant) plan.cluster.variant = choice.variant;

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/variant.h"
@@ -39,6 +40,8 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice);
 /// Reads the file and draws the random parts of a scenario. The seed and variant of a plan are kept
 /// unless others are given.
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice);
+/// Does the same with the text of the file.
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text);
 
 /// Returns the command that creates this plan: "assize run scenarios/x.toml --seed 0x5eed41".
 std::string command_for(const PlanChoice& choice, std::uint64_t seed);

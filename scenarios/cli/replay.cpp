@@ -13,9 +13,11 @@
 #include "scenarios/cli/complain.h"
 #include "scenarios/cli/ending.h"
 #include "scenarios/cli/first_difference.h"
+#include "scenarios/cli/kept_session.h"
 #include "scenarios/cli/live_run.h"
 #include "scenarios/cli/load_plan.h"
 #include "scenarios/cli/run_folder.h"
+#include "scenarios/cli/run_output.h"
 #include "scenarios/cli/summary.h"
 #include "scenarios/file/plan_file.h"
 
@@ -77,25 +79,31 @@ std::string what_differs(const Kept& kept, const reports::RunSummary& now,
     return what + "\n  " + first_difference(*before, log).value_or("all events are the same");
 }
 
-ExitCode run_replay(const std::string& path, Strictness strictness, const CommonOptions& common) {
+ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictness strictness,
+                    const CommonOptions& common) {
     const auto kept = find_kept(path);
     if (!kept) return complain_of_lines(kept.error().code, kept.error().why);
     const auto plan = read_kept_plan(*kept);
     if (!plan) return complain_of_lines(plan.error().code, plan.error().why);
 
     const std::string reproduce = fmt::format("assize replay {}", path);
-    const LiveRun again = run_live(*plan, {.reproduce = reproduce}, common);
+    const bool is_served = has_session(kept->plan_path);
+    if (!is_served && !as_plan.empty()) {
+        return complain(ExitCode::kUsage,
+                        fmt::format("--as-plan is for runs of assize serve; {} needs no session",
+                                    kept->plan_path));
+    }
+    const auto replayed = is_served ? replay_session(*plan, kept->plan_path, as_plan, common)
+                                    : run_live(*plan, {.reproduce = reproduce}, common);
+    if (!replayed) return complain_of_lines(replayed.error().code, replayed.error().why);
+    const LiveRun& again = *replayed;
     if (!has_verdict(*plan, again.result)) {
         return complain_of_run(*plan, kept->plan_path, again.result, reproduce);
     }
     reports::RunSummary summary = summary_of(*plan, kept->plan_path, again.result, reproduce);
     const bool is_same = !kept->summary || kept->summary->trace_hash == summary.trace_hash;
     if (kept->summary && is_same) summary.determinism = reports::Determinism::kChecked;
-    if (common.json) {
-        fmt::print("{}", reports::to_verdict_json(summary));
-    } else if (!common.quiet) {
-        fmt::print("{}", reports::terminal_report(summary, again.log, terminal_options(common)));
-    }
+    print_report(summary, again, common);
     complain_of_errors(kept->plan_path, again.result);
     if (is_same) return exit_code_of(*plan, again.result, strictness);
     return complain(ExitCode::kNonDeterminism, what_differs(*kept, summary, again.log));
@@ -108,12 +116,17 @@ Command add_replay(CLI::App& line, const CommonOptions& common) {
         line.add_subcommand("replay", "Run a plan again, and verify that all events are the same");
     const auto path = std::make_shared<std::string>();
     const auto strict = std::make_shared<bool>(false);
+    const auto as_plan = std::make_shared<std::string>();
+    parser
+        ->add_option("--as-plan", *as_plan,
+                     "Write a plan with simulated clients in place of the real ones")
+        ->type_name("FILE");
     add_strict(*parser, *strict);
     parser->add_option("run", *path, "The folder of a run, such as out/latest, or a plan")
         ->type_name("RUN|PLAN")
         ->required();
-    return Command{.parser = parser, .run = [path, strict, &common] {
-                       return run_replay(*path, strictness_of(*strict), common);
+    return Command{.parser = parser, .run = [path, as_plan, strict, &common] {
+                       return run_replay(*path, *as_plan, strictness_of(*strict), common);
                    }};
 }
 

@@ -6,87 +6,29 @@
 #include <string>
 #include <vector>
 
-#include "reports/html/html_report.h"
-#include "reports/terminal.h"
-#include "reports/verdict_json.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/complain.h"
 #include "scenarios/cli/ending.h"
 #include "scenarios/cli/live_run.h"
 #include "scenarios/cli/load_plan.h"
+#include "scenarios/cli/plan_options.h"
 #include "scenarios/cli/run_folder.h"
+#include "scenarios/cli/run_output.h"
 #include "scenarios/cli/second_run.h"
-#include "scenarios/cli/seed.h"
 #include "scenarios/cli/summary.h"
-#include "scenarios/cli/timeline_files.h"
-#include "scenarios/cli/variant_name.h"
 #include "scenarios/file/plan_file.h"
-#include "scenarios/run/stopwatch.h"
 
 namespace assize::scenarios {
 
 namespace {
 
-struct RunCommandOptions {
-    std::string path;
-    std::string seed;
-    std::vector<std::string> settings;
-    std::string out = "out";
-    std::optional<std::string> variant = std::nullopt;
-    std::optional<std::string> broker_config = std::nullopt;
+struct RunCommandOptions : PlanOptions {
     bool check_determinism = false;
-    bool strict = false;
 };
-
-using Written = sim::Result<void, std::string>;
-
-/// Prints the time of each step of the command with -v.
-class Phases {
-public:
-    explicit Phases(bool told) : told_(told) {}
-    void done(std::string_view what) {
-        const std::int64_t now = stopwatch_.elapsed_ns();
-        if (told_) fmt::print(stderr, "assize: {} took {} ms\n", what, (now - begun_) / 1'000'000);
-        begun_ = now;
-    }
-
-private:
-    const bool told_;
-    const Stopwatch stopwatch_;
-    std::int64_t begun_ = 0;
-};
-
-/// Writes the files that each run has, even without a verdict.
-Written write_record(RunFolder& folder, const LiveRun& kept) {
-    folder.add(kTraceFile);
-    if (auto written = folder.write(kHistoryFile, kept.history); !written) return written;
-    return folder.become_latest();
-}
-
-/// Writes the files of a run with a verdict. The verdict comes last: it completes the folder.
-Written write_reports(RunFolder& folder, const reports::RunSummary& summary, const LiveRun& kept,
-                      const std::string& plan_text, Phases& phases) {
-    if (auto written = write_timelines(folder, summary, kept.log); !written) return written;
-    phases.done("drawing");
-    const std::string report = reports::html_report(summary, kept.log, plan_text);
-    if (auto written = folder.write(kReportFile, report); !written) return written;
-    phases.done("report.html");
-    return folder.write(kVerdictFile, reports::to_verdict_json(summary));
-}
-
-void print_report(const reports::RunSummary& summary, const LiveRun& kept,
-                  const CommonOptions& common) {
-    if (common.json) {
-        fmt::print("{}", reports::to_verdict_json(summary));
-        return;
-    }
-    if (common.quiet) return;
-    fmt::print("{}", reports::terminal_report(summary, kept.log, terminal_options(common)));
-}
 
 ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOptions& options,
                   const CommonOptions& common) {
-    Phases phases(common.verbose);
+    StepTimer phases(common.verbose);
     const std::string reproduce = command_for(choice, plan.seed);
     auto folder = RunFolder::create(options.out, run_name(plan.scenario, plan.seed));
     if (!folder) return complain(ExitCode::kCannotWrite, folder.error());
@@ -119,11 +61,6 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
         if (is_same) summary.determinism = reports::Determinism::kChecked;
         phases.done("the second run");
     }
-    summary.folder = folder->path().string();
-    for (const std::string_view file : {kReportFile, kTimelineSvgFile, kTimelineTextFile, kPlanFile,
-                                        kVerdictFile, kHistoryFile, kTraceFile}) {
-        summary.files.emplace_back(file);
-    }
     if (auto written = write_reports(*folder, summary, kept, plan_text, phases); !written) {
         return complain(ExitCode::kCannotWrite, written.error());
     }
@@ -134,25 +71,11 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
 }
 
 ExitCode run_run(const RunCommandOptions& options, const CommonOptions& common) {
-    PlanChoice choice{
-        .path = options.path, .settings = options.settings, .broker_config = options.broker_config};
-    if (!options.seed.empty()) {
-        choice.seed = parse_seed(options.seed);
-        if (!choice.seed) {
-            return complain(ExitCode::kUsage,
-                            fmt::format("--seed is '{}'; it is a number of at most 64 bits, "
-                                        "decimal (42) or hex (0x2a)",
-                                        options.seed));
-        }
-    }
-    if (options.variant) {
-        const auto variant = parse_variant(*options.variant);
-        if (!variant) return complain(ExitCode::kUsage, variant.error());
-        choice.variant = *variant;
-    }
-    const auto plan = load_plan(choice);
+    const auto choice = choice_of(options);
+    if (!choice) return complain(ExitCode::kUsage, choice.error());
+    const auto plan = load_plan(*choice);
     if (!plan) return complain_of_lines(plan.error().code, plan.error().why);
-    return run_plan(*plan, choice, options, common);
+    return run_plan(*plan, *choice, options, common);
 }
 
 }  // namespace
@@ -163,25 +86,7 @@ Command add_run(CLI::App& line, const CommonOptions& common) {
     parser->add_option("scenario", options->path, "A scenario or a plan, such as scenarios/x.toml")
         ->type_name("SCENARIO|PLAN")
         ->required();
-    parser->add_option("--seed", options->seed, "Decimal or 0x hex; default: the scenario's own")
-        ->type_name("N");
-    parser
-        ->add_option("--set", options->settings,
-                     "Override a value, such as cluster.brokers=5; may be repeated")
-        ->type_name("KEY=VALUE")
-        ->expected(1)
-        ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-    parser
-        ->add_option("--broker-config", options->broker_config,
-                     "A server.properties for all nodes; overrides [cluster.config]")
-        ->type_name("FILE");
-    parser->add_option("--out", options->out, "Parent of the folder of the run; default: out")
-        ->type_name("DIR");
-    parser
-        ->add_option("--variant", options->variant,
-                     "Enable a historical bug in the cluster (see assize list variants)")
-        ->type_name("NAME");
-    add_strict(*parser, options->strict);
+    add_plan_options(*parser, *options);
     parser->add_flag("--check-determinism", options->check_determinism,
                      "Run twice, and show the first event that differs, if any");
     return Command{.parser = parser,

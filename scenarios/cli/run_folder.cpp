@@ -1,6 +1,7 @@
 #include "scenarios/cli/run_folder.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <system_error>
 
@@ -14,7 +15,7 @@ namespace {
 
 constexpr std::string_view kAllFiles[] = {
     kPlanFile,        kVerdictFile,      kHistoryFile, kTraceFile,
-    kTimelineSvgFile, kTimelineTextFile, kReportFile,
+    kTimelineSvgFile, kTimelineTextFile, kReportFile,  kSessionFile,
 };
 
 sim::Result<void, std::string> outcome(const fs::path& path, std::string_view what,
@@ -52,7 +53,7 @@ sim::Result<void, std::string> RunFolder::write(std::string_view file, std::stri
 
 sim::Result<void, std::string> RunFolder::become_latest() const {
     const fs::path link = path_.parent_path() / "latest";
-    const fs::path made = path_.parent_path() / "latest.part";
+    const fs::path made = path_.parent_path() / fmt::format("latest.{}.part", getpid());
     std::error_code error;
     fs::remove(made, error);
     fs::create_directory_symlink(path_.filename(), made, error);

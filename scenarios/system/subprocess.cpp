@@ -2,14 +2,18 @@
 
 #include <fcntl.h>
 #include <spawn.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <csignal>
+#include <cstring>
 #include <string_view>
 #include <system_error>
+#include <utility>
 
 namespace assize::scenarios {
 
@@ -99,6 +103,49 @@ std::string for_shell(const std::string& word) {
     std::string quoted = "'";
     for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
     return quoted + "'";
+}
+
+ChildProcess::~ChildProcess() {
+    if (id_ > 0) reap();
+}
+
+sim::Result<void, std::string> ChildProcess::start(const std::vector<std::string>& command,
+                                                   StandardOutput output) {
+    const Pipe errors = open_pipe();
+    const pid_t child = fork();
+    if (child == 0) {
+        setsid();  // Unlike a background group, a new session may read from the terminal.
+        prctl(PR_SET_PDEATHSIG, SIGKILL);
+        if (output == StandardOutput::kToStandardError) dup2(STDERR_FILENO, STDOUT_FILENO);
+        become(command);
+    }
+    if (child <= 0) {
+        const char* why = std::strerror(errno);
+        [[maybe_unused]] const ssize_t written = ::write(errors.write_end, why, std::strlen(why));
+        if (child == 0) _exit(127);
+    }
+    if (child > 0) id_ = child;
+    ::close(errors.write_end);
+    std::string error = read_to_end(errors.read_end);
+    if (!error.empty()) return sim::Failure(std::move(error));
+    return {};
+}
+
+std::optional<int> ChildProcess::exit_status() {
+    if (id_ == 0) return exit_status_;
+    siginfo_t ended{};
+    waitid(P_PID, static_cast<id_t>(id_), &ended, WEXITED | WNOHANG | WNOWAIT);
+    if (ended.si_pid != 0) reap();
+    return exit_status_;
+}
+
+void ChildProcess::signal(int number) const {
+    if (id_ > 0) kill(-id_, number);
+}
+
+void ChildProcess::reap() {
+    signal(SIGKILL);  // Before the wait: until then no other group can get this id.
+    exit_status_ = exit_status_of(std::exchange(id_, 0));
 }
 
 }  // namespace assize::scenarios

@@ -1,8 +1,12 @@
 #pragma once
 
+#include <sys/types.h>
+
 #include <optional>
 #include <string>
 #include <vector>
+
+#include "sim/result.h"
 
 namespace assize::scenarios {
 
@@ -24,5 +28,31 @@ void become(const std::vector<std::string>& command);
 
 /// Returns the word as a shell reads it: unchanged, or in single quotes.
 std::string for_shell(const std::string& word);
+
+enum class StandardOutput { kShared, kToStandardError };
+
+/// A program that runs beside this one, in a process group of its own. The whole group is killed
+/// when the program ends, and by the destructor.
+class ChildProcess {
+public:
+    ChildProcess() = default;
+    ~ChildProcess();
+    ChildProcess(const ChildProcess&) = delete;
+    ChildProcess& operator=(const ChildProcess&) = delete;
+
+    /// Called at most once. Fails: with the error of the system, if it cannot be started.
+    sim::Result<void, std::string> start(const std::vector<std::string>& command,
+                                         StandardOutput output);
+    /// Returns its exit status as in Finished, or none unless it has ended. Does not wait.
+    std::optional<int> exit_status();
+    /// Sends a signal to its group, if it runs.
+    void signal(int number) const;
+
+private:
+    void reap();
+
+    pid_t id_ = 0;  // 0 unless it runs.
+    std::optional<int> exit_status_;
+};
 
 }  // namespace assize::scenarios

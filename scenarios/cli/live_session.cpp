@@ -1,0 +1,112 @@
+#include "scenarios/cli/live_session.h"
+
+#include <fmt/format.h>
+
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <utility>
+
+#include "model/facts/trial.h"
+#include "scenarios/cli/complain.h"
+#include "scenarios/cli/interrupt.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// The time between SIGTERM and SIGKILL, in which the command can still use the cluster.
+constexpr sim::Duration kCommandGrace = sim::Duration::seconds(5);
+/// The events of a run stay in memory for its reports.
+constexpr std::uint64_t kSessionEventsMax = 10'000'000;
+constexpr int kCannotStartStatus = 127;  // As in a shell.
+
+}  // namespace
+
+LiveSession::LiveSession(LiveSessionOptions options, const serve::SessionHeader& header,
+                         const CommonOptions& common)
+    : options_(std::move(options)), common_(common), file_(options_.file, std::ios::binary) {
+    write(to_bytes(header));
+}
+
+serve::LiveSourceOptions LiveSession::source_options(double speed) {
+    return {.speed = speed,
+            .on_ready = [this](sim::Trace& trace) { on_ready(trace); },
+            .is_over = [this](sim::Duration elapsed) { return is_over(elapsed); },
+            .record = [this](const serve::Input& input) { write(to_bytes(input)); }};
+}
+
+void LiveSession::on_ready(sim::Trace& trace) {
+    trace.subscribe(*this);
+    say("KAFKA_BOOTSTRAP_SERVERS=" + options_.bootstrap_servers);
+    if (options_.command.empty()) return say("Ctrl-C ends the session and prints the verdict.");
+    setenv("KAFKA_BOOTSTRAP_SERVERS", options_.bootstrap_servers.c_str(), 1);
+    const auto output = common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared;
+    const auto started = child_.start(options_.command, output);
+    if (started) return;
+    command_failure_ = {kCannotStartStatus, fmt::format("cannot start {}: {}",
+                                                        options_.command.front(), started.error())};
+}
+
+void LiveSession::on_event(const sim::Event& event) {
+    events_ += 1;
+    const auto say_now = [&](const std::string& what) {
+        const std::int64_t ms = event.at.since_origin() / sim::Duration::milliseconds(1);
+        say(fmt::format("{:4}.{:03} s  {}", ms / 1000, ms % 1000, what));
+    };
+    if (const auto* began = event.as<model::FaultBegan>()) say_now("fault: " + began->what);
+    if (const auto* ended = event.as<model::FaultEnded>()) {
+        say_now(fmt::format("ended: {} {}", ended->action, ended->targets));
+    }
+}
+
+bool LiveSession::is_over(sim::Duration elapsed) {
+    if (options_.command.empty()) return is_asked_to_end(elapsed);
+    const std::string& program = options_.command.front();
+    const std::optional<int> status = child_.exit_status();
+    if (stopping_since_) {
+        if (elapsed - *stopping_since_ > kCommandGrace) child_.signal(SIGKILL);
+        return status.has_value();
+    }
+    if (command_failure_ || status == 0) return true;
+    if (status) {
+        command_failure_ = {*status, fmt::format("{} failed with exit code {}", program, *status)};
+        return true;
+    }
+    if (is_asked_to_end(elapsed)) {
+        // A command that a limit of Assize has stopped must not look like a success.
+        const auto code = events_ > kSessionEventsMax ? ExitCode::kUndecided : ExitCode::kHeld;
+        command_failure_ = {static_cast<int>(code), program + " was stopped before it had ended"};
+        stopping_since_ = elapsed;
+        child_.signal(SIGTERM);
+    }
+    return false;
+}
+
+bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
+    if (events_ > kSessionEventsMax) {
+        complain(ExitCode::kUndecided,
+                 fmt::format("the session ends at its limit of {} events", kSessionEventsMax));
+        return true;
+    }
+    return InterruptGuard::asked_to_leave_off() || file_error_ ||
+           (options_.length && elapsed >= *options_.length);
+}
+
+/// Writes at once, so that a crash of the program can be replayed.
+void LiveSession::write(const std::vector<std::byte>& bytes) {
+    if (file_error_) return;
+    if (file_.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes)).flush()) return;
+    file_error_ = fmt::format("cannot write {}: {}", options_.file.string(), std::strerror(errno));
+}
+
+void LiveSession::say(std::string_view line) const {
+    if (common_.quiet) return;
+    std::FILE* const stream = common_.json ? stderr : stdout;
+    std::fputs(fmt::format("{}\n", line).c_str(), stream);
+    std::fflush(stream);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,64 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/cli/command.h"
+#include "scenarios/serve/live/live_source.h"
+#include "scenarios/system/subprocess.h"
+
+namespace assize::scenarios {
+
+struct LiveSessionOptions {
+    std::string bootstrap_servers;
+    std::filesystem::path file;           // For the recording.
+    std::vector<std::string> command;     // Empty: the user starts the clients.
+    std::optional<sim::Duration> length;  // Real time.
+};
+
+/// The user's side of a session of `assize serve`: prints the address and the faults, runs the
+/// command, writes the recording, and decides when the session is over.
+class LiveSession final : public sim::TraceSubscriber {
+public:
+    /// Requires: this object outlives the run.
+    LiveSession(LiveSessionOptions options, const serve::SessionHeader& header,
+                const CommonOptions& common);
+
+    /// Returns the options of a source that this object controls.
+    serve::LiveSourceOptions source_options(double speed);
+    void on_event(const sim::Event& event) override;
+
+    /// Returns a message if the recording could not be written.
+    const std::optional<std::string>& file_error() const { return file_error_; }
+
+    /// The result of a command that did not succeed.
+    struct CommandFailure {
+        int exit_status;  // 0 if the end of the session stopped it.
+        std::string what;
+    };
+    const std::optional<CommandFailure>& command_failure() const { return command_failure_; }
+
+private:
+    void on_ready(sim::Trace& trace);
+    bool is_over(sim::Duration elapsed);
+    bool is_asked_to_end(sim::Duration elapsed) const;
+    void write(const std::vector<std::byte>& bytes);
+    void say(std::string_view line) const;
+
+    const LiveSessionOptions options_;
+    const CommonOptions& common_;
+    std::ofstream file_;
+    std::optional<std::string> file_error_;
+    ChildProcess child_;
+    std::optional<CommandFailure> command_failure_;
+    std::optional<sim::Duration> stopping_since_;
+    std::uint64_t events_ = 0;
+};
+
+}  // namespace assize::scenarios

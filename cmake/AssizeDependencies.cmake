@@ -89,4 +89,8 @@ if(ASSIZE_BUILD_TESTS)
   # RapidCheck has no releases, so there is no version to check.
   find_package(rapidcheck CONFIG REQUIRED)
   assize_record_dependency("RapidCheck" "" "")
+
+  # The real client of `assize bench serve`. Debian has no CMake configuration for it.
+  find_library(rdkafka_LIBRARY rdkafka REQUIRED)
+  assize_record_dependency("librdkafka" "" "")
 endif()

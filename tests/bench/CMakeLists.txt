@@ -17,6 +17,7 @@ assize_program(
   medians.cpp
   resident.cpp
   rounds.cpp
+  serve_report.cpp
   timeline_report.cpp
   transaction_world.cpp
   DEPENDS
@@ -29,5 +30,6 @@ assize_program(
   assize_legal_run
   benchmark::benchmark
   nlohmann_json::nlohmann_json
+  "${rdkafka_LIBRARY}"
   DESTINATION
   "${CMAKE_INSTALL_LIBEXECDIR}/assize")

@@ -27,6 +27,7 @@ constexpr Benchmark kBenchmarks[]{
     {"checkers", measure_checkers, print_checkers},
     {"timeline", measure_timeline, print_timeline},
     {"hunt", measure_hunt, print_hunt},
+    {"serve", measure_serve, print_serve},
 };
 
 }  // namespace
@@ -37,7 +38,8 @@ int main(int argc, char** argv) {
     const auto* const benchmark = std::ranges::find(
         kBenchmarks, arguments.empty() ? std::string_view() : arguments[0], &Benchmark::name);
     if (benchmark == std::end(kBenchmarks)) {
-        fmt::print(stderr, "usage: assize-bench kernel|cluster|checkers|timeline|hunt [--json]\n");
+        fmt::print(stderr,
+                   "usage: assize-bench kernel|cluster|checkers|timeline|hunt|serve [--json]\n");
         return 64;
     }
     const std::optional<Figures> figures = benchmark->measure();

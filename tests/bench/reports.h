@@ -23,4 +23,7 @@ void print_timeline(const Figures& figures);
 std::optional<Figures> measure_hunt();
 void print_hunt(const Figures& figures);
 
+std::optional<Figures> measure_serve();
+void print_serve(const Figures& figures);
+
 }  // namespace assize::bench

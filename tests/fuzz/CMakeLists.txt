@@ -32,5 +32,6 @@ function(assize_fuzz name)
   add_dependencies(fuzz_tests ${name}_fuzz)
 endfunction()
 
+assize_fuzz(gateway SOURCES gateway_fuzz.cpp DEPENDS assize::scenarios)
 assize_fuzz(records SOURCES records_fuzz.cpp DEPENDS assize::model)
 assize_fuzz(wire SOURCES wire_fuzz.cpp DEPENDS assize_all_messages)

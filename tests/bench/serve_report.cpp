@@ -1,0 +1,220 @@
+#include <fmt/format.h>
+#include <librdkafka/rdkafka.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <cstdint>
+#include <cstdio>
+#include <cstdlib>
+#include <ctime>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+
+#include "scenarios/run/stopwatch.h"
+#include "tests/bench/reports.h"
+
+namespace assize::bench {
+
+namespace {
+
+constexpr int kServedRecords = 200'000;
+constexpr int kClientPatienceMs = 60'000;
+
+double seconds_on(const scenarios::Stopwatch& stopwatch) {
+    return static_cast<double>(stopwatch.elapsed_ns()) / 1e9;
+}
+
+/// `assize serve` in another process, with a temporary run folder.
+class ServeProcess {
+public:
+    explicit ServeProcess(std::string_view options)
+        : out_(std::filesystem::temp_directory_path() / fmt::format("assize-bench-{}", getpid())) {
+        // The program is beside this one in a build tree, and in bin/ after an installation.
+        const auto here = std::filesystem::read_symlink("/proc/self/exe").parent_path();
+        const bool is_beside = std::filesystem::exists(here / "assize");
+        setenv("ASSIZE", (here / (is_beside ? "assize" : "../../bin/assize")).c_str(), 1);
+        setenv("ASSIZE_OUT", out_.c_str(), 1);
+        const std::string command = fmt::format(
+            R"(echo pid=$$; exec "$ASSIZE" serve --port 0 --out "$ASSIZE_OUT" {})", options);
+        output_ = popen(command.c_str(), "r");
+        id_ = std::stoi(text_after("pid="));
+        servers_ = text_after("KAFKA_BOOTSTRAP_SERVERS=");
+    }
+    ~ServeProcess() {
+        kill(id_, SIGKILL);
+        pclose(output_);
+        std::error_code ignored;
+        std::filesystem::remove_all(out_, ignored);
+    }
+    ServeProcess(const ServeProcess&) = delete;
+    ServeProcess& operator=(const ServeProcess&) = delete;
+
+    const std::string& servers() const { return servers_; }
+
+    double cpu_seconds() const {
+        clockid_t clock{};
+        timespec used{};
+        clock_getcpuclockid(id_, &clock);
+        clock_gettime(clock, &used);
+        return static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) / 1e9;
+    }
+
+private:
+    std::string text_after(std::string_view prefix) {
+        std::array<char, 512> line{};
+        const bool is_read = output_ && std::fgets(line.data(), line.size(), output_);
+        const std::string text = line.data();
+        if (!is_read || !text.starts_with(prefix)) throw std::runtime_error("serve did not start");
+        return text.substr(prefix.size(), text.size() - prefix.size() - 1);
+    }
+
+    std::filesystem::path out_;
+    std::FILE* output_ = nullptr;
+    pid_t id_ = 0;
+    std::string servers_;
+};
+
+/// A producer or consumer of librdkafka for partition 0 of one topic.
+class Rdkafka {
+public:
+    Rdkafka(rd_kafka_type_t type, const ServeProcess& cluster,
+            std::map<std::string, std::string> settings) {
+        settings.insert({{"bootstrap.servers", cluster.servers()}, {"log_level", "3"}});
+        rd_kafka_conf_t* config = rd_kafka_conf_new();
+        for (const auto& [key, value] : settings) {
+            rd_kafka_conf_set(config, key.c_str(), value.c_str(), nullptr, 0);
+        }
+        rd_kafka_conf_set_opaque(config, this);
+        rd_kafka_conf_set_dr_msg_cb(config, on_delivery);
+        client_ = rd_kafka_new(type, config, nullptr, 0);
+        if (!client_) throw std::runtime_error("librdkafka did not start");
+        topic_ = rd_kafka_topic_new(client_, "bench", nullptr);
+    }
+    ~Rdkafka() {
+        rd_kafka_topic_destroy(topic_);
+        rd_kafka_destroy(client_);
+    }
+    Rdkafka(const Rdkafka&) = delete;
+    Rdkafka& operator=(const Rdkafka&) = delete;
+
+    /// Returns the seconds until so many records of 100 bytes are acknowledged.
+    double write(int records) {
+        const scenarios::Stopwatch stopwatch;
+        std::string value(100, 'x');
+        written_ = 0;
+        for (int i = 0; i < records; ++i) {
+            rd_kafka_produce(topic_, 0, RD_KAFKA_MSG_F_COPY, value.data(), value.size(), nullptr, 0,
+                             nullptr);
+        }
+        while (written_ < records) {
+            if (rd_kafka_poll(client_, kClientPatienceMs) == 0)
+                throw std::runtime_error("a send failed");
+        }
+        return seconds_on(stopwatch);
+    }
+
+    /// Returns the seconds until so many records are read.
+    double read(int records) {
+        const scenarios::Stopwatch stopwatch;
+        rd_kafka_consume_start(topic_, 0, 0);
+        while (records > 0) {
+            rd_kafka_message_t* message = rd_kafka_consume(topic_, 0, kClientPatienceMs);
+            if (!message) break;
+            if (message->err == RD_KAFKA_RESP_ERR_NO_ERROR) records -= 1;
+            rd_kafka_message_destroy(message);
+        }
+        const double seconds = seconds_on(stopwatch);
+        rd_kafka_consume_stop(topic_, 0);
+        if (records > 0) throw std::runtime_error("records are missing");
+        return seconds;
+    }
+
+    /// Returns the timestamp of the last acknowledged record.
+    std::int64_t timestamp_ms() const { return timestamp_ms_; }
+
+private:
+    static void on_delivery(rd_kafka_t*, const rd_kafka_message_t* message, void* opaque) {
+        auto* self = static_cast<Rdkafka*>(opaque);
+        if (message->err == RD_KAFKA_RESP_ERR_NO_ERROR) self->written_ += 1;
+        self->timestamp_ms_ = rd_kafka_message_timestamp(message, nullptr);
+    }
+
+    rd_kafka_t* client_ = nullptr;
+    rd_kafka_topic_t* topic_ = nullptr;
+    int written_ = 0;
+    std::int64_t timestamp_ms_ = 0;
+};
+
+double round_trip_ms(const ServeProcess& cluster, const std::string& acks) {
+    Rdkafka producer(RD_KAFKA_PRODUCER, cluster, {{"acks", acks}, {"linger.ms", "0"}});
+    std::array<double, 1001> seconds{};
+    for (double& each : seconds) each = producer.write(1);
+    std::ranges::sort(seconds);
+    return seconds[seconds.size() / 2] * 1000;
+}
+
+Figures figures_in_real_time() {
+    Figures figures;
+    const scenarios::Stopwatch starting;
+    const ServeProcess cluster("");
+    figures["start_ms"] = seconds_on(starting) * 1000;
+    const double cpu_before = cluster.cpu_seconds();
+    const scenarios::Stopwatch idling;
+    sleep(3);
+    figures["idle_percent"] = (cluster.cpu_seconds() - cpu_before) / seconds_on(idling) * 100;
+    figures["round_trip_acks_all_ms"] = round_trip_ms(cluster, "all");
+    figures["round_trip_acks_1_ms"] = round_trip_ms(cluster, "1");
+    Rdkafka producer(RD_KAFKA_PRODUCER, cluster, {{"queue.buffering.max.messages", "1000000"}});
+    producer.write(1);
+    figures["records_in_per_s"] = kServedRecords / producer.write(kServedRecords);
+    Rdkafka consumer(RD_KAFKA_CONSUMER, cluster, {{"queued.min.messages", "1000000"}});
+    figures["records_out_per_s"] = kServedRecords / consumer.read(kServedRecords);
+    return figures;
+}
+
+/// Reads the clock of the leader from the timestamps that it gives to records.
+double speed_with_busy_producer() {
+    const ServeProcess cluster(
+        "--speed 10 --set cluster.config.log.message.timestamp.type=LogAppendTime");
+    Rdkafka producer(RD_KAFKA_PRODUCER, cluster, {{"linger.ms", "0"}});
+    producer.write(1);
+    const std::int64_t first_ms = producer.timestamp_ms();
+    const scenarios::Stopwatch stopwatch;
+    while (seconds_on(stopwatch) < 3) producer.write(1);
+    return static_cast<double>(producer.timestamp_ms() - first_ms) / 1000 / seconds_on(stopwatch);
+}
+
+}  // namespace
+
+std::optional<Figures> measure_serve() {
+    try {
+        Figures figures = figures_in_real_time();
+        figures["speed_of_10"] = speed_with_busy_producer();
+        return figures;
+    } catch (const std::runtime_error& error) {
+        fmt::print(stderr, "assize-bench: {}\n", error.what());
+        return std::nullopt;
+    }
+}
+
+void print_serve(const Figures& figures) {
+    const auto line = [&](const char* what, const char* key, int digits, const char* unit) {
+        fmt::print("{:<50}{:>10.{}f} {}\n", what, figures[key].get<double>(), digits, unit);
+    };
+    fmt::print("assize serve and librdkafka over loopback, one partition on 3 replicas\n\n");
+    line("Start of the cluster", "start_ms", 0, "ms");
+    line("CPU of an idle cluster", "idle_percent", 2, "%");
+    line("Round trip with acks=all, median", "round_trip_acks_all_ms", 2, "ms");
+    line("Round trip with acks=1, median", "round_trip_acks_1_ms", 2, "ms");
+    line("Records of 100 bytes, written", "records_in_per_s", 0, "/s");
+    line("Records of 100 bytes, read", "records_out_per_s", 0, "/s");
+    line("Speed with --speed 10 and a busy producer", "speed_of_10", 1, "x");
+}
+
+}  // namespace assize::bench

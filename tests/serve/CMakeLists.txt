@@ -1,0 +1,6 @@
+# `assize serve` with real sockets, on free ports of the loopback interface.
+foreach(name IN ITEMS command hostile programs random_sessions verdict)
+  assize_script_test(serve_${name} SCRIPT ${name}_test.py LABEL serve ARGUMENTS
+                     $<TARGET_FILE:assize>)
+endforeach()
+set_tests_properties(serve_programs serve_random_sessions PROPERTIES TIMEOUT 900)

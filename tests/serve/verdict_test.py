@@ -1,0 +1,128 @@
+#!/usr/bin/env python3
+"""The verdict about a real client is true, even if all its records are equal.
+ASSIZE_REWRITE=1 records the session in kept/ anew, after a change of the trace that is meant.
+
+    verdict_test.py PROGRAM
+"""
+
+import json
+import os
+import shutil
+import struct
+import time
+import unittest
+
+from own_client import Client, batch, fetch, produce, write_to_leader
+from serving import HERE, Server, ServeTest, assize, property_of, violated
+
+SURVIVES = "durability.acked-survives"
+KEPT = HERE / "kept"
+
+# The leader is cut off while it writes its first batch, and crashes soon after.
+LOSS = """
+[[fault]]
+when = { event = "batch_appended", partition = "orders-0" }
+cut = { from = ["broker-1"], to = ["broker-2", "broker-3"] }
+[[fault]]
+when = { event = "batch_appended", partition = "orders-0" }
+then = "100ms"
+crash = "broker-1"
+"""
+
+# The response for the first batch never arrives.
+NO_RESPONSE = """
+[[fault]]
+when = { event = "batch_appended", partition = "orders-0" }
+reset = { from = ["clients"], to = ["brokers"] }
+"""
+
+
+class Verdict(ServeTest):
+    def lose_three(self, acks: int, *options) -> Server:
+        server = self.serve(self.scenario(LOSS), "--speed", 10, *options)
+        records = batch(b"same", b"same", b"same")
+        self.assertEqual(write_to_leader(server.ports, records, acks), 0)
+        server.wait_for("fault: crash broker-1")
+        self.assertEqual(write_to_leader(server.ports, records, acks), 0)
+        return server
+
+    def test_equal_records_in_equal_batches_are_no_duplicates(self):
+        server = self.serve(self.scenario(), "--strict")
+        write_to_leader(server.ports, batch(b"same"))
+        with Client(server.ports[0]) as client:
+            client.sendall(b"".join(produce(batch(b"same"), acks) for acks in [0, 1, -1] * 20))
+            for _ in range(40):
+                client.response()
+            self.assertEqual(client.ask(fetch(0)).count(b"same"), 61)
+        verdict = server.stop()
+        self.assertEqual(violated(verdict), set())
+        self.assertEqual(verdict["stats"]["records_acked"], 61)
+
+    def test_a_loss_is_found_although_equal_records_took_its_offsets(self):
+        server = self.lose_three(1)
+        self.assertRaises(ConnectionRefusedError, Client, server.ports[0])
+        lost = property_of(server.stop(), SURVIVES)
+        self.assertEqual((lost["status"], lost["promised"], lost["cases"]), ("violated", False, 3))
+        self.assertIn("own", assize("timeline", server.run).stdout)
+        self.assertIn("own/0", assize("log", server.run).stdout)
+        self.assertEqual(assize("show", server.run, lost["witness"][0]).returncode, 0)
+
+    def test_a_broken_promise_becomes_a_plan_that_needs_no_session(self):
+        server = self.lose_three(-1, "--variant", "acknowledge_before_isr")
+        self.assertIn(SURVIVES, violated(server.stop(exit_code=1)))
+        for command in "shrink", "why":
+            self.assertIn("--as-plan", assize(command, server.run).stderr)
+        plan = self.folder / "alone.toml"
+        self.assertEqual(assize("replay", server.run, "--as-plan", plan).returncode, 1)
+        self.assertIn(SURVIVES, violated(json.loads(assize("replay", plan, "--json").stdout)))
+
+    def test_a_retry_is_a_duplicate_unless_the_producer_is_idempotent(self):
+        for sequence, offset, status in (None, 1, "violated"), (0, 0, "held"):
+            server = self.serve(self.scenario(NO_RESPONSE))
+            self.assertEqual(write_to_leader(server.ports, batch(b"x", sequence=sequence)), offset)
+            verdict = server.stop()
+            self.assertEqual(property_of(verdict, "delivery.at-most-once")["status"], status)
+            self.assertEqual(verdict["stats"]["records_acked"], 1)
+
+    def test_an_idempotent_producer_keeps_its_order_if_a_request_never_arrived(self):
+        server = self.serve(self.scenario())
+        write_to_leader(server.ports, batch(b"x", sequence=0))
+        with Client(server.ports[0]) as client:
+            offsets = [client.write(batch(b"x", sequence=each)) for each in (2, 1, 2)]
+        self.assertEqual(offsets, [None, 1, 2])
+        self.assertEqual(violated(server.stop()), set())
+
+    def test_fetch_sessions_and_seeks_are_followed(self):
+        server = self.serve(self.scenario())
+        write_to_leader(server.ports, batch(b"a", b"b", b"c"))
+        with Client(server.ports[0]) as client:
+            _, _, session = struct.unpack_from(">ihi", client.ask(fetch(3, epoch=0)))
+            client.write(batch(b"fourth"))
+            self.assertIn(b"fourth", client.ask(fetch(None, session, epoch=1)))
+            client.ask(fetch(2, session, epoch=2))
+        verdict = server.stop()
+        self.assertEqual((violated(verdict), verdict["stats"]["records_delivered"]), (set(), 3))
+
+    def test_retention_by_the_real_date_is_no_loss(self):
+        server = self.serve(self.scenario(), "--speed", 50, "--strict",
+                            "--set", "topic.0.config.retention.ms=1000",
+                            "--set", "cluster.config.log.retention.check.interval.ms=1000")
+        write_to_leader(server.ports, batch(b"expires"))
+        with Client(server.ports[0]) as client:
+            while b"expires" in client.ask(fetch(0)):
+                time.sleep(0.05)
+        self.assertEqual(violated(server.stop()), set())
+
+    def test_a_kept_session_replays_to_its_hash(self):
+        if os.environ.get("ASSIZE_REWRITE"):
+            server = self.lose_three(1)
+            (KEPT / "trace_hash").write_text(server.stop()["trace_hash"] + "\n")
+            for name in "plan.toml", "session.bin":
+                shutil.copy(server.run / name, KEPT)
+        verdict = json.loads(assize("replay", KEPT, "--json").stdout)
+        self.assertEqual(verdict["trace_hash"], (KEPT / "trace_hash").read_text().strip())
+        self.assertIn(SURVIVES, violated(verdict))
+
+
+if __name__ == "__main__":
+    unittest.main()

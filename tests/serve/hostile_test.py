@@ -13,6 +13,7 @@ import select
 import unittest
 from pathlib import Path
 
+from odd_requests import OddRequest
 from own_client import API_VERSIONS, Client, batch, fetch, request, sized, write_to_leader
 from serving import Server, ServeTest, assize, violated
 
@@ -50,6 +51,16 @@ class Hostile(ServeTest):
             with contextlib.suppress(ConnectionError), Client(draw.choice(server.ports)) as client:
                 client.sendall(request(draw.randrange(70), draw.randrange(8), body, name))
         self.assert_unharmed(server)
+
+    def test_well_formed_requests_with_extreme_values_crash_nothing(self):
+        server = self.serve(self.scenario(), "--speed", 20)
+        draw = random.Random(1)
+        for _ in range(4000):
+            frame = OddRequest(draw).frame
+            with contextlib.suppress(OSError), Client(draw.choice(server.ports)) as client:
+                client.settimeout(0.02)
+                client.ask(frame)
+        self.assert_replays(server, server.stop())
 
     def test_large_frames_that_never_end_share_a_limit(self):
         server = self.serve(self.scenario())

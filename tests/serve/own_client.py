@@ -19,7 +19,11 @@ def crc32c(data: bytes) -> int:
 
 
 def varint(number: int) -> bytes:
-    rest, encoded = number * 2, b""
+    return uvarint(number * 2)
+
+
+def uvarint(number: int) -> bytes:
+    rest, encoded = number, b""
     while rest > 127:
         encoded, rest = encoded + bytes([rest & 127 | 128]), rest >> 7
     return encoded + bytes([rest])

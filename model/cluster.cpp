@@ -204,7 +204,6 @@ sim::Result<std::unique_ptr<Cluster>, ClusterError> Cluster::make(sim::Simulatio
         cluster->names_.emplace(node.id, name);
         cluster->nodes_.emplace(name, Node{.setup = {.config = std::move(parsed[i]),
                                                      .cluster_id = config.cluster_id,
-                                                     .host = name,
                                                      .voters = {},
                                                      .cpu = node.cpu,
                                                      .features = features,

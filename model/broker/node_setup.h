@@ -16,7 +16,6 @@ namespace assize::model::broker {
 struct NodeSetup {
     config::BrokerConfig config;
     std::string cluster_id;
-    std::string host;  // Its host name for other nodes.
     Voters voters;
     CpuProfile cpu = {};
     metadata::FeatureLevels features = metadata::initial_levels({});  // For a new cluster.

@@ -23,6 +23,11 @@ constexpr std::size_t kTopicNameMax = 249;
 constexpr std::int32_t kAsConfigured = -1;
 constexpr std::size_t kRecordsMax = 10'000;  // For one request.
 
+/// Limits the partitions to place. A request with so many is refused for its number of records.
+std::int32_t partitions_to_place(std::int64_t wanted) {
+    return static_cast<std::int32_t>(std::min<std::int64_t>(wanted, kRecordsMax + 1));
+}
+
 bool is_topic_letter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' ||
            c == '_' || c == '-';
@@ -117,7 +122,8 @@ Decision<std::vector<BrokerIds>> placement_of(const ClusterView& view,
     const std::int32_t factor = topic.replication_factor == kAsConfigured
                                     ? view.config.default_replication_factor
                                     : topic.replication_factor;
-    return place_replicas(usable_brokers(view.image), partitions, factor, random);
+    return place_replicas(usable_brokers(view.image), partitions_to_place(partitions), factor,
+                          random);
 }
 
 Decision<config::TopicConfig> config_of(const ClusterView& view,
@@ -289,6 +295,7 @@ Decision<ControllerResult<wire::CreateTopicsResponse>> create_topics(
     auto& answers = result.response.topics;
     const std::set<std::string> repeated = repeated_names(request.topics);
     for (const auto& topic : request.topics) {
+        if (result.records.size() > kRecordsMax) break;
         if (repeated.contains(topic.name)) continue;
         auto created = create_topic(view, topic, random, result.records);
         if (created) {
@@ -406,7 +413,7 @@ Decision<std::vector<BrokerIds>> more_partitions(const ClusterView& view, const 
     const auto more = wanted.count - now;
     const std::size_t factor = topic.partitions.front()->replicas.size();
     if (!wanted.assignments) {
-        return place_replicas(usable_brokers(view.image), static_cast<std::int32_t>(more),
+        return place_replicas(usable_brokers(view.image), partitions_to_place(more),
                               static_cast<std::int32_t>(factor), random);
     }
     if (std::ssize(*wanted.assignments) != more) {
@@ -453,6 +460,7 @@ Decision<ControllerResult<wire::CreatePartitionsResponse>> create_partitions(
     auto& answers = result.response.results;
     const std::set<std::string> repeated = repeated_names(request.topics);
     for (const auto& topic : request.topics) {
+        if (result.records.size() > kRecordsMax) break;
         if (repeated.contains(topic.name)) continue;
         auto records = create_partitions_of(view, topic, random);
         if (records) {

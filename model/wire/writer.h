@@ -49,6 +49,12 @@ constexpr std::size_t string_size(Format format, std::string_view text) {
 inline std::size_t nullable_string_size(Format format, const std::optional<std::string>& text) {
     return string_size(format, text ? std::string_view(*text) : std::string_view());
 }
+/// Cuts an error message to the longest string of the protocol: it may quote one of that length.
+/// Departs: Kafka fails to write such a response.
+inline std::optional<std::string> cut_to_fit(const std::optional<std::string>& message) {
+    if (!message) return std::nullopt;
+    return message->substr(0, std::numeric_limits<std::int16_t>::max());
+}
 inline std::size_t bytes_size(Format format, const Bytes& bytes) {
     return length_size(format, bytes.size()) + bytes.size();
 }

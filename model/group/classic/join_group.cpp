@@ -114,6 +114,8 @@ void ClassicGroups::join_as_new_member(const Join& join, ClassicGroup& group) {
 }
 
 std::string ClassicGroups::draw_member_id(std::string_view prefix) {
+    // Departs: Kafka keeps any prefix, and fails to write an id of more than 32 767 bytes.
+    prefix = prefix.substr(0, 32'000);
     const std::uint64_t high = member_ids_.next();
     const std::uint64_t low = member_ids_.next();
     // A random UUID: version 4, variant 2.

@@ -37,8 +37,13 @@ def element_size(field: Field, what: str) -> str:
     return f"string_size(format, {what})" if field.type == "string" else str(SIZES[field.type])
 
 
+def written_value(field: Field) -> str:
+    is_message = field.name.endswith("ErrorMessage") and field.nullable
+    return f"cut_to_fit(value.{field.member})" if is_message else f"value.{field.member}"
+
+
 def size_lines(field: Field) -> list[str]:
-    what = f"value.{field.member}"
+    what = written_value(field)
     if field.is_array:
         array = f"(*{what})" if field.nullable else what
         lines = [f"size += length_size(format, {array}.size());"]
@@ -72,7 +77,7 @@ def write_element(field: Field, what: str) -> str:
 
 
 def write_lines(field: Field) -> list[str]:
-    what, lines = f"value.{field.member}", []
+    what, lines = written_value(field), []
     if refused := null_refused(field):
         why = f"{field.name} is not null in this version"
         lines.append(f'INVARIANT({what} || !({refused}), "{why}");')

@@ -186,6 +186,8 @@ TEST_F(TopicControlTest, a_request_for_more_than_10000_records_is_refused_as_a_w
     const auto response = create({new_topic("small", 1, 1), new_topic("large", 9'998, 1)}, true);
     EXPECT_EQ(response.topics[0].error_code, ErrorCode::kPolicyViolation) << "two topics as well";
     EXPECT_EQ(response.topics[1].error_code, ErrorCode::kPolicyViolation);
+    EXPECT_EQ(create({new_topic("huge", INT32_MAX, 1)}, true).topics[0].error_code,
+              ErrorCode::kPolicyViolation);
     EXPECT_EQ(create({new_topic("large", 9'999, 1)}, true).topics[0].error_code, ErrorCode::kNone);
     state_.add_partition({1});
     EXPECT_EQ(grow(10'002), "POLICY_VIOLATION");

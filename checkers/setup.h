@@ -137,6 +137,7 @@ struct TrialSetup {
     bool verifies_transactions = true;     // transaction.partition.verification.enable
     std::string reader = "reader-1";       // The consumer of the final check.
     sim::Duration date_shift = sim::Duration::zero();  // From 1 January 2026 to the start.
+    bool has_real_clients = false;                     // They emit no facts about their groups.
 
     /// Returns null if the name is unknown.
     const TopicSetup* topic(std::string_view name) const;

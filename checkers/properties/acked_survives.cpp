@@ -7,6 +7,7 @@
 #include <ranges>
 
 #include "checkers/properties/loss_witness.h"
+#include "checkers/properties/witness.h"
 #include "checkers/unread.h"
 
 namespace assize::checkers {
@@ -105,7 +106,9 @@ void AckedSurvives::on_read(const Events& event) {
 /// Removes the acknowledged records of a deleted topic: their loss is allowed.
 void AckedSurvives::forget_topic(std::string_view topic) {
     for (auto& [name, partition] : partitions_) {
-        if (topic_of(name) == topic) partition = Partition();
+        if (topic_of(name) != topic) continue;
+        of_deleted_topics_.emplace(name, std::move(partition.acked));
+        partition = Partition();
     }
 }
 
@@ -169,7 +172,7 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
         const bool promised = clause.promise == Promise::kPromised;
         findings.promised += promised ? 1 : 0;
         if (acked.offset < deleted_below) {
-            findings.deleted += 1;
+            if (!add_if_lost_earlier(name, acked, contract, findings)) findings.deleted += 1;
             continue;
         }
         if (!partition.final_read) {
@@ -197,12 +200,40 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
     if (awaited) findings.unread.push_back(&name);
 }
 
+bool AckedSurvives::add_if_lost_earlier(const std::string& name, const Acked& acked,
+                                        const Contract& contract, Findings& findings) const {
+    if (!contract.setup().has_real_clients) return false;
+    const ledger::SendRef send = ledger_.sends().find(acked.value);
+    if (!send.known()) return false;
+    const ledger::Logs& logs = ledger_.logs();
+    const ledger::Logs::Election* election = nullptr;
+    Clause clause = clause_of(name, acked, contract);
+    for (const ledger::Place& place : ledger_.account().places_of(send)) {
+        if (place.written == ledger::kNoNumber) return false;
+        const ledger::Logs::Partition& log = logs.partitions()[place.partition];
+        election = log.election_without(place.offset, logs.written()[place.written].leader_epoch);
+        const auto* deletion = log.deletion_of(place.offset);
+        if (!election || !deletion || deletion->event < election->event) return false;
+        // The excuses for losses are removed with their topic.
+        if (clause.promise == Promise::kPromised && log.deletion_of(INT64_MAX - 1)) {
+            clause = {.promise = Promise::kNone, .reason = "its topic was deleted afterwards"};
+        }
+    }
+    if (!election) return false;
+    findings.lost.push_back(
+        {&name, &acked, nullptr, std::nullopt, std::move(clause), election->event});
+    return true;
+}
+
 PropertyVerdict AckedSurvives::finish(const Contract& contract) {
     Findings found;
     std::int64_t acknowledged = 0;
     for (const auto& [name, partition] : partitions_) {
         acknowledged += static_cast<std::int64_t>(partition.acked.size());
         judge(name, partition, contract, found);
+    }
+    for (const auto& [name, all] : of_deleted_topics_) {
+        for (const Acked& acked : all) add_if_lost_earlier(name, acked, contract, found);
     }
     const auto order = [](const Lost& lost) {
         return std::pair(lost.clause.promise == Promise::kNone, lost.acked->event);
@@ -257,6 +288,15 @@ void AckedSurvives::explain(const Lost& lost, const Contract& contract,
         fmt::format("record {} of {} was acknowledged and then lost", acked.value, where);
     verdict.expected = fmt::format("{}@{} = {}, readable from {} on ({})", where, acked.offset,
                                    acked.value, in_ms(acked.at), setting);
+    verdict.subjects = {
+        {"records", where, acked.offset, acked.offset + 1},
+        {"send", std::string(trace_.name(acked.producer)), acked.send, acked.send + 1}};
+    if (!lost.read) {
+        verdict.observed = "a broker without it became the leader, before its offset was deleted";
+        verdict.witness = {{acked.event, "the promise"}, {lost.election, "violated here"}};
+        keep_few(verdict.witness);
+        return;
+    }
     if (lost.instead) {
         verdict.observed = fmt::format("{} read {} at {}@{}", lost.read->reader, *lost.instead,
                                        where, acked.offset);
@@ -271,9 +311,6 @@ void AckedSurvives::explain(const Lost& lost, const Contract& contract,
                                        .acked_at = acked.event,
                                        .missed_at = lost.read->event},
                                       stories_, contract);
-    verdict.subjects = {
-        {"records", where, acked.offset, acked.offset + 1},
-        {"send", std::string(trace_.name(acked.producer)), acked.send, acked.send + 1}};
 }
 
 }  // namespace assize::checkers

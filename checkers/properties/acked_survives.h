@@ -84,6 +84,7 @@ private:
         const FinalRead* read;
         std::optional<std::string> instead;  // The record that the reader found there.
         Clause clause;
+        sim::EventId election = ledger::kNoEvent;  // If `read` is null: it lost the record.
     };
     /// All records that were lost or could not be checked.
     struct Findings {
@@ -109,13 +110,18 @@ private:
                      const Contract& contract) const;
     void judge(const std::string& name, const Partition& partition, const Contract& contract,
                Findings& findings) const;
+    /// Adds a record that no final read can find, if an election had lost it before it was deleted.
+    /// Only for real clients: test suites delete their topics. Returns true if it was added.
+    bool add_if_lost_earlier(const std::string& name, const Acked& acked, const Contract& contract,
+                             Findings& findings) const;
     void explain(const Lost& lost, const Contract& contract, PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
     const ledger::Ledger& ledger_;
     PartitionStories stories_;
     std::map<std::string, Partition, std::less<>> partitions_;
-    std::map<std::pair<sim::ProcessId, std::int64_t>, Open> open_;  // By producer and send.
+    std::multimap<std::string, std::vector<Acked>> of_deleted_topics_;  // By partition.
+    std::map<std::pair<sim::ProcessId, std::int64_t>, Open> open_;      // By producer and send.
     std::map<std::pair<ByProducerAndPartition, std::uint64_t>, std::int32_t> sent_to_;  // By batch.
     std::map<ByProducerAndPartition, Answer> answers_;
     std::int64_t without_offset_ = 0;

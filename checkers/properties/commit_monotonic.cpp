@@ -97,7 +97,8 @@ private:
 
     /// Returns true if the consumer read from a lower position before it committed.
     bool was_set_back(const Regress& found) const {
-        if (!found.request) return false;
+        // The application of a real consumer may seek back at any time.
+        if (!found.request) return contract_.setup().has_real_clients;
         const Reading::Turn* last = nullptr;
         for (const Reading& reading : ledger_.readings().all()) {
             const bool is_its = reading.reader == found.request->reader &&

@@ -18,6 +18,7 @@ void RealClients::open(World& world, checkers::TrialSetup& setup) {
     world_ = &world;
     setup_ = &setup;
     setup.date_shift = date_shift_;
+    setup.has_real_clients = true;
     setup.producers.clear();
     setup.consumers.clear();
     setup.pipelines.clear();

@@ -167,6 +167,7 @@ void Witness::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
     const auto ending = producer.transactions().begin_to_end(
         {.epoch = request->producer_epoch, .commits = request->committed});
     if (!ending) return;
+    if (!ending->commits) producer.on_abort();
     exchange.transactions = &producer.transactions();
     exchange.ending = *ending;
 }

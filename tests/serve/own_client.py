@@ -6,7 +6,7 @@ import time
 
 NOW_MS = int(time.time() * 1000)
 ORDERS_0 = struct.pack(">ih6sii", 1, 6, b"orders", 1, 0)  # One topic with one partition.
-PRODUCE, FETCH, API_VERSIONS = 0, 1, 18
+PRODUCE, FETCH, API_VERSIONS, DELETE_TOPICS = 0, 1, 18, 20
 
 
 def crc32c(data: bytes) -> int:

@@ -36,6 +36,9 @@ class Programs(ServeTest):
                          {"transactions": 2, "committed": 1, "aborted": 1})
         self.assertEqual(property_of(verdict, "isolation.read-committed")["status"], "held")
 
+    def test_deleting_topics_and_committing_lower_offsets_are_no_faults(self):
+        self.check(12, DEBIAN_PYTHON, PROGRAMS / "like_a_test_suite.py")
+
     def test_kcat_works(self):
         self.check(12, "bash", PROGRAMS / "with_kcat.sh")
 

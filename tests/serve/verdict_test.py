@@ -12,7 +12,7 @@ import struct
 import time
 import unittest
 
-from own_client import Client, batch, fetch, produce, write_to_leader
+from own_client import DELETE_TOPICS, Client, batch, fetch, produce, request, write_to_leader
 from serving import HERE, Server, ServeTest, assize, property_of, violated
 
 SURVIVES = "durability.acked-survives"
@@ -66,6 +66,14 @@ class Verdict(ServeTest):
         self.assertIn("own", assize("timeline", server.run).stdout)
         self.assertIn("own/0", assize("log", server.run).stdout)
         self.assertEqual(assize("show", server.run, lost["witness"][0]).returncode, 0)
+
+    def test_a_loss_is_found_although_the_client_deleted_the_topic(self):
+        server = self.lose_three(1)
+        with Client(server.ports[1]) as client:
+            client.ask(request(DELETE_TOPICS, 1, struct.pack(">ih6si", 1, 6, b"orders", 30000)))
+        lost = property_of(server.stop(), SURVIVES)
+        self.assertEqual(lost["cases"], 3)
+        self.assertIn("deleted", lost["observed"])
 
     def test_a_broken_promise_becomes_a_plan_that_needs_no_session(self):
         server = self.lose_three(-1, "--variant", "acknowledge_before_isr")

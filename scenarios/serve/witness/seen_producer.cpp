@@ -117,6 +117,10 @@ void SeenProducer::on_failed(const SeenBatch& batch, std::string_view error) {
     if (!setup_.enable_idempotence) numbers_.expect_again(batch);
 }
 
+void SeenProducer::on_abort() {
+    numbers_.free_sequences([this](std::int64_t number) { return !send_at(number).acknowledged; });
+}
+
 void SeenProducer::finish() {
     for (std::int64_t number = 0; number < std::ssize(sends_); ++number) {
         if (send_at(number).batch && !send_at(number).acknowledged) end(number, std::nullopt);

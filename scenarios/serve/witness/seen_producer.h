@@ -40,6 +40,8 @@ public:
     void on_acknowledged(const SeenBatch& batch, std::optional<model::Offset> base);
     /// Leaves the sends open: the producer may try again. Requires: `error` is a literal.
     void on_failed(const SeenBatch& batch, std::string_view error);
+    /// Called for an abort. librdkafka then gives the sequences of failed sends to new records.
+    void on_abort();
     /// Ends the open sends with an unknown outcome.
     void finish();
 

@@ -17,6 +17,7 @@ std::vector<std::int64_t> SendNumbers::of(const SeenBatch& batch,
     }
     reservable_ = std::min<std::int64_t>(reservable_ + kBatchesInFlight * std::ssize(batch.records),
                                          kReservableMax);
+    used_.emplace(batch.partition, stamp->epoch);
     Sequences& known = sequences_[{batch.partition, stamp->epoch}];
     std::int64_t sequence = stamp->base_sequence->value();
     for (const Fingerprint& each : batch.records) {
@@ -29,6 +30,15 @@ void SendNumbers::expect_again(const SeenBatch& batch) {
     Failed& failed = failed_[batch.partition];
     for (std::size_t i = 0; i < batch.sends.size(); ++i) {
         failed.emplace(batch.records[i], batch.sends[i]);
+    }
+}
+
+void SendNumbers::free_sequences(const std::function<bool(std::int64_t)>& is_given_up) {
+    for (const Stream& stream : std::exchange(used_, {})) {
+        Sequences& known = sequences_[stream];
+        while (!known.empty() && is_given_up(known.rbegin()->second.number)) {
+            known.erase(std::prev(known.end()));
+        }
     }
 }
 

@@ -519,7 +519,7 @@ void KraftChecker::on(const KraftLeadershipClaimed& fact) {
 }
 
 void KraftChecker::on(const KraftFailed& fact) {
-    if (fact.why.find("truncation of committed records") != std::string::npos) {
+    if (fact.why == KraftFailed::kTruncatesCommitted) {
         violate("K11", fact.node, fact.why);
     }
 }

@@ -33,43 +33,43 @@ Uuid draw_uuid(sim::Random random) {
 
 }  // namespace
 
-Broker::Broker(sim::Fiber& owner, const BrokerSurroundings& surroundings)
-    : around_(surroundings),
+Broker::Broker(sim::Fiber& owner, const BrokerContext& context)
+    : context_(context),
       life_(owner.life()),
-      lifecycle_(life_, lifecycle_options(), [this] { return around_.feed.applied(); }),
+      lifecycle_(life_, lifecycle_options(), [this] { return context_.feed.applied(); }),
       replicas_({.life = life_,
-                 .broker = around_.setup.config.node_id,
-                 .config = around_.setup.config,
-                 .logs = around_.logs,
-                 .controls = around_.controllers,
+                 .broker = context_.setup.config.node_id,
+                 .config = context_.setup.config,
+                 .logs = context_.logs,
+                 .controls = context_.controllers,
                  .address_of = [this](const auto& broker) { return address_of(broker); }}),
       fetch_sessions_(
-          static_cast<std::size_t>(around_.setup.config.max_incremental_fetch_session_cache_slots),
+          static_cast<std::size_t>(context_.setup.config.max_incremental_fetch_session_cache_slots),
           random_of(life_, "broker.fetch_sessions")),
-      topic_creation_(around_.controllers, around_.setup.config, tasks_),
+      topic_creation_(context_.controllers, context_.setup.config, tasks_),
       partitions_to_txn_(
-          {.broker = around_.setup.config.node_id,
+          {.broker = context_.setup.config.node_id,
            .find_coordinator = [this](const auto& id) { return transaction_coordinator(id); },
            .tasks = tasks_}),
-      verification_(life_, around_.setup.config, replicas_, partitions_to_txn_),
-      groups_({.config = around_.setup.config,
-               .controllers = around_.controllers,
+      verification_(life_, context_.setup.config, replicas_, partitions_to_txn_),
+      groups_({.config = context_.setup.config,
+               .controllers = context_.controllers,
                .life = life_,
                .random = random_of(life_, "broker.groups"),
                .verification = verification_,
                .tasks = tasks_}),
-      transactions_({.config = around_.setup.config,
-                     .controllers = around_.controllers,
+      transactions_({.config = context_.setup.config,
+                     .controllers = context_.controllers,
                      .life = life_,
                      .broker_epoch = [this] { return lifecycle_.epoch(); },
                      .address_of = [this](const auto& broker) { return address_of(broker); },
                      .tasks = tasks_}),
-      directories_(around_.setup.config.node_id, around_.logs),
-      services_{.broker = around_.setup.config.node_id,
-                .cluster_id = around_.setup.cluster_id,
-                .config = around_.setup.config,
-                .controllers = around_.controllers,
-                .logs = around_.logs,
+      directories_(context_.setup.config.node_id, context_.logs),
+      services_{.broker = context_.setup.config.node_id,
+                .cluster_id = context_.setup.cluster_id,
+                .config = context_.setup.config,
+                .controllers = context_.controllers,
+                .logs = context_.logs,
                 .replicas = replicas_,
                 .fetch_sessions = fetch_sessions_,
                 .lifecycle = lifecycle_,
@@ -85,33 +85,34 @@ Broker::Broker(sim::Fiber& owner, const BrokerSurroundings& surroundings)
 Broker::~Broker() = default;
 
 LifecycleOptions Broker::lifecycle_options() const {
-    const config::BrokerConfig& config = around_.setup.config;
+    const config::BrokerConfig& config = context_.setup.config;
     std::vector<Uuid> directories;
-    for (const auto& directory : around_.logs.directories()) {
+    for (const auto& directory : context_.logs.directories()) {
         if (directory->online()) directories.push_back(directory->id());
     }
     std::vector<metadata::Endpoint> endpoints;
-    for (const BrokerListener& each : around_.setup.listeners) endpoints.push_back(each.advertised);
+    for (const BrokerListener& each : context_.setup.listeners)
+        endpoints.push_back(each.advertised);
     return {.broker = config.node_id,
-            .cluster_id = around_.setup.cluster_id,
+            .cluster_id = context_.setup.cluster_id,
             .incarnation_id = draw_uuid(random_of(life_, "broker.incarnation")),
             .endpoints = std::move(endpoints),
             .rack = config.broker_rack,
             .directories = std::move(directories),
-            .previous_epoch = around_.logs.previous_broker_epoch(),
+            .previous_epoch = context_.logs.previous_broker_epoch(),
             .heartbeat_interval = config.broker_heartbeat_interval,
             .session_timeout = config.broker_session_timeout,
             .registration_timeout = config.initial_broker_registration_timeout};
 }
 
 std::optional<sim::Address> Broker::address_of(const metadata::BrokerRegistration& broker) const {
-    const auto* endpoint = broker.endpoint(around_.setup.listeners.front().advertised.name);
+    const auto* endpoint = broker.endpoint(context_.setup.listeners.front().advertised.name);
     if (!endpoint) return std::nullopt;
     return rpc::resolve(life_.process().simulation(), endpoint->host, endpoint->port);
 }
 
 std::optional<sim::Address> Broker::transaction_coordinator(const std::string& id) const {
-    const metadata::MetadataImage& image = around_.controllers.image();
+    const metadata::MetadataImage& image = context_.controllers.image();
     const metadata::TopicImage* topic = image.topics.find(metadata::kTransactionsTopic);
     if (!topic || topic->partitions.empty()) return std::nullopt;
     const auto partitions = static_cast<std::int32_t>(topic->partitions.size());
@@ -122,7 +123,7 @@ std::optional<sim::Address> Broker::transaction_coordinator(const std::string& i
 }
 
 void Broker::run(sim::Fiber& fiber) {
-    tasks_.spawn([this](sim::Fiber& task) { lifecycle_.run(task, around_.controllers); });
+    tasks_.spawn([this](sim::Fiber& task) { lifecycle_.run(task, context_.controllers); });
     tasks_.spawn([this](sim::Fiber& task) { mind_directories(task); });
     tasks_.spawn([this](sim::Fiber& task) {
         lifecycle_.wait_for(task, BrokerState::kShuttingDown);
@@ -130,7 +131,7 @@ void Broker::run(sim::Fiber& fiber) {
     });
     lifecycle_.wait_for(fiber, BrokerState::kRecovery);
     if (lifecycle_.state() < BrokerState::kShuttingDown) {
-        around_.feed.publish_to(*this);
+        context_.feed.publish_to(*this);
         start_done_.wait_until(fiber, sim::Deadline::never(), [this] {
             return started_ || lifecycle_.state() == BrokerState::kShuttingDown;
         });
@@ -138,7 +139,7 @@ void Broker::run(sim::Fiber& fiber) {
     {
         sim::TaskGroup serving(fiber);
         if (started_) {
-            for (const BrokerListener& listener : around_.setup.listeners) {
+            for (const BrokerListener& listener : context_.setup.listeners) {
                 serving.spawn([this, &listener](sim::Fiber& task) { serve(task, listener); });
             }
             lifecycle_.set_ready_to_unfence();
@@ -149,7 +150,7 @@ void Broker::run(sim::Fiber& fiber) {
 }
 
 void Broker::begin_controlled_shutdown() {
-    if (!around_.setup.config.controlled_shutdown_enable) return shut_down();
+    if (!context_.setup.config.controlled_shutdown_enable) return shut_down();
     lifecycle_.begin_controlled_shutdown();
     tasks_.spawn([this](sim::Fiber& task) {
         task.sleep(kControlledShutdownMax);
@@ -174,7 +175,7 @@ void Broker::on_metadata(sim::Fiber& fiber, const metadata::MetadataDelta& delta
 
 // Loads the logs. The metadata is needed to detect logs that do not belong to this broker.
 bool Broker::start(sim::Fiber& fiber, const metadata::MetadataImage& image) {
-    const auto loaded = around_.logs.start(
+    const auto loaded = context_.logs.start(
         fiber,
         {.config_of = [&](const std::string& topic) { return log_config(image, topic); },
          .is_stray =
@@ -182,17 +183,17 @@ bool Broker::start(sim::Fiber& fiber, const metadata::MetadataImage& image) {
                  return !has_replica(image, partition, topic_id);
              }});
     if (!loaded) return false;
-    around_.logs.spawn_upkeep(tasks_);
+    context_.logs.spawn_upkeep(tasks_);
     replicas_.start(tasks_, *lifecycle_.epoch());
     tasks_.spawn([this](sim::Fiber& task) {
-        directories_.run(task, around_.controllers, *lifecycle_.epoch());
+        directories_.run(task, context_.controllers, *lifecycle_.epoch());
     });
     return true;
 }
 
 log::LogConfig Broker::log_config(const metadata::MetadataImage& image,
                                   std::string_view topic) const {
-    const config::BrokerConfig& config = around_.setup.config;
+    const config::BrokerConfig& config = context_.setup.config;
     return replication::log_config_of(metadata::topic_config(image, topic, config), config);
 }
 
@@ -201,18 +202,18 @@ bool Broker::has_replica(const metadata::MetadataImage& image, const TopicPartit
     const metadata::TopicImage* topic = image.topics.find(partition.topic);
     if (!topic || topic->id != topic_id) return false;
     const auto* state = topic->partition(partition.partition);
-    return state && metadata::contains(state->replicas, around_.setup.config.node_id);
+    return state && metadata::contains(state->replicas, context_.setup.config.node_id);
 }
 
 void Broker::serve(sim::Fiber& fiber, const BrokerListener& listener) {
-    const config::BrokerConfig& config = around_.setup.config;
+    const config::BrokerConfig& config = context_.setup.config;
     rpc::Server server(
         {.port = listener.port,
          .apis = offered_versions(config),
          .request_bytes_max = static_cast<std::size_t>(config.socket_request_max_bytes),
          .idle_max = config.connections_max_idle,
          .listener = listener.advertised.name},
-        RequestDispatch<BrokerServices>(broker_requests(), services_, around_.cpu));
+        RequestDispatch<BrokerServices>(broker_requests(), services_, context_.cpu));
     [[maybe_unused]] const auto ended = server.serve(fiber);
     lifecycle_.shut_down();
 }
@@ -222,7 +223,7 @@ void Broker::serve(sim::Fiber& fiber, const BrokerListener& listener) {
 void Broker::mind_directories(sim::Fiber& fiber) {
     std::set<Uuid> reported;
     for (;;) {
-        for (const auto& directory : around_.logs.directories()) {
+        for (const auto& directory : context_.logs.directories()) {
             if (directory->online() || directory->id().is_zero()) continue;
             if (!reported.insert(directory->id()).second) continue;
             lifecycle_.report_offline(directory->id());
@@ -230,17 +231,17 @@ void Broker::mind_directories(sim::Fiber& fiber) {
                 end_if_unreported(task, failed);
             });
         }
-        if (around_.logs.all_directories_failed()) return lifecycle_.shut_down();
-        around_.logs.directory_failed().wait(fiber);
+        if (context_.logs.all_directories_failed()) return lifecycle_.shut_down();
+        context_.logs.directory_failed().wait(fiber);
     }
 }
 
 // Shuts down if the controller has not acknowledged the failure in time: otherwise it could elect
 // the broker as leader of partitions in the failed directory (KIP-858).
 void Broker::end_if_unreported(sim::Fiber& fiber, const log::LogDirectory& failed) {
-    fiber.sleep(around_.setup.config.log_dir_failure_timeout);
+    fiber.sleep(context_.setup.config.log_dir_failure_timeout);
     if (lifecycle_.is_offline_acknowledged(failed.id())) return;
-    life_.emit(NodeFailed{.node = around_.setup.config.node_id.value(),
+    life_.emit(NodeFailed{.node = context_.setup.config.node_id.value(),
                           .why = "no controller acknowledged in time that the log directory " +
                                  failed.path() + " failed"},
                {.changed = sim::Changed::kYes});
@@ -251,8 +252,8 @@ void Broker::end_if_unreported(sim::Fiber& fiber, const log::LogDirectory& faile
 void Broker::end_in_order(sim::Fiber& fiber) {
     const auto last_turn = applying_.lock(fiber);
     replicas_.shut_down();
-    around_.controllers.stop();
-    if (started_) around_.logs.shut_down(fiber, lifecycle_.epoch());
+    context_.controllers.stop();
+    if (started_) context_.logs.shut_down(fiber, lifecycle_.epoch());
 }
 
 }  // namespace assize::model::broker

@@ -30,7 +30,7 @@ namespace assize::model::broker {
 
 /// Objects that a broker uses and shares with a controller in the same process.
 /// Requires: they outlive the broker.
-struct BrokerSurroundings {
+struct BrokerContext {
     const NodeSetup& setup;
     log::LogManager& logs;  // Its directories are open.
     MetadataFeed& feed;
@@ -48,7 +48,7 @@ struct BrokerSurroundings {
 class Broker final : public metadata::MetadataPublisher {
 public:
     /// Requires: `owner` runs when the broker is destroyed, and the metadata feed does not.
-    Broker(sim::Fiber& owner, const BrokerSurroundings& surroundings);
+    Broker(sim::Fiber& owner, const BrokerContext& context);
     ~Broker() override;
 
     /// Runs the broker. Returns when it has shut down, by itself or on request.
@@ -78,7 +78,7 @@ private:
     void end_if_unreported(sim::Fiber& fiber, const log::LogDirectory& failed);
     void end_in_order(sim::Fiber& fiber);
 
-    const BrokerSurroundings around_;
+    const BrokerContext context_;
     const sim::Life life_;
     Lifecycle lifecycle_;
     replication::ReplicaManager replicas_;

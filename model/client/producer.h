@@ -91,7 +91,7 @@ private:
 
     TransactionResult end_transaction(sim::Fiber& fiber, End end, sim::Deadline deadline);
     template <class F>
-    void state_transaction(sim::Fiber& fiber, const F& fact) const;
+    void emit_transaction(sim::Fiber& fiber, const F& fact) const;
     sim::Result<SentRecord, SendError> add_record(sim::Fiber& fiber, const ProducerRecord& record,
                                                   SendCallback callback);
 

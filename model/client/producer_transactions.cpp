@@ -25,7 +25,7 @@ TransactionOutcome outcome_of(const TransactionResult& result, const Transaction
 
 // Emits a fact about the open transaction.
 template <class F>
-void Producer::state_transaction(sim::Fiber& fiber, const F& fact) const {
+void Producer::emit_transaction(sim::Fiber& fiber, const F& fact) const {
     const sim::Subject subject =
         transaction_subject(fiber, *config_.transactional_id, *transaction_identity_);
     fiber.life().emit(fact, sim::About{.changed = sim::Changed::kYes, .subjects = {subject}});
@@ -44,11 +44,11 @@ TransactionResult Producer::begin_transaction(sim::Fiber& fiber) {
     if (!begun) return begun;
     transaction_ += 1;
     transaction_identity_ = transactions_->sequences().identity();
-    state_transaction(fiber,
-                      TransactionBegan{.transactional_id = *config_.transactional_id,
-                                       .transaction = transaction_,
-                                       .producer_id = transaction_identity_->id.value(),
-                                       .producer_epoch = transaction_identity_->epoch.value()});
+    emit_transaction(fiber,
+                     TransactionBegan{.transactional_id = *config_.transactional_id,
+                                      .transaction = transaction_,
+                                      .producer_id = transaction_identity_->id.value(),
+                                      .producer_epoch = transaction_identity_->epoch.value()});
     return {};
 }
 
@@ -60,12 +60,11 @@ TransactionResult Producer::send_offsets_to_transaction(sim::Fiber& fiber, const
         offsets, group, [this](std::string_view topic) { return metadata_.topic_id(topic); });
     if (!call) return sim::Failure(call.error());
     for (const auto& [partition, position] : offsets) {
-        state_transaction(fiber,
-                          TransactionOffsetSent{.transactional_id = *config_.transactional_id,
-                                                .transaction = transaction_,
-                                                .group = group.group_id,
-                                                .partition = to_string(partition),
-                                                .offset = position.offset.value()});
+        emit_transaction(fiber, TransactionOffsetSent{.transactional_id = *config_.transactional_id,
+                                                      .transaction = transaction_,
+                                                      .group = group.group_id,
+                                                      .partition = to_string(partition),
+                                                      .offset = position.offset.value()});
     }
     return transaction_sender_->await(fiber, *call, fiber.after(config_.max_block));
 }
@@ -86,17 +85,17 @@ TransactionResult Producer::end_transaction(sim::Fiber& fiber, End end, sim::Dea
     const std::string& id = *config_.transactional_id;
     if (*call != ending_) {  // Otherwise the application repeats a call that has timed out.
         ending_ = *call;
-        state_transaction(
+        emit_transaction(
             fiber, TransactionEndBegan{
                        .transactional_id = id, .transaction = transaction_, .commit = commit});
     }
     const auto result = transaction_sender_->await(fiber, *call, deadline);
-    state_transaction(fiber,
-                      TransactionEnded{.transactional_id = id,
-                                       .transaction = transaction_,
-                                       .commit = commit,
-                                       .outcome = outcome_of(result, **call),
-                                       .error = result ? "" : to_string(result.error().code)});
+    emit_transaction(fiber,
+                     TransactionEnded{.transactional_id = id,
+                                      .transaction = transaction_,
+                                      .commit = commit,
+                                      .outcome = outcome_of(result, **call),
+                                      .error = result ? "" : to_string(result.error().code)});
     return result;
 }
 

@@ -216,9 +216,9 @@ struct Statement {
 
 }  // namespace
 
-void state_decision(const sim::Life& life, const Decider& decider, Offset offset,
-                    const ClusterView& before, const ClusterView& after,
-                    const MetadataRecord& record) {
+void emit_decision(const sim::Life& life, const Decider& decider, Offset offset,
+                   const ClusterView& before, const ClusterView& after,
+                   const MetadataRecord& record) {
     std::visit(Statement{life, decider, offset, before, after}, record);
 }
 

@@ -20,8 +20,8 @@ struct Decider {
 /// Emits the fact about a record that the controller has just decided on: one fact for each record,
 /// except NoOp and registrations of controllers.
 /// `before` and `after`: the cluster without and with the record.
-void state_decision(const sim::Life& life, const Decider& decider, Offset offset,
-                    const ClusterView& before, const ClusterView& after,
-                    const MetadataRecord& record);
+void emit_decision(const sim::Life& life, const Decider& decider, Offset offset,
+                   const ClusterView& before, const ClusterView& after,
+                   const MetadataRecord& record);
 
 }  // namespace assize::model::controller

@@ -57,7 +57,7 @@ sim::MonotonicInstant QuorumController::now() const {
 }
 
 const metadata::MetadataImage& QuorumController::latest_image() const {
-    return undecided_.empty() ? loader_.image() : undecided_.back().image;
+    return uncommitted_.empty() ? loader_.image() : uncommitted_.back().image;
 }
 
 // --- Committed records.
@@ -99,12 +99,12 @@ void QuorumController::take_step() {
 }
 
 void QuorumController::drop_committed() {
-    while (!undecided_.empty() && undecided_.front().end <= committed_end_) {
-        if (undecided_.size() == 1 && undecided_.front().end == committed_end_) {
-            INVARIANT(digest(undecided_.front().image) == digest(loader_.image()),
+    while (!uncommitted_.empty() && uncommitted_.front().end <= committed_end_) {
+        if (uncommitted_.size() == 1 && uncommitted_.front().end == committed_end_) {
+            INVARIANT(digest(uncommitted_.front().image) == digest(loader_.image()),
                       "what was decided is what was committed");
         }
-        undecided_.pop_front();
+        uncommitted_.pop_front();
     }
 }
 
@@ -136,7 +136,7 @@ void QuorumController::fail(std::string why) {
 }
 
 void QuorumController::activate(LeaderEpoch epoch) {
-    INVARIANT(undecided_.empty(), "nothing is left of an earlier leadership");
+    INVARIANT(uncommitted_.empty(), "nothing is left of an earlier leadership");
     life_.emit(
         ControllerActivated{.controller = node().value(),
                             .epoch = epoch.value(),
@@ -189,7 +189,7 @@ void QuorumController::deactivate() {
         {.changed = sim::Changed::kYes,
          .subjects = {records_of_log(life_, committed_end_, std::max(decided, committed_end_))}});
     active_epoch_.reset();
-    undecided_.clear();
+    uncommitted_.clear();
     committed_.notify_all();
     wake_.notify_all();
 }
@@ -224,14 +224,14 @@ sim::Result<Offset, ErrorCode> QuorumController::append(
     INVARIANT(appended->first == begin, "the leader knows where its next record will be");
 
     metadata::MetadataDelta delta(latest_image());
-    state_decisions(operation, records, delta);
-    undecided_.push_back({.end = next(appended->last), .image = delta.image()});
-    return undecided_.back().end;
+    emit_decisions(operation, records, delta);
+    uncommitted_.push_back({.end = next(appended->last), .image = delta.image()});
+    return uncommitted_.back().end;
 }
 
-void QuorumController::state_decisions(const Operation& operation,
-                                       const std::vector<MetadataRecord>& records,
-                                       metadata::MetadataDelta& delta) {
+void QuorumController::emit_decisions(const Operation& operation,
+                                      const std::vector<MetadataRecord>& records,
+                                      metadata::MetadataDelta& delta) {
     const Decider decider{.controller = node(),
                           .epoch = *active_epoch_,
                           .reason = operation.reason.empty() ? operation.name : operation.reason,
@@ -241,8 +241,8 @@ void QuorumController::state_decisions(const Operation& operation,
         const metadata::MetadataImage before = delta.image();
         const auto applied = delta.apply(record);
         INVARIANT(applied.has_value(), "what the controller decides fits to its image");
-        state_decision(life_, decider, offset, {.image = before, .config = options_.config},
-                       {.image = delta.image(), .config = options_.config}, record);
+        emit_decision(life_, decider, offset, {.image = before, .config = options_.config},
+                      {.image = delta.image(), .config = options_.config}, record);
         delta.advance_to({.epoch = *active_epoch_, .offset = offset});
         offset = next(offset);
     }
@@ -258,8 +258,8 @@ ErrorCode QuorumController::wait_until_committed(sim::Fiber& fiber, Offset end,
     return committed_end_ >= end ? ErrorCode::kNone : ErrorCode::kRequestTimedOut;
 }
 
-void QuorumController::state_outcome(const Operation& operation, std::size_t records, Offset end,
-                                     ErrorCode error) {
+void QuorumController::emit_outcome(const Operation& operation, std::size_t records, Offset end,
+                                    ErrorCode error) {
     if (error == ErrorCode::kNone) {
         life_.emit(WriteOperationCompleted{.controller = node().value(),
                                            .epoch = active_epoch_->value(),

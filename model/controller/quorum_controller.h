@@ -152,7 +152,7 @@ public:
 
 private:
     /// A decision that is not known to be committed, with the image after it.
-    struct Undecided {
+    struct Uncommitted {
         Offset end;
         metadata::MetadataImage image;
     };
@@ -192,17 +192,16 @@ private:
     /// records are too large.
     sim::Result<Offset, ErrorCode> append(const Operation& operation,
                                           const std::vector<MetadataRecord>& records);
-    void state_decisions(const Operation& operation, const std::vector<MetadataRecord>& records,
-                         metadata::MetadataDelta& delta);
+    void emit_decisions(const Operation& operation, const std::vector<MetadataRecord>& records,
+                        metadata::MetadataDelta& delta);
     ErrorCode wait_until_committed(sim::Fiber& fiber, Offset end, sim::Deadline deadline);
-    void state_outcome(const Operation& operation, std::size_t records, Offset end,
-                       ErrorCode error);
+    void emit_outcome(const Operation& operation, std::size_t records, Offset end, ErrorCode error);
 
     /// Returns the offset of the next record. Requires: active.
     Offset next_offset() const {
-        return undecided_.empty() ? committed_end_ : undecided_.back().end;
+        return uncommitted_.empty() ? committed_end_ : uncommitted_.back().end;
     }
-    void state_shutdown_granted(const wire::BrokerHeartbeatRequest& request);
+    void emit_shutdown_granted(const wire::BrokerHeartbeatRequest& request);
 
     void do_what_is_due(sim::MonotonicInstant now);
     bool is_due(Periodic& periodic, sim::MonotonicInstant now) const;
@@ -224,7 +223,7 @@ private:
 
     // Valid while active.
     std::optional<LeaderEpoch> active_epoch_;
-    std::deque<Undecided> undecided_;  // In the order of their ends.
+    std::deque<Uncommitted> uncommitted_;  // In the order of their ends.
     BrokerHeartbeats heartbeats_;
     Periodic no_op_;
     Periodic fencing_;

@@ -21,23 +21,23 @@ template <class Response, class Decide>
 Decision<Response> QuorumController::write(sim::Fiber& fiber, Operation operation,
                                            sim::Deadline deadline, Decide decide) {
     if (!is_active()) {
-        state_outcome(operation, 0, Offset(0), ErrorCode::kNotController);
+        emit_outcome(operation, 0, Offset(0), ErrorCode::kNotController);
         return refuse(ErrorCode::kNotController, "This is not the correct controller.");
     }
     if (deadline.instant() <= fiber.now()) {
-        state_outcome(operation, 0, Offset(0), ErrorCode::kRequestTimedOut);
+        emit_outcome(operation, 0, Offset(0), ErrorCode::kRequestTimedOut);
         return refuse(ErrorCode::kRequestTimedOut, "The time of the request was over.");
     }
     Decision<ControllerResult<Response>> decided = decide(view());
     if (!decided) {
-        state_outcome(operation, 0, Offset(0), decided.error().code);
+        emit_outcome(operation, 0, Offset(0), decided.error().code);
         return sim::Failure(std::move(decided.error()));
     }
     operation.reason = decided->reason;
     operation.atomic = decided->atomic;
     const auto end = append(operation, decided->records);
     const ErrorCode error = end ? wait_until_committed(fiber, *end, deadline) : end.error();
-    state_outcome(operation, decided->records.size(), end.value_or(Offset(0)), error);
+    emit_outcome(operation, decided->records.size(), end.value_or(Offset(0)), error);
     if (error != ErrorCode::kNone) {
         return refuse(error, error == ErrorCode::kNotController
                                  ? "This is not the correct controller."
@@ -91,11 +91,11 @@ wire::BrokerHeartbeatResponse QuorumController::handle(sim::Fiber& fiber,
             return decided;
         });
     if (!response) return refused(request, response.error());
-    if (response->should_shut_down) state_shutdown_granted(request);
+    if (response->should_shut_down) emit_shutdown_granted(request);
     return std::move(*response);
 }
 
-void QuorumController::state_shutdown_granted(const wire::BrokerHeartbeatRequest& request) {
+void QuorumController::emit_shutdown_granted(const wire::BrokerHeartbeatRequest& request) {
     const metadata::MetadataImage& image = latest_image();
     const BrokerId broker(request.broker_id);
     const BrokerRegistration* registration = image.broker(broker);

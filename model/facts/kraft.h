@@ -306,6 +306,9 @@ struct KraftFailed {
     static constexpr std::string_view kName = "kraft_failed";
     static constexpr std::string_view kMeaning =
         "a node of the metadata quorum stopped because of a fatal error";
+    /// The error that violates K11.
+    static constexpr std::string_view kTruncatesCommitted =
+        "the leader requested the truncation of committed records";
     std::int32_t node;
     std::string why;
     template <class Visitor>

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/group/modern/tell_changes.h"
+#include "model/group/modern/change_facts.h"
 #include "model/metadata/shared.h"
 #include "model/wire/messages/group_metadata_key.h"
 #include "model/wire/messages/group_metadata_value.h"
@@ -74,7 +74,7 @@ GroupShard::Outcome<Response> GroupShard::modern_outcome(const std::string& grou
     outcome.on_appended = [this, group, before = std::move(before), removal](const auto&, Offset,
                                                                              coordinator::Now now) {
         const ConsumerGroup* after = modern_.find(group);
-        tell_changes({.before = before ? &**before : nullptr, .after = after, .removal = removal},
+        emit_changes({.before = before ? &**before : nullptr, .after = after, .removal = removal},
                      modern_.topics(), *trace_);
         if (before && !after) classic_.start_downgraded(group, now);
         // Members of a classic group that was converted to the new protocol have to rejoin.
@@ -180,7 +180,7 @@ void GroupShard::on_loaded(Offset end, coordinator::Now now) {
     classic_.on_loaded(now);
     modern_.on_loaded(now);
     for (const auto& [id, group] : modern_.groups()) {
-        tell_changes({.before = nullptr, .after = &*group, .is_loaded = true}, modern_.topics(),
+        emit_changes({.before = nullptr, .after = &*group, .is_loaded = true}, modern_.topics(),
                      *trace_);
     }
 }

@@ -151,7 +151,7 @@ private:
                            std::vector<coordinator::Record>& records) const;
     /// Adds a fact to the outcome for each tombstone of an offset in it.
     template <class Response>
-    Outcome<Response> telling_removals(Outcome<Response> outcome, OffsetRemoval reason) const;
+    Outcome<Response> with_removal_facts(Outcome<Response> outcome, OffsetRemoval reason) const;
 
     // group_shard_expiry.cpp
     bool is_expired(const ClassicGroup& group, const TopicPartition& partition,

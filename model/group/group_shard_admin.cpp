@@ -92,7 +92,7 @@ GroupShard::Outcome<ErrorCode> GroupShard::delete_group(const std::string& id) c
     } else {
         std::ranges::move(modern_.erase(id), std::back_inserter(outcome.records));
     }
-    return telling_removals(std::move(outcome), OffsetRemoval::kDeleted);
+    return with_removal_facts(std::move(outcome), OffsetRemoval::kDeleted);
 }
 
 }  // namespace assize::model::group

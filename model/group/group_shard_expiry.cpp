@@ -64,7 +64,7 @@ GroupShard::Outcome<> GroupShard::clean_up(coordinator::Now now) const {
         if (expire_offsets(id, is_over, outcome.records) || !group->members().empty()) continue;
         std::ranges::move(modern_.erase(id), std::back_inserter(outcome.records));
     }
-    return telling_removals(std::move(outcome), OffsetRemoval::kExpired);
+    return with_removal_facts(std::move(outcome), OffsetRemoval::kExpired);
 }
 
 }  // namespace assize::model::group

@@ -221,7 +221,7 @@ GroupShard::Outcome<wire::OffsetDeleteResponse> GroupShard::delete_offsets(
         request.group_id,
         [&](const TopicPartition& each, const auto&) { return deleted.contains(each); },
         outcome.records);
-    return telling_removals(std::move(outcome), OffsetRemoval::kDeleted);
+    return with_removal_facts(std::move(outcome), OffsetRemoval::kDeleted);
 }
 
 GroupShard::Outcome<> GroupShard::delete_topics(const std::set<std::string>& topics) const {
@@ -235,7 +235,7 @@ GroupShard::Outcome<> GroupShard::delete_topics(const std::set<std::string>& top
             [&](const TopicPartition& each, const auto&) { return topics.contains(each.topic); },
             outcome.records);
     }
-    return telling_removals(std::move(outcome), OffsetRemoval::kTopicDeleted);
+    return with_removal_facts(std::move(outcome), OffsetRemoval::kTopicDeleted);
 }
 
 }  // namespace assize::model::group

@@ -30,8 +30,8 @@ void GroupShard::delete_offsets_of(const std::string& group, IsWanted is_wanted,
 }
 
 template <class Response>
-GroupShard::Outcome<Response> GroupShard::telling_removals(Outcome<Response> outcome,
-                                                           OffsetRemoval reason) const {
+GroupShard::Outcome<Response> GroupShard::with_removal_facts(Outcome<Response> outcome,
+                                                             OffsetRemoval reason) const {
     outcome.on_appended = [trace = trace_, reason](const auto& records, Offset at,
                                                    coordinator::Now) {
         for (const coordinator::Record& record : records) {

@@ -19,13 +19,12 @@ std::string_view to_string(Role role) {
     return "?";
 }
 
-Partition::Partition(TopicPartition partition, Uuid topic_id,
-                     const PartitionSurroundings& surroundings)
+Partition::Partition(TopicPartition partition, Uuid topic_id, const PartitionContext& context)
     : partition_(std::move(partition)),
       topic_id_(topic_id),
-      surroundings_(surroundings),
+      context_(context),
       topic_id_text_(to_string(topic_id)),
-      name_(surroundings.life.process().simulation().trace().intern(to_string(partition_))) {}
+      name_(context.life.process().simulation().trace().intern(to_string(partition_))) {}
 
 Partition::~Partition() = default;
 
@@ -69,13 +68,13 @@ Partition::Answer<void> Partition::begin_to_lead(
     learn(registration);
     if (!led_before) leads_since_ = registration.leader_epoch;
     role_.emplace<LeaderState>(
-        LeaderState::Options{.self = surroundings_.broker,
+        LeaderState::Options{.self = context_.broker,
                              .epoch = registration.leader_epoch,
                              .start = start,
                              .now = fiber.wall_time(),
-                             .replica_lag_time_max = surroundings_.config.replica_lag_time_max},
+                             .replica_lag_time_max = context_.config.replica_lag_time_max},
         registration.replicas, IsrState(registration.isr, registration.partition_epoch));
-    emit(BecameLeader{.broker = surroundings_.broker,
+    emit(BecameLeader{.broker = context_.broker,
                       .topic_id = topic_id_text_,
                       .leader_epoch = registration.leader_epoch,
                       .partition_epoch = registration.partition_epoch,
@@ -95,8 +94,8 @@ void Partition::go_on_leading(const metadata::PartitionRegistration& registratio
     auto& leader = std::get<LeaderState>(role_);
     const std::int32_t min_isr_before = leader.effective_min_isr(min_insync_replicas_);
     leader.assign(registration.replicas);
-    tell_min_isr(min_isr_before, leader.effective_min_isr(min_insync_replicas_));
-    emit(IsrCommitted{.broker = surroundings_.broker,
+    emit_min_isr(min_isr_before, leader.effective_min_isr(min_insync_replicas_));
+    emit(IsrCommitted{.broker = context_.broker,
                       .topic_id = topic_id_text_,
                       .leader_epoch = registration.leader_epoch,
                       .partition_epoch = registration.partition_epoch,
@@ -118,7 +117,7 @@ Partition::Answer<Partition::Became> Partition::become_follower(
     learn(registration);
     if (goes_on) return Became{};
     role_.emplace<Following>();
-    emit(BecameFollower{.broker = surroundings_.broker,
+    emit(BecameFollower{.broker = context_.broker,
                         .topic_id = topic_id_text_,
                         .leader_epoch = registration.leader_epoch,
                         .partition_epoch = registration.partition_epoch,
@@ -132,7 +131,7 @@ Partition::Answer<Partition::Became> Partition::become_follower(
 void Partition::stop(wire::ErrorCode answer_from_now_on) {
     if (stopped_) return;
     const Offset end = log_ ? log_->log_end_offset() : Offset(0);
-    emit(ReplicaStopped{.broker = surroundings_.broker,
+    emit(ReplicaStopped{.broker = context_.broker,
                         .topic_id = topic_id_text_,
                         .leader_epoch = leader_epoch_,
                         .error = to_string(answer_from_now_on)},

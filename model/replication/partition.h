@@ -42,7 +42,7 @@ enum class Role : std::uint8_t { kNone, kLeader, kFollower };
 std::string_view to_string(Role role);
 
 /// The parts of a broker that all its partitions use. Requires: they outlive the partitions.
-struct PartitionSurroundings {
+struct PartitionContext {
     sim::Life life;
     BrokerId broker;
     const config::BrokerConfig& config;
@@ -76,7 +76,7 @@ public:
     template <class T>
     using Answer = sim::Result<T, wire::ErrorCode>;
 
-    Partition(TopicPartition partition, Uuid topic_id, const PartitionSurroundings& surroundings);
+    Partition(TopicPartition partition, Uuid topic_id, const PartitionContext& context);
     Partition(const Partition&) = delete;
     Partition& operator=(const Partition&) = delete;
     ~Partition();
@@ -221,7 +221,7 @@ private:
     bool is_stale(const FollowerIdentity& follower) const;
     std::optional<wire::ErrorCode> refusal_by_epoch(
         std::optional<LeaderEpoch> current_leader_epoch) const;
-    void tell_served(const PartitionFetch& fetch, const log::FetchData& data) const;
+    void emit_served(const PartitionFetch& fetch, const log::FetchData& data) const;
     Answer<std::optional<log::EpochEnd>> divergence(const PartitionFetch& fetch) const;
     void on_follower_fetch(BrokerId follower, const FollowerFetch& fetch);
 
@@ -233,7 +233,7 @@ private:
 
     // The ISR and the high watermark.
     LeaderLog leader_log() const;
-    void tell_min_isr(std::int32_t from, std::int32_t to) const;
+    void emit_min_isr(std::int32_t from, std::int32_t to) const;
     void propose_expand(const RemoteReplica& joining);
     void submit_proposal(const RemoteReplica* joining);
     void wake_beyond(PartitionWatchList& watches, Offset visible);
@@ -246,7 +246,7 @@ private:
 
     const TopicPartition partition_;
     const Uuid topic_id_;
-    const PartitionSurroundings surroundings_;
+    const PartitionContext context_;
     const std::string topic_id_text_;  // For facts.
     const sim::NameId name_;
 

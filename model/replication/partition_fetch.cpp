@@ -56,7 +56,7 @@ FetchedPartition Partition::read(sim::Fiber& fiber, const FetchParams& params,
     if (max_bytes == 0 && min_one_message == log::MinOneMessage::kNo) return found;
 
     Offset from = fetch.fetch_offset;
-    const bool skips = surroundings_.config.variant == Variant::kSkipRecordOnFetch;
+    const bool skips = context_.config.variant == Variant::kSkipRecordOnFetch;
     if (skips && !params.follower && next(from) < visible_end(params.isolation)) from = next(from);
     const auto log = log_;
     auto data = log->read(fiber, {.from = from,
@@ -66,7 +66,7 @@ FetchedPartition Partition::read(sim::Fiber& fiber, const FetchParams& params,
     if (!data) return {.error = data.error()};
     // The role may have changed during the read.
     if (const auto error = refusal(params, fetch)) return {.error = *error};
-    if (role() == Role::kFollower) tell_served(fetch, *data);
+    if (role() == Role::kFollower) emit_served(fetch, *data);
     return {.error = ErrorCode::kNone,
             .high_watermark = data->high_watermark,
             .last_stable_offset = data->last_stable_offset,
@@ -79,13 +79,13 @@ FetchedPartition Partition::read(sim::Fiber& fiber, const FetchParams& params,
             .size_read = data->size_read};
 }
 
-void Partition::tell_served(const PartitionFetch& fetch, const log::FetchData& data) const {
+void Partition::emit_served(const PartitionFetch& fetch, const log::FetchData& data) const {
     Offset end = fetch.fetch_offset;
     for (const wire::RecordBatchView& batch : wire::BatchRange(data.records.span())) {
         end = batch.next_offset();
     }
     if (end <= fetch.fetch_offset) return;
-    emit(FollowerReadServed{.broker = surroundings_.broker,
+    emit(FollowerReadServed{.broker = context_.broker,
                             .topic_id = topic_id_text_,
                             .leader_epoch = *leader_epoch_,
                             .begin = fetch.fetch_offset,
@@ -119,14 +119,14 @@ std::optional<ErrorCode> Partition::refusal(const FetchParams& params,
 /// Returns true if the fetch was sent before the broker's last registration.
 bool Partition::is_stale(const FollowerIdentity& follower) const {
     if (!follower.epoch) return false;
-    const auto registered = surroundings_.eligibility.epoch_of(follower.broker);
+    const auto registered = context_.eligibility.epoch_of(follower.broker);
     return registered && *registered > *follower.epoch;
 }
 
 std::optional<ErrorCode> Partition::refusal_by_epoch(
     std::optional<LeaderEpoch> current_leader_epoch) const {
     if (!current_leader_epoch || !leader_epoch_) return std::nullopt;
-    if (serves_old_epoch(surroundings_.config, current_leader_epoch, leader_epoch_)) {
+    if (serves_old_epoch(context_.config, current_leader_epoch, leader_epoch_)) {
         return std::nullopt;
     }
     if (*current_leader_epoch < *leader_epoch_) return ErrorCode::kFencedLeaderEpoch;
@@ -137,12 +137,12 @@ std::optional<ErrorCode> Partition::refusal_by_epoch(
 Partition::Answer<std::optional<log::EpochEnd>> Partition::divergence(
     const PartitionFetch& fetch) const {
     if (!fetch.last_fetched_epoch) return std::nullopt;
-    if (serves_old_epoch(surroundings_.config, fetch.current_leader_epoch, leader_epoch_)) {
+    if (serves_old_epoch(context_.config, fetch.current_leader_epoch, leader_epoch_)) {
         return std::nullopt;
     }
     auto end = log_->end_offset_for(*fetch.last_fetched_epoch);
     if (!end) return sim::Failure(ErrorCode::kOffsetOutOfRange);
-    const bool lacks_epoch = surroundings_.config.variant == Variant::kEpochEndWithoutEpoch;
+    const bool lacks_epoch = context_.config.variant == Variant::kEpochEndWithoutEpoch;
     if (lacks_epoch) end->epoch = *fetch.last_fetched_epoch;
     if (end->epoch < *fetch.last_fetched_epoch || end->end < fetch.fetch_offset) return end;
     return std::nullopt;
@@ -156,7 +156,7 @@ void Partition::on_follower_fetch(BrokerId follower, const FollowerFetch& fetch)
     const bool log_start_moved = remote->log_start() != fetch.log_start;
     if (moved || remote->broker_epoch() != fetch.broker_epoch) {
         const Offset before = remote->end_offset().value_or(fetch.fetch_offset);
-        emit(FollowerStateUpdated{.broker = surroundings_.broker,
+        emit(FollowerStateUpdated{.broker = context_.broker,
                                   .topic_id = topic_id_text_,
                                   .leader_epoch = leader->epoch(),
                                   .follower = follower,
@@ -167,9 +167,9 @@ void Partition::on_follower_fetch(BrokerId follower, const FollowerFetch& fetch)
     }
     remote->on_fetch(fetch);
     LeaderLog log = leader_log();
-    const bool lets_lag = surroundings_.config.variant == Variant::kLaggingFollowerJoinsIsr;
+    const bool lets_lag = context_.config.variant == Variant::kLaggingFollowerJoinsIsr;
     if (lets_lag) log.high_watermark = log_->log_start_offset();
-    if (leader->may_join(*remote, log, surroundings_.eligibility)) propose_expand(*remote);
+    if (leader->may_join(*remote, log, context_.eligibility)) propose_expand(*remote);
     if (moved) maybe_advance_high_watermark(fetch.at);
     if (log_start_moved) log_start_moved_.notify_all();
 }

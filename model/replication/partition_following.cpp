@@ -45,7 +45,7 @@ Partition::Answer<void> Partition::truncate_as_follower(sim::Fiber& fiber, Leade
     if (!follows_in(epoch)) return sim::Failure(ErrorCode::kFencedLeaderEpoch);
     const bool begins_anew = cause == TruncationCause::kLeaderStartsAfter;
     if (begins_anew || to < log_->log_end_offset()) {
-        emit(TruncationDecided{.broker = surroundings_.broker,
+        emit(TruncationDecided{.broker = context_.broker,
                                .topic_id = topic_id_text_,
                                .leader_epoch = epoch,
                                .to = to,
@@ -56,9 +56,9 @@ Partition::Answer<void> Partition::truncate_as_follower(sim::Fiber& fiber, Leade
              std::max(to, log_->log_end_offset()));
     }
     if (begins_anew) {
-        return surroundings_.logs.truncate_fully_and_start_at(fiber, *log_, to);
+        return context_.logs.truncate_fully_and_start_at(fiber, *log_, to);
     }
-    const auto truncated = surroundings_.logs.truncate_to(fiber, *log_, to);
+    const auto truncated = context_.logs.truncate_to(fiber, *log_, to);
     if (!truncated) return sim::Failure(truncated.error());
     return {};
 }

@@ -51,15 +51,15 @@ LeaderLog Partition::leader_log() const {
 
 void Partition::set_min_insync_replicas(std::int32_t count) {
     if (const LeaderState* leader = leader_state()) {
-        tell_min_isr(leader->effective_min_isr(min_insync_replicas_),
+        emit_min_isr(leader->effective_min_isr(min_insync_replicas_),
                      leader->effective_min_isr(count));
     }
     min_insync_replicas_ = count;
 }
 
-void Partition::tell_min_isr(std::int32_t from, std::int32_t to) const {
+void Partition::emit_min_isr(std::int32_t from, std::int32_t to) const {
     if (from == to) return;
-    emit(MinIsrChanged{.broker = surroundings_.broker,
+    emit(MinIsrChanged{.broker = context_.broker,
                        .topic_id = topic_id_text_,
                        .leader_epoch = *leader_epoch_,
                        .from = from,
@@ -71,13 +71,12 @@ void Partition::maybe_advance_high_watermark(sim::WallInstant now) {
     const LeaderState* leader = leader_state();
     if (!leader) return;
     std::optional<LeaderState> hasty;
-    if (surroundings_.config.variant == Variant::kShrinkBeforeConfirmed) {
+    if (context_.config.variant == Variant::kShrinkBeforeConfirmed) {
         leader = &hasty.emplace(with_confirmed_shrink(*leader));
     }
-    auto advanced = leader->next_high_watermark(leader_log(), now, min_insync_replicas_,
-                                                surroundings_.eligibility);
-    if (surroundings_.config.variant == Variant::kHighWatermarkRunsAhead)
-        advanced = leader_log().end;
+    auto advanced =
+        leader->next_high_watermark(leader_log(), now, min_insync_replicas_, context_.eligibility);
+    if (context_.config.variant == Variant::kHighWatermarkRunsAhead) advanced = leader_log().end;
     if (!advanced || !log_->maybe_increment_high_watermark(*advanced)) return;
     wake_readers();
 }
@@ -99,7 +98,7 @@ void Partition::maybe_shrink_isr(sim::WallInstant now) {
 void Partition::submit_proposal(const RemoteReplica* joining) {
     const auto& leader = std::get<LeaderState>(role_);
     const IsrState& isr = leader.isr();
-    emit(IsrChangeProposed{.broker = surroundings_.broker,
+    emit(IsrChangeProposed{.broker = context_.broker,
                            .topic_id = topic_id_text_,
                            .leader_epoch = leader.epoch(),
                            .partition_epoch = isr.partition_epoch(),
@@ -120,7 +119,7 @@ void Partition::submit_proposal(const RemoteReplica* joining) {
         const RemoteReplica* remote = leader.find(member);
         proposal.isr.push_back({member, remote ? remote->broker_epoch() : std::nullopt});
     }
-    surroundings_.isr_proposals.submit(std::move(proposal));
+    context_.isr_proposals.submit(std::move(proposal));
 }
 
 AskAgain Partition::on_isr_answer(const IsrAnswer& answer, sim::WallInstant now) {
@@ -134,7 +133,7 @@ AskAgain Partition::on_isr_answer(const IsrAnswer& answer, sim::WallInstant now)
         case Reaction::kAskAgain: return AskAgain::kYes;
         case Reaction::kWaitForMetadata: return AskAgain::kNo;
         case Reaction::kRevert:
-            emit(IsrChangeReverted{.broker = surroundings_.broker,
+            emit(IsrChangeReverted{.broker = context_.broker,
                                    .topic_id = topic_id_text_,
                                    .leader_epoch = leader->epoch(),
                                    .partition_epoch = isr.partition_epoch(),
@@ -149,7 +148,7 @@ AskAgain Partition::on_isr_answer(const IsrAnswer& answer, sim::WallInstant now)
     if (answer.leader_epoch != leader->epoch() || answer.partition_epoch < isr.partition_epoch()) {
         return AskAgain::kNo;
     }
-    emit(IsrCommitted{.broker = surroundings_.broker,
+    emit(IsrCommitted{.broker = context_.broker,
                       .topic_id = topic_id_text_,
                       .leader_epoch = leader->epoch(),
                       .partition_epoch = answer.partition_epoch,

@@ -47,7 +47,7 @@ std::optional<ErrorCode> Partition::refusal_to_append(Acks acks) const {
     const std::int32_t in_sync = count(leader->isr().committed());
     const std::int32_t min_isr = leader->effective_min_isr(min_insync_replicas_);
     if (in_sync >= min_isr) return std::nullopt;
-    emit(ProduceFailed{.broker = surroundings_.broker,
+    emit(ProduceFailed{.broker = context_.broker,
                        .topic_id = topic_id_text_,
                        .leader_epoch = leader->epoch(),
                        .first_offset = std::nullopt,
@@ -69,7 +69,7 @@ Partition::Answer<void> Partition::wait_until_committed(sim::Fiber& fiber, const
         if (!leader || *leads_since_ > appended.epoch) {
             return sim::Failure(fail_to_commit(appended, ErrorCode::kNotLeaderOrFollower));
         }
-        if (surroundings_.config.variant == Variant::kAcknowledgeBeforeIsr) break;
+        if (context_.config.variant == Variant::kAcknowledgeBeforeIsr) break;
         if (log_->high_watermark() > appended.info.last_offset) break;
         if (timed_out) return sim::Failure(fail_to_commit(appended, ErrorCode::kRequestTimedOut));
         if (waiting.empty()) waiting.make_watches(1);
@@ -82,7 +82,7 @@ Partition::Answer<void> Partition::wait_until_committed(sim::Fiber& fiber, const
     if (in_sync < min_isr) {
         return sim::Failure(fail_to_commit(appended, ErrorCode::kNotEnoughReplicasAfterAppend));
     }
-    emit(ProduceCommitted{.broker = surroundings_.broker,
+    emit(ProduceCommitted{.broker = context_.broker,
                           .topic_id = topic_id_text_,
                           .leader_epoch = appended.epoch,
                           .first_offset = appended.info.first_offset,
@@ -96,7 +96,7 @@ Partition::Answer<void> Partition::wait_until_committed(sim::Fiber& fiber, const
 
 ErrorCode Partition::fail_to_commit(const Appended& appended, ErrorCode error) const {
     const LeaderState* leader = leader_state();
-    emit(ProduceFailed{.broker = surroundings_.broker,
+    emit(ProduceFailed{.broker = context_.broker,
                        .topic_id = topic_id_text_,
                        .leader_epoch = appended.epoch,
                        .first_offset = appended.info.first_offset,

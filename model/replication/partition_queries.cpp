@@ -83,7 +83,7 @@ Partition::Answer<void> Partition::wait_until_deleted(sim::Fiber& fiber, Offset 
 Offset Partition::low_watermark() const {
     Offset lowest = log_->log_start_offset();
     for (const RemoteReplica& remote : std::get<LeaderState>(role_).remotes()) {
-        if (!surroundings_.eligibility.may_be_in_isr(remote.id(), std::nullopt)) continue;
+        if (!context_.eligibility.may_be_in_isr(remote.id(), std::nullopt)) continue;
         lowest = std::min(lowest, remote.log_start().value_or(Offset(0)));
     }
     return lowest;

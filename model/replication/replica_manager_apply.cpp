@@ -83,14 +83,13 @@ Partition& ReplicaManager::partition_for(const metadata::LocalPartition& local) 
     ids_by_name_.insert_or_assign(local.partition.topic, local.topic_id);
     std::shared_ptr<Partition>& partition = topic.partitions[local.partition.partition];
     if (!partition) {
-        partition =
-            std::make_shared<Partition>(local.partition, local.topic_id,
-                                        PartitionSurroundings{.life = options_.life,
-                                                              .broker = options_.broker,
-                                                              .config = options_.config,
-                                                              .logs = options_.logs,
-                                                              .eligibility = *this,
-                                                              .isr_proposals = isr_proposals_});
+        partition = std::make_shared<Partition>(local.partition, local.topic_id,
+                                                PartitionContext{.life = options_.life,
+                                                                 .broker = options_.broker,
+                                                                 .config = options_.config,
+                                                                 .logs = options_.logs,
+                                                                 .eligibility = *this,
+                                                                 .isr_proposals = isr_proposals_});
         const config::TopicConfig config =
             metadata::topic_config(image_, local.partition.topic, options_.config);
         partition->set_min_insync_replicas(config.min_insync_replicas);

@@ -154,7 +154,7 @@ void ReplicaManager::wait_for_more(sim::Fiber& fiber, FetchUnderWay& fetch) {
 
 bool ReplicaManager::fetch_all(sim::Fiber& fiber, FetchUnderWay& fetch) {
     const FetchParams& params = fetch.params;
-    bool tell_at_once = params.max_wait <= sim::Duration::zero();
+    bool answer_at_once = params.max_wait <= sim::Duration::zero();
     bool knows_any = false;
     fetch.partitions.reserve(fetch.asked.size());
     fetch.found.reserve(fetch.asked.size());
@@ -169,7 +169,7 @@ bool ReplicaManager::fetch_all(sim::Fiber& fiber, FetchUnderWay& fetch) {
             found.is_known = found.error != ErrorCode::kUnknownTopicOrPartition &&
                              found.error != ErrorCode::kUnknownTopicId;
             // An unknown partition does not end the wait for the others.
-            tell_at_once |= found.is_known;
+            answer_at_once |= found.is_known;
             knows_any |= found.is_known;
             continue;
         }
@@ -180,9 +180,9 @@ bool ReplicaManager::fetch_all(sim::Fiber& fiber, FetchUnderWay& fetch) {
         auto found =
             (*partition)->fetch(fiber, params, asked.fetch, limit.bytes, limit.min_one_message);
         if (found.error == ErrorCode::kNone) found.preferred_read_replica = preferred;
-        tell_at_once |= fetch.take(index, std::move(found));
+        answer_at_once |= fetch.take(index, std::move(found));
     }
-    return tell_at_once || !knows_any || fetch.bytes >= params.min_bytes;
+    return answer_at_once || !knows_any || fetch.bytes >= params.min_bytes;
 }
 
 ReplicaManager::Answer<std::shared_ptr<Partition>> ReplicaManager::find(
@@ -214,13 +214,13 @@ std::vector<std::size_t> ReplicaManager::wait_for_progress(sim::Fiber& fiber, Fe
 
 bool ReplicaManager::fetch_again(sim::Fiber& fiber, FetchUnderWay& fetch,
                                  const std::vector<std::size_t>& woken) {
-    bool tell_at_once = false;
+    bool answer_at_once = false;
     for (const std::size_t index : woken) {
         fetch.bytes -= std::exchange(fetch.found[index].size_read, 0);
         fetch.found[index].records = {};
-        tell_at_once |= fetch.take(index, read_again(fiber, fetch, index));
+        answer_at_once |= fetch.take(index, read_again(fiber, fetch, index));
     }
-    return tell_at_once || fetch.bytes >= fetch.params.min_bytes;
+    return answer_at_once || fetch.bytes >= fetch.params.min_bytes;
 }
 
 void ReplicaManager::fetch_what_came_last(sim::Fiber& fiber, FetchUnderWay& fetch) {

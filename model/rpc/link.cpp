@@ -33,7 +33,7 @@ sim::Result<void, RpcError> Link::send_only(sim::Fiber& fiber, Request request,
                           .bytes = request.frame.size()};
     const auto sent = connection_.send(fiber, std::move(request.frame), deadline);
     if (sent) {
-        tell_sent(fiber.life(), message, *sent);
+        emit_sent(fiber.life(), message, *sent);
         return {};
     }
     // A frame that could not be sent in time makes the connection unusable.
@@ -129,7 +129,7 @@ void Link::on_answer(sim::Fiber& fiber, wire::Bytes frame) {
     if (!expected) return refuse(fiber, hex_of_first(frame.span()));
     Slot& answered = slot(unanswered_);
     unanswered_ += 1;
-    tell_received(fiber.life(),
+    emit_received(fiber.life(),
                   {.api = answered.api,
                    .side = MessageSide::kResponse,
                    .peer = connection_.remote().host,

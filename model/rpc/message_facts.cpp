@@ -33,7 +33,7 @@ bool changes_something(wire::ApiKey api) {
     }
 }
 
-void tell_sent(const sim::Life& life, const Message& message, sim::MessageId frame) {
+void emit_sent(const sim::Life& life, const Message& message, sim::MessageId frame) {
     std::optional<std::string_view> error;
     if (wire::is_error(message.error)) error = to_string(message.error);
     life.emit(MessageSent{.api = to_string(message.api),
@@ -45,7 +45,7 @@ void tell_sent(const sim::Life& life, const Message& message, sim::MessageId fra
               about(message, frame));
 }
 
-void tell_received(const sim::Life& life, const Message& message,
+void emit_received(const sim::Life& life, const Message& message,
                    std::optional<sim::MessageId> frame) {
     life.emit(MessageReceived{.api = to_string(message.api),
                               .side = message.side,

@@ -28,8 +28,8 @@ struct Message {
 bool changes_something(wire::ApiKey api);
 
 /// Emit message_sent and message_received. `frame` carries the message.
-void tell_sent(const sim::Life& life, const Message& message, sim::MessageId frame);
-void tell_received(const sim::Life& life, const Message& message,
+void emit_sent(const sim::Life& life, const Message& message, sim::MessageId frame);
+void emit_received(const sim::Life& life, const Message& message,
                    std::optional<sim::MessageId> frame);
 
 }  // namespace assize::model::rpc

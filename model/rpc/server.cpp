@@ -85,7 +85,7 @@ bool Server::send(sim::Fiber& fiber, sim::Connection& connection, const RequestC
     const std::size_t bytes = response.size();
     const auto sent = connection.send(fiber, std::move(response));
     if (!sent) return false;
-    tell_sent(fiber.life(), message(context, MessageSide::kResponse, bytes, answer.error()), *sent);
+    emit_sent(fiber.life(), message(context, MessageSide::kResponse, bytes, answer.error()), *sent);
     return true;
 }
 
@@ -97,7 +97,7 @@ Answer Server::answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reade
     }
     context.header = std::move(*header);
     const std::size_t bytes = wire::kFramePrefixSize + context.size_bytes;
-    tell_received(fiber.life(),
+    emit_received(fiber.life(),
                   message(context, MessageSide::kRequest, bytes, wire::ErrorCode::kNone),
                   context.message);
     const wire::ApiKey key = context.header.api_key;

@@ -53,7 +53,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::in
     const InitProducerId& request, coordinator::Now now) {
     const std::string& id = request.transactional_id;
     if (!find(id)) {
-        const auto producer_id = around_.new_producer_id();
+        const auto producer_id = context_.new_producer_id();
         if (!producer_id) return {.response = {.error = ErrorCode::kCoordinatorLoadInProgress}};
         const TransactionMetadata metadata{.producer_id = *producer_id,
                                            .timeout_ms = request.timeout_ms,
@@ -87,7 +87,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::st
     const bool is_used_up = current.producer_epoch && is_exhausted(*current.producer_epoch) &&
                             (!start.expected || start.expected == current.producer_epoch);
     if (is_used_up) {
-        const auto producer_id = around_.new_producer_id();
+        const auto producer_id = context_.new_producer_id();
         if (!producer_id) return {.response = {.error = ErrorCode::kCoordinatorLoadInProgress}};
         return write_start(started_with(*producer_id, current, start, now.wall_ms));
     }

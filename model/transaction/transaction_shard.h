@@ -41,7 +41,7 @@ public:
     using Outcome = coordinator::Outcome<Response>;
 
     /// The parts of a broker that a coordinator uses.
-    struct Surroundings {
+    struct Context {
         const config::BrokerConfig& config;
         /// Returns the finalized level of transaction.version.
         std::function<TransactionVersion()> version;
@@ -53,7 +53,7 @@ public:
         TransactionTrace trace = {};
     };
 
-    explicit TransactionShard(Surroundings surroundings) : around_(std::move(surroundings)) {}
+    explicit TransactionShard(Context context) : context_(std::move(context)) {}
 
     // --- Requests of producers: transaction_shard.cpp.
 
@@ -166,7 +166,7 @@ private:
     Outcome<> remove_expired(coordinator::Now now);
     Outcome<> carry_out(const TaskOfId& task, coordinator::Now now);
 
-    const Surroundings around_;
+    const Context context_;
     Transactions transactions_;  // By transactional id.
     coordinator::Timers<TaskOfId> tasks_;
     sim::MonotonicInstant next_timeout_check_ = sim::MonotonicInstant::never();

@@ -39,7 +39,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::en
     if (!has_epoch_per_transaction(client)) return end_by_old_client(request, commit, now);
     if (transaction->pending) return {.response = {.error = ErrorCode::kConcurrentTransactions}};
     const TransactionMetadata& current = transaction->metadata;
-    const bool is_unfenced = around_.config.variant == Variant::kEndTxnNotFenced &&
+    const bool is_unfenced = context_.config.variant == Variant::kEndTxnNotFenced &&
                              current.state == TransactionState::kOngoing;
     const ProducerIdentity producer = is_unfenced ? current.producer() : request.producer;
     const bool is_repetition = is_repeated(current, producer);
@@ -86,7 +86,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::pr
     const TransactionMetadata& current = find(id)->metadata;
     Ending ending{.commit = commit, .version = version};
     if (has_epoch_per_transaction(version) && is_exhausted(*current.producer_epoch)) {
-        ending.next_producer_id = around_.new_producer_id();
+        ending.next_producer_id = context_.new_producer_id();
         if (!ending.next_producer_id) {
             return {.response = {.error = ErrorCode::kCoordinatorLoadInProgress}};
         }
@@ -102,7 +102,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::pr
 // coordinator increments the epoch first, so that the producer is fenced even if the write fails.
 TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::abort_by_coordinator(
     const std::string& id, std::string_view reason, coordinator::Now now) {
-    const TransactionVersion version = around_.version();
+    const TransactionVersion version = context_.version();
     if (has_epoch_per_transaction(version)) return prepare(id, false, version, reason, now);
     Transaction& transaction = *find(id);
     TransactionMetadata& current = transaction.metadata;
@@ -135,7 +135,7 @@ void TransactionShard::write_markers(const std::string& id, Transaction& transac
     if (transaction.metadata.partitions.empty()) {
         tasks_.schedule({Task::kComplete, id}, now.monotonic);
     } else {
-        around_.send_markers(markers_of(id, transaction.metadata));
+        context_.send_markers(markers_of(id, transaction.metadata));
     }
 }
 

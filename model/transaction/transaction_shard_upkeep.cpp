@@ -47,8 +47,8 @@ void TransactionShard::replay(const coordinator::Record& record, Offset, Offset)
 }
 
 void TransactionShard::on_loaded(Offset end, coordinator::Now now) {
-    around_.trace.loaded(end, epochs());
-    const config::BrokerConfig& config = around_.config;
+    context_.trace.loaded(end, epochs());
+    const config::BrokerConfig& config = context_.config;
     next_timeout_check_ = now.monotonic + config.transaction_abort_timed_out_interval;
     next_expiration_check_ = now.monotonic + config.transaction_remove_expired_interval;
     for (auto& [id, transaction] : transactions_) {
@@ -57,7 +57,7 @@ void TransactionShard::on_loaded(Offset end, coordinator::Now now) {
 }
 
 void TransactionShard::on_unloaded() const {
-    around_.trace.unloaded(epochs());
+    context_.trace.unloaded(epochs());
 }
 
 TransactionTrace::Epochs TransactionShard::epochs() const {
@@ -77,7 +77,7 @@ sim::MonotonicInstant TransactionShard::next_deadline() const {
 
 TransactionShard::Outcome<> TransactionShard::expire_next(coordinator::Now now) {
     if (next_timeout_check_ <= now.monotonic) {
-        next_timeout_check_ = now.monotonic + around_.config.transaction_abort_timed_out_interval;
+        next_timeout_check_ = now.monotonic + context_.config.transaction_abort_timed_out_interval;
         find_timed_out(now);
         return {};
     }
@@ -113,7 +113,8 @@ TransactionShard::Outcome<> TransactionShard::carry_out(const TaskOfId& task,
 // --- Expiry of transactional ids.
 
 TransactionShard::Outcome<> TransactionShard::remove_expired(coordinator::Now now) {
-    const std::int64_t expired_at = now.wall_ms - to_ms(around_.config.transactional_id_expiration);
+    const std::int64_t expired_at =
+        now.wall_ms - to_ms(context_.config.transactional_id_expiration);
     std::vector<std::string> expired;
     for (auto& [id, transaction] : transactions_) {
         const TransactionMetadata& current = transaction.metadata;
@@ -126,7 +127,8 @@ TransactionShard::Outcome<> TransactionShard::remove_expired(coordinator::Now no
     }
     // A full batch is followed by the next one at once.
     if (expired.size() < kRemovedAtOnce) {
-        next_expiration_check_ = now.monotonic + around_.config.transaction_remove_expired_interval;
+        next_expiration_check_ =
+            now.monotonic + context_.config.transaction_remove_expired_interval;
     }
     Outcome<> outcome{.replay = coordinator::Replay::kNo};
     for (const std::string& id : expired) {
@@ -136,7 +138,7 @@ TransactionShard::Outcome<> TransactionShard::remove_expired(coordinator::Now no
         for (const std::string& id : expired) {
             TransactionMetadata dead = find(id)->metadata;
             const TransactionState from = std::exchange(dead.state, TransactionState::kDead);
-            around_.trace.state_changed(
+            context_.trace.state_changed(
                 {id, from, dead, "it expired", std::exchange(at, next(at))});
         }
     };

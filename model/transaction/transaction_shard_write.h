@@ -26,13 +26,14 @@ TransactionShard::Outcome<Response> TransactionShard::write(const std::string& i
     transaction.pending = transition.to.state;
     const auto from = transaction.is_new ? std::nullopt : std::optional(transaction.metadata.state);
     const auto next = std::make_shared<const Transition>(std::move(transition));
-    Outcome<Response> outcome{.records = {record_of(id, next->to, around_.version())},
+    Outcome<Response> outcome{.records = {record_of(id, next->to, context_.version())},
                               .response = std::move(response),
                               .replay = coordinator::Replay::kNo};
     outcome.on_appended = [this, id, from, next](const auto&, Offset at, coordinator::Now) {
-        around_.trace.state_changed({id, from, next->to, next->reason, at});
-        const bool is_early = around_.config.variant == Variant::kMarkersBeforeDecision;
-        if (is_early && is_prepared(next->to.state)) around_.send_markers(markers_of(id, next->to));
+        context_.trace.state_changed({id, from, next->to, next->reason, at});
+        const bool is_early = context_.config.variant == Variant::kMarkersBeforeDecision;
+        if (is_early && is_prepared(next->to.state))
+            context_.send_markers(markers_of(id, next->to));
     };
     outcome.then = [this, id, next](coordinator::WriteResult result, coordinator::Now now) {
         on_written(id, *next, result.error, now);

@@ -162,7 +162,7 @@ void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connectio
         if (!exchange.has_response) link.release(*request);
         if (!exchange.header) continue;
         const auto side = model::MessageSide::kRequest;
-        tell_sent(exchange.client, message_of(*exchange.header, side, *link.broker, request->size),
+        emit_sent(exchange.client, message_of(*exchange.header, side, *link.broker, request->size),
                   *sent);
     }
 }
@@ -176,7 +176,7 @@ void Gateway::pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::M
     const Exchange& exchange = request->exchange;
     if (!exchange.header) return;
     const auto side = model::MessageSide::kResponse;
-    tell_received(exchange.client, message_of(*exchange.header, side, *link.broker, frame.size()),
+    emit_received(exchange.client, message_of(*exchange.header, side, *link.broker, frame.size()),
                   message);
     witness_.on_response(exchange, frame);
 }

@@ -173,7 +173,7 @@ void ClassicMembership::on_assignment(sim::Fiber& fiber, const Joined& joined) {
         return;
     }
     const MemberIdentity member = member_.identity();
-    state_rebalance_ended(fiber, context_.coordinator.group(), member, assigned.size());
+    emit_rebalance_ended(fiber, context_.coordinator.group(), member, assigned.size());
     const Partitions owned = context_.owned.all();
     const Partitions revoked = difference(owned, assigned);
     if (!revoked.empty()) {

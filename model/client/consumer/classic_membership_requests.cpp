@@ -21,8 +21,8 @@ std::int32_t in_milliseconds(sim::Duration duration) {
 
 void ClassicMembership::start_to_join(sim::Fiber& fiber) {
     if (!rebalance_began_) {
-        state_rebalance_began(fiber, context_.coordinator.group(), member_.identity(),
-                              member_.join_reason());
+        emit_rebalance_began(fiber, context_.coordinator.group(), member_.identity(),
+                             member_.join_reason());
     }
     rebalance_began_ = true;
     joining_ = true;

@@ -10,8 +10,8 @@ sim::Subject group_subject(const sim::Life& life, std::string_view group, std::i
     return {"group", trace.intern(group), generation, generation + 1};
 }
 
-void state_rebalance_began(sim::Fiber& fiber, const std::string& group,
-                           const MemberIdentity& member, const std::string& reason) {
+void emit_rebalance_began(sim::Fiber& fiber, const std::string& group, const MemberIdentity& member,
+                          const std::string& reason) {
     const std::int32_t generation = member.generation.value_or(-1);
     fiber.life().emit(
         ConsumerRebalanceBegan{
@@ -20,8 +20,8 @@ void state_rebalance_began(sim::Fiber& fiber, const std::string& group,
          .subjects = {group_subject(fiber.life(), group, generation)}});
 }
 
-void state_rebalance_ended(sim::Fiber& fiber, const std::string& group,
-                           const MemberIdentity& member, std::size_t partitions) {
+void emit_rebalance_ended(sim::Fiber& fiber, const std::string& group, const MemberIdentity& member,
+                          std::size_t partitions) {
     const std::int32_t generation = member.generation.value_or(-1);
     fiber.life().emit(ConsumerRebalanceEnded{.group = group,
                                              .member = member.member_id,

@@ -16,9 +16,9 @@ namespace assize::model::client {
 sim::Subject group_subject(const sim::Life& life, std::string_view group, std::int32_t generation);
 
 /// Emit the facts consumer_rebalance_began and consumer_rebalance_ended.
-void state_rebalance_began(sim::Fiber& fiber, const std::string& group,
-                           const MemberIdentity& member, const std::string& reason);
-void state_rebalance_ended(sim::Fiber& fiber, const std::string& group,
-                           const MemberIdentity& member, std::size_t partitions);
+void emit_rebalance_began(sim::Fiber& fiber, const std::string& group, const MemberIdentity& member,
+                          const std::string& reason);
+void emit_rebalance_ended(sim::Fiber& fiber, const std::string& group, const MemberIdentity& member,
+                          std::size_t partitions);
 
 }  // namespace assize::model::client

@@ -68,7 +68,7 @@ sim::Deadline ModernMembership::next_poll() const {
 }
 
 void ModernMembership::join(sim::Fiber& fiber, const std::string& reason) {
-    state_rebalance_began(fiber, context_.coordinator.group(), member_.identity(), reason);
+    emit_rebalance_began(fiber, context_.coordinator.group(), member_.identity(), reason);
     member_.join();
     membership_changed_.notify_all();
 }
@@ -78,8 +78,8 @@ void ModernMembership::reconcile(sim::Fiber& fiber) {
     const std::vector<TopicPartition> owned = context_.owned.all();
     if (!target.is_whole && target.by_id == member_.owned()) return;  // Waits for topic names.
     member_.on_reconciliation_begun();
-    state_rebalance_began(fiber, context_.coordinator.group(), member_.identity(),
-                          "the group has another assignment for the member");
+    emit_rebalance_began(fiber, context_.coordinator.group(), member_.identity(),
+                         "the group has another assignment for the member");
     const auto revoked = without(owned, target.by_name);
     const auto added = without(target.by_name, owned);
     context_.owned.hold(revoked);
@@ -89,8 +89,8 @@ void ModernMembership::reconcile(sim::Fiber& fiber) {
     }
     if (member_.state() == ModernState::kReconciling) {
         assigned_as_ = member_.identity();
-        state_rebalance_ended(fiber, context_.coordinator.group(), assigned_as_,
-                              target.by_name.size());
+        emit_rebalance_ended(fiber, context_.coordinator.group(), assigned_as_,
+                             target.by_name.size());
         context_.owned.assign(fiber, assigned_as_, added);
         context_.commits.restart_interval(fiber.now());
     }
@@ -191,7 +191,7 @@ void ModernMembership::send_heartbeat(sim::Fiber& fiber) {
         const bool joined_without_partitions =
             before == ModernState::kJoining && member_.state() == ModernState::kStable;
         if (joined_without_partitions) {
-            state_rebalance_ended(fiber, context_.coordinator.group(), member_.identity(), 0);
+            emit_rebalance_ended(fiber, context_.coordinator.group(), member_.identity(), 0);
         }
     } else {
         context_.coordinator.on_error(error);

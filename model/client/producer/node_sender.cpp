@@ -67,7 +67,7 @@ sim::MonotonicInstant NodeSender::earliest_ready() const {
 
 void NodeSender::send(sim::Fiber& fiber, Batches batches) {
     const Request request = request_with(batches);
-    state_sending(fiber, batches);
+    emit_sending(fiber, batches);
     const bool by_id = request.version >= versions::kProduce;
     for (const auto& batch : batches) {
         batch->begin_attempt(by_id ? metadata_.topic_id(batch->partition().topic) : std::nullopt);
@@ -119,7 +119,7 @@ NodeSender::Request NodeSender::request_with(const Batches& batches) const {
     return request;
 }
 
-void NodeSender::state_sending(sim::Fiber& fiber, const Batches& batches) const {
+void NodeSender::emit_sending(sim::Fiber& fiber, const Batches& batches) const {
     const sim::Life life = fiber.life();
     for (const auto& batch : batches) {
         const auto subjects = subjects_of(*batch, fiber);

@@ -68,7 +68,7 @@ private:
     void send(sim::Fiber& fiber, Batches batches);
     void send_without_answer(sim::Fiber& fiber, const Request& request, Batches batches);
     Request request_with(const Batches& batches) const;
-    void state_sending(sim::Fiber& fiber, const Batches& batches) const;
+    void emit_sending(sim::Fiber& fiber, const Batches& batches) const;
 
     const BrokerId broker_;
     const config::ProducerConfig& config_;

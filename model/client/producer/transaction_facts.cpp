@@ -15,8 +15,8 @@ sim::Subject transaction_subject(sim::Fiber& fiber, std::string_view transaction
     return {"transaction", trace.intern(transactional_id), epoch, epoch + 1};
 }
 
-void state_change(sim::Fiber& fiber, std::string_view transactional_id,
-                  const ProducerChange& change) {
+void emit_change(sim::Fiber& fiber, std::string_view transactional_id,
+                 const ProducerChange& change) {
     sim::About about{.changed = sim::Changed::kYes};
     if (const auto* failure = std::get_if<TransactionError>(&change)) {
         fiber.life().emit(ProducerFailed{.transactional_id = transactional_id,

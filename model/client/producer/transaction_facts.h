@@ -13,7 +13,7 @@ sim::Subject transaction_subject(sim::Fiber& fiber, std::string_view transaction
                                  const ProducerIdentity& identity);
 
 /// Emits the fact producer_id_obtained or producer_failed.
-void state_change(sim::Fiber& fiber, std::string_view transactional_id,
-                  const ProducerChange& change);
+void emit_change(sim::Fiber& fiber, std::string_view transactional_id,
+                 const ProducerChange& change);
 
 }  // namespace assize::model::client

@@ -25,13 +25,13 @@ void TransactionSender::run(sim::Fiber& fiber) {
             return accumulator_.oldest() ? Batches::kSomeLeft : Batches::kNoneLeft;
         };
         state_.prepare(left());
-        state_changes(fiber);
+        emit_changes(fiber);
         drop_batches(fiber);
         const auto request = state_.next_request(left());
         call_ended_.notify_all();
         if (request) {
             exchange(fiber, *request);
-            state_changes(fiber);
+            emit_changes(fiber);
         } else {
             wake_senders_();
             completion_.transaction_work().wait(fiber);
@@ -52,9 +52,9 @@ TransactionResult TransactionSender::await(sim::Fiber& fiber, const TransactionC
     return *call->result;
 }
 
-void TransactionSender::state_changes(sim::Fiber& fiber) {
+void TransactionSender::emit_changes(sim::Fiber& fiber) {
     for (const ProducerChange& change : state_.take_changes()) {
-        state_change(fiber, config_.transactional_id.value_or(""), change);
+        emit_change(fiber, config_.transactional_id.value_or(""), change);
     }
 }
 

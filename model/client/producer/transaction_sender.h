@@ -49,7 +49,7 @@ public:
     TransactionResult await(sim::Fiber& fiber, const TransactionCallPtr& call,
                             sim::Deadline deadline);
     /// Emits the changes since the last call.
-    void state_changes(sim::Fiber& fiber);
+    void emit_changes(sim::Fiber& fiber);
 
 private:
     void drop_batches(sim::Fiber& fiber);

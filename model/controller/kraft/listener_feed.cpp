@@ -71,8 +71,8 @@ sim::Result<void, wire::ErrorCode> ListenerFeed::load_snapshot(sim::Fiber& fiber
     return {};
 }
 
-void ListenerFeed::tell_leader(const LeaderAndEpoch& leader,
-                               const std::optional<Offset>& epoch_start, const Context& context) {
+void ListenerFeed::notify_leader(const LeaderAndEpoch& leader,
+                                 const std::optional<Offset>& epoch_start, const Context& context) {
     if (told_ == leader) return;
     writable_ = false;
     if (epoch_start) {

@@ -38,8 +38,8 @@ public:
 
     /// Announces the leader if it has changed. `epoch_start`: of this node's leadership; none if it
     /// is not the leader.
-    void tell_leader(const LeaderAndEpoch& leader, const std::optional<Offset>& epoch_start,
-                     const Context& context);
+    void notify_leader(const LeaderAndEpoch& leader, const std::optional<Offset>& epoch_start,
+                       const Context& context);
 
 private:
     sim::Result<void, wire::ErrorCode> load_snapshot(sim::Fiber& fiber, const LogPosition& id,

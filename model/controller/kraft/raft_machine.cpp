@@ -92,7 +92,7 @@ void RaftMachine::start(sim::Fiber& fiber) {
         snapshot_ends.push_back(id.offset.value());
     }
     const ElectionState& stored = file_.stored();
-    state_fact(KraftStarted{
+    emit_fact(KraftStarted{
         .node = node_.self.id.value(),
         .directory_id = node_.self.directory_id ? to_string(*node_.self.directory_id) : "",
         .voters = numbers(node_.voters.ids()),
@@ -123,7 +123,7 @@ bool RaftMachine::become(sim::Fiber& fiber, const Transition& transition, KraftR
         }
     }
     const auto& voted = next.election.voted;
-    state_fact(KraftStateChanged{
+    emit_fact(KraftStateChanged{
         .node = node_.self.id.value(),
         .from = state_.role_name(),
         .from_epoch = state_.epoch().value(),
@@ -167,7 +167,7 @@ bool RaftMachine::become_leader(sim::Fiber& fiber) {
 void RaftMachine::fail(const std::string& why) {
     if (failed_) return;
     failed_ = true;
-    state_fact(KraftFailed{.node = node_.self.id.value(), .why = why});
+    emit_fact(KraftFailed{.node = node_.self.id.value(), .why = why});
     progress_.notify_all();
 }
 
@@ -204,7 +204,7 @@ Deadlines RaftMachine::fresh_deadlines(sim::Fiber& fiber) {
 }
 
 template <class F>
-void RaftMachine::state_fact(const F& fact) const {
+void RaftMachine::emit_fact(const F& fact) const {
     life().emit(
         fact, {.changed = sim::Changed::kYes, .subjects = {epoch_subject(life(), state_.epoch())}});
 }

@@ -104,7 +104,7 @@ private:
     bool is_stopping() const { return stop_at_.has_value(); }
     sim::Life life() const { return directory_.life(); }
     template <class F>
-    void state_fact(const F& fact) const;
+    void emit_fact(const F& fact) const;
 
     // --- Periodic work (raft_machine_poll.cpp).
     sim::MonotonicInstant poll_role(sim::Fiber& fiber);
@@ -141,8 +141,8 @@ private:
     wire::ErrorCode refusal_of_leader_request(std::int32_t epoch) const;
     wire::ErrorCode check_vote(const wire::VoteRequest::Topic::Partition& partition) const;
     bool vote(sim::Fiber& fiber, const wire::VoteRequest::Topic::Partition& partition);
-    void state_vote(const wire::VoteRequest::Topic::Partition& partition, bool granted,
-                    wire::ErrorCode error) const;
+    void emit_vote(const wire::VoteRequest::Topic::Partition& partition, bool granted,
+                   wire::ErrorCode error) const;
     void answer_fetch(sim::Fiber& fiber, const wire::FetchRequest& request,
                       const wire::FetchRequest::Topic::Partition& from,
                       wire::FetchResponse::Response::Partition& answer);

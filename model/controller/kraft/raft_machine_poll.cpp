@@ -250,12 +250,12 @@ void RaftMachine::feed_listener(sim::Fiber& fiber) {
     // A resigned node is not the leader any more, and its listener must know.
     LeaderAndEpoch known = leader_and_epoch();
     if (std::holds_alternative<Resigned>(state_.role)) known.leader = std::nullopt;
-    if (!leader) feed_.tell_leader(known, std::nullopt, context);
+    if (!leader) feed_.notify_leader(known, std::nullopt, context);
     if (high_watermark_) {
         const auto fed = feed_.advance(fiber, *high_watermark_, context);
         if (!fed) return fail("cannot read committed records");
     }
-    if (leader) feed_.tell_leader(known, leader->progress.epoch_start(), context);
+    if (leader) feed_.notify_leader(known, leader->progress.epoch_start(), context);
 }
 
 MonotonicInstant RaftMachine::apply_retention(sim::Fiber& fiber) {

@@ -41,7 +41,7 @@ wire::VoteResponse RaftMachine::handle(sim::Fiber& fiber, const wire::VoteReques
         !is_this_voter(request.voter_id, partition->voter_directory_id)) {
         error = ErrorCode::kInvalidVoterKey;
     }
-    if (error != ErrorCode::kNone) state_vote(*partition, /*granted=*/false, error);
+    if (error != ErrorCode::kNone) emit_vote(*partition, /*granted=*/false, error);
     const bool granted = error == ErrorCode::kNone && vote(fiber, *partition);
     if (failed_) return top_level_error<Response>(ErrorCode::kBrokerNotAvailable);
     return vote_response(standing(error), granted);
@@ -73,12 +73,12 @@ bool RaftMachine::vote(sim::Fiber& fiber, const wire::VoteRequest::Topic::Partit
         const Transition voted = to_voted(node_, state_, candidate, fresh_deadlines(fiber));
         if (!become(fiber, voted, KraftReason::kVoted)) return false;
     }
-    state_vote(partition, granted, ErrorCode::kNone);
+    emit_vote(partition, granted, ErrorCode::kNone);
     return granted;
 }
 
-void RaftMachine::state_vote(const wire::VoteRequest::Topic::Partition& partition, bool granted,
-                             ErrorCode error) const {
+void RaftMachine::emit_vote(const wire::VoteRequest::Topic::Partition& partition, bool granted,
+                            ErrorCode error) const {
     const LogPosition own = log_->end_and_epoch();
     life().emit(KraftVoteAnswered{.node = node_.self.id.value(),
                                   .candidate = partition.replica_id,

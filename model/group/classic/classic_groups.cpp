@@ -46,7 +46,7 @@ bool ClassicGroups::expire_next(coordinator::Now now) {
 
 // --- Facts.
 
-void ClassicGroups::tell_state(const ClassicGroup& group, std::string_view reason,
+void ClassicGroups::emit_state(const ClassicGroup& group, std::string_view reason,
                                std::optional<ClassicState> from) const {
     trace_->state_changed({.group = group.id(),
                            .protocol = "classic",
@@ -57,11 +57,11 @@ void ClassicGroups::tell_state(const ClassicGroup& group, std::string_view reaso
                            .reason = reason});
 }
 
-void ClassicGroups::tell_assignment(const ClassicGroup& group) const {
-    for (const auto& [id, member] : group.members()) tell_assignment(group, member);
+void ClassicGroups::emit_assignment(const ClassicGroup& group) const {
+    for (const auto& [id, member] : group.members()) emit_assignment(group, member);
 }
 
-void ClassicGroups::tell_assignment(const ClassicGroup& group, const ClassicMember& member) const {
+void ClassicGroups::emit_assignment(const ClassicGroup& group, const ClassicMember& member) const {
     // The coordinator can decode only the assignments of consumers.
     auto assignment =
         group.is_consumer_group() ? decode_assignment(member.assignment) : std::nullopt;
@@ -127,7 +127,7 @@ void ClassicGroups::replay(const wire::GroupMetadataKey& key,
         initial_rebalances_.erase(key.group);
         if (!value) {
             group->transition_to(ClassicState::kDead, 0);
-            tell_state(*group, "the group was deleted, or changed its protocol");
+            emit_state(*group, "the group was deleted, or changed its protocol");
         }
         groups_.erase(key.group);
     }
@@ -149,8 +149,8 @@ void ClassicGroups::start_downgraded(const std::string& id, coordinator::Now now
 void ClassicGroups::on_loaded(coordinator::Now now) {
     for (auto& [id, group] : groups_) {
         for (const auto& [member_id, member] : group.members()) renew_session(group, member, now);
-        tell_state(group, "loaded", std::nullopt);
-        tell_assignment(group);
+        emit_state(group, "loaded", std::nullopt);
+        emit_assignment(group);
     }
 }
 

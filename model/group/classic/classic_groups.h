@@ -154,13 +154,13 @@ private:
     void remove_member(ClassicGroup& group, const std::string& member, MemberRemoval reason);
 
     // Facts.
-    void tell_state(const ClassicGroup& group, std::string_view reason) const {
-        tell_state(group, reason, group.previous_state());
+    void emit_state(const ClassicGroup& group, std::string_view reason) const {
+        emit_state(group, reason, group.previous_state());
     }
-    void tell_state(const ClassicGroup& group, std::string_view reason,
+    void emit_state(const ClassicGroup& group, std::string_view reason,
                     std::optional<ClassicState> from) const;
-    void tell_assignment(const ClassicGroup& group) const;
-    void tell_assignment(const ClassicGroup& group, const ClassicMember& member) const;
+    void emit_assignment(const ClassicGroup& group) const;
+    void emit_assignment(const ClassicGroup& group, const ClassicMember& member) const;
 
     ClassicGroup* find_mutable(const std::string& group);
     void schedule(TimerKey key, sim::Duration after, coordinator::Now now) {

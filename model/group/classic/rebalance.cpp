@@ -36,7 +36,7 @@ void ClassicGroups::prepare_rebalance(ClassicGroup& group, std::string_view reas
 
     const bool is_initial = group.state() == ClassicState::kEmpty;
     group.transition_to(ClassicState::kPreparingRebalance, now.wall_ms);
-    tell_state(group, reason);
+    emit_state(group, reason);
     if (is_initial) {
         const sim::Duration delay = config_.group_initial_rebalance_delay;
         const sim::Duration remaining =
@@ -88,10 +88,10 @@ void ClassicGroups::complete_join(ClassicGroup& group, coordinator::Now now) {
     }
     group.begin_generation(now.wall_ms);
     if (group.state() == ClassicState::kEmpty) {
-        tell_state(group, "no member is left");
+        emit_state(group, "no member is left");
         return write_group(group, {}, {});
     }
-    tell_state(group, absent.empty() ? "all members have joined" : "the rebalance timeout expired");
+    emit_state(group, absent.empty() ? "all members have joined" : "the rebalance timeout expired");
     answer_joined(group, now);
     schedule({TimerKind::kSync, group.id()}, group.rebalance_timeout(), now);
 }

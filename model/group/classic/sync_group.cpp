@@ -90,10 +90,10 @@ void ClassicGroups::on_assignment_stored(const continuation::AssignmentStored& s
         propagate_assignment(*group, error_of_append(result.error), now);
         return rebalance_or_complete(*group, "the assignment could not be stored", now);
     }
-    tell_assignment(*group);
+    emit_assignment(*group);
     propagate_assignment(*group, ErrorCode::kNone, now);
     group->transition_to(ClassicState::kStable, now.wall_ms);
-    tell_state(*group, "the assignment is stored");
+    emit_state(*group, "the assignment is stored");
 }
 
 void ClassicGroups::propagate_assignment(ClassicGroup& group, ErrorCode error,

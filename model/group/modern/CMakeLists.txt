@@ -2,6 +2,7 @@
 assize_sources(
   model
   HEADERS
+  change_facts.h
   consumer_group.h
   consumer_groups.h
   conversion.h
@@ -10,7 +11,6 @@ assize_sources(
   member_assignment.h
   reconciliation.h
   subscription.h
-  tell_changes.h
   topic_pattern.h
   SOURCES
   classic_members.cpp
@@ -24,5 +24,5 @@ assize_sources(
   member_assignment.cpp
   reconciliation.cpp
   subscription.cpp
-  tell_changes.cpp
+  change_facts.cpp
   topic_pattern.cpp)

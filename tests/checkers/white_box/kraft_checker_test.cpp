@@ -349,6 +349,13 @@ TEST_F(KraftCheckerTest, K10WhoMayAppendLoadsNoSnapshot) {
     EXPECT_EQ(told.violated(), "K10");
 }
 
+TEST_F(KraftCheckerTest, K11NoLeaderAsksToTruncateCommittedRecords) {
+    tell(3, KraftFailed{.node = 3, .why = "cannot truncate the metadata log"});
+    EXPECT_EQ(told.violated(), "");
+    tell(2, KraftFailed{.node = 2, .why = std::string(KraftFailed::kTruncatesCommitted)});
+    EXPECT_EQ(first(), "K11");
+}
+
 TEST_F(KraftCheckerTest, K11NobodyDropsWhatItKnowsToBeCommitted) {
     append(3, 0, 2, 1, AppendedBy::kReplication);
     cut(3, 2, 1);

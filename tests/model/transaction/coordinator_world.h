@@ -104,7 +104,7 @@ private:
     }
 
     void load() {
-        transactions_ = std::make_unique<TransactionShard>(TransactionShard::Surroundings{
+        transactions_ = std::make_unique<TransactionShard>(TransactionShard::Context{
             .config = config_,
             .version = [this] { return version; },
             .new_producer_id = [this]() -> std::optional<ProducerId> {

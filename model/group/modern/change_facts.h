@@ -16,7 +16,7 @@ struct GroupChange {
 };
 
 /// Emits the facts about a change: added and removed members, new assignments, and the state.
-void tell_changes(const GroupChange& change, const metadata::TopicsImage& topics,
+void emit_changes(const GroupChange& change, const metadata::TopicsImage& topics,
                   const GroupTrace& trace);
 
 }  // namespace assize::model::group

@@ -1,4 +1,4 @@
-#include "model/group/modern/tell_changes.h"
+#include "model/group/modern/change_facts.h"
 
 #include <string_view>
 #include <utility>
@@ -38,7 +38,7 @@ std::string_view reason_of(const GroupChange& change, const ConsumerGroup& befor
 
 }  // namespace
 
-void tell_changes(const GroupChange& change, const metadata::TopicsImage& topics,
+void emit_changes(const GroupChange& change, const metadata::TopicsImage& topics,
                   const GroupTrace& trace) {
     const ConsumerGroup none;
     const ConsumerGroup& before = change.before ? *change.before : none;

@@ -12,6 +12,8 @@ namespace assize::scenarios {
 namespace {
 
 bool has_work(const Plan& plan, const RunResult& result) {
+    // A plan that was shrunk may break a promise without any record.
+    if (plan.expect.empty() && result.verdict.result == checkers::Result::kViolated) return true;
     return result.served || std::ranges::any_of(plan.producers, [](const ProducerPlan& each) {
                return !each.sends.empty();
            });

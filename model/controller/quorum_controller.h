@@ -201,7 +201,7 @@ private:
     Offset next_offset() const {
         return uncommitted_.empty() ? committed_end_ : uncommitted_.back().end;
     }
-    void emit_shutdown_granted(const wire::BrokerHeartbeatRequest& request);
+    void emit_shutdown_granted(const wire::BrokerHeartbeatRequest& request, std::int64_t leads);
 
     void do_what_is_due(sim::MonotonicInstant now);
     bool is_due(Periodic& periodic, sim::MonotonicInstant now) const;

@@ -75,12 +75,19 @@ wire::BrokerHeartbeatResponse QuorumController::handle(sim::Fiber& fiber,
     const Operation operation{.name = "broker_heartbeat",
                               .reason = {},
                               .broker_metadata_offset = request.current_metadata_offset};
+    // Counted at the decision: before that is committed, a late heartbeat may unfence the broker.
+    std::int64_t leads = 0;
     auto response = write<wire::BrokerHeartbeatResponse>(
         fiber, operation, deadline,
         [&](const ClusterView& view) -> Decision<ControllerResult<wire::BrokerHeartbeatResponse>> {
             auto decided = process_heartbeat(view, heartbeats_, request);
             if (!decided) return decided;
             decided->atomic = false;
+            if (decided->response.should_shut_down) {
+                for_each_partition(view.image, [&](const PartitionRef& partition) {
+                    leads += partition.registration.leader == broker ? 1 : 0;
+                });
+            }
             heartbeats_.touch(broker, Offset(request.current_metadata_offset), now());
             const bool goes = request.want_shut_down && !decided->response.is_fenced;
             if (goes && !decided->records.empty()) {
@@ -91,18 +98,13 @@ wire::BrokerHeartbeatResponse QuorumController::handle(sim::Fiber& fiber,
             return decided;
         });
     if (!response) return refused(request, response.error());
-    if (response->should_shut_down) emit_shutdown_granted(request);
+    if (response->should_shut_down) emit_shutdown_granted(request, leads);
     return std::move(*response);
 }
 
-void QuorumController::emit_shutdown_granted(const wire::BrokerHeartbeatRequest& request) {
-    const metadata::MetadataImage& image = latest_image();
-    const BrokerId broker(request.broker_id);
-    const BrokerRegistration* registration = image.broker(broker);
-    std::int64_t leads = 0;
-    for_each_partition(image, [&](const PartitionRef& partition) {
-        leads += partition.registration.leader == broker ? 1 : 0;
-    });
+void QuorumController::emit_shutdown_granted(const wire::BrokerHeartbeatRequest& request,
+                                             std::int64_t leads) {
+    const BrokerRegistration* registration = latest_image().broker(BrokerId(request.broker_id));
     life_.emit(
         BrokerShutdownGranted{.controller = node().value(),
                               .epoch = active_epoch_->value(),

@@ -425,7 +425,7 @@ TEST_F(UncleanLossTest, who_is_elected_by_the_change_that_lets_it_join_is_electe
         other.decide({.isr = {1}});
         other.write(1, 1, 0, {1});
         if (was_proposed) other.propose(1, 0, {1, 3});
-        other.decide({.leader = 3, .leader_epoch = 1, .isr = {3}});
+        other.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .replicas = {2, 3}});
         other.lead(3, 1, {3});
         const auto& found = other.judge().white_box().losses().losses();
         ASSERT_EQ(found.size(), 1u);

@@ -111,7 +111,7 @@ sim::EventId ToldTrial::decide(State state, const char* partition) {
                               .leader = state.leader,
                               .leader_epoch = state.leader_epoch,
                               .partition_epoch = partition_epoch_,
-                              .replicas = {1, 2, 3},
+                              .replicas = state.replicas,
                               .isr = state.isr,
                               .isr_broker_epochs = {},
                               .elr = state.elr,

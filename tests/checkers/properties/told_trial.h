@@ -53,6 +53,7 @@ public:
         Brokers elr = {};
         bool unclean = false;
         Brokers last_known_elr = {};
+        Brokers replicas = {1, 2, 3};
     };
     /// A controller decides it, and a broker applies it.
     sim::EventId decide(State state, const char* partition = kPartition);

@@ -4,6 +4,7 @@ assize_library(
   cli/exit_code.h
   event_kinds.h
   fault.h
+  gateway_facts.h
   near_miss.h
   plan.h
   scenario.h

@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "model/legend.h"
-#include "scenarios/serve/facts.h"
+#include "scenarios/gateway_facts.h"
 
 namespace assize::scenarios {
 

@@ -35,7 +35,6 @@ assize_sources(
   workers/job_loop.h
   workers/job_pool.h
   workers/outcome_record.h
-  workers/owned_descriptor.h
   workers/rank_pool.h
   workers/rank_service.h
   workers/ranks.h

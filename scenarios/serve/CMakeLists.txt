@@ -2,7 +2,6 @@
 assize_sources(
   scenarios
   HEADERS
-  facts.h
   gateway.h
   input_source.h
   live/client_socket.h

@@ -13,7 +13,7 @@
 
 #include "model/wire/frame.h"
 #include "model/wire/messages/produce.h"
-#include "scenarios/serve/facts.h"
+#include "scenarios/gateway_facts.h"
 #include "scenarios/serve/witness/client_processes.h"
 #include "scenarios/serve/witness/seen_consumer.h"
 #include "scenarios/serve/witness/seen_producer.h"

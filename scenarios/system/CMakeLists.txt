@@ -4,6 +4,7 @@ assize_sources(
   HEADERS
   input_file.h
   output_file.h
+  owned_descriptor.h
   subprocess.h
   SOURCES
   input_file.cpp

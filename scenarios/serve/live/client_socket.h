@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "model/wire/bytes.h"
-#include "scenarios/hunt/workers/owned_descriptor.h"
+#include "scenarios/system/owned_descriptor.h"
 
 namespace assize::scenarios::serve {
 

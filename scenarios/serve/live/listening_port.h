@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "scenarios/hunt/workers/owned_descriptor.h"
+#include "scenarios/system/owned_descriptor.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::serve {

@@ -113,9 +113,11 @@ void Contract::on_event(const Events& event) {
     }
     if (const auto* phase = event.as<model::PhaseBegan>()) {
         if (phase->phase == model::Phase::kFinalCheck) final_check_began_ = event.id;
+        phase_began_ = event.at;
         is_healed_ = is_healed_ || phase->phase == model::Phase::kFinalCheck ||
                      phase->phase == model::Phase::kHealing;
     }
+    if (event.as<model::ConsumersAwaited>()) consumers_awaited_for_ = event.at - phase_began_;
     if (const auto* config = event.as<model::ConfigChanged>()) {
         const bool is_on =
             config->key == "unclean.leader.election.enable" && config->value == "true";

@@ -36,10 +36,10 @@ struct Clause {
 /// Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for producers.
 class Contract {
 public:
-    using Events =
-        EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
-                   DamagedMessages::Events, StaleAssignments::Events,
-                   EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged>>;
+    using Events = EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
+                              DamagedMessages::Events, StaleAssignments::Events,
+                              EventOf<model::ProducerBatchSplit, model::PhaseBegan,
+                                      model::ConfigChanged, model::ConsumersAwaited>>;
 
     /// Requires: all outlive this.
     Contract(const TrialSetup& setup, const sim::Trace& trace, const WhiteBox& white_box);
@@ -140,6 +140,8 @@ private:
     std::set<std::string, std::less<>> has_split_;         // Producers that split a batch.
     bool is_healed_ = false;
     std::optional<sim::EventId> final_check_began_;
+    sim::Instant phase_began_ = sim::Instant::origin();
+    sim::Duration consumers_awaited_for_ = sim::Duration::zero();
 };
 
 }  // namespace assize::checkers

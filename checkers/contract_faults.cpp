@@ -171,7 +171,7 @@ std::optional<std::string> Contract::excuse_by_clock_jump(std::string_view group
     if (!assignments_.of(group).is_assigning || !state) return std::nullopt;
     for (const std::int32_t broker : state->replicas) {
         const std::string name = setup_.node_name(broker);
-        if (processes_.find(name).clock_jumps == 0) continue;
+        if (processes_.find(name).clock_jumps <= consumers_awaited_for_) continue;
         return fmt::format(
             "the clock of {} jumped, and group.consumer.assignment.interval.ms is measured by the "
             "clock of the coordinator",

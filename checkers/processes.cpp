@@ -1,6 +1,7 @@
 #include "checkers/processes.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include "checkers/field.h"
 
 namespace assize::checkers {
@@ -41,7 +42,10 @@ void Processes::on_host(const sim::Event& event) {
         if (process.host != host) continue;
         if (event.kind.name == "host_lost_power") process.power_losses += 1;
         if (event.kind.name == "host_wiped") process.wipes += 1;
-        if (event.kind.name == "wall_clock_jumped") process.clock_jumps += 1;
+        if (event.kind.name == "wall_clock_jumped") {
+            process.clock_jumps +=
+                sim::Duration::nanoseconds(std::abs(number_in(event, "by_ns").value_or(0)));
+        }
     }
 }
 

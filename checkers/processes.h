@@ -26,7 +26,7 @@ public:
         std::int64_t host = -1;
         std::int64_t power_losses = 0;  // Of its host, even while the process was down.
         std::int64_t wipes = 0;
-        std::int64_t clock_jumps = 0;
+        sim::Duration clock_jumps = sim::Duration::zero();  // In total, in both directions.
         sim::EventId changed_at{0};  // The last start, end, pause or resumption.
         sim::Instant paused_since = sim::Instant::origin();
         sim::Duration paused_for = sim::Duration::zero();  // In total, without the current pause.

@@ -7,16 +7,16 @@ void StaleAssignments::on_event(const Events& event) {
         Group& group = groups_[std::string(changed->group)];
         group.is_classic = changed->protocol == "classic";
         group.is_assigning = changed->to == "Assigning";
-        if (changed->to != "Stable") group.has_skipped_assignment = false;
+        if (changed->to != "Stable")
+            group.has_new_partitions = group.has_skipped_assignment = false;
     } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
         if (removed->reason != model::MemberRemoval::kReplaced) return;
         Group& group = groups_[std::string(removed->group)];
-        group.has_skipped_assignment = group.is_classic && has_new_partitions_;
+        group.has_skipped_assignment = group.is_classic && group.has_new_partitions;
     } else if (const auto* partition = event.as<model::PartitionChanged>()) {
         const bool is_new = partition->partition_epoch == 0 && !partition->topic.starts_with("__");
-        if (is_new && clients_run_) has_new_partitions_ = true;
-    } else if (event.as<model::PhaseBegan>()) {
-        clients_run_ = true;
+        if (!is_new) return;
+        for (auto& [id, group] : groups_) group.has_new_partitions = true;
     }
 }
 

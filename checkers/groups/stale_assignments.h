@@ -13,14 +13,16 @@ namespace assize::checkers {
 /// Source: docs/kafka/rules.md#promises-after-faults.
 class StaleAssignments {
 public:
-    using Events = EventOf<model::GroupStateChanged, model::GroupMemberRemoved,
-                           model::PartitionChanged, model::PhaseBegan>;
+    using Events =
+        EventOf<model::GroupStateChanged, model::GroupMemberRemoved, model::PartitionChanged>;
 
     struct Group {
         bool is_classic = false;
         /// Its coordinator has yet to compute the next assignment (KIP-848).
         bool is_assigning = false;
-        /// A static member returned without a rebalance, after partitions had been added (KIP-814).
+        /// Partitions were added since its last rebalance.
+        bool has_new_partitions = false;
+        /// A static member returned after that, without a rebalance (KIP-814).
         bool has_skipped_assignment = false;
     };
 
@@ -29,8 +31,6 @@ public:
 
 private:
     std::map<std::string, Group, std::less<>> groups_;
-    bool clients_run_ = false;
-    bool has_new_partitions_ = false;
 };
 
 }  // namespace assize::checkers

@@ -182,8 +182,11 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
         }
         if (acked.offset >= partition.final_read->end &&
             contract.is_too_late_to_check(acked.event)) {
-            findings.unknown += 1;
-            continue;
+            const ledger::OffsetRow* row = row_at(name, acked.offset);
+            if (row && row->fate == ledger::OffsetFate::kNotCommitted) {
+                findings.unknown += 1;
+                continue;
+            }
         }
         const auto found = partition.read.find(acked.offset);
         if (found != partition.read.end() && found->second.value == acked.value) {

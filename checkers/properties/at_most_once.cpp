@@ -142,7 +142,8 @@ private:
     /// Source: Kafka, ProducerAppendInfo.checkSequence.
     bool took_any_sequence(const ledger::WrittenBatch& batch) const {
         const auto& log = ledger_.logs().partitions()[batch.partition];
-        if (log.has_expired(batch.producer_id, kNoEvent, batch.written)) return true;
+        if (log.has_expired(batch.producer_id, last_answered_before(batch), batch.written))
+            return true;
         const auto& written = ledger_.logs().written();
         const auto first = std::ranges::find_if(written, [&](const ledger::WrittenBatch& each) {
             return each.partition == batch.partition && each.producer_id == batch.producer_id &&
@@ -150,6 +151,20 @@ private:
         });
         return first != written.end() && first->base_sequence > 0 &&
                first->producer_epoch == batch.producer_epoch;
+    }
+
+    /// Returns the append of the producer's last batch that had ended before this one was sent.
+    sim::EventId last_answered_before(const ledger::WrittenBatch& batch) const {
+        if (batch.sent == kNoNumber) return batch.written;
+        const auto& sent = ledger_.sends().batches();
+        sim::EventId last = kNoEvent;
+        for (const ledger::WrittenBatch& each : ledger_.logs().written()) {
+            if (each.partition != batch.partition || each.producer_id != batch.producer_id)
+                continue;
+            const sim::EventId ended = each.sent == kNoNumber ? kNoEvent : sent[each.sent].ended;
+            if (each.written < ended && ended < sent[batch.sent].first_sent) last = each.written;
+        }
+        return last;
     }
 
     bool was_deleted(const ledger::WrittenBatch& batch, sim::EventId before) const {

@@ -33,9 +33,10 @@ sim::Result<Plan, LoadError> read_only_plan(const std::string& path) {
     return load_plan({.path = path});
 }
 
-Outcome run_once(const Plan& plan) {
+Outcome run_once(const Plan& plan, Judged judged) {
     const InterruptGuard interrupt_guard;
-    return run_in_worker(plan, {.interrupted = InterruptGuard::asked_to_leave_off});
+    return run_in_worker(
+        plan, {.limits = {.judged = judged}, .interrupted = InterruptGuard::asked_to_leave_off});
 }
 
 /// Explains why there is no failure to work with.
@@ -61,11 +62,11 @@ std::string plan_path_of(const std::string& run_or_plan) {
 }
 
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
-                                                      const std::string& property) {
+                                                      const std::string& property, Judged judged) {
     const std::string path = plan_path_of(run_or_plan);
     auto plan = read_only_plan(path);
     if (!plan) return sim::Failure(plan.error());
-    Outcome outcome = run_once(*plan);
+    Outcome outcome = run_once(*plan, judged);
     // A plan of a corpus expects the failure that it was kept for.
     std::ranges::stable_partition(outcome.failures, [&](const Failure& failure) {
         return plan->expect.contains(failure.property);

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "scenarios/cli/load_plan.h"
+#include "scenarios/hunt/attempt.h"
 #include "scenarios/hunt/outcome.h"
 #include "scenarios/plan.h"
 #include "sim/result.h"
@@ -24,6 +25,7 @@ std::string plan_path_of(const std::string& run_or_plan);
 /// Fails: kBadInput if there is no such plan, or its run has no verdict; kNothingRan if it has no
 /// such failure.
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
-                                                      const std::string& property = {});
+                                                      const std::string& property = {},
+                                                      Judged judged = Judged::kPromises);
 
 }  // namespace assize::scenarios

@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "scenarios/cli/kept_session.h"
 #include "scenarios/file/plan_file.h"
 #include "scenarios/file/plan_of.h"
 #include "scenarios/file/read_scenario.h"
@@ -53,6 +54,7 @@ std::optional<LoadError> take(HuntedFile& file, Read read) {
 }
 
 sim::Result<HuntedFile, LoadError> read_hunted(const std::string& path, const HuntChoice& choice) {
+    if (has_session(path)) return sim::Failure(needs_standalone_plan(path));
     auto text = read_text(path);
     if (!text) return sim::Failure(text.error());
     HuntedFile file{.path = path, .text = std::move(*text), .settings = choice.settings};

@@ -2,6 +2,7 @@
 
 #include <csignal>
 #include <initializer_list>
+#include "scenarios/system/subprocess.h"
 
 namespace assize::scenarios {
 
@@ -9,8 +10,24 @@ namespace {
 
 volatile std::sig_atomic_t asked = 0;
 
-extern "C" void on_interrupt(int) {
-    asked = 1;
+extern "C" void on_interrupt(int signal) {
+    // A closing terminal may send SIGHUP twice.
+    if (asked != signal || signal == SIGHUP) {
+        asked = signal;
+        return;
+    }
+    ChildProcess::kill_latest();
+    std::signal(signal, SIG_DFL);
+    std::raise(signal);
+}
+
+extern "C" void on_broken_pipe(int) {}
+
+/// Returns true under nohup.
+bool ignores_hangup() {
+    struct sigaction action = {};
+    sigaction(SIGHUP, nullptr, &action);
+    return action.sa_handler == SIG_IGN;
 }
 
 void set(int signal, void (*handler)(int), int flags) {
@@ -24,13 +41,18 @@ void set(int signal, void (*handler)(int), int flags) {
 
 InterruptGuard::InterruptGuard() {
     asked = 0;
-    for (const int signal : {SIGINT, SIGTERM}) {
-        set(signal, &on_interrupt, SA_RESTART | static_cast<int>(SA_RESETHAND));
-    }
+    for (const int signal : {SIGINT, SIGTERM}) set(signal, &on_interrupt, SA_RESTART);
+    if (!ignores_hangup()) set(SIGHUP, &on_interrupt, SA_RESTART);
 }
 
 InterruptGuard::~InterruptGuard() {
     for (const int signal : {SIGINT, SIGTERM}) set(signal, SIG_DFL, 0);
+    if (!ignores_hangup()) set(SIGHUP, SIG_DFL, 0);
+}
+
+// A handler in place of SIG_IGN, which other programs would inherit.
+void survive_closed_output() {
+    set(SIGPIPE, &on_broken_pipe, SA_RESTART);
 }
 
 bool InterruptGuard::asked_to_leave_off() {

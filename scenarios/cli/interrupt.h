@@ -2,8 +2,8 @@
 
 namespace assize::scenarios {
 
-/// Handles Ctrl-C (SIGINT, SIGTERM) while this object exists: the first one requests the program to
-/// stop, the second one ends it.
+/// Handles Ctrl-C (SIGINT, SIGTERM, SIGHUP) while this object exists: the first one requests the
+/// program to stop, the second one ends it and its ChildProcess.
 class InterruptGuard {
 public:
     InterruptGuard();
@@ -13,5 +13,8 @@ public:
 
     static bool asked_to_leave_off();
 };
+
+/// Lets writes to a pipe without a reader fail from now on, instead of ending the program.
+void survive_closed_output();
 
 }  // namespace assize::scenarios

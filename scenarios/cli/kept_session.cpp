@@ -89,6 +89,11 @@ LoadError needs_standalone_plan(const std::string& plan_path) {
 sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::string& plan_path,
                                                const std::string& as_plan,
                                                const CommonOptions& common) {
+    if (std::error_code ignored; std::filesystem::equivalent(plan_path, as_plan, ignored)) {
+        return sim::Failure(
+            LoadError{ExitCode::kUsage,
+                      fmt::format("--as-plan: the session needs {}; name another file", as_plan)});
+    }
     const auto session = load_session(plan_path);
     if (!session) return sim::Failure(session.error());
     const auto served = serve::with_listeners(plan, session->header);

@@ -40,6 +40,7 @@ serve::LiveSourceOptions LiveSession::source_options(double speed) {
 
 void LiveSession::on_ready(sim::Trace& trace) {
     trace.subscribe(*this);
+    survive_closed_output();
     say("KAFKA_BOOTSTRAP_SERVERS=" + options_.bootstrap_servers);
     if (options_.command.empty()) return say("Ctrl-C ends the session and prints the verdict.");
     setenv("KAFKA_BOOTSTRAP_SERVERS", options_.bootstrap_servers.c_str(), 1);

@@ -27,6 +27,7 @@ struct ShrinkCommandOptions {
     std::string property;
     int workers = number_of_cores();
     int seconds = 60;
+    Judged judged = Judged::kPromises;
 };
 
 /// Writes the smallest plan so far, so that an interrupted search can continue with it.
@@ -66,6 +67,7 @@ Shrunk shrink_live(const FailingPlan& failing, const ShrinkCommandOptions& optio
     ProgressLine progress(common, "shrinking");
     Shrunk so_far{.plan = failing.plan, .failure = failing.failure};
     ShrinkOptions how{.workers = options.workers, .wall_seconds = options.seconds};
+    how.judged = options.judged;
     how.interrupted = [&] {
         progress.show([&] { return how_far(failing.plan, so_far); });
         return InterruptGuard::asked_to_leave_off();
@@ -107,7 +109,7 @@ void print_shrunk(const Shrunk& shrunk, const Plan& original, const std::string&
 
 ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& common) {
     const Stopwatch stopwatch;
-    const auto failing = find_failing_plan(options.path, options.property);
+    const auto failing = find_failing_plan(options.path, options.property, options.judged);
     if (!failing) return complain_of_lines(failing.error().code, failing.error().why);
     const std::string out = options.out.empty() ? default_output(*failing) : options.out;
     if (const auto file = OutputFile::create(out); !file) {
@@ -149,6 +151,9 @@ Command add_shrink(CLI::App& line, const CommonOptions& common) {
     parser->add_option("--seconds", options->seconds, "The maximum real time; default: 60")
         ->type_name("N")
         ->check(CLI::Range(1, 86'400));
+    parser->add_flag_callback(
+        "--strict", [options] { options->judged = Judged::kAll; },
+        "Also keep a violation that no promise covers");
     return Command{.parser = parser,
                    .run = [options, &common] { return run_shrink(*options, common); }};
 }

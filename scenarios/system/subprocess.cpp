@@ -19,6 +19,9 @@ namespace assize::scenarios {
 
 namespace {
 
+/// The process group of the ChildProcess that was started last, or 0.
+volatile std::sig_atomic_t latest_child = 0;
+
 // Returns the null-terminated arguments for exec. Valid while `command` exists.
 std::vector<char*> arguments_of(const std::vector<std::string>& command) {
     std::vector<char*> arguments;
@@ -124,7 +127,7 @@ sim::Result<void, std::string> ChildProcess::start(const std::vector<std::string
         [[maybe_unused]] const ssize_t written = ::write(errors.write_end, why, std::strlen(why));
         if (child == 0) _exit(127);
     }
-    if (child > 0) id_ = child;
+    if (child > 0) latest_child = id_ = child;
     ::close(errors.write_end);
     std::string error = read_to_end(errors.read_end);
     if (!error.empty()) return sim::Failure(std::move(error));
@@ -143,8 +146,13 @@ void ChildProcess::signal(int number) const {
     if (id_ > 0) kill(-id_, number);
 }
 
+void ChildProcess::kill_latest() {
+    if (latest_child > 0) kill(-latest_child, SIGKILL);
+}
+
 void ChildProcess::reap() {
     signal(SIGKILL);  // Before the wait: until then no other group can get this id.
+    if (latest_child == id_) latest_child = 0;
     exit_status_ = exit_status_of(std::exchange(id_, 0));
 }
 

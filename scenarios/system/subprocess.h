@@ -47,6 +47,8 @@ public:
     std::optional<int> exit_status();
     /// Sends a signal to its group, if it runs.
     void signal(int number) const;
+    /// Kills the group of the one that was started last, if it runs. Safe in a signal handler.
+    static void kill_latest();
 
 private:
     void reap();

@@ -3,4 +3,4 @@ foreach(name IN ITEMS command hostile programs random_sessions verdict)
   assize_script_test(serve_${name} SCRIPT ${name}_test.py LABEL serve ARGUMENTS
                      $<TARGET_FILE:assize>)
 endforeach()
-set_tests_properties(serve_programs serve_random_sessions PROPERTIES TIMEOUT 900)
+set_tests_properties(serve_hostile serve_programs serve_random_sessions PROPERTIES TIMEOUT 900)

@@ -48,6 +48,16 @@ class Command(ServeTest):
             server.process.send_signal(number)
             self.assert_whole(server, server.verdict())
 
+    def test_a_second_signal_ends_a_command_that_ignores_the_first(self):
+        server = self.serve("--", "sh", "-c", "trap '' TERM; sleep 1000 & trap 'echo stays' TERM; "
+                            "echo pid $$; while :; do wait; done")
+        server.wait_for("pid")
+        server.process.terminate()
+        server.wait_for("stays")
+        server.process.terminate()
+        server.process.communicate()
+        self.assertEqual(server.process.returncode, -signal.SIGTERM)
+
     def test_a_killed_command_gives_its_exit_code_and_leaves_nothing(self):
         server = self.serve(*WITH_CHILD)
         os.kill(int(server.wait_for("pid").split()[1]), signal.SIGKILL)

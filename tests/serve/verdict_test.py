@@ -80,6 +80,9 @@ class Verdict(ServeTest):
         self.assertIn(SURVIVES, violated(server.stop(exit_code=1)))
         for command in "shrink", "why":
             self.assertIn("--as-plan", assize(command, server.run).stderr)
+        own_plan = f"{server.run}/plan.toml"
+        self.assertIn("--as-plan", assize("hunt", own_plan, "--runs", 1).stderr)
+        self.assertEqual(assize("replay", server.run, "--as-plan", own_plan).returncode, 64)
         plan = self.folder / "alone.toml"
         self.assertEqual(assize("replay", server.run, "--as-plan", plan).returncode, 1)
         self.assertIn(SURVIVES, violated(json.loads(assize("replay", plan, "--json").stdout)))

@@ -115,7 +115,7 @@ std::optional<std::string> excuse_for_reset(const Incident& incident, const Cont
         if (!deletion || deletion->event > incident.began) return std::nullopt;
         return "the records were deleted before the next member came to them";
     }
-    if (incident.kind != CauseKind::kPositionMoved) return std::nullopt;
+    if (incident.kind != CauseKind::kPositionSetBack) return std::nullopt;
     for (const Loss& loss : contract.losses().losses()) {
         if (loss.partition == partition && loss.is_legal() && loss.elected_at < incident.began) {
             return contract.excuse_for_loss(partition, loss.begin);

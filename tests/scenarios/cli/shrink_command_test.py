@@ -94,6 +94,13 @@ class Shrinking(unittest.TestCase):
         self.assertEqual(replayed.returncode, VIOLATED, replayed.stdout)
         self.assertIn("durability.acked-survives", replayed.stdout)
 
+    def test_shrinks_a_loss_that_was_not_promised_only_if_strict(self):
+        self.assize("run", "x.toml", "--set", "producer.0.config.acks=1", "--out", "unsafe")
+        self.assertEqual(self.assize("shrink", "unsafe/latest").returncode, NOTHING_RAN)
+        shrunk = self.assize("shrink", "unsafe/latest", "--strict", "--seconds", "2")
+        self.assertEqual(shrunk.returncode, HELD, shrunk.stderr)
+        self.assertIn("VIOLATED", shrunk.stdout)
+
     def test_keeps_it_in_a_corpus(self):
         plan = json.loads(self.shrunk.stdout)["plan"]
         added = self.assize("corpus", "add", plan)

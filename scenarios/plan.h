@@ -194,6 +194,7 @@ struct FaultPlan {
     /// Drawn by [[random_faults]]: then it is not an error if the fault has no
     /// effect.
     bool drawn = false;
+    bool optional = false;  // The same for a fault that other faults can prevent.
     std::string note = {};  // A comment for the report.
     int line = 0;           // Line in the file; 0: none.
     bool operator==(const FaultPlan&) const = default;

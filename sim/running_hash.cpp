@@ -2,8 +2,13 @@
 
 #include <algorithm>
 
-#define XXH_INLINE_ALL
 #include <xxhash.h>
+
+// Replaces the functions of XXH3 by ones that use the widest vectors of this processor. The hashes
+// are the same.
+#if defined(__x86_64__) && __has_include(<xxh_x86dispatch.h>)
+#include <xxh_x86dispatch.h>
+#endif
 
 namespace assize::sim {
 

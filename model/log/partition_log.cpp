@@ -57,9 +57,9 @@ PartitionLog::Answer<sim::Mutex::Guard> PartitionLog::enter(sim::Fiber& fiber) {
 // --- Where it stands -----------------------------------------------------------------------
 
 Offset PartitionLog::last_stable_offset() const {
-    const auto unstable = producers_.first_unstable_offset();
-    if (!unstable || *unstable >= high_watermark_) return high_watermark_;
-    const Offset stable = std::max(*unstable, log_start_offset_);
+    const Offset unstable = producers_.first_unstable_offset().value_or(high_watermark_);
+    if (unstable >= high_watermark_) return high_watermark_;
+    const Offset stable = std::max(unstable, log_start_offset_);
     const bool is_too_high = config_.variant == Variant::kLastStableOffsetTooHigh;
     return is_too_high ? std::min(next(stable), high_watermark_) : stable;
 }

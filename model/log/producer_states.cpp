@@ -120,12 +120,10 @@ void ProducerStates::add_unreplicated(const ProducerStates& other) {
 }
 
 std::optional<Offset> ProducerStates::first_unstable_offset() const {
-    std::optional<Offset> first;
-    if (!ongoing_.empty()) first = ongoing_.begin()->first;
-    if (!unreplicated_.empty() && (!first || unreplicated_.begin()->first < *first)) {
-        first = unreplicated_.begin()->first;
-    }
-    return first;
+    if (ongoing_.empty() && unreplicated_.empty()) return std::nullopt;
+    if (ongoing_.empty()) return unreplicated_.begin()->first;
+    if (unreplicated_.empty()) return ongoing_.begin()->first;
+    return std::min(ongoing_.begin()->first, unreplicated_.begin()->first);
 }
 
 Offset ProducerStates::last_stable_offset_after(const CompletedTxn& completed) const {

@@ -102,12 +102,12 @@ void update(FetchSession& session, const wire::FetchRequest& request) {
 
 void FetchSession::remember(std::vector<SessionPartition> answered,
                             const std::vector<bool>& goes_last) {
-    std::vector<SessionPartition> last;
     partitions.clear();
-    for (std::size_t index = 0; index < answered.size(); ++index) {
-        (goes_last[index] ? last : partitions).push_back(std::move(answered[index]));
+    for (const bool last : {false, true}) {
+        for (std::size_t index = 0; index < answered.size(); ++index) {
+            if (goes_last[index] == last) partitions.push_back(std::move(answered[index]));
+        }
     }
-    std::ranges::move(last, std::back_inserter(partitions));
 }
 
 std::int32_t next_session_epoch(std::int32_t epoch) {

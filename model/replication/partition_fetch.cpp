@@ -119,8 +119,7 @@ std::optional<ErrorCode> Partition::refusal(const FetchParams& params,
 /// Returns true if the fetch was sent before the broker's last registration.
 bool Partition::is_stale(const FollowerIdentity& follower) const {
     if (!follower.epoch) return false;
-    const auto registered = context_.eligibility.epoch_of(follower.broker);
-    return registered && *registered > *follower.epoch;
+    return context_.eligibility.epoch_of(follower.broker) > *follower.epoch;
 }
 
 std::optional<ErrorCode> Partition::refusal_by_epoch(

@@ -18,7 +18,7 @@ void Reader::fail(What what) {
     at_ = end_;
 }
 
-std::uint32_t Reader::uvarint() {
+std::uint32_t Reader::long_uvarint() {
     std::uint32_t value = 0;
     for (unsigned shift = 0; shift < 32; shift += 7) {
         if (at_ == end_) {
@@ -53,50 +53,34 @@ std::uint64_t Reader::uvarlong() {
 }
 
 std::string Reader::string(Format format) {
-    const auto size = string_length(format);
-    if (!size) {
-        fail(What::kUnexpectedNull);
-        return {};
-    }
-    return take_string(*size);
+    return take_string(not_null(string_length(format)));
 }
 
 std::optional<std::string> Reader::nullable_string(Format format) {
-    const auto size = string_length(format);
-    if (!size) return std::nullopt;
-    return take_string(*size);
+    const std::size_t size = string_length(format);
+    if (size == kNull) return std::nullopt;
+    return take_string(size);
 }
 
 Bytes Reader::bytes(Format format) {
-    const auto size = length(format);
-    if (!size) {
-        fail(What::kUnexpectedNull);
-        return {};
-    }
-    return raw(*size);
+    return raw(not_null(length(format)));
 }
 
 std::optional<Bytes> Reader::nullable_bytes(Format format) {
-    const auto size = length(format);
-    if (!size) return std::nullopt;
-    return raw(*size);
+    const std::size_t size = length(format);
+    if (size == kNull) return std::nullopt;
+    return raw(size);
 }
 
 std::size_t Reader::array_size(Format format, std::size_t min_element_size) {
-    const auto count = nullable_array_size(format, min_element_size);
-    if (!count) fail(What::kUnexpectedNull);
-    return count.value_or(0);
+    return possible(not_null(length(format)), min_element_size);
 }
 
 std::optional<std::size_t> Reader::nullable_array_size(Format format,
                                                        std::size_t min_element_size) {
-    const auto count = length(format);
-    if (!count) return std::nullopt;
-    if (*count > remaining() / min_element_size) {
-        fail(What::kTooManyElements);
-        return 0;
-    }
-    return count;
+    const std::size_t count = length(format);
+    if (count == kNull) return std::nullopt;
+    return possible(count, min_element_size);
 }
 
 bool Reader::presence() {
@@ -116,8 +100,8 @@ void Reader::skip(std::size_t size) {
     if (has(size)) at_ += size;
 }
 
-std::optional<std::size_t> Reader::string_length(Format format) {
-    std::optional<std::size_t> size;
+std::size_t Reader::string_length(Format format) {
+    std::size_t size = kNull;
     if (format == Format::kFlexible) {
         size = length(format);
     } else if (const std::int16_t plain = int16(); plain >= 0) {
@@ -125,23 +109,34 @@ std::optional<std::size_t> Reader::string_length(Format format) {
     } else if (plain < -1) {
         fail(What::kBadLength);
     }
-    if (size && *size > kStringLengthMax) {
+    if (size != kNull && size > kStringLengthMax) {
         fail(What::kBadLength);
         return 0;
     }
     return size;
 }
 
-std::optional<std::size_t> Reader::length(Format format) {
+std::size_t Reader::length(Format format) {
     if (format == Format::kFlexible) {
         const std::uint32_t size_and_one = uvarint();
-        if (size_and_one == 0) return std::nullopt;
-        return size_and_one - 1;
+        return size_and_one == 0 ? kNull : size_and_one - 1;
     }
     const std::int32_t size = int32();
     if (size < -1) fail(What::kBadLength);
-    if (size < 0) return std::nullopt;
-    return static_cast<std::size_t>(size);
+    return size < 0 ? kNull : static_cast<std::size_t>(size);
+}
+
+std::size_t Reader::not_null(std::size_t length) {
+    if (length != kNull) return length;
+    fail(What::kUnexpectedNull);
+    return 0;
+}
+
+std::size_t Reader::possible(std::size_t count, std::size_t min_element_size) {
+    // A count has 32 bits, so the product does not overflow.
+    if (std::uint64_t{count} * min_element_size <= remaining()) return count;
+    fail(What::kTooManyElements);
+    return 0;
 }
 
 bool Reader::has(std::size_t size) {
@@ -156,7 +151,7 @@ std::string Reader::take_string(std::size_t size) {
     return taken;
 }
 
-bool TaggedFields::next() {
+bool TaggedFields::advance() {
     if (end_ && reader_.position() != *end_) reader_.fail(What::kBadTag);
     if (!reader_.ok() || left_ == 0) return false;
     --left_;

@@ -89,9 +89,8 @@ public:
     }
 
     void uvarint(std::uint64_t value) {
-        std::byte* at = extend(uvarint_size(value));
-        for (; value >= 0x80; value >>= 7) *at++ = static_cast<std::byte>(value | 0x80);
-        *at = static_cast<std::byte>(value);
+        if (value >= 0x80) return long_uvarint(value);
+        *extend(1) = static_cast<std::byte>(value);
     }
     void varint(std::int32_t value) { uvarint(zigzag(value)); }
     void varlong(std::int64_t value) { uvarint(zigzag(value)); }
@@ -143,10 +142,21 @@ private:
         store_big_endian(extend(sizeof value), value);
     }
 
+    void long_uvarint(std::uint64_t value) {
+        std::byte* at = extend(uvarint_size(value));
+        for (; value >= 0x80; value >>= 7) *at++ = static_cast<std::byte>(value | 0x80);
+        *at = static_cast<std::byte>(value);
+    }
+
     /// Appends `size` bytes to write into.
     std::byte* extend(std::size_t size) {
-        if (bytes_.size() - size_ < size) bytes_.resize(std::max(2 * bytes_.size(), size_ + size));
+        if (bytes_.size() - size_ < size) grow(size);
         return bytes_.data() + std::exchange(size_, size_ + size);
+    }
+
+    /// Not inlined, so that extend() is small enough to be.
+    [[gnu::noinline]] void grow(std::size_t size) {
+        bytes_.resize(std::max(2 * bytes_.size(), size_ + size));
     }
 
     std::vector<std::byte> bytes_;

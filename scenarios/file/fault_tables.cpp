@@ -286,6 +286,8 @@ const std::vector<Field<FaultTable>>& fields() {
                                                   "true for a fault of [[random_faults]], which is "
                                                   "allowed to affect nothing; default: false",
                                                   Presence::kOptional, In::kPlans));
+        made.push_back(field<&F::optional, FlagForm>(
+            "optional", "true: a note, and no error, if it has no effect; default: false"));
         made.push_back(field<&F::note, TextForm>("note", "a comment that the report shows"));
         return made;
     }();
@@ -338,6 +340,7 @@ std::optional<FaultPlan> FaultForm::read(Reading& reading, const Value& value) {
                     .begins = AtTime{table->at.value_or(sim::Duration::zero())},
                     .lasts = table->lasts,
                     .drawn = table->drawn.value_or(false),
+                    .optional = table->optional.value_or(false),
                     .note = std::move(table->note),
                     .line = value.place.line};
     if (table->when) {
@@ -352,6 +355,7 @@ std::optional<FaultPlan> FaultForm::read(Reading& reading, const Value& value) {
 Value FaultForm::write(const FaultPlan& fault) {
     FaultTable table{.action = fault.action, .lasts = fault.lasts, .note = fault.note};
     if (fault.drawn) table.drawn = true;
+    if (fault.optional) table.optional = true;
     if (const auto* at = std::get_if<AtTime>(&fault.begins)) {
         table.at = at->at;
     } else {

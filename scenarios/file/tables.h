@@ -78,6 +78,7 @@ struct FaultTable {
     std::optional<FaultAction> action = std::nullopt;
     std::optional<sim::Duration> lasts = std::nullopt;
     std::optional<bool> drawn = std::nullopt;  // Only in plans.
+    std::optional<bool> optional = std::nullopt;
     std::string note = {};
 };
 struct FaultForm {

@@ -7,7 +7,7 @@ Plan without_fault(const Plan& plan, std::size_t fault) {
     FaultPlan& left_out = without.faults[fault];
     // Faults that are due after the faults phase never begin.
     left_out.begins = AtTime{plan.phases.faults + sim::Duration::seconds(1)};
-    left_out.drawn = true;  // Then that is no error of the plan.
+    left_out.optional = true;
     return without;
 }
 

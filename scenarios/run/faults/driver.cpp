@@ -21,6 +21,10 @@ constexpr sim::Duration kRetry = 10_ms;
 /// Pause after which an operator repeats a failed request.
 constexpr sim::Duration kAskAgainAfter = 500_ms;
 
+bool may_be_idle(const FaultPlan& plan) {
+    return plan.drawn || plan.optional;
+}
+
 bool needs_answers(const FaultPlan& plan) {
     const auto* message = std::get_if<fault::Message>(&plan.action);
     return message && message->side == fault::Message::Side::kResponse;
@@ -255,7 +259,7 @@ std::optional<std::string> FaultDriver::why_idle(const Course& course) {
 std::vector<RunError> FaultDriver::errors() const {
     std::vector<RunError> errors;
     for (const Course& course : courses_) {
-        const auto why = course.plan->drawn ? std::nullopt : why_idle(course);
+        const auto why = may_be_idle(*course.plan) ? std::nullopt : why_idle(course);
         if (!why) continue;
         errors.push_back({.what = fmt::format("fault {} ({}) never fired: {}", course.number + 1,
                                               name_of(course.plan->action), *why),
@@ -268,10 +272,11 @@ std::vector<RunError> FaultDriver::errors() const {
 std::vector<std::string> FaultDriver::idle() const {
     std::vector<std::string> idle;
     for (const Course& course : courses_) {
-        const auto why = course.plan->drawn ? why_idle(course) : std::nullopt;
+        const auto why = may_be_idle(*course.plan) ? why_idle(course) : std::nullopt;
         if (!why) continue;
-        idle.push_back(fmt::format("fault {} ({}), drawn at random, {}: {}", course.number + 1,
+        idle.push_back(fmt::format("fault {} ({}), {}, {}: {}", course.number + 1,
                                    name_of(course.plan->action),
+                                   course.plan->drawn ? "drawn at random" : "optional",
                                    began(course) ? "struck nothing" : "never began", *why));
     }
     return idle;
@@ -279,7 +284,7 @@ std::vector<std::string> FaultDriver::idle() const {
 
 std::int64_t FaultDriver::begun_idle() const {
     return std::ranges::count_if(courses_, [](const Course& course) {
-        return course.plan->drawn && began(course) && why_idle(course);
+        return may_be_idle(*course.plan) && began(course) && why_idle(course);
     });
 }
 

@@ -198,6 +198,7 @@ FaultPlan fault_plan(FaultAction action) {
     const bool lasts = kind_of(fault.action).lasting == model::Lasting::kUntilEnd;
     if (lasts && flag()) fault.lasts = duration(Duration::seconds(1));
     fault.drawn = flag();
+    fault.optional = flag();
     if (flag()) fault.note = text();
     return fault;
 }

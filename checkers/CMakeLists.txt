@@ -10,6 +10,7 @@ assize_library(
   history.h
   judge.h
   loss_oracle.h
+  precursors.h
   processes.h
   properties/acked_survives.h
   properties/at_least_once.h
@@ -79,6 +80,7 @@ assize_library(
   field.cpp
   judge.cpp
   loss_oracle.cpp
+  precursors.cpp
   processes.cpp
   properties/acked_survives.cpp
   properties/at_least_once.cpp

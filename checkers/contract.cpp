@@ -108,6 +108,7 @@ void Contract::on_event(const Events& event) {
     offsets_topic_.on_event(event);
     assignments_.on_event(event);
     damaged_messages_.on_event(event);
+    if (is_healed_) on_event_after_healing(event);
     if (event.as<model::ProducerBatchSplit>() && event.emitter) {
         has_split_.emplace(trace_.name(event.emitter->process));
     }
@@ -126,6 +127,19 @@ void Contract::on_event(const Events& event) {
         const bool compacts = config->key.ends_with("cleanup.policy") &&
                               config->value.value_or("").find("compact") != std::string::npos;
         if (compacts) compacted_topics_.emplace(topic);
+    }
+}
+
+void Contract::on_event_after_healing(const Events& event) {
+    if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
+        if (failed->error != "INVALID_TIMESTAMP" || !event.emitter) return;
+        has_invalid_timestamps_.emplace(trace_.name(event.emitter->process));
+    } else if (const auto* served = event.as<model::FollowerReadServed>()) {
+        const auto partition = partition_of(event);
+        if (!partition) return;
+        std::int64_t& end =
+            served_by_followers_[std::string(trace_.name(*partition))][served->broker.value()];
+        end = std::max(end, served->end.value());
     }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -36,10 +37,11 @@ struct Clause {
 /// Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for producers.
 class Contract {
 public:
-    using Events = EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
-                              DamagedMessages::Events, StaleAssignments::Events,
-                              EventOf<model::ProducerBatchSplit, model::PhaseBegan,
-                                      model::ConfigChanged, model::ConsumersAwaited>>;
+    using Events = EventOfAll<
+        Processes::Events, DownReasons::Events, OffsetsTopic::Events, DamagedMessages::Events,
+        StaleAssignments::Events,
+        EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged,
+                model::ConsumersAwaited, model::ProducerBatchFailed, model::FollowerReadServed>>;
 
     /// Requires: all outlive this.
     Contract(const TrialSetup& setup, const sim::Trace& trace, const WhiteBox& white_box);
@@ -87,6 +89,10 @@ public:
     std::optional<std::string> excuse_for_open_transaction(std::string_view topic) const;
     /// Returns why a group may neither become stable nor catch up.
     std::optional<std::string> excuse_for_stuck_group(std::string_view group) const;
+    /// Returns why a consumer may not reach the end of a partition that the final read reached.
+    std::optional<std::string> excuse_for_stuck_reader(std::string_view partition) const;
+    /// Describes the first damaged record on the disk of a partition's leader, if there is one.
+    std::optional<std::string> damage_at_leader(std::string_view partition) const;
     /// Returns why writes with acks=all to a topic may fail for ever: too few replicas run.
     std::optional<std::string> excuse_for_refused_writes(std::string_view topic) const;
     /// Returns why a partition may have no leader although members of its ISR run. `waited` is the
@@ -114,8 +120,9 @@ public:
     const Deletion* deletion_of(std::string_view partition, std::int64_t offset) const;
 
 private:
-    std::optional<std::string> damage_at_leader(std::string_view partition) const;
+    std::optional<std::string> excuse_by_timestamps(const std::string& producer) const;
     std::optional<std::string> excuse_by_clock_jump(std::string_view group) const;
+    void on_event_after_healing(const Events& event);
     Clause of_control(std::string_view property) const;
     Clause of_transactions(std::string_view invariant, std::string_view property) const;
     Clause unless_void(std::string_view property, Clause clause) const;
@@ -135,9 +142,12 @@ private:
     DownReasons down_reasons_{trace_};
     OffsetsTopic offsets_topic_;
     StaleAssignments assignments_;
-    std::set<std::string, std::less<>> unclean_topics_;    // By dynamic settings; "" for all.
-    std::set<std::string, std::less<>> compacted_topics_;  // The same.
-    std::set<std::string, std::less<>> has_split_;         // Producers that split a batch.
+    std::set<std::string, std::less<>> unclean_topics_;          // By dynamic settings; "" for all.
+    std::set<std::string, std::less<>> compacted_topics_;        // The same.
+    std::set<std::string, std::less<>> has_split_;               // Producers that split a batch.
+    std::set<std::string, std::less<>> has_invalid_timestamps_;  // Producers, after healing.
+    /// The ends of the records that followers served after healing, by partition and broker.
+    std::map<std::string, std::map<std::int32_t, std::int64_t>, std::less<>> served_by_followers_;
     bool is_healed_ = false;
     std::optional<sim::EventId> final_check_began_;
     sim::Instant phase_began_ = sim::Instant::origin();

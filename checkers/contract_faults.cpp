@@ -161,7 +161,41 @@ std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view gro
     for (const std::string& partition : setup_.partitions_of(pipeline->output)) {
         if (auto why = damage_at_leader(partition)) return why;
     }
+    for (const std::string& worker : pipeline->workers) {
+        if (auto why = excuse_by_timestamps(worker)) return why;
+    }
     return excuse_for_open_transaction(pipeline->output);
+}
+
+/// Healing does not set clocks back. Source: KIP-937; KIP-1030 for the limit.
+std::optional<std::string> Contract::excuse_by_timestamps(const std::string& producer) const {
+    constexpr sim::Duration kTimestampAfterMax = sim::Duration::seconds(3600);
+    if (!has_invalid_timestamps_.contains(producer)) return std::nullopt;
+    const sim::Duration own = processes_.find(producer).clock_jumps;
+    const bool is_far_off = std::ranges::any_of(setup_.nodes, [&](const NodeSetup& node) {
+        return node.is_broker && own + processes_.find(node.name).clock_jumps >= kTimestampAfterMax;
+    });
+    if (!is_far_off) return std::nullopt;
+    return fmt::format(
+        "a clock jumped, and the records of {} are further ahead of the leader's time than "
+        "message.timestamp.after.max.ms",
+        producer);
+}
+
+/// A consumer keeps its preferred read replica after a checksum error, and the leader names the
+/// same one again. Source: Kafka, CompletedFetch.fetchRecords; KIP-392.
+std::optional<std::string> Contract::excuse_for_stuck_reader(std::string_view partition) const {
+    const auto served = served_by_followers_.find(partition);
+    if (served == served_by_followers_.end()) return std::nullopt;
+    for (const auto& [broker, end] : served->second) {
+        const auto damaged = losses_.damaged_at(partition, broker);
+        if (!damaged || *damaged >= end) continue;
+        return fmt::format(
+            "the record at {}@{} is damaged on the disk of {}, from which consumers of its rack "
+            "read",
+            partition, *damaged, setup_.node_name(broker));
+    }
+    return std::nullopt;
 }
 
 /// A coordinator stores the time of an assignment by its wall clock, and computes the next one only
@@ -202,8 +236,7 @@ std::optional<std::string> Contract::excuse_for_endless_reassignment(
     if (!state || !state->adds_removed_replica) return std::nullopt;
     return fmt::format(
         "a reassignment of {} replaced another one, and removes a replica that the other one "
-        "added: "
-        "Kafka does not end it until it is cancelled",
+        "added: Kafka does not end it until it is cancelled",
         partition);
 }
 
@@ -217,10 +250,12 @@ std::optional<std::string> Contract::excuse_for_lagging_replicas(std::string_vie
 }
 
 std::optional<std::string> Contract::damage_at_leader(std::string_view partition) const {
-    const auto damaged = losses_.damaged_at_leader(partition);
+    const LossOracle::InForce* state = losses_.in_force(partition);
+    if (!state || !state->leader) return std::nullopt;
+    const auto damaged = losses_.damaged_at(partition, *state->leader);
     if (!damaged) return std::nullopt;
-    const std::string leader = setup_.node_name(*losses_.in_force(partition)->leader);
-    return fmt::format("the record at {}@{} is damaged on the disk of its leader {}", partition,
+    const std::string leader = setup_.node_name(*state->leader);
+    return fmt::format("the record at {}@{} is damaged on the disk of its leader, {}", partition,
                        *damaged, leader);
 }
 

@@ -63,13 +63,14 @@ void Judge::add_checkers() {
     router_.add(clock_);
     router_.add(retention_);
     router_.add(contract_);
+    router_.add(precursors_);
     router_.add(ledger_);
     router_.add(accountant_);
     add(std::make_unique<AckedSurvives>(trace_, ledger_));
     add(std::make_unique<ProducerSequence>(trace_, white_box_));
     add(std::make_unique<ClusterRecovers>(trace_));
     add(std::make_unique<SendsEnd>(trace_, setup_, clock_));
-    add(std::make_unique<TransactionsClose>(trace_, ledger_, clock_));
+    add(std::make_unique<TransactionsClose>(white_box_.transactions(), ledger_, clock_));
     add(std::make_unique<ConsumersCatchUp>(trace_, ledger_, groups_));
     add(std::make_unique<GroupStabilises>(trace_, setup_, clock_));
     add(std::make_unique<SingleOwner>(trace_, white_box_));
@@ -107,6 +108,7 @@ bool Judge::is_pending() const {
 Verdict Judge::finish(const std::vector<Expectation>& expectations) {
     std::vector<PropertyVerdict> properties;
     for (const auto& checker : checkers_) properties.push_back(checker->finish(contract_));
+    for (PropertyVerdict& property : properties) precursors_.add_to(property);
     Verdict verdict = sum_up(std::move(properties), expectations);
     verdict.groups = groups_.accounts(contract_);
     verdict.pipelines = accounts_of_pipelines(groups_, ledger_, contract_);

@@ -11,6 +11,7 @@
 #include "checkers/contract.h"
 #include "checkers/groups/delivery.h"
 #include "checkers/ledger/ledger.h"
+#include "checkers/precursors.h"
 #include "checkers/properties/white_box_property.h"
 #include "checkers/property.h"
 #include "checkers/retention_settings.h"
@@ -68,6 +69,7 @@ private:
     RetentionSettings retention_;
     WhiteBox white_box_;
     Contract contract_;
+    Precursors precursors_{trace_, contract_.processes()};
     ledger::Ledger ledger_;
     GroupDelivery groups_{ledger_};
     Accountant accountant_{trace_, ledger_, groups_, clock_};

@@ -230,13 +230,15 @@ std::int64_t LossOracle::committed_end(const PartitionShadow& partition) {
 /// O2. A loss stays allowed until the next replica leads, whatever happens to the logs until then.
 /// If a broker from outside was elected, its own damage allows nothing: E is what it was before.
 void LossOracle::note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost) {
-    if (ghost.all_lost || ghost.is_led_from_outside) return;
+    if (ghost.is_led_from_outside) return;
     Taints all;
     for (const std::int32_t broker : all_eligible_in(ghost)) {
         if (!is_tainted(partition, broker)) return;
         all.emplace(broker, ghost.tainted.at(broker));
     }
-    ghost.all_lost = std::move(all);
+    // An ISR change that was under way can add a member later.
+    if (!ghost.all_lost) ghost.all_lost.emplace();
+    ghost.all_lost->merge(all);
 }
 
 bool LossOracle::is_loss_legal(const PartitionShadow& partition) {
@@ -253,10 +255,10 @@ std::optional<std::int64_t> LossOracle::may_be_gone_from(std::string_view partit
     return from;
 }
 
-std::optional<std::int64_t> LossOracle::damaged_at_leader(std::string_view partition) const {
+std::optional<std::int64_t> LossOracle::damaged_at(std::string_view partition,
+                                                   std::int32_t broker) const {
     const Ghost* ghost = latest_ghost(partition);
-    if (!ghost || !ghost->in_force->leader) return std::nullopt;
-    return damage_.damaged_at(*ghost->partition, *ghost->in_force->leader);
+    return ghost ? damage_.damaged_at(*ghost->partition, broker) : std::nullopt;
 }
 
 /// Returns the offset at which the new leader's log and that of the leader before it part. Until it

@@ -140,8 +140,8 @@ public:
     /// Returns the offset from which on records of "orders-0" may be gone although no leader lacks
     /// them yet: faults hit all members of ISR and ELR, and no replica has led since.
     std::optional<std::int64_t> may_be_gone_from(std::string_view partition) const;
-    /// Returns the offset of the first damaged record on the disk of the partition's leader.
-    std::optional<std::int64_t> damaged_at_leader(std::string_view partition) const;
+    /// Returns the offset of the first damaged record on the disk of a replica.
+    std::optional<std::int64_t> damaged_at(std::string_view partition, std::int32_t broker) const;
     /// In order of time.
     const std::vector<Loss>& losses() const { return losses_; }
 

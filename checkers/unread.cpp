@@ -60,10 +60,7 @@ std::string why_unread(std::string_view partition, const Contract& contract) {
     if (!has_quorum(contract)) return "most of the controllers are down";
     if (!state) return fmt::format("{} could not be read to its end in time", partition);
     if (!state->leader) return fmt::format("{} has no leader", partition);
-    if (const auto damaged = contract.losses().damaged_at_leader(partition)) {
-        return fmt::format("the record at {}@{} is damaged on the disk of its leader, {}",
-                           partition, *damaged, contract.setup().node_name(*state->leader));
-    }
+    if (auto damage = contract.damage_at_leader(partition)) return std::move(*damage);
     if (std::ssize(state->isr) < state->min_isr) {
         return fmt::format(
             "{} has fewer in-sync replicas ({}) than min.insync.replicas={}, so that its high "

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -41,6 +42,8 @@ struct PartitionHistory {
     std::vector<std::span<const ledger::Processing>> processed = {};
     /// The same of a pipeline, if `processed` refers to it.
     std::vector<std::vector<ledger::Processing>> inputs = {};
+    /// The inputs of a pipeline with a result whose transaction has no marker yet.
+    std::set<std::int64_t> undecided = {};
     /// True if its consumers do not get the records of aborted transactions.
     bool reads_committed = false;
 

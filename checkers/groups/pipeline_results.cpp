@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checkers/ledger/provenance.h"
+#include "checkers/transactions/outcomes.h"
 
 namespace assize::checkers {
 
@@ -81,7 +82,12 @@ void take_results(PartitionHistory& history, const Ledger& ledger) {
     for (std::size_t i = 0; i < history.readings.size(); ++i) {
         const Reading& reading = *history.readings[i];
         for (const Transformation& made : reading.transformed) {
-            std::int64_t copies = committed_copies(ledger, result_of(ledger, reading, made));
+            const SendRef result = result_of(ledger, reading, made);
+            std::int64_t copies = committed_copies(ledger, result);
+            if (copies == 0 && result.known() &&
+                fate_of_send(ledger, result) == TransactionFate::kOpen) {
+                history.undecided.insert(made.offset);
+            }
             for (; copies > 0; --copies) {
                 history.inputs[i].push_back(
                     {.offset = made.offset, .event = made.event, .send = made.input});

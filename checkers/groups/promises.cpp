@@ -92,8 +92,11 @@ std::optional<std::string> excuse_for_offset(const Incident& incident, const Con
 std::optional<std::string> excuse_for_higher_offset(const Incident& incident,
                                                     const Contract& contract,
                                                     const ledger::Ledger& ledger) {
-    for (const ledger::CommittedOffset& each :
-         ledger.commits().find(incident.group, incident.partition).written) {
+    const auto& commits = ledger.commits().find(incident.group, incident.partition);
+    if (incident.written && commits.is_overtaken(*incident.written, incident.request)) {
+        return std::string(kLateCommit);
+    }
+    for (const ledger::CommittedOffset& each : commits.written) {
         if (each.offset <= incident.last || each.written > incident.began) continue;
         auto excuse = contract.excuse_for_committed_offset(ledger.group_name(incident.group),
                                                            each.written_at, each.coordinator_epoch);

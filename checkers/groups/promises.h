@@ -11,6 +11,11 @@
 
 namespace assize::checkers {
 
+/// The reason why an offset may go back: Commits::OfPartition::is_overtaken().
+inline constexpr std::string_view kLateCommit =
+    "a coordinator accepts the commits of a member in the order in which they arrive, and one was "
+    "delayed";
+
 /// The groups of a run, sorted by name, but for those of pipelines.
 std::vector<std::string> groups_of(const TrialSetup& setup);
 

@@ -43,7 +43,7 @@ public:
             if (is_processed(offset, row)) return;
             const bool is_hidden = history_.reads_committed && !ledger_.is_for_committed_readers(
                                                                    history_.partition, offset, row);
-            if (is_hidden) return;
+            if (is_hidden || may_be_passed(offset, row)) return;
             const auto last = std::ranges::find_if(last_, [&](std::size_t stretch) {
                 return history_.stretches[stretch].begin <= offset;
             });
@@ -87,6 +87,12 @@ private:
         return known && known->times > 0 && (!row.send.known() || known->send == row.send);
     }
 
+    /// Returns true if no member got the record, and a fetch may have left it out.
+    bool may_be_passed(std::int64_t offset, const OffsetRow& row) const {
+        const bool was_hidden = history_.reads_committed && row.aborted_before_loss;
+        return (was_hidden || row.compacted_elsewhere) && !given_.find(offset);
+    }
+
     const Stretch* after(std::size_t stretch) const {
         return stretch + 1 < history_.stretches.size() ? &history_.stretches[stretch + 1] : nullptr;
     }
@@ -117,9 +123,9 @@ private:
                        .one = given ? given->reading : stretch.reading};
         if (given) found.processed = given->event;
         const Stretch* next = after(last);
-        if (next) {
-            explain(found, *next, given);
-        } else if (!explain_last(found, stretch, given)) {
+        if (next) explain(found, *next, given);
+        if (history_.undecided.contains(offset) ||
+            (!next && !explain_last(found, stretch, given))) {
             if (found_.behind == 0) found_.behind_from = offset;
             found_.behind += 1;
             return;

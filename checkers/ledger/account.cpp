@@ -61,6 +61,7 @@ Account::Account(std::vector<bool> compacted, const Sends& sends, const Logs& lo
         if (compacted_[partition]) settle_compacted(partition);
         settle_offsets(partition);
     }
+    settle_aborted_before_loss();
     settle_places();
 }
 
@@ -232,12 +233,21 @@ void Account::settle_compacted(std::uint32_t partition) {
     });
     std::vector<std::int64_t> replaced;
     rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
-        if (row.fate == OffsetFate::kRead || is_behind(offset)) return;
+        if (is_behind(offset)) return;
         const auto later = last.find(key_of(row));
         const bool is_replaced = later != last.end() && later->second > offset;
         if (is_replaced || is_aborted(row)) replaced.push_back(offset);
     });
-    for (const std::int64_t offset : replaced) rows.at(offset).fate = OffsetFate::kDeleted;
+    const auto& logs = logs_.partitions();
+    const std::int64_t cleaned_end = partition < logs.size() ? logs[partition].cleaned_end : 0;
+    for (const std::int64_t offset : replaced) {
+        OffsetRow& row = rows.at(offset);
+        if (row.fate == OffsetFate::kRead) {
+            row.compacted_elsewhere = offset < cleaned_end;
+        } else {
+            row.fate = OffsetFate::kDeleted;
+        }
+    }
     settle_compacted_before_loss(partition);
 }
 
@@ -262,10 +272,30 @@ void Account::settle_compacted_before_loss(std::uint32_t partition) {
             const bool may_be_gone =
                 marker == TransactionPart::kAbortMarker || replaced_keys.contains(key);
             OffsetRow& row = offsets_[partition].at(batch.base + index);
-            if (!batch.survives || !may_be_gone || row.fate != OffsetFate::kUnread) return;
+            if (!batch.survives || !may_be_gone) return;
+            if (row.fate == OffsetFate::kRead) row.compacted_elsewhere = true;
+            if (row.fate != OffsetFate::kUnread) return;
             row.fate = OffsetFate::kDeleted;
             row.compacted_before_loss = true;
         });
+    }
+}
+
+void Account::settle_aborted_before_loss() {
+    std::set<std::pair<std::uint32_t, std::int64_t>> aborted;  // Partitions and producer ids.
+    for (std::size_t number = logs_.written().size(); number-- > 0;) {
+        const WrittenBatch& batch = logs_.written()[number];
+        const std::pair key(batch.partition, batch.producer_id);
+        if (!batch.survives) {
+            const bool is_abort = batch.part == TransactionPart::kAbortMarker;
+            if (is_abort && batch.committed != kNoEvent) aborted.insert(key);
+        } else if (batch.is_marker()) {
+            aborted.erase(key);
+        } else if (aborted.contains(key)) {
+            for (std::int64_t offset = batch.base; offset < batch.end(); ++offset) {
+                offsets_[batch.partition].at(offset).aborted_before_loss = true;
+            }
+        }
     }
 }
 

@@ -44,6 +44,8 @@ struct OffsetRow {
     std::uint32_t written = kNoNumber;
     OffsetFate fate = OffsetFate::kCut;
     bool compacted_before_loss = false;  // Compaction deleted it for a batch that was lost later.
+    bool compacted_elsewhere = false;  // The final read got it, but a cleaner may have removed it.
+    bool aborted_before_loss = false;  // It had a committed abort marker, which was lost.
 };
 
 /// Where a send ends. In exactly one of these.
@@ -128,6 +130,7 @@ private:
     void enter_told();
     void settle_compacted(std::uint32_t partition);
     void settle_compacted_before_loss(std::uint32_t partition);
+    void settle_aborted_before_loss();
     void settle_offsets(std::uint32_t partition);
     void settle_places();
 

@@ -5,6 +5,22 @@
 
 namespace assize::checkers::ledger {
 
+const CommitRequest* Commits::OfPartition::request_of(const CommittedOffset& offset) const {
+    const CommitRequest* found = nullptr;
+    for (const CommitRequest& request : requests) {
+        if (request.began > offset.written) break;
+        if (request.offset == offset.offset && !request.refused()) found = &request;
+    }
+    return found;
+}
+
+bool Commits::OfPartition::is_overtaken(const CommittedOffset& offset,
+                                        const CommitRequest* other) const {
+    const CommitRequest* own = request_of(offset);
+    return own && other && own->reader == other->reader && own->life == other->life &&
+           own->began < other->began && other->began < offset.written;
+}
+
 void Commits::on(const model::OffsetCommitBegan& fact, const sim::Event& event) {
     if (!event.emitter) return;
     of(fact.group, fact.partition)

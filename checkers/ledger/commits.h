@@ -25,6 +25,11 @@ public:
     struct OfPartition {
         std::vector<CommitRequest> requests = {};   // In the order in which they began.
         std::vector<CommittedOffset> written = {};  // In the order in which they were written.
+
+        /// Returns the request that an offset was written for, or null if it is unknown.
+        const CommitRequest* request_of(const CommittedOffset& offset) const;
+        /// Returns true if the same consumer asked for this offset before the other request.
+        bool is_overtaken(const CommittedOffset& offset, const CommitRequest* other) const;
     };
 
     /// Requires: all outlive this.

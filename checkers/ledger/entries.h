@@ -69,11 +69,19 @@ struct SentBatch {
     std::uint32_t alike = kNoNumber;        // An older batch of the same partition and checksum.
     std::uint32_t retry_error = kNoNumber;  // The error of the first attempt that was retried.
     std::int32_t broker = -1;               // The receiver of the first attempt.
+    std::int32_t last_broker = -1;          // The receiver of the last one.
     std::int64_t base_offset = kNoOffset;
     sim::EventId first_sent = kNoEvent;
     sim::EventId last_sent = kNoEvent;
     sim::EventId retried = kNoEvent;  // The first time.
     sim::EventId ended = kNoEvent;    // Acknowledged, failed or split.
+};
+
+/// An attempt that failed with OUT_OF_ORDER_SEQUENCE_NUMBER, and was repeated.
+struct OutOfOrder {
+    std::uint32_t batch;  // The SentBatch.
+    std::int32_t broker;
+    sim::EventId event;
 };
 
 /// The part that a batch has in a transaction.

@@ -74,6 +74,7 @@ void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
     SentBatch& batch = batches_[known];
     batch.attempts = fact.attempt;
     batch.last_sent = event.id;
+    batch.last_broker = fact.broker.value();
     if (by_crc_.find(batches_, batch.partition, fact.crc) != kNoNumber) return;
     // The producer has raised its epoch: the same records have another checksum. A second entry
     // finds them by it; their sends keep the first one.
@@ -126,7 +127,12 @@ void Sends::on(const model::ProducerBatchAcknowledged& fact, const sim::Event& e
 
 void Sends::on(const model::ProducerBatchRetried& fact, const sim::Event& event) {
     SentBatch* batch = batch_of(event, fact.batch);
-    if (!batch || batch->retried != kNoEvent) return;
+    if (!batch) return;
+    if (fact.error == "OUT_OF_ORDER_SEQUENCE_NUMBER") {
+        const auto number = static_cast<std::uint32_t>(batch - batches_.data());
+        out_of_order_.push_back({number, batch->last_broker, event.id});
+    }
+    if (batch->retried != kNoEvent) return;
     batch->retried = event.id;
     batch->retry_error = words_.of(fact.error);
 }

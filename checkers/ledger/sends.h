@@ -45,6 +45,7 @@ public:
     SendRef find(std::string_view value) const;
 
     const std::vector<SentBatch>& batches() const { return batches_; }
+    const std::vector<OutOfOrder>& out_of_order() const { return out_of_order_; }
     /// Calls visit(index in the batch, number of the send).
     template <class Visit>
     void for_each_send_in(const SentBatch& batch, Visit visit) const {
@@ -85,6 +86,7 @@ private:
     std::vector<Producer> producers_;
     std::vector<SentBatch> batches_;
     std::vector<SendRun> runs_;
+    std::vector<OutOfOrder> out_of_order_;
     CrcIndex by_crc_;
 };
 

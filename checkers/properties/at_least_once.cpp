@@ -106,7 +106,7 @@ private:
         Clause clause = missing.place ? clause_for_place(contract_, property_, ledger_,
                                                          missing.send, *missing.place)
                                       : clause_for(contract_, property_, ledger_, missing.send);
-        found_.cases.add(clause, missing);
+        found_.cases.add(unless_renumbered(std::move(clause), ledger_, missing.send), missing);
     }
 
     /// Checks that a running consumer got all records that the final read found, from its first
@@ -150,8 +150,9 @@ private:
         rows.for_each_in(begin, end, [&](std::int64_t offset, const OffsetRow& row) {
             if (row.fate != OffsetFate::kRead || !ledger_.sends().at(row.send).ok()) return;
             const bool is_hidden =
-                hides_aborted && !ledger_.is_for_committed_readers(reading.partition, offset, row);
-            if (!is_hidden) visit(offset, row);
+                hides_aborted && (row.aborted_before_loss || !ledger_.is_for_committed_readers(
+                                                                 reading.partition, offset, row));
+            if (!is_hidden && !row.compacted_elsewhere) visit(offset, row);
         });
     }
 

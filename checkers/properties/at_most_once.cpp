@@ -129,12 +129,36 @@ private:
             first->producer_epoch != again->producer_epoch) {
             const bool has_reason = has_failed_send(duplicate, again->written) ||
                                     has_lost_records(again->written) ||
-                                    was_loaded(*first, *again) || took_any_sequence(*first);
+                                    was_loaded(*first, *again) || took_any_sequence(*first) ||
+                                    was_refused_by_old_leader(*first, *again);
             if (!has_reason) return std::nullopt;
             return "the producer had to raise its epoch, and a log knows duplicates only within "
                    "one epoch (KIP-360)";
         }
         return std::nullopt;
+    }
+
+    /// Returns true if the producer went back to a leader that was replaced without knowing it.
+    /// That log lacks its last batches. A producer accepts an older leader epoch after a
+    /// rebootstrap.
+    /// Source: Kafka, Metadata.updateLatestMetadata; KIP-899.
+    bool was_refused_by_old_leader(const ledger::WrittenBatch& first,
+                                   const ledger::WrittenBatch& again) const {
+        if (first.sent == kNoNumber) return false;
+        const auto& sent = ledger_.sends().batches();
+        const auto& elections = ledger_.logs().partitions()[first.partition].elections;
+        return std::ranges::any_of(
+            ledger_.sends().out_of_order(), [&](const ledger::OutOfOrder& each) {
+                const bool is_meanwhile = first.written < each.event && each.event < again.written;
+                const bool is_same = sent[each.batch].producer == sent[first.sent].producer &&
+                                     sent[each.batch].partition == sent[first.sent].partition;
+                return is_meanwhile && is_same &&
+                       std::ranges::none_of(elections, [&](const auto& election) {
+                           return election.leader == each.broker &&
+                                  election.leader_epoch >= first.leader_epoch &&
+                                  election.event < each.event;
+                       });
+            });
     }
 
     /// Returns true if the log did not know the producer when it took this batch or one before: it

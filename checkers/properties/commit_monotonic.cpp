@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/groups/promises.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/white_box_property.h"
 #include "checkers/properties/witness.h"
@@ -51,21 +52,11 @@ private:
             // Commits of a replaced coordinator are in no log.
             if (before && each.coordinator_epoch < before->coordinator_epoch) continue;
             if (before && each.offset < before->offset && before->removed == kNoEvent) {
-                const Regress found{group, partition, before, &each, request_of(commits, each)};
+                const Regress found{group, partition, before, &each, commits.request_of(each)};
                 judge(found, commits);
             }
             before = &each;
         }
-    }
-
-    static const CommitRequest* request_of(const ledger::Commits::OfPartition& commits,
-                                           const CommittedOffset& written) {
-        const CommitRequest* found = nullptr;
-        for (const CommitRequest& request : commits.requests) {
-            if (request.began > written.written) break;
-            if (request.offset == written.offset && !request.refused()) found = &request;
-        }
-        return found;
     }
 
     void judge(const Regress& found, const ledger::Commits::OfPartition& commits) {
@@ -79,15 +70,8 @@ private:
         const std::string& group = ledger_.group_name(found.group);
         Clause clause{.promise = Promise::kPromised,
                       .reason = "members commit offsets in the order in which they read"};
-        const CommitRequest* former = request_of(commits, *found.before);
-        const bool is_late = found.request && former && found.request->reader == former->reader &&
-                             found.request->life == former->life &&
-                             found.request->began < former->began;
-        if (is_late) {
-            clause = {.promise = Promise::kNone,
-                      .reason =
-                          "a coordinator accepts the commits of a member in the order in "
-                          "which they arrive, and one was delayed"};
+        if (commits.is_overtaken(*found.after, commits.request_of(*found.before))) {
+            clause = {.promise = Promise::kNone, .reason = std::string(kLateCommit)};
         } else if (auto excuse = contract_.excuse_for_committed_offset(
                        group, found.before->written_at, found.before->coordinator_epoch)) {
             clause = {.promise = Promise::kNone, .reason = std::move(*excuse)};

@@ -20,13 +20,19 @@ bool is_member(std::string_view consumer, const Contract& contract) {
     return setup && setup->membership;
 }
 
-/// Returns why the groups may be behind, if each has a reason.
-std::optional<std::string> excuse_for_all(const std::vector<const GroupDelivery::Part*>& behind,
+/// Returns why consumers and groups may be behind, if each has a reason.
+std::optional<std::string> excuse_for_all(const auto& consumers,
+                                          const std::vector<const GroupDelivery::Part*>& groups,
                                           const Contract& contract) {
     std::optional<std::string> excuse;
-    for (const GroupDelivery::Part* part : behind) {
+    for (const GroupDelivery::Part* part : groups) {
         excuse = contract.excuse_for_stuck_group(part->group);
-        if (!excuse) break;
+        if (!excuse) excuse = contract.excuse_for_stuck_reader(part->partition);
+        if (!excuse) return std::nullopt;
+    }
+    for (const auto& [key, position] : consumers) {
+        excuse = contract.excuse_for_stuck_reader(key->second);
+        if (!excuse) return std::nullopt;
     }
     return excuse;
 }
@@ -146,7 +152,7 @@ PropertyVerdict ConsumersCatchUp::finish(const Contract& contract) {
         verdict.reason = "the cluster did not recover: " + not_whole_;
     } else if (is_behind && waited_until_) {
         verdict.status = Status::kViolated;
-        if (auto excuse = behind.empty() ? excuse_for_all(groups, contract) : std::nullopt) {
+        if (auto excuse = excuse_for_all(behind, groups, contract)) {
             verdict.promise = Promise::kNone;
             verdict.reason = std::move(*excuse);
         }

@@ -74,6 +74,24 @@ Clause clause_for_offset(const Contract& contract, std::string_view property, co
     return contract.of(property);
 }
 
+Clause unless_renumbered(Clause clause, const Ledger& ledger, SendRef ref) {
+    if (clause.promise == Promise::kNone || !ref.known()) return clause;
+    const auto& sends = ledger.sends().of(ref.producer);
+    const ledger::Send& send = sends[ref.number];
+    if (send.transaction == ledger::kNoNumber) return clause;
+    for (std::uint32_t i = ref.number; i-- > 0 && sends[i].transaction == send.transaction;) {
+        const ledger::Send& before = sends[i];
+        const bool has_failed = before.partition == send.partition &&
+                                before.error != ledger::kNoNumber && before.ended < send.ended;
+        if (!has_failed || ledger.word(before.error) != "OUT_OF_ORDER_SEQUENCE_NUMBER") continue;
+        return {.promise = Promise::kNone,
+                .reason =
+                    "an earlier batch of its transaction had failed, and it took over its sequence "
+                    "numbers: the transaction cannot be committed"};
+    }
+    return clause;
+}
+
 std::optional<std::int32_t> epoch_of(const Ledger& ledger, std::uint32_t written) {
     if (written == ledger::kNoNumber) return std::nullopt;
     return ledger.logs().written()[written].leader_epoch;

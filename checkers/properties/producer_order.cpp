@@ -122,7 +122,11 @@ private:
                         "the log had forgotten the producer after producer.id.expiration.ms, and "
                         "took the later batch with any sequence number"};
         }
-        Clause clause = clause_for(contract_, property_, ledger_, earlier);
+        // After a loss, later records get the offsets below those of lost ones.
+        const bool is_written_in_order = found.earlier_at.written < found.later_at.written;
+        Clause clause = is_written_in_order ? clause_for_place(contract_, property_, ledger_,
+                                                               earlier, found.earlier_at)
+                                            : clause_for(contract_, property_, ledger_, earlier);
         if (clause.promise == Promise::kPromised && given_up.acks == 0 &&
             used_two_connections(earlier, later)) {
             return {.promise = Promise::kNone,

@@ -32,6 +32,8 @@ void ProducerSequence::on_event(const Events& event) {
         cut(event, created->topic_id, created->broker, 0);
     } else if (const auto* restarted = event.as<model::LogRestarted>()) {
         cut(event, restarted->topic_id, restarted->broker, 0);
+    } else if (const auto* cleaned = event.as<model::LogCleaned>()) {
+        compact(*cleaned, event);
     } else if (const auto* expired = event.as<model::ProducersExpired>()) {
         const auto log = logs_.find(log_of(event, expired->topic_id, expired->broker));
         if (log == logs_.end()) return;
@@ -55,6 +57,17 @@ void ProducerSequence::cut(const sim::Event& event, std::string_view topic_id, s
     }
 }
 
+/// Compaction keeps only the last batch of a producer for certain. If the log loses that one later,
+/// it may not know the producer any more.
+void ProducerSequence::compact(const model::LogCleaned& fact, const sim::Event& event) {
+    for (auto& [producer, batches] : logs_[log_of(event, fact.topic_id, fact.broker)]) {
+        for (Batch& batch : batches) {
+            if (batch.base >= fact.end || &batch == &batches.back()) break;
+            batch.may_be_compacted = true;
+        }
+    }
+}
+
 void ProducerSequence::append(const model::BatchAppended& fact, const sim::Event& event) {
     const Log log = log_of(event, fact.topic_id, fact.broker);
     std::vector<Batch>& batches = logs_[log][*fact.producer_id];
@@ -65,7 +78,8 @@ void ProducerSequence::append(const model::BatchAppended& fact, const sim::Event
                     .event = event.id};
     batches_ += 1;
     // A follower may copy a log that has been compacted in the meantime.
-    if (!batches.empty() && fact.origin != model::AppendedBy::kReplication) {
+    if (!batches.empty() && !batches.back().may_be_compacted &&
+        fact.origin != model::AppendedBy::kReplication) {
         const Batch& before = batches.back();
         const std::int64_t next = (before.first + before.count) % kSequences;
         if (now.epoch < before.epoch) {

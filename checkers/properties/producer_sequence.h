@@ -25,9 +25,10 @@ namespace assize::checkers {
 /// has removed the state of the producer. Vacuous if no batch has a producer id.
 class ProducerSequence final : public PropertyChecker {
 public:
-    using Events = EventOf<model::BatchAppended, model::TxnMarkerAppended,
-                           model::DuplicateRecognized, model::LogTruncated, model::LogLoaded,
-                           model::LogCreated, model::LogRestarted, model::ProducersExpired>;
+    using Events =
+        EventOf<model::BatchAppended, model::TxnMarkerAppended, model::DuplicateRecognized,
+                model::LogTruncated, model::LogLoaded, model::LogCreated, model::LogRestarted,
+                model::ProducersExpired, model::LogCleaned>;
 
     /// Requires: the arguments outlive this object; `box` handles each event before it does.
     ProducerSequence(const sim::Trace& trace, const WhiteBox& box) : trace_(trace), box_(box) {}
@@ -42,11 +43,13 @@ private:
         std::int64_t first;  // The first sequence number.
         std::int64_t count;
         sim::EventId event;
+        bool may_be_compacted = false;
     };
     using Producers = std::map<std::int64_t, std::vector<Batch>>;    // By producer id.
     using Log = std::tuple<std::string, std::string, std::int32_t>;  // Partition, topic id, broker.
 
     void append(const model::BatchAppended& fact, const sim::Event& event);
+    void compact(const model::LogCleaned& fact, const sim::Event& event);
     void raise_epoch(const model::TxnMarkerAppended& fact, const sim::Event& event);
     void cut(const sim::Event& event, std::string_view topic_id, std::int32_t broker,
              std::int64_t end);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "checkers/properties/white_box_property.h"
 #include "checkers/properties/witness.h"
@@ -37,10 +38,13 @@ void SingleOwner::on(const model::PartitionAssigned& fact, const sim::Event& eve
     const std::string consumer = process_of(event);
     const std::string group(fact.group);
     const std::string partition(fact.partition);
-    groups_[group].partitions[partition].insert_or_assign(consumer,
-                                                          Owner{.member = std::string(fact.member),
-                                                                .generation = fact.generation,
-                                                                .assigned_at = event.id});
+    sim::EventId& last =
+        groups_[group].assignments.try_emplace({partition, consumer}, 0).first->second;
+    groups_[group].partitions[partition].insert_or_assign(
+        consumer, Owner{.member = std::string(fact.member),
+                        .generation = fact.generation,
+                        .assigned_at = event.id,
+                        .assigned_before = std::exchange(last, event.id)});
     check(group, partition, consumer, event.id);
 }
 
@@ -75,7 +79,8 @@ void SingleOwner::check(const std::string& group_id, const std::string& partitio
     const Owner& newest = owners.at(consumer);
     for (const auto& [other, owner] : owners) {
         if (other == consumer) continue;
-        const bool is_removed = group.removed.contains(owner.member);
+        const bool is_removed =
+            group.removed.contains(owner.member) || group.removed.contains(newest.member);
         if (is_removed || (group.is_classic && owner.generation != newest.generation)) {
             zombies_ += 1;
             continue;
@@ -102,7 +107,9 @@ PropertyVerdict SingleOwner::finish(const Contract& contract) {
         verdict.observed =
             fmt::format("{} had it since generation {}, and {} got it in generation {}", one.first,
                         one.second.generation, other.first, other.second.generation);
-        verdict.witness = {{one.second.assigned_at, one.first + " gets " + partition},
+        verdict.witness = {{one.second.assigned_before, "its earlier claim"},
+                           {other.second.assigned_before, "its earlier claim"},
+                           {one.second.assigned_at, one.first + " gets " + partition},
                            {event, "violated here"}};
         keep_few(verdict.witness);
         const std::int64_t generation = other.second.generation;

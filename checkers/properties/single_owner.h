@@ -41,12 +41,15 @@ private:
         std::string member;
         std::int32_t generation = 0;
         sim::EventId assigned_at{0};
+        sim::EventId assigned_before{0};  // The previous assignment to the same consumer.
     };
     using Owners = std::map<std::string, Owner>;  // By consumer.
     struct Group {
         bool is_classic = true;
         std::map<std::string, Owners> partitions = {};
         std::set<std::string, std::less<>> removed = {};  // Member ids.
+        /// The last assignment of a partition to a consumer.
+        std::map<std::pair<std::string, std::string>, sim::EventId> assignments = {};
     };
     struct Case {
         std::string group;

@@ -16,6 +16,7 @@ namespace {
 /// transaction.abort.timed.out.transaction.cleanup.interval.ms, and the time to write markers.
 constexpr sim::Duration kTimeToNotice = sim::Duration::seconds(10);
 constexpr sim::Duration kTimeForMarkers = sim::Duration::seconds(20);
+constexpr std::size_t kEarlierStatesKept = 8;
 
 }  // namespace
 
@@ -30,6 +31,9 @@ void TransactionsClose::on_event(const Events& event) {
 
 void TransactionsClose::on(const model::TransactionStateChanged& fact, const sim::Event& event) {
     Known& known = known_[fact.producer_id];
+    std::deque<Known>& before = before_[fact.producer_id];
+    if (!known.id.empty()) before.push_back(known);
+    if (before.size() > kEarlierStatesKept) before.pop_front();
     const bool was_under_way = known.is_under_way();
     known.id = fact.transactional_id;
     known.state = fact.to;
@@ -40,6 +44,15 @@ void TransactionsClose::on(const model::TransactionStateChanged& fact, const sim
     known.partitions.clear();
     std::istringstream words{std::string(fact.partitions)};
     for (std::string word; words >> word;) known.partitions.insert(word);
+}
+
+/// Undoes the changes of a replaced coordinator that are not in the log of its successor.
+void TransactionsClose::forget_truncated() {
+    for (const auto& [producer_id, states] : before_) {
+        const auto last =
+            std::ranges::find(states, coordinators_.last_change(producer_id), &Known::changed_at);
+        if (last != states.end()) known_.at(producer_id) = *last;
+    }
 }
 
 bool TransactionsClose::is_overdue(const Known& known) const {
@@ -65,6 +78,7 @@ std::optional<TransactionsClose::Hanging> TransactionsClose::judge(
 
 PropertyVerdict TransactionsClose::finish(const Contract& contract) {
     static_cast<void>(ledger_.account());
+    forget_truncated();
     std::optional<Hanging> first;
     std::int64_t opened = 0, open = 0, hanging = 0;
     const auto add = [&](Hanging found) {

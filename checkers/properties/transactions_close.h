@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -11,6 +12,7 @@
 #include "checkers/ledger/ledger.h"
 #include "checkers/property.h"
 #include "checkers/run_clock.h"
+#include "checkers/white_box/transaction_checker.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -27,8 +29,9 @@ public:
     using Events = EventOf<model::TransactionStateChanged, model::HealingEnded>;
 
     /// Requires: all outlive this; the ledger sees each event.
-    TransactionsClose(const sim::Trace& trace, const ledger::Ledger& ledger, const RunClock& clock)
-        : trace_(trace), ledger_(ledger), clock_(clock) {}
+    TransactionsClose(const TransactionChecker& coordinators, const ledger::Ledger& ledger,
+                      const RunClock& clock)
+        : coordinators_(coordinators), ledger_(ledger), clock_(clock) {}
 
     void on_event(const Events& event);
     PropertyVerdict finish(const Contract& contract) override;
@@ -58,15 +61,17 @@ private:
     };
 
     void on(const model::TransactionStateChanged& fact, const sim::Event& event);
+    void forget_truncated();
     bool is_overdue(const Known& known) const;
     std::optional<Hanging> judge(std::uint32_t partition,
                                  const ledger::Logs::OpenedTransaction& open) const;
     void tell(PropertyVerdict& verdict, const Hanging& hanging) const;
 
-    const sim::Trace& trace_;
+    const TransactionChecker& coordinators_;
     const ledger::Ledger& ledger_;
     const RunClock& clock_;
-    std::map<std::int64_t, Known> known_;  // By producer id.
+    std::map<std::int64_t, Known> known_;               // By producer id.
+    std::map<std::int64_t, std::deque<Known>> before_;  // Its most recent states before that.
     sim::Instant healed_ = sim::Instant::origin();
     std::string not_whole_;  // The missing parts of the cluster after healing.
 };

@@ -185,6 +185,7 @@ PropertyVerdict verdict_of(std::string_view property, const WhiteBox& box, const
         fmt::format("{} violates {}: {}", first->about, first->invariant, first->statement);
     verdict.expected = first->expected;
     verdict.observed = first->observed;
+    verdict.witness = first->causes;
     for (const sim::EventId id : first->witnesses) {
         const bool is_last = id == first->seen_at;
         verdict.witness.push_back({id, is_last ? "violated here" : "what it contradicts"});

@@ -209,6 +209,7 @@ void LogChecker::on(const LogTruncated& fact, Place place) {
     replica.end = fact.to;
     replica.log_start = fact.log_start;
     replica.high_watermark = fact.high_watermark;
+    replica.lowered_from = std::min(replica.lowered_from, fact.to);
     replica.recovery_point = fact.recovery_point;
     auto& segments = replica.segments;
     while (segments.size() > 1 && segments.back() >= fact.to) segments.pop_back();
@@ -258,7 +259,7 @@ void LogChecker::on(const LogCleaned& fact, Place place) {
     const auto is_base = [&](std::int64_t offset) {
         return segments.empty() || std::ranges::binary_search(segments, offset);
     };
-    const bool is_committed = fact.end <= replica.high_watermark;
+    const bool is_committed = fact.end <= std::max(replica.high_watermark, replica.lowered_from);
     if (!is_committed || !is_base(fact.base) || !is_base(fact.end) || fact.end <= fact.base) {
         violate("L8", place,
                 fmt::format("whole segments below {}, but for the last", replica.high_watermark),
@@ -289,6 +290,9 @@ void LogChecker::on(const LogStartMoved& fact, Place place) {
 }
 
 void LogChecker::on(const HighWatermarkMoved& fact, Place place) {
+    if (fact.reason == HighWatermarkReason::kFollower && fact.to < fact.from) {
+        place.replica.lowered_from = fact.from;
+    }
     place.replica.high_watermark = fact.to;
     // The fact about the truncation follows after this one.
     if (fact.reason != HighWatermarkReason::kTruncation) check_bounds(place);

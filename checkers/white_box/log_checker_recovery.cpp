@@ -51,6 +51,7 @@ void LogChecker::on(const LogLoaded& fact, Place place) {
     replica.end = fact.log_end;
     replica.move_log_start(fact.log_start);
     replica.high_watermark = fact.high_watermark;
+    replica.lowered_from = 0;
     replica.recovery_point = std::min(fact.recovery_point, fact.log_end);
     replica.segments.clear();
     replica.epoch_starts.clear();

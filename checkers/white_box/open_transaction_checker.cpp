@@ -76,7 +76,9 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& p
                             .expected = fmt::format("a transaction of producer id {} (epoch {}) "
                                                     "that includes the partition",
                                                     *fact.producer_id, epoch),
-                            .observed = *wrong});
+                            .observed = *wrong,
+                            .causes = {{coordinators_.last_change(*fact.producer_id),
+                                        "from here on the leader has to refuse the batch"}}});
 }
 
 void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlace& place) {

@@ -50,12 +50,14 @@ ReplicationChecker::Replica& ReplicationChecker::replica_of(const Place& place) 
 
 void ReplicationChecker::violate(std::string_view invariant, const Place& place,
                                  std::string expected, std::string observed,
-                                 std::vector<sim::EventId> witnesses) {
+                                 std::vector<sim::EventId> witnesses,
+                                 std::vector<WitnessStep> causes) {
     violations_.add(invariant,
                     {.about = fmt::format("{} at {}", place.partition.label, place.broker),
                      .expected = std::move(expected),
                      .observed = std::move(observed),
-                     .witnesses = std::move(witnesses)});
+                     .witnesses = std::move(witnesses),
+                     .causes = std::move(causes)});
 }
 
 void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::InForce state) {
@@ -229,14 +231,16 @@ void ReplicationChecker::check_covered(const Place& place, const Replica& leader
         if (!shadow || !shadow->exists) return;
         const auto missing = place.partition.removed.first_missing(
             runs, shadow->runs, std::max(from, shadow->log_start), to);
-        if (!missing) return;
+        if (!missing || was_struck_since_fetch(place, leader, broker)) return;
         const bool is_short = shadow->end <= *missing;
         violate(is_short ? "R10" : "R7", place,
                 fmt::format("offset {} on {}, which is in the ISR", *missing, broker),
                 is_short ? fmt::format("a high watermark of {}, though its log ends at {}", to,
                                        shadow->end)
                          : fmt::format("a high watermark of {}, though it has another record", to),
-                {shadow->appended_at, shadow->lost_at});
+                {shadow->appended_at, shadow->lost_at},
+                is_short ? std::vector<WitnessStep>()
+                         : causes_of_divergence(place, leader, broker, *missing));
     };
     std::ranges::for_each(leader.maximal, check);
     const LossOracle::InForce* in_force = losses_.in_force(place.partition);
@@ -244,6 +248,33 @@ void ReplicationChecker::check_covered(const Place& place, const Replica& leader
     for (const std::int32_t broker : in_force->isr) {
         if (!leader.maximal.contains(broker)) check(broker);
     }
+}
+
+/// A leader that is cut off from the controller counts records that a follower has lost since.
+bool ReplicationChecker::was_struck_since_fetch(const Place& place, const Replica& leader,
+                                                std::int32_t follower) const {
+    const auto fetch = leader.fetches.find(follower);
+    if (fetch == leader.fetches.end()) return false;
+    const std::uint64_t sent_after =
+        fetch->second.is_of_earlier_life ? leader.since : fetch->second.event.value();
+    return damage_.struck_at(place.partition, follower) > sent_after;
+}
+
+std::vector<WitnessStep> ReplicationChecker::causes_of_divergence(const Place& place,
+                                                                  const Replica& leader,
+                                                                  std::int32_t follower,
+                                                                  std::int64_t offset) {
+    std::vector<WitnessStep> causes;
+    const auto epoch = place.partition.replicas.at(place.broker).runs.epoch_at(offset);
+    const auto written = place.partition.epochs.find(epoch.value_or(-1));
+    if (written != place.partition.epochs.end()) {
+        const BatchMark* batch = written->second.find_around(offset);
+        if (batch) causes.push_back({batch->written_at, "the record of the leader"});
+    }
+    if (const auto fetch = leader.fetches.find(follower); fetch != leader.fetches.end()) {
+        causes.push_back({fetch->second.event, "the logs differ, but nothing is truncated"});
+    }
+    return causes;
 }
 
 void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
@@ -267,6 +298,11 @@ void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
     // A retry of records that were committed before is answered at once, whoever leads now.
     const auto uncommitted = runs.first_missing_in(losses_.committed(place.partition), begin, end);
     if (!uncommitted) return;
+    const auto takes_them = [&](const Loss& loss) {
+        return loss.is_legal() && loss.takes(place.partition.label, *uncommitted, replica.epoch) &&
+               end <= loss.end;
+    };
+    if (std::ranges::any_of(losses_.losses(), takes_them)) return;
     const ReplicaShadow* latest = place.partition.find(ghost.latest_leader);
     if (!latest || !latest->exists || losses_.is_tainted(place.partition, ghost.latest_leader)) {
         return;
@@ -293,8 +329,21 @@ void ReplicationChecker::on(const ProduceFailed& fact, Place place) {
 
 // --- In-sync replicas ----------------------------------------------------------------------
 
+/// Returns true if the fetch has the broker epoch of a registration after the event.
+bool ReplicationChecker::is_sent_after(const FollowerStateUpdated& fact,
+                                       std::uint64_t event) const {
+    const auto registered = registered_as_.find(fact.follower.value());
+    return fact.broker_epoch && registered != registered_as_.end() &&
+           registered->second == fact.broker_epoch->value() &&
+           registered_at_.at(registered->first) > event;
+}
+
 void ReplicationChecker::on(const FollowerStateUpdated& fact, Place place) {
     const std::int32_t follower = fact.follower.value();
+    const std::uint64_t died_at = lives_.node(follower).died_at;
+    replica_of(place).fetches[follower] = {
+        .event = violations_.event(),
+        .is_of_earlier_life = died_at > 0 && !is_sent_after(fact, died_at)};
     const ReplicaShadow* shadow = place.partition.find(follower);
     const Place there{place.partition, place.ghost, follower};
     const Replica& replica = replica_of(there);
@@ -303,13 +352,7 @@ void ReplicationChecker::on(const FollowerStateUpdated& fact, Place place) {
     if (replica.role != Role::kFollower || replica.epoch != fact.leader_epoch.value()) return;
     // The leader may still count records that the follower has lost in a fault.
     const std::uint64_t struck = damage_.struck_at(place.partition, follower);
-    if (struck > 0) {
-        const auto registered = registered_as_.find(follower);
-        const bool is_of_this_life = fact.broker_epoch && registered != registered_as_.end() &&
-                                     registered->second == fact.broker_epoch->value() &&
-                                     registered_at_[follower] > struck;
-        if (!is_of_this_life) return;
-    }
+    if (struck > 0 && !is_sent_after(fact, struck)) return;
     if (shadow->end < fact.end_offset.value()) {
         violate("R5", place,
                 fmt::format("{} to have all below {}", follower, fact.end_offset.value()),

@@ -46,6 +46,11 @@ public:
 private:
     using Brokers = std::set<std::int32_t>;
     enum class Role : std::uint8_t { kNone, kLeader, kFollower };
+    /// The last fetch of a follower that its leader counted.
+    struct CountedFetch {
+        sim::EventId event{0};
+        bool is_of_earlier_life = false;
+    };
     struct Replica {
         Role role = Role::kNone;
         std::uint64_t since = 0;  // Event id.
@@ -56,6 +61,7 @@ private:
         std::int32_t min_isr = 0;
         std::int64_t high_watermark = 0;
         std::uint64_t proposed_at = 0;
+        std::map<std::int32_t, CountedFetch> fetches = {};  // By follower.
         // As a follower.
         std::optional<std::int32_t> fetches_from;
         std::uint64_t fetches_since = 0;
@@ -106,11 +112,18 @@ private:
     void check_new_leader(const Place& place, std::int32_t epoch);
     void check_covered(const Place& place, const Replica& leader, std::int64_t from,
                        std::int64_t to);
+    bool was_struck_since_fetch(const Place& place, const Replica& leader,
+                                std::int32_t follower) const;
+    bool is_sent_after(const model::FollowerStateUpdated& fact, std::uint64_t event) const;
+    static std::vector<WitnessStep> causes_of_divergence(const Place& place, const Replica& leader,
+                                                         std::int32_t follower,
+                                                         std::int64_t offset);
     void check_maximal(const Place& place, const Replica& leader);
     void check_dropped(const Place& place, std::int64_t from, std::int64_t to);
     void check_joined(const Place& place, const Replica& leader, const Brokers& isr);
     void violate(std::string_view invariant, const Place& place, std::string expected,
-                 std::string observed, std::vector<sim::EventId> witnesses = {});
+                 std::string observed, std::vector<sim::EventId> witnesses = {},
+                 std::vector<WitnessStep> causes = {});
 
     Shadows& shadows_;
     const Lives& lives_;

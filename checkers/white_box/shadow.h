@@ -54,6 +54,8 @@ struct ReplicaShadow {
     std::int64_t log_start = 0;
     std::int64_t end = 0;
     std::int64_t high_watermark = 0;
+    /// The high watermark before a new leader lowered it. A cleaner may have begun meanwhile.
+    std::int64_t lowered_from = 0;
     std::int64_t recovery_point = 0;
     std::vector<Gap> gaps;  // By their begins.
     /// The log before a truncation that is not durable yet: a restart may restore its records. Even

@@ -265,12 +265,23 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
 
 // --- Queries.
 
-std::optional<std::string> TransactionChecker::why_not_open(std::int64_t producer_id,
-                                                            std::string_view partition) const {
+const TransactionChecker::Step* TransactionChecker::last_step(std::int64_t producer_id) const {
     const auto id = ids_.find(producer_id);
     const auto known = id == ids_.end() ? known_.end() : known_.find(id->second);
-    if (known == known_.end() || known->second.steps.present.empty()) return std::nullopt;
-    const Step& last = known->second.steps.present.back();
+    if (known == known_.end() || known->second.steps.present.empty()) return nullptr;
+    return &known->second.steps.present.back();
+}
+
+sim::EventId TransactionChecker::last_change(std::int64_t producer_id) const {
+    const Step* last = last_step(producer_id);
+    return last ? last->event : sim::EventId(0);
+}
+
+std::optional<std::string> TransactionChecker::why_not_open(std::int64_t producer_id,
+                                                            std::string_view partition) const {
+    const Step* found = last_step(producer_id);
+    if (!found) return std::nullopt;
+    const Step& last = *found;
     if (last.producer_id != producer_id) return "its transactional id has another producer id";
     if (last.state != "Ongoing" && !last.is_prepared()) {
         return fmt::format("its coordinator has it as {}", last.state);

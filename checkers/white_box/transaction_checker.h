@@ -40,6 +40,8 @@ public:
     /// has it as Empty". Returns nothing if it is in one, or if no coordinator has the producer id.
     std::optional<std::string> why_not_open(std::int64_t producer_id,
                                             std::string_view partition) const;
+    /// Returns the last change of a producer's transaction that is in the log, or event 0.
+    sim::EventId last_change(std::int64_t producer_id) const;
     /// Returns true if the decision of a marker has increased the epoch of the producer.
     bool has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const;
 
@@ -82,6 +84,7 @@ private:
     void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
     void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
 
+    const Step* last_step(std::int64_t producer_id) const;
     void note_decision(const Known& known, const Step& now);
     void check_step(const Known& known, const Step& now, std::string_view from);
     void check_complete(const Known& known, const Step& decision);

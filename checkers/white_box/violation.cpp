@@ -131,7 +131,8 @@ void Violations::add(std::string_view invariant, Finding finding) {
                     .expected = std::move(finding.expected),
                     .observed = std::move(finding.observed),
                     .witnesses = std::move(finding.witnesses),
-                    .seen_at = event_});
+                    .seen_at = event_,
+                    .causes = std::move(finding.causes)});
     if (on_violation_) on_violation_(all_.back());
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/verdict.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -19,6 +20,7 @@ struct Violation {
     std::string observed;
     std::vector<sim::EventId> witnesses;  // In order; the last one shows the violation.
     sim::EventId seen_at;
+    std::vector<WitnessStep> causes = {};  // Earlier events that led to it.
 };
 
 /// Returns one line: "R6 of orders-0: <statement>: expected ..., observed ... (events 3, 17)".
@@ -47,6 +49,7 @@ public:
         std::string expected;
         std::string observed;
         std::vector<sim::EventId> witnesses = {};  // Without the current event.
+        std::vector<WitnessStep> causes = {};
     };
     void add(std::string_view invariant, Finding finding);
 

@@ -66,6 +66,7 @@ public:
     /// Returns the committed and the lost records, as of the last event.
     const LossOracle& losses() const { return losses_; }
     const KraftChecker& quorum() const { return quorum_; }
+    const TransactionChecker& transactions() const { return transactions_; }
     /// Returns the records that faults may have removed from logs, as of the last event.
     const LogDamage& damage() const { return damage_; }
     /// Sets the retention limits. Without them, brokers may delete any old records.

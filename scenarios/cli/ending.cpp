@@ -13,7 +13,11 @@ namespace {
 
 bool has_work(const Plan& plan, const RunResult& result) {
     // A plan that was shrunk may break a promise without any record.
-    if (plan.expect.empty() && result.verdict.result == checkers::Result::kViolated) return true;
+    const auto is_violated = [](const checkers::PropertyVerdict& each) {
+        return each.status == checkers::Status::kViolated &&
+               each.promise == checkers::Promise::kPromised;
+    };
+    if (std::ranges::any_of(result.verdict.properties, is_violated)) return true;
     return result.served || std::ranges::any_of(plan.producers, [](const ProducerPlan& each) {
                return !each.sends.empty();
            });

@@ -251,6 +251,8 @@ bool Run::heal() {
 /// Lets the pipelines transform all their inputs, so that the final read finds the last outputs.
 void Run::drain_pipelines() {
     drain_ = std::make_unique<Drain>(*world_, *operator_, *workload_);
+    await(longest_join(judge_.contract().setup()),
+          [&] { return drain_->is_done() || !judge_.is_pending(); });
     await(plan_.phases.healing.within, [&] { return drain_->is_done(); });
     drain_->stop();
 }

@@ -175,6 +175,8 @@ std::vector<std::unique_ptr<ProducerBatch>> ProducerBatch::split(const MakeBatch
     callbacks_.clear();
     outcome_->split_into(std::move(places));
     if (stamp_) number_parts(*stamp_, parts);
+    // A record that joined the last part would use the sequence number of the next batch.
+    for (const auto& part : parts) part->close();
     return parts;
 }
 

@@ -74,20 +74,34 @@ void each_settings(Plan& plan, const std::function<void(model::config::Settings&
     }
 }
 
+constexpr std::string_view kBrokerSessionKey = "broker.session.timeout.ms";
+
+/// Takes out the heartbeat interval if it belongs to a session timeout. With the default interval
+/// and a short session, brokers would be fenced all the time.
+model::config::Settings::node_type take_heartbeat(model::config::Settings& settings) {
+    if (!settings.contains(kBrokerSessionKey)) return {};
+    return settings.extract("broker.heartbeat.interval.ms");
+}
+
 std::size_t count_settings(const Plan& plan) {
     std::size_t count = 0;
     Plan copy = plan;
-    each_settings(copy, [&](const model::config::Settings& each) { count += each.size(); });
+    each_settings(copy, [&](model::config::Settings& each) {
+        take_heartbeat(each);
+        count += each.size();
+    });
     return count;
 }
 
 void remove_settings(Plan& plan, std::size_t begin, std::size_t end) {
     std::size_t number = 0;
     each_settings(plan, [&](model::config::Settings& settings) {
+        auto heartbeat = take_heartbeat(settings);
         std::erase_if(settings, [&](const auto&) {
             const std::size_t mine = number++;
             return mine >= begin && mine < end;
         });
+        if (settings.contains(kBrokerSessionKey)) settings.insert(std::move(heartbeat));
     });
 }
 

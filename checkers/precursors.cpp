@@ -1,0 +1,150 @@
+#include "checkers/precursors.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "checkers/properties/witness.h"
+
+namespace assize::checkers {
+
+void Precursors::on_event(const Events& event) {
+    if (!event.emitter) return;
+    if (const auto* sent = event.as<model::MessageSent>()) {
+        if (sent->error != "OFFSET_OUT_OF_RANGE") return;
+        out_of_range_.insert_or_assign(sent->peer.value(),
+                                       OutOfRange{event.emitter->process, event.id});
+        return;
+    }
+    if (const auto* changed = event.as<model::PartitionChanged>()) return on(*changed, event.id);
+    if (const auto* set = event.as<model::ConsumerPositionSet>()) {
+        return on(*set, event.emitter->process);
+    }
+    const auto name = partition_of(event);
+    if (!name) return;
+    if (by_name_.size() <= name->value()) by_name_.resize(name->value() + 1);
+    Partition*& partition = by_name_[name->value()];
+    if (!partition) partition = &find(trace_.name(*name));
+    on_role(event, *partition);
+    on_log(event, *partition);
+}
+
+Precursors::Partition& Precursors::find(std::string_view name) {
+    return partitions_[std::string(name)];
+}
+
+void Precursors::on_role(const Events& event, Partition& partition) {
+    if (const auto* fetched = event.as<model::FollowerStateUpdated>()) {
+        on(*fetched, event.id, partition);
+    } else if (const auto* proposed = event.as<model::IsrChangeProposed>()) {
+        on(*proposed, event.id, partition);
+    } else if (const auto* leader = event.as<model::BecameLeader>()) {
+        partition.replicas[leader->broker.value()].follows = false;
+    } else if (const auto* follower = event.as<model::BecameFollower>()) {
+        Replica& replica = partition.replicas[follower->broker.value()];
+        replica.process = event.emitter->process;
+        replica.leader_epoch = follower->leader_epoch.value();
+        replica.follows = true;
+        replica.has_fetched_late = false;
+    }
+}
+
+void Precursors::on_log(const Events& event, Partition& partition) {
+    const auto restart = [&](Replica& replica, std::int64_t end) {
+        if (end < std::exchange(replica.log_end, end)) replica.shortened_at = event.id;
+    };
+    if (const auto* appended = event.as<model::BatchAppended>()) {
+        Replica& replica = partition.replicas[appended->broker];
+        replica.log_end = appended->end;
+        replica.shortened_at = sim::EventId(0);
+    } else if (const auto* truncated = event.as<model::LogTruncated>()) {
+        partition.replicas[truncated->broker].log_end = truncated->to;
+    } else if (const auto* loaded = event.as<model::LogLoaded>()) {
+        restart(partition.replicas[loaded->broker], loaded->log_end);
+    } else if (const auto* created = event.as<model::LogCreated>()) {
+        restart(partition.replicas[created->broker], created->log_start);
+    }
+}
+
+void Precursors::on(const model::FollowerStateUpdated& fact, sim::EventId event,
+                    Partition& partition) {
+    Replica& follower = partition.replicas[fact.follower.value()];
+    if (!follower.follows || follower.leader_epoch >= fact.leader_epoch.value()) return;
+    if (std::exchange(follower.has_fetched_late, true)) return;
+    partition.precursors.push_back(
+        {{event, fmt::format("a fetch of epoch {} is served in epoch {}", follower.leader_epoch,
+                             fact.leader_epoch.value())}});
+}
+
+void Precursors::on(const model::IsrChangeProposed& fact, sim::EventId event,
+                    Partition& partition) {
+    if (fact.maximal.size() < fact.isr.size()) {
+        partition.precursors.push_back({{event, "uses that ISR before it is committed"}});
+    }
+    if (!fact.joining || !fact.joining_broker_epoch) return;
+    Replica& joining = partition.replicas[fact.joining->value()];
+    joining.proposed_at = event;
+    joining.proposed_as = fact.joining_broker_epoch->value();
+    joining.proposed_in = fact.partition_epoch.value();
+}
+
+void Precursors::on(const model::PartitionChanged& fact, sim::EventId event) {
+    Partition& partition = find(fmt::format("{}-{}", fact.topic, fact.partition));
+    for (std::size_t i = 0; i < fact.isr_broker_epochs.size(); ++i) {
+        const Replica& member = partition.replicas[fact.isr[i]];
+        const bool joins =
+            fact.reason == "alter_partition" && fact.partition_epoch == member.proposed_in + 1;
+        if (!joins || fact.isr_broker_epochs[i] <= member.proposed_as) continue;
+        partition.precursors.push_back(
+            {{member.proposed_at, fmt::format("for broker epoch {}", member.proposed_as)},
+             {event, fmt::format("accepted, but broker {} has restarted", fact.isr[i])}});
+    }
+    if (!fact.leader_elected || !fact.leader) return;
+    const sim::EventId shortened =
+        std::exchange(partition.replicas[*fact.leader].shortened_at, sim::EventId(0));
+    if (shortened.value() == 0) return;
+    partition.precursors.push_back(
+        {{shortened, "has lost records"}, {event, "elected with that log"}});
+}
+
+void Precursors::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {
+    if (fact.reason != model::PositionReason::kReset || !fact.position_before) return;
+    const auto answer = out_of_range_.find(processes_.find(trace_.name(consumer)).host);
+    if (answer == out_of_range_.end()) return;
+    Partition& partition = find(fact.partition);
+    for (const auto& [broker, replica] : partition.replicas) {
+        if (!replica.follows || replica.process != answer->second.sender) continue;
+        partition.precursors.push_back(
+            {{answer->second.event,
+              fmt::format("serves the fetch as a follower of epoch {}", replica.leader_epoch)}});
+    }
+}
+
+void Precursors::add_to(PropertyVerdict& verdict) const {
+    std::vector<WitnessStep>& witness = verdict.witness;
+    if (verdict.status != Status::kViolated || verdict.promise != Promise::kPromised ||
+        witness.empty()) {
+        return;
+    }
+    const auto subject = std::ranges::find_if(verdict.subjects, [&](const SubjectRange& each) {
+        return partitions_.contains(each.name);
+    });
+    if (subject == verdict.subjects.end()) return;
+
+    const auto& all = partitions_.find(subject->name)->second.precursors;
+    const auto end = std::ranges::find_if(
+        all, [&](const auto& steps) { return steps.back().event >= witness.back().event; });
+    std::vector<WitnessStep> steps;
+    for (auto each = end - std::min<std::ptrdiff_t>(2, end - all.begin()); each != end; ++each) {
+        steps.insert(steps.end(), each->begin(), each->end());
+    }
+    std::erase_if(witness, [&](const WitnessStep& step) {
+        return std::ranges::count(steps, step.event, &WitnessStep::event) > 0;
+    });
+    while (witness.size() + steps.size() > kMaxWitness) witness.erase(witness.begin());
+    witness.insert(witness.end(), steps.begin(), steps.end());
+    keep_few(witness);
+}
+
+}  // namespace assize::checkers

@@ -12,6 +12,7 @@
 #include "checkers/event_of.h"
 #include "checkers/groups/offsets_topic.h"
 #include "checkers/groups/stale_assignments.h"
+#include "checkers/groups/stale_end_offsets.h"
 #include "checkers/loss_oracle.h"
 #include "checkers/processes.h"
 #include "checkers/setup.h"
@@ -52,6 +53,8 @@ public:
     const LossOracle& losses() const { return losses_; }
     const Processes& processes() const { return processes_; }
     const DownReasons& down_reasons() const { return down_reasons_; }
+    /// Returns the part that has to get events by itself, since it needs each message.
+    StaleEndOffsets& stale_end_offsets() { return stale_ends_; }
 
     /// Returns true if an event came after the begin of the final check, which need not see its
     /// effects. Only pipelines that are stuck still write then.
@@ -89,6 +92,11 @@ public:
     std::optional<std::string> excuse_for_open_transaction(std::string_view topic) const;
     /// Returns why a group may neither become stable nor catch up.
     std::optional<std::string> excuse_for_stuck_group(std::string_view group) const;
+    /// Returns why a worker may have restored its state from only a part of the results.
+    std::optional<std::string> excuse_for_stale_state(const std::string& worker,
+                                                      const PipelineSetup& pipeline) const;
+    /// Returns why a node may fail each time that it starts.
+    std::optional<std::string> excuse_for_failing_node(const std::string& node) const;
     /// Returns why a consumer may not reach the end of a partition that the final read reached.
     std::optional<std::string> excuse_for_stuck_reader(std::string_view partition) const;
     /// Describes the first damaged record on the disk of a partition's leader, if there is one.
@@ -142,6 +150,7 @@ private:
     DownReasons down_reasons_{trace_};
     OffsetsTopic offsets_topic_;
     StaleAssignments assignments_;
+    StaleEndOffsets stale_ends_{trace_};
     std::set<std::string, std::less<>> unclean_topics_;          // By dynamic settings; "" for all.
     std::set<std::string, std::less<>> compacted_topics_;        // The same.
     std::set<std::string, std::less<>> has_split_;               // Producers that split a batch.

@@ -167,6 +167,25 @@ std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view gro
     return excuse_for_open_transaction(pipeline->output);
 }
 
+std::optional<std::string> Contract::excuse_for_stale_state(const std::string& worker,
+                                                            const PipelineSetup& pipeline) const {
+    if (!stale_ends_.has_reached(processes_.find(worker).host, pipeline.output)) {
+        return std::nullopt;
+    }
+    return fmt::format(
+        "{} restored its state up to an end offset of {} from a leader that had been replaced",
+        worker, pipeline.output);
+}
+
+/// Source: Kafka, FileQuorumStateStore.readStateFromFile.
+std::optional<std::string> Contract::excuse_for_failing_node(const std::string& node) const {
+    if (!processes_.find(node).has_lost_synced_data || !down_reasons_.has_failed_directory(node)) {
+        return std::nullopt;
+    }
+    return fmt::format(
+        "{} cannot read its files: its disk lost data that it had reported as synced", node);
+}
+
 /// Healing does not set clocks back. Source: KIP-937; KIP-1030 for the limit.
 std::optional<std::string> Contract::excuse_by_timestamps(const std::string& producer) const {
     constexpr sim::Duration kTimestampAfterMax = sim::Duration::seconds(3600);

@@ -63,6 +63,7 @@ void Judge::add_checkers() {
     router_.add(clock_);
     router_.add(retention_);
     router_.add(contract_);
+    router_.add(contract_.stale_end_offsets());
     router_.add(precursors_);
     router_.add(ledger_);
     router_.add(accountant_);

@@ -13,7 +13,8 @@ bool Processes::Process::has_connected_between(sim::EventId from, sim::EventId t
 
 void Processes::on_event(const Events& event) {
     const std::string_view name = event.name();
-    if (name == "host_lost_power" || name == "host_wiped" || name == "wall_clock_jumped") {
+    if (name == "host_lost_power" || name == "host_wiped" || name == "wall_clock_jumped" ||
+        name == "disk_fault_struck") {
         return on_host(event);
     }
     const bool has_connected = name == "connection_opened";
@@ -40,7 +41,14 @@ void Processes::on_host(const sim::Event& event) {
     const std::int64_t host = number_in(event, "host").value_or(-1);
     for (auto& [name, process] : processes_) {
         if (process.host != host) continue;
-        if (event.kind.name == "host_lost_power") process.power_losses += 1;
+        if (event.kind.name == "disk_fault_struck") {
+            const auto effect = text_in(event, "effect");
+            if (effect == "lies" || effect == "loses_pages") process.has_false_syncs = true;
+        }
+        if (event.kind.name == "host_lost_power") {
+            process.power_losses += 1;
+            process.has_lost_synced_data = process.has_false_syncs;
+        }
         if (event.kind.name == "host_wiped") process.wipes += 1;
         if (event.kind.name == "wall_clock_jumped") {
             process.clock_jumps +=

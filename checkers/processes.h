@@ -26,6 +26,8 @@ public:
         std::int64_t host = -1;
         std::int64_t power_losses = 0;  // Of its host, even while the process was down.
         std::int64_t wipes = 0;
+        bool has_false_syncs = false;       // Its disk reported syncs that had no effect ...
+        bool has_lost_synced_data = false;  // ... and lost power afterwards.
         sim::Duration clock_jumps = sim::Duration::zero();  // In total, in both directions.
         sim::EventId changed_at{0};  // The last start, end, pause or resumption.
         sim::Instant paused_since = sim::Instant::origin();

@@ -12,6 +12,7 @@ assize_sources(
   repeats.h
   skips.h
   stale_assignments.h
+  stale_end_offsets.h
   telling.h
   SOURCES
   delivery.cpp
@@ -26,4 +27,5 @@ assize_sources(
   repeats.cpp
   skips.cpp
   stale_assignments.cpp
+  stale_end_offsets.cpp
   telling.cpp)

@@ -63,7 +63,8 @@ struct PipelineCase {
     const Incident* incident;  // Null: the fold is wrong.
 };
 
-Cases<PipelineCase> find_cases(const std::vector<PipelinePart>& parts, const Contract& contract) {
+Cases<PipelineCase> find_cases(const std::vector<PipelinePart>& parts, const ledger::Ledger& ledger,
+                               const Contract& contract) {
     Cases<PipelineCase> cases;
     for (const PipelinePart& part : parts) {
         if (!part.pipeline) continue;
@@ -73,7 +74,13 @@ Cases<PipelineCase> find_cases(const std::vector<PipelinePart>& parts, const Con
     if (cases.first()) return cases;  // A wrong fold follows from them.
     for (const PipelinePart& part : parts) {
         if (!part.wrong_folds.first) continue;
-        cases.add(clause_of_pipeline(contract, *part.pipeline, part.partition), {&part, nullptr});
+        Clause clause = clause_of_pipeline(contract, *part.pipeline, part.partition);
+        const std::string& worker =
+            ledger.sends().producer_name(part.wrong_folds.first->result.producer);
+        if (auto why = contract.excuse_for_stale_state(worker, *part.pipeline)) {
+            clause = {.promise = Promise::kNone, .reason = std::move(*why)};
+        }
+        cases.add(clause, {&part, nullptr});
     }
     return cases;
 }
@@ -121,7 +128,7 @@ void judge_pipelines(PropertyVerdict& verdict, const GroupDelivery& delivery,
     for (const PipelinePart& part : parts) {
         if (part.pipeline) count_inputs(verdict, part);
     }
-    const Cases<PipelineCase> cases = find_cases(parts, contract);
+    const Cases<PipelineCase> cases = find_cases(parts, ledger, contract);
     const bool was_violated = verdict.status == Status::kViolated;
     if (!cases.first()) {
         if (was_violated || verdict.status == Status::kUndecided) return;

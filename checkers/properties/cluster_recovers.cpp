@@ -72,6 +72,7 @@ std::vector<ClusterRecovers::Unled> ClusterRecovers::unled(const Contract& contr
 
 std::optional<std::string> ClusterRecovers::directory_excuse(const Contract& contract) const {
     for (const auto& [process, path] : failed_directories_) {
+        if (auto why = contract.excuse_for_failing_node(process)) return why;
         if (!contract.processes().is_running(process)) continue;
         return fmt::format("{} goes on without its log directory {}, which failed", process, path);
     }

@@ -69,7 +69,11 @@ void LogChecker::check_recovered(const LogLoaded& fact, const Place& place) {
                 fmt::format("records up to {} that it never had", fact.log_end));
     }
     const auto lost_from = damage_.lost_from(place.partition, place.broker);
-    const std::int64_t left = std::min(lost_from.value_or(replica.end), replica.end);
+    std::int64_t left = std::min(lost_from.value_or(replica.end), replica.end);
+    // Only a controller that lost its log leaves a gap here. No metadata can be applied after it.
+    if (place.partition.label == "__cluster_metadata-0" && !replica.gaps.empty()) {
+        left = std::min(left, replica.gaps.front().begin);
+    }
     const std::int64_t end_min = replica.is_restarting ? 0 : replica.end_of_records_below(left);
     if (fact.log_end < end_min) {
         violate("L5", place, fmt::format("the records up to {}, which no fault has hit", end_min),

@@ -42,7 +42,7 @@ FaultAction draw_stop(const Target& target, Draws& draws);
 /// The kinds of episodes. Each advances the time to its end.
 namespace episodes {
 
-// Of the cluster.
+// Episodes of the cluster.
 
 /// The leadership of a partition moves several times, while its replicas miss records or metadata.
 void leadership_moves(Episode& episode, Draws& draws);
@@ -61,7 +61,7 @@ void disk_is_behind(Episode& episode, Draws& draws);
 /// which Kafka deletes offsets and old metadata.
 void absence_is_long(Episode& episode, Draws& draws);
 
-// Of clients.
+// Episodes of clients.
 
 /// Requests of a producer arrive after it has sent them again, or has given them up.
 void producer_is_late(Episode& episode, Draws& draws);

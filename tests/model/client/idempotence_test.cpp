@@ -111,6 +111,30 @@ TEST(IdempotentProducer, splits_a_batch_without_a_gap) {
     EXPECT_EQ(world.cluster.values("orders"), numbers_below(9));
 }
 
+TEST(IdempotentProducer, adds_no_record_to_the_parts_of_a_split_batch) {
+    IdempotentWorld world;
+    world.config = {.batch_size = 16'384, .linger = 5_ms};
+    world.cluster.produce_script = {{.error = wire::ErrorCode::kMessageTooLarge, .append = false},
+                                    {.delay = 2_s}};
+    Texts sent;
+    world.cluster.run_client([&](sim::Fiber& fiber) {
+        Producer producer(fiber, world.cluster.bootstrap(), world.config);
+        const auto send = [&] {
+            const std::string& value = sent.emplace_back(100, static_cast<char>('a' + sent.size()));
+            EXPECT_TRUE(producer.send(
+                fiber, {.topic = "orders", .partition = 0, .value = wire::Bytes::copy_of(value)}));
+        };
+        for (int i = 0; i < 9; ++i) send();
+        fiber.sleep(1_s);
+        send();  // The last part has room, and waits for the answer to the first.
+        producer.flush(fiber);
+        send();
+        producer.flush(fiber);
+    });
+    world.cluster.sim.run_for(400_s);
+    EXPECT_EQ(world.cluster.values("orders"), sent);
+}
+
 /// The fate of one request: rejected for now, or written with a late or lost response.
 FakeCluster::Produce fate_of(std::uint32_t number) {
     const sim::Duration delay = 1_ms * static_cast<std::int64_t>(number / 4 % 8);

@@ -418,6 +418,18 @@ TEST(FaultsThatNeverFire, AreThoseToo_ThatStruckNothing) {
               "fault 1 (message) never fired: it was active, but nothing matched it");
 }
 
+TEST(FaultsThatNeverFire, AreNotesWhenTheyAreOptional) {
+    Plan plan = small_plan();
+    plan.faults = {fault_at(1_s, fault::Message{.api = "CreateTopics"}, 1_s)};
+    plan.faults.front().optional = true;
+    const RunResult result = run(plan);
+    EXPECT_TRUE(result.errors.empty());
+    EXPECT_EQ(
+        result.notes,
+        std::vector<std::string>{
+            "fault 1 (message), optional, struck nothing: it was active, but nothing matched it"});
+}
+
 TEST(FaultsThatNeverFire, AreNoErrorsButNotesWhenTheyWereDrawnAtRandom) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Message{.api = "CreateTopics"}, 1_s),

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "checkers/event_of.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// Tracks the hosts that got an answer to ListOffsets from a leader that was replaced without
+/// knowing it. Kafka's leaders have no lease, so the end offset may be below committed records.
+/// Source: docs/kafka/rules.md#promises-after-faults.
+class StaleEndOffsets {
+public:
+    using Events = EventOf<model::BecameLeader, model::BecameFollower, model::ReplicaStopped,
+                           model::MessageSent>;
+
+    /// Requires: `trace` outlives this object.
+    explicit StaleEndOffsets(const sim::Trace& trace) : trace_(trace) {}
+
+    void on_event(const Events& event);
+
+    /// Returns true if a replaced leader of a partition of the topic has answered the host.
+    bool has_reached(std::int64_t host, const std::string& topic) const {
+        return reached_.contains({host, topic});
+    }
+
+private:
+    using Life = std::pair<std::uint32_t, std::uint32_t>;  // Process and incarnation.
+
+    const sim::Trace& trace_;
+    std::map<Life, std::map<sim::NameId, std::int32_t>> led_;  // Leader epochs by partition.
+    std::map<sim::NameId, std::int32_t> latest_epochs_;
+    std::set<std::pair<std::int64_t, std::string>> reached_;
+};
+
+}  // namespace assize::checkers

@@ -99,9 +99,12 @@ public:
     std::optional<std::string> excuse_for_failing_node(const std::string& node) const;
     /// Returns why a consumer may not reach the end of a partition that the final read reached.
     std::optional<std::string> excuse_for_stuck_reader(std::string_view partition) const;
+    /// Returns why a consumer may find no broker although the cluster has recovered.
+    std::optional<std::string> excuse_for_lost_consumer(std::string_view consumer) const;
     /// Describes the first damaged record on the disk of a partition's leader, if there is one.
     std::optional<std::string> damage_at_leader(std::string_view partition) const;
-    /// Returns why writes with acks=all to a topic may fail for ever: too few replicas run.
+    /// Returns why writes with acks=all to a topic may fail for ever: too few replicas run, or can
+    /// copy the records.
     std::optional<std::string> excuse_for_refused_writes(std::string_view topic) const;
     /// Returns why a partition may have no leader although members of its ISR run. `waited` is the
     /// time since all faults ended.

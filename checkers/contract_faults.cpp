@@ -156,6 +156,10 @@ std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view gro
         return "a static member returned without a rebalance: as the leader of its group it does "
                "not assign partitions that were added while it was away (KIP-814)";
     }
+    for (const ConsumerSetup& each : setup_.consumers) {
+        if (!each.membership || each.membership->group != group) continue;
+        if (auto why = excuse_for_lost_consumer(each.name)) return why;
+    }
     const PipelineSetup* pipeline = setup_.pipeline(group);
     if (!pipeline) return excuse_for_refused_writes("__consumer_offsets");
     for (const std::string& partition : setup_.partitions_of(pipeline->output)) {
@@ -184,6 +188,20 @@ std::optional<std::string> Contract::excuse_for_failing_node(const std::string& 
     }
     return fmt::format(
         "{} cannot read its files: its disk lost data that it had reported as synced", node);
+}
+
+/// Source: KIP-899.
+std::optional<std::string> Contract::excuse_for_lost_consumer(std::string_view consumer) const {
+    const ConsumerSetup* setup = setup_.consumer(consumer);
+    if (!setup || setup->rebootstraps) return std::nullopt;
+    for (const NodeSetup& node : setup_.nodes) {
+        if (!node.is_broker || processes_.is_running(node.name)) continue;
+        return fmt::format(
+            "with metadata.recovery.strategy=none {} asks only the brokers of its last metadata, "
+            "and {} stays down",
+            consumer, node.name);
+    }
+    return std::nullopt;
 }
 
 /// Healing does not set clocks back. Source: KIP-937; KIP-1030 for the limit.
@@ -240,6 +258,9 @@ std::optional<std::string> Contract::excuse_for_refused_writes(std::string_view 
         const auto running = std::ranges::count_if(state->replicas, [&](std::int32_t broker) {
             return processes_.is_running(setup_.node_name(broker));
         });
+        // Followers that cannot copy a record may leave and join the ISR for ever.
+        if (auto why = excuse_for_lagging_replicas(partition); why && state->min_isr > 1)
+            return why;
         if (running >= state->min_isr) continue;
         return fmt::format("{} takes no writes: {} of its replicas run, and min.insync.replicas={}",
                            partition, running, state->min_isr);

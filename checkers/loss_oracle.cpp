@@ -304,7 +304,6 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
         const std::int64_t from = std::max(log_end, all_lost->at(leader).from);
         if (from < ghost.committed_end) missing = from;
     }
-    if (!missing && !unclean) return std::nullopt;
 
     Loss loss{.partition = partition.label,
               .begin = missing.value_or(0),
@@ -313,6 +312,14 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
               .leader_epoch = leader_epoch,
               .elected_at = at,
               .excuse = Loss::Excuse::kNone};
+    if (!missing && !unclean) {
+        if (!all_lost || !all_lost->contains(leader)) return std::nullopt;
+        loss.begin = loss.end = std::max(log_end, all_lost->at(leader).from);
+        loss.excuse = Loss::Excuse::kAllLost;
+        loss.because = {all_lost->at(leader).since};
+        ghost.uncommitted_losses.push_back(std::move(loss));
+        return std::nullopt;
+    }
     ghost.committed_end = std::min(missing.value_or(ghost.committed_end), log_end);
     ghost.committed.cut_end(ghost.committed_end);
     if (!unclean) return add_loss_by_faults(std::move(loss), log_end, all_lost);
@@ -323,6 +330,19 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     loss.because = {*unclean};
     losses_.push_back(std::move(loss));
     return missing ? std::optional(losses_.back()) : std::nullopt;
+}
+
+bool LossOracle::on_late_commit(const PartitionShadow& partition, std::int64_t offset,
+                                std::int32_t leader_epoch) {
+    const auto takes_it = [&](const Loss& loss) {
+        return loss.is_legal() && loss.takes(partition.label, offset, leader_epoch);
+    };
+    if (std::ranges::any_of(losses_, takes_it)) return true;
+    const std::vector<Loss>& possible = ghost_of(partition).uncommitted_losses;
+    const auto found = std::ranges::find_if(possible, takes_it);
+    if (found == possible.end()) return false;
+    losses_.push_back(*found);
+    return true;
 }
 
 /// Splits a loss at the offset from which faults may have taken the new leader's records.

@@ -115,6 +115,10 @@ public:
     /// that it lacks, if any; those that it had to have if only a part may be gone.
     std::optional<Loss> on_new_leader(const PartitionShadow& partition, std::int32_t leader,
                                       std::int32_t leader_epoch, sim::EventId at);
+    /// Called when a replaced leader acknowledges a record because of a late fetch. Returns true if
+    /// faults have taken it from all members of E meanwhile, which is a loss from now on.
+    bool on_late_commit(const PartitionShadow& partition, std::int64_t offset,
+                        std::int32_t leader_epoch);
     /// The quorum has lost committed metadata, by a fault: elections may be based on an old ISR.
     void on_metadata_lost(sim::EventId at) { metadata_lost_ = at; }
 
@@ -167,6 +171,7 @@ private:
         bool is_led_from_outside = false;  // A broker outside of E was elected, and does not lead
                                            // yet.
         std::optional<Taints> all_lost;    // Set while O2 allows a loss by faults.
+        std::vector<Loss> uncommitted_losses;  // Allowed, but of no committed record so far.
     };
     Ghost& ghost_of(const PartitionShadow& partition);
     const Ghost* latest_ghost(std::string_view partition) const;

@@ -77,6 +77,7 @@ struct ConsumerSetup {
     bool from_earliest = true;                                 // auto.offset.reset; false: latest.
     std::optional<MembershipSetup> membership = std::nullopt;  // Unset: it uses assign().
     bool reads_committed = false;                              // isolation.level
+    bool rebootstraps = true;                                  // metadata.recovery.strategy
 
     bool operator==(const ConsumerSetup&) const = default;
 };

@@ -32,6 +32,7 @@ std::optional<std::string> excuse_for_all(const auto& consumers,
     }
     for (const auto& [key, position] : consumers) {
         excuse = contract.excuse_for_stuck_reader(key->second);
+        if (!excuse) excuse = contract.excuse_for_lost_consumer(key->first);
         if (!excuse) return std::nullopt;
     }
     return excuse;

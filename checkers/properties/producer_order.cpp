@@ -39,8 +39,14 @@ public:
             first_.clear();
             account.offsets(partition).for_each([&](std::int64_t offset, const OffsetRow& row) {
                 const bool is_aborted = ledger_.fate_of(row) == ledger::TransactionFate::kAborted;
-                if (!row.send.known() || !is_there(row) || is_aborted) return;
-                look_at(partition, offset, row.send);
+                if (!row.send.known() || is_aborted) return;
+                if (is_there(row)) return look_at(partition, offset, row.send);
+                // After a copy that was deleted unread, the next one is a duplicate.
+                const bool was_kept =
+                    row.written != kNoNumber && ledger_.logs().written()[row.written].survives;
+                if (row.fate == OffsetFate::kDeleted && was_kept) {
+                    met_[row.send.producer][row.send.number] = true;
+                }
             });
         }
         return std::move(found_);

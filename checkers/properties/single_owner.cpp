@@ -19,7 +19,11 @@ void SingleOwner::on_event(const Events& event) {
     } else if (const auto* ended = event.as<model::ConsumerRebalanceEnded>()) {
         on(*ended, event);
     } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
-        groups_[std::string(removed->group)].removed.emplace(removed->member);
+        Group& group = groups_[std::string(removed->group)];
+        group.removed.emplace(removed->member);
+        group.ever_removed.emplace(removed->member);
+    } else if (event.as<model::CoordinatorLoaded>()) {
+        on_loaded(event);
     } else if (const auto* added = event.as<model::GroupMemberAdded>()) {
         groups_[std::string(added->group)].removed.erase(std::string(added->member));
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
@@ -62,6 +66,16 @@ void SingleOwner::on(const model::ConsumerRebalanceEnded& fact, const sim::Event
         if (owner == owners.end() || owner->second.generation == fact.generation) continue;
         owner->second.member = fact.member;
         owner->second.generation = fact.generation;
+    }
+}
+
+/// The log of a new coordinator may have a removal that the one before it lacked. The members that
+/// it has are added right after this event.
+void SingleOwner::on_loaded(const sim::Event& event) {
+    for (const sim::Subject& subject : event.about.subjects) {
+        if (subject.kind != "group") continue;
+        Group& group = groups_[std::string(trace_.name(subject.name))];
+        group.removed = group.ever_removed;
     }
 }
 

@@ -25,9 +25,10 @@ namespace assize::checkers {
 /// Source: G2 and G6.
 class SingleOwner final : public PropertyChecker {
 public:
-    using Events = EventOf<WorldFacts, model::PartitionAssigned, model::PartitionRevoked,
-                           model::ConsumerRebalanceEnded, model::GroupMemberRemoved,
-                           model::GroupMemberAdded, model::GroupStateChanged>;
+    using Events =
+        EventOf<WorldFacts, model::PartitionAssigned, model::PartitionRevoked,
+                model::ConsumerRebalanceEnded, model::GroupMemberRemoved, model::GroupMemberAdded,
+                model::GroupStateChanged, model::CoordinatorLoaded>;
 
     /// Requires: the arguments outlive this object; `box` handles each event before it does.
     SingleOwner(const sim::Trace& trace, const WhiteBox& box) : trace_(trace), box_(box) {}
@@ -48,6 +49,7 @@ private:
         bool is_classic = true;
         std::map<std::string, Owners> partitions = {};
         std::set<std::string, std::less<>> removed = {};  // Member ids.
+        std::set<std::string, std::less<>> ever_removed = {};
         /// The last assignment of a partition to a consumer.
         std::map<std::pair<std::string, std::string>, sim::EventId> assignments = {};
     };
@@ -62,6 +64,7 @@ private:
     void on(const model::PartitionAssigned& fact, const sim::Event& event);
     void on(const model::PartitionRevoked& fact, const sim::Event& event);
     void on(const model::ConsumerRebalanceEnded& fact, const sim::Event& event);
+    void on_loaded(const sim::Event& event);
     void on_process_died(const sim::Event& event);
     void check(const std::string& group, const std::string& partition, const std::string& consumer,
                sim::EventId event);

@@ -298,11 +298,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
     // A retry of records that were committed before is answered at once, whoever leads now.
     const auto uncommitted = runs.first_missing_in(losses_.committed(place.partition), begin, end);
     if (!uncommitted) return;
-    const auto takes_them = [&](const Loss& loss) {
-        return loss.is_legal() && loss.takes(place.partition.label, *uncommitted, replica.epoch) &&
-               end <= loss.end;
-    };
-    if (std::ranges::any_of(losses_.losses(), takes_them)) return;
+    if (losses_.on_late_commit(place.partition, *uncommitted, replica.epoch)) return;
     const ReplicaShadow* latest = place.partition.find(ghost.latest_leader);
     if (!latest || !latest->exists || losses_.is_tainted(place.partition, ghost.latest_leader)) {
         return;

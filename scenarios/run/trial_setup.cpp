@@ -150,7 +150,9 @@ checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std:
         .name = name,
         .topics = std::move(topics),
         .from_earliest = config.auto_offset_reset == model::config::AutoOffsetReset::kEarliest,
-        .reads_committed = config.isolation_level == model::config::IsolationLevel::kReadCommitted};
+        .reads_committed = config.isolation_level == model::config::IsolationLevel::kReadCommitted,
+        .rebootstraps = config.metadata_recovery_strategy ==
+                        model::config::MetadataRecoveryStrategy::kRebootstrap};
 }
 
 checkers::MembershipSetup membership_setup(const std::string& group,

@@ -6,6 +6,7 @@
 
 #include "checkers/contract.h"
 #include "checkers/property.h"
+#include "sim/facts.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {
@@ -129,6 +130,99 @@ TEST_F(RecoveryAfterFaults, one_on_the_disk_of_a_follower_hinders_nobody) {
     trial.rot("broker-2");
     const auto verdict = heal(sim::Duration::seconds(60), "the ISR of orders-0 is {1 2}");
     EXPECT_EQ(verdict.status, Status::kViolated);
+}
+
+// --- Clients that are stuck.
+
+TEST(ContractFaults, only_a_damaged_record_that_a_follower_serves_stops_its_consumers) {
+    ToldTrial trial;
+    trial.begin();
+    trial.write(0);
+    trial.rot("broker-2");
+    trial.phase(Phase::kHealing);
+    const auto serve = [&](std::int32_t broker) {
+        trial.tell("broker-" + std::to_string(broker),
+                   model::FollowerReadServed{.broker = model::BrokerId(broker),
+                                             .topic_id = ToldTrial::kTopicId,
+                                             .leader_epoch = model::LeaderEpoch(0),
+                                             .begin = model::Offset(0),
+                                             .end = model::Offset(1),
+                                             .high_watermark = model::Offset(1)});
+        return trial.judge().contract().excuse_for_stuck_reader("orders-0");
+    };
+    EXPECT_FALSE(serve(3));
+    EXPECT_TRUE(serve(2));
+}
+
+TEST(ContractFaults, a_consumer_finds_the_cluster_unless_it_never_bootstraps_again) {
+    TrialSetup setup = ToldTrial::usual();
+    setup.consumers = {{.name = "consumer-1"}, {.name = "consumer-2", .rebootstraps = false}};
+    ToldTrial trial(setup);
+    trial.begin();
+    const Contract& contract = trial.judge().contract();
+    EXPECT_FALSE(contract.excuse_for_lost_consumer("consumer-2"));
+    trial.crash("broker-1");
+    EXPECT_TRUE(contract.excuse_for_lost_consumer("consumer-2"));
+    EXPECT_FALSE(contract.excuse_for_lost_consumer("consumer-1"));
+}
+
+TrialSetup with_pipeline() {
+    TrialSetup setup = ToldTrial::usual();
+    setup.pipelines = {{.group = "sums", .workers = {"worker"}, .inputs = {}, .output = "orders"}};
+    return setup;
+}
+
+sim::HostId start_worker(ToldTrial& trial) {
+    trial.begin();
+    trial.start("worker");
+    return sim::HostId(
+        static_cast<std::uint32_t>(trial.judge().contract().processes().find("worker").host));
+}
+
+TEST(ContractFaults, timestamps_may_be_refused_only_after_clock_jumps_of_an_hour) {
+    ToldTrial trial(with_pipeline());
+    const sim::WallClockJumped jump{.host = start_worker(trial),
+                                    .by = sim::Duration::seconds(2000)};
+    trial.tell("worker", jump);
+    trial.phase(Phase::kHealing);
+    trial.tell("worker", model::ProducerBatchFailed{.partition = "orders-0",
+                                                    .batch = 1,
+                                                    .records = 1,
+                                                    .error = "INVALID_TIMESTAMP",
+                                                    .maybe_written = false});
+    EXPECT_FALSE(trial.judge().contract().excuse_for_stuck_group("sums"));
+    trial.tell("worker", jump);
+    EXPECT_TRUE(trial.judge().contract().excuse_for_stuck_group("sums"));
+}
+
+TEST(ContractFaults, only_the_end_offset_of_a_replaced_leader_may_be_stale) {
+    const TrialSetup setup = with_pipeline();
+    ToldTrial trial(setup);
+    const sim::HostId worker = start_worker(trial);
+    const auto answer = [&](std::string_view broker) {
+        trial.tell(broker, model::MessageSent{.api = "ListOffsets",
+                                              .side = model::MessageSide::kResponse,
+                                              .peer = worker,
+                                              .correlation_id = 1,
+                                              .bytes = 50,
+                                              .error = std::nullopt});
+        return trial.judge().contract().excuse_for_stale_state("worker", setup.pipelines.front());
+    };
+    EXPECT_FALSE(answer("broker-1"));
+    trial.elect(2, 1, {2, 3});
+    EXPECT_FALSE(answer("broker-2"));
+    EXPECT_TRUE(answer("broker-1"));
+}
+
+TEST(ContractFaults, a_node_can_read_its_files_after_a_power_loss_if_its_syncs_worked) {
+    ToldTrial trial;
+    trial.begin();
+    trial.lose_power("broker-2");
+    trial.start("broker-2");
+    trial.tell("broker-2", model::LogDirectoryFailed{
+                               .broker = 2, .path = "/data", .operation = "parse", .error = "io"});
+    trial.crash("broker-2");
+    EXPECT_FALSE(trial.judge().contract().excuse_for_failing_node("broker-2"));
 }
 
 }  // namespace

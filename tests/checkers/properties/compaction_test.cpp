@@ -71,5 +71,13 @@ TEST(Compaction, is_for_topics_that_ask_for_it) {
     }
 }
 
+TEST(Compaction, hides_no_value_from_a_reader_before_a_cleaner_has_run) {
+    Script script(compacted(true));
+    write_three(script);
+    script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
+    EXPECT_EQ(script.status(property::kNoSkip), "violated*");
+    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -158,5 +158,27 @@ TEST(ErrorAccounts, tell_whether_requests_took_effect) {
     EXPECT_EQ(errors[1].applied, 1);
 }
 
+/// Record 0 is written, but fails with the error. Then record 1 is acknowledged at its offset.
+std::string survival_after_failure(std::string_view error) {
+    TransactionScript script;
+    script.lead(1, 0, 0);
+    script.begin(1);
+    script.send(0);
+    script.send(1);
+    script.batch(1, {0});
+    script.batch(2, {1});
+    script.write(1, 0);
+    script.give_up(1, model::SendOutcome::kInfo, error);
+    script.ack(2, 0);
+    script.marker(1, false);
+    script.final_read(0, 2, {{0, 0}});
+    return script.status(property::kAckedSurvives);
+}
+
+TEST(AcknowledgementsInTransactions, may_be_wrong_only_after_batches_were_renumbered) {
+    EXPECT_EQ(survival_after_failure("OUT_OF_ORDER_SEQUENCE_NUMBER"), "violated");
+    EXPECT_EQ(survival_after_failure("REQUEST_TIMED_OUT"), "violated*");
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -8,6 +8,11 @@
 #include "checkers/properties/witness.h"
 
 namespace assize::checkers {
+namespace {
+
+constexpr std::string_view kPartitionOfQuorum = "__cluster_metadata-0";
+
+}  // namespace
 
 void Precursors::on_event(const Events& event) {
     if (!event.emitter) return;
@@ -20,6 +25,9 @@ void Precursors::on_event(const Events& event) {
     if (const auto* changed = event.as<model::PartitionChanged>()) return on(*changed, event.id);
     if (const auto* set = event.as<model::ConsumerPositionSet>()) {
         return on(*set, event.emitter->process);
+    }
+    if (event.as<model::KraftElectionWon>()) {
+        return on_controller_elected(event.emitter->process, event.id);
     }
     const auto name = partition_of(event);
     if (!name) return;
@@ -52,6 +60,7 @@ void Precursors::on_role(const Events& event, Partition& partition) {
 
 void Precursors::on_log(const Events& event, Partition& partition) {
     const auto restart = [&](Replica& replica, std::int64_t end) {
+        replica.process = event.emitter->process;
         if (end < std::exchange(replica.log_end, end)) replica.shortened_at = event.id;
     };
     if (const auto* appended = event.as<model::BatchAppended>()) {
@@ -79,9 +88,6 @@ void Precursors::on(const model::FollowerStateUpdated& fact, sim::EventId event,
 
 void Precursors::on(const model::IsrChangeProposed& fact, sim::EventId event,
                     Partition& partition) {
-    if (fact.maximal.size() < fact.isr.size()) {
-        partition.precursors.push_back({{event, "uses that ISR before it is committed"}});
-    }
     if (!fact.joining || !fact.joining_broker_epoch) return;
     Replica& joining = partition.replicas[fact.joining->value()];
     joining.proposed_at = event;
@@ -121,18 +127,39 @@ void Precursors::on(const model::ConsumerPositionSet& fact, sim::ProcessId consu
     }
 }
 
+void Precursors::on_controller_elected(sim::ProcessId controller, sim::EventId event) {
+    Partition& metadata = find(kPartitionOfQuorum);
+    sim::EventId shortened(0);
+    for (const auto& [node, replica] : metadata.replicas) {
+        if (replica.shortened_at.value() == 0) continue;
+        if (shortened.value() == 0 || replica.process == controller)
+            shortened = replica.shortened_at;
+    }
+    if (shortened.value() == 0) return;
+    metadata.precursors.push_back(
+        {{shortened, "has lost metadata"}, {event, "elected after that loss"}});
+}
+
+const Precursors::Partition* Precursors::partition_of_violation(
+    const PropertyVerdict& verdict) const {
+    auto found = verdict.name.starts_with("control.") ? partitions_.find(kPartitionOfQuorum)
+                                                      : partitions_.end();
+    for (const SubjectRange& subject : verdict.subjects) {
+        if (found == partitions_.end()) found = partitions_.find(subject.name);
+    }
+    return found == partitions_.end() ? nullptr : &found->second;
+}
+
 void Precursors::add_to(PropertyVerdict& verdict) const {
     std::vector<WitnessStep>& witness = verdict.witness;
     if (verdict.status != Status::kViolated || verdict.promise != Promise::kPromised ||
         witness.empty()) {
         return;
     }
-    const auto subject = std::ranges::find_if(verdict.subjects, [&](const SubjectRange& each) {
-        return partitions_.contains(each.name);
-    });
-    if (subject == verdict.subjects.end()) return;
+    const Partition* partition = partition_of_violation(verdict);
+    if (!partition) return;
 
-    const auto& all = partitions_.find(subject->name)->second.precursors;
+    const auto& all = partition->precursors;
     const auto end = std::ranges::find_if(
         all, [&](const auto& steps) { return steps.back().event >= witness.back().event; });
     std::vector<WitnessStep> steps;

@@ -17,9 +17,9 @@ namespace assize::checkers {
 /// the cause and not only the harm:
 /// - a leader counts a fetch of an older leader epoch (KIP-320);
 /// - a follower's answer makes a consumer reset its position;
-/// - a leader stops waiting for a replica before the controller agrees;
 /// - a replica joins the ISR by a request from before its restart (KIP-903);
-/// - a replica is elected that has lost records in a restart (KIP-966).
+/// - a replica is elected that has lost records in a restart (KIP-966), or a controller after such
+/// a loss of metadata.
 ///
 /// They decide no verdict.
 class Precursors {
@@ -27,7 +27,7 @@ public:
     using Events = EventOf<model::BecameLeader, model::BecameFollower, model::FollowerStateUpdated,
                            model::IsrChangeProposed, model::PartitionChanged, model::BatchAppended,
                            model::LogTruncated, model::LogLoaded, model::LogCreated,
-                           model::MessageSent, model::ConsumerPositionSet>;
+                           model::MessageSent, model::ConsumerPositionSet, model::KraftElectionWon>;
 
     /// Requires: the arguments outlive this object.
     Precursors(const sim::Trace& trace, const Processes& processes)
@@ -67,6 +67,8 @@ private:
     void on(const model::IsrChangeProposed& fact, sim::EventId event, Partition& partition);
     void on(const model::PartitionChanged& fact, sim::EventId event);
     void on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer);
+    void on_controller_elected(sim::ProcessId controller, sim::EventId event);
+    const Partition* partition_of_violation(const PropertyVerdict& verdict) const;
     Partition& find(std::string_view name);
 
     const sim::Trace& trace_;

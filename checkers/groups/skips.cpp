@@ -126,6 +126,8 @@ private:
         if (next) explain(found, *next, given);
         if (history_.undecided.contains(offset) ||
             (!next && !explain_last(found, stretch, given))) {
+            // A delayed request can write a record while the final read runs.
+            if (final_read_ && offset >= final_read_->final_end) return;
             if (found_.behind == 0) found_.behind_from = offset;
             found_.behind += 1;
             return;
@@ -222,6 +224,7 @@ private:
     const ledger::Ledger& ledger_;
     const PartitionHistory& history_;
     const ProcessedOffsets& processed_;
+    const Reading* const final_read_ = ledger_.readings().final_of(history_.partition);
     Skips found_;
     std::map<Key, Incident> incidents_;  // By the last stretch, and the kind of the cause.
     std::vector<std::size_t> last_;      // Stretches, whose begins get lower.

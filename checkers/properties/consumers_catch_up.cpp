@@ -93,7 +93,7 @@ bool ConsumersCatchUp::is_behind(const Key& key, const Position& position,
     if (read == final_reads_.end() || !read->second.ended_at || !read->second.last) return false;
     const auto& setups = contract.setup().consumers;
     const auto setup = std::ranges::find(setups, consumer, &ConsumerSetup::name);
-    std::optional<std::int64_t> last = read->second.last;
+    std::optional<std::int64_t> last = std::min(*read->second.last, read->second.end - 1);
     if (setup != setups.end() && setup->reads_committed) last = last_committed(partition, *last);
     if (!last) return false;
     if (!position.next) return setup == setups.end() || setup->from_earliest;

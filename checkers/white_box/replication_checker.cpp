@@ -135,6 +135,7 @@ void ReplicationChecker::check_new_leader(const Place& place, std::int32_t epoch
 /// Stores the ISR. Also passes that of the latest leader to the loss oracle.
 void ReplicationChecker::set_isr(const Place& place, Replica& replica, Brokers isr) {
     replica.maximal = isr;
+    replica.shrinks_since = sim::EventId(0);
     replica.isr = std::move(isr);
     if (place.broker == place.ghost.latest_leader) {
         losses_.on_leader_isr(place.partition, replica.isr);
@@ -239,8 +240,7 @@ void ReplicationChecker::check_covered(const Place& place, const Replica& leader
                                        shadow->end)
                          : fmt::format("a high watermark of {}, though it has another record", to),
                 {shadow->appended_at, shadow->lost_at},
-                is_short ? std::vector<WitnessStep>()
-                         : causes_of_divergence(place, leader, broker, *missing));
+                causes_of_missing(place, leader, broker, *missing));
     };
     std::ranges::for_each(leader.maximal, check);
     const LossOracle::InForce* in_force = losses_.in_force(place.partition);
@@ -260,10 +260,13 @@ bool ReplicationChecker::was_struck_since_fetch(const Place& place, const Replic
     return damage_.struck_at(place.partition, follower) > sent_after;
 }
 
-std::vector<WitnessStep> ReplicationChecker::causes_of_divergence(const Place& place,
-                                                                  const Replica& leader,
-                                                                  std::int32_t follower,
-                                                                  std::int64_t offset) {
+std::vector<WitnessStep> ReplicationChecker::causes_of_missing(const Place& place,
+                                                               const Replica& leader,
+                                                               std::int32_t follower,
+                                                               std::int64_t offset) {
+    if (place.partition.replicas.at(follower).end <= offset) {
+        return {{leader.shrinks_since, "not confirmed by the controller yet"}};
+    }
     std::vector<WitnessStep> causes;
     const auto epoch = place.partition.replicas.at(place.broker).runs.epoch_at(offset);
     const auto written = place.partition.epochs.find(epoch.value_or(-1));
@@ -360,6 +363,7 @@ void ReplicationChecker::on(const IsrChangeProposed& fact, Place place) {
     Replica& replica = replica_of(place);
     replica.maximal = numbers_of(fact.maximal);
     replica.proposed_at = violations_.event().value();
+    if (!fact.joining) replica.shrinks_since = violations_.event();
     losses_.on_isr_proposed(place.partition,
                             static_cast<std::int32_t>(fact.partition_epoch.value()),
                             numbers_of(fact.proposed));

@@ -19,6 +19,7 @@
 #include "scenarios/file/plan_of.h"
 #include "scenarios/file/read_scenario.h"
 #include "scenarios/hunt/attempt.h"
+#include "scenarios/run/run.h"
 #include "scenarios/testing/any_plan.h"
 #include "tests/scenarios/hunt/swarm/planted.h"
 
@@ -122,8 +123,32 @@ TEST(Swarm, TheUnmodifiedModelKeepsItsPromises) {
 
 class HistoricalBug : public ::testing::TestWithParam<model::Variant> {};
 
-TEST_P(HistoricalBug, IsFoundByTheSwarm) {
-    EXPECT_TRUE(find_planted(GetParam(), 1));
+/// Returns words of the witness step that shows the bug. Some bugs are the violation itself.
+std::string_view cause_of(model::Variant bug) {
+    using enum model::Variant;
+    switch (bug) {
+        case kEpochEndWithoutEpoch: return "the logs differ";
+        case kFetchNotFenced: return "fetch";
+        case kAlterPartitionWithoutBrokerEpoch: return "has restarted";
+        case kShrinkBeforeConfirmed: return "not confirmed";
+        case kNoEligibleLeaderReplicas: return "elected with that log";
+        case kProduceNotVerified: return "has to refuse the batch";
+        case kOwnedPartitionsWithoutGeneration: return "earlier claim";
+        case kMetadataNotFlushed: return "has lost metadata";
+        default: return "violated here";
+    }
+}
+
+TEST_P(HistoricalBug, IsFoundByTheSwarmWithItsCause) {
+    const auto found = find_planted(GetParam(), 1);
+    ASSERT_TRUE(found);
+    const RunResult result = run(found->plan);
+    std::string roles;
+    for (const checkers::WitnessStep& step :
+         result.verdict.find(found->failure.property)->witness) {
+        roles += step.role + "; ";
+    }
+    EXPECT_NE(roles.find(cause_of(GetParam())), std::string::npos) << roles;
 }
 
 INSTANTIATE_TEST_SUITE_P(Each, HistoricalBug, ::testing::ValuesIn(kHistoricalBugs),

@@ -26,7 +26,7 @@ void Precursors::on_event(const Events& event) {
     if (const auto* set = event.as<model::ConsumerPositionSet>()) {
         return on(*set, event.emitter->process);
     }
-    if (event.as<model::KraftElectionWon>()) {
+    if (const auto* won = event.as<model::KraftElectionWon>(); won && !won->pre_vote) {
         return on_controller_elected(event.emitter->process, event.id);
     }
     const auto name = partition_of(event);

@@ -297,10 +297,15 @@ std::optional<std::string> TransactionChecker::why_not_open(std::int64_t produce
 
 bool TransactionChecker::has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const {
     const auto decisions = decisions_.find(producer_id);
-    return decisions != decisions_.end() &&
-           std::ranges::any_of(decisions->second, [&](const Decision& each) {
-               return each.epoch == marker_epoch && each.raised_epoch;
-           });
+    if (decisions == decisions_.end()) return false;
+    // A replaced coordinator may have raised the epoch in a decision that was truncated.
+    bool is_raised = false;
+    for (const Decision& each : decisions->second) {
+        if (each.epoch != marker_epoch) continue;
+        if (!each.raised_epoch) return false;
+        is_raised = true;
+    }
+    return is_raised;
 }
 
 }  // namespace assize::checkers

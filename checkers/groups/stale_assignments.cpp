@@ -7,8 +7,10 @@ void StaleAssignments::on_event(const Events& event) {
         Group& group = groups_[std::string(changed->group)];
         group.is_classic = changed->protocol == "classic";
         group.is_assigning = changed->to == "Assigning";
-        if (changed->to != "Stable")
+        // The next coordinator knows nothing of a rebalance that has only begun.
+        if (changed->to != "Stable" && changed->to != "PreparingRebalance") {
             group.has_new_partitions = group.has_skipped_assignment = false;
+        }
     } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
         if (removed->reason != model::MemberRemoval::kReplaced) return;
         Group& group = groups_[std::string(removed->group)];

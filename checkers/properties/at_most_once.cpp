@@ -127,10 +127,10 @@ private:
         }
         if (first->producer_id != again->producer_id ||
             first->producer_epoch != again->producer_epoch) {
-            const bool has_reason = has_failed_send(duplicate, again->written) ||
-                                    has_lost_records(again->written) ||
-                                    was_loaded(*first, *again) || took_any_sequence(*first) ||
-                                    was_refused_by_old_leader(*first, *again);
+            const bool has_reason =
+                has_failed_send(duplicate, again->written) || has_lost_records(again->written) ||
+                was_loaded(*first, *again) || took_any_sequence(*first) ||
+                may_be_copied_without(*first, *again) || was_refused_by_old_leader(*first, *again);
             if (!has_reason) return std::nullopt;
             return "the producer had to raise its epoch, and a log knows duplicates only within "
                    "one epoch (KIP-360)";
@@ -159,6 +159,16 @@ private:
                                   election.event < each.event;
                        });
             });
+    }
+
+    /// Returns true if the next leader may have copied a compacted log, which keeps only the last
+    /// of several unacknowledged batches.
+    bool may_be_copied_without(const ledger::WrittenBatch& first,
+                               const ledger::WrittenBatch& again) const {
+        const bool is_cleaned =
+            first.base < ledger_.logs().partitions()[first.partition].cleaned_end;
+        const sim::EventId before(again.written.value() - 1);
+        return is_cleaned && first.broker != again.broker && unanswered(first, before) > 1;
     }
 
     /// Returns true if the log did not know the producer when it took this batch or one before: it

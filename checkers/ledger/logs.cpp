@@ -217,7 +217,11 @@ void Logs::close_transactions(Partition& partition, const Replica& replica) {
         } else if (batch.is_marker()) {
             const auto found = open.find(batch.producer_id);
             if (found == open.end()) continue;
-            partition.transactions[found->second.transaction].marker = number;
+            OpenedTransaction& closed = partition.transactions[found->second.transaction];
+            closed.marker = number;
+            if (batch.committed == kNoEvent) {
+                partition.stable_end = std::min(partition.stable_end, closed.first);
+            }
             for (const std::uint32_t each : found->second.batches) {
                 written_[each].closed_by = number;
             }

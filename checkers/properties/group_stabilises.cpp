@@ -146,7 +146,9 @@ bool GroupStabilises::has_running_member(const std::string& id, const Contract& 
 
 bool GroupStabilises::is_pending(const Contract& contract) const {
     return not_whole_.empty() && std::ranges::any_of(groups_, [&](const auto& group) {
-               return !group.second.stable_at && has_running_member(group.first, contract);
+               // It can lose members again, whose JoinGroup waits for a dead coordinator.
+               const bool is_stable = group.second.stable_at && group.second.state == "Stable";
+               return !is_stable && has_running_member(group.first, contract);
            });
 }
 

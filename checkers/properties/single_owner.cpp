@@ -22,10 +22,12 @@ void SingleOwner::on_event(const Events& event) {
         Group& group = groups_[std::string(removed->group)];
         group.removed.emplace(removed->member);
         group.ever_removed.emplace(removed->member);
-    } else if (event.as<model::CoordinatorLoaded>()) {
-        on_loaded(event);
+    } else if (const auto* loaded = event.as<model::CoordinatorLoaded>()) {
+        on(*loaded, event);
     } else if (const auto* added = event.as<model::GroupMemberAdded>()) {
-        groups_[std::string(added->group)].removed.erase(std::string(added->member));
+        Group& group = groups_[std::string(added->group)];
+        if (group.late_coordinators.contains(process_of(event))) return;
+        group.removed.erase(std::string(added->member));
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
         groups_[std::string(changed->group)].is_classic = changed->protocol != "consumer";
     } else if (event.name() == "process_died") {
@@ -71,10 +73,16 @@ void SingleOwner::on(const model::ConsumerRebalanceEnded& fact, const sim::Event
 
 /// The log of a new coordinator may have a removal that the one before it lacked. The members that
 /// it has are added right after this event.
-void SingleOwner::on_loaded(const sim::Event& event) {
+void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "group") continue;
         Group& group = groups_[std::string(trace_.name(subject.name))];
+        if (fact.coordinator_epoch < group.coordinator_epoch) {
+            group.late_coordinators.insert(process_of(event));
+            continue;
+        }
+        group.coordinator_epoch = fact.coordinator_epoch;
+        group.late_coordinators.erase(process_of(event));
         group.removed = group.ever_removed;
     }
 }

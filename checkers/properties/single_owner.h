@@ -47,6 +47,8 @@ private:
     using Owners = std::map<std::string, Owner>;  // By consumer.
     struct Group {
         bool is_classic = true;
+        std::int32_t coordinator_epoch = -1;
+        std::set<std::string> late_coordinators = {};  // They loaded it in an older epoch.
         std::map<std::string, Owners> partitions = {};
         std::set<std::string, std::less<>> removed = {};  // Member ids.
         std::set<std::string, std::less<>> ever_removed = {};
@@ -64,7 +66,7 @@ private:
     void on(const model::PartitionAssigned& fact, const sim::Event& event);
     void on(const model::PartitionRevoked& fact, const sim::Event& event);
     void on(const model::ConsumerRebalanceEnded& fact, const sim::Event& event);
-    void on_loaded(const sim::Event& event);
+    void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
     void on_process_died(const sim::Event& event);
     void check(const std::string& group, const std::string& partition, const std::string& consumer,
                sim::EventId event);

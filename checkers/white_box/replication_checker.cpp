@@ -99,6 +99,12 @@ void ReplicationChecker::on(const BecameLeader& fact, Place place) {
         check_new_leader(place, epoch);
         place.ghost.latest_epoch = epoch;
         place.ghost.latest_leader = place.broker;
+    } else if (replica.role == Role::kNone && losses_.is_loss_legal(place.partition)) {
+        // After the controllers lost their log, a broker that restarts leads in its old epoch
+        // again.
+        if (losses_.first_committed_missing(place.partition, place.broker)) {
+            check_new_leader(place, place.ghost.latest_epoch + 1);
+        }
     }
     const ReplicaShadow& shadow = place.partition.replicas[place.broker];
     place.partition.leaders[epoch] = place.broker;

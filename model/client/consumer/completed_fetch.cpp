@@ -29,7 +29,12 @@ sim::Result<std::vector<wire::Record>, wire::ErrorCode> CompletedFetch::take(std
             if (!opened || !*opened) break;
             continue;
         }
-        take_whole_or_part(std::min(at_most - taken.size(), records_.size() - next_), taken);
+        const std::size_t count = std::min(at_most - taken.size(), records_.size() - next_);
+        const bool is_copied = !taken.empty() || count < records_.size();
+        if (is_copied && taken.capacity() < taken.size() + count) {
+            taken.reserve(std::min(at_most, 4 * (taken.size() + records_.size())));
+        }
+        take_whole_or_part(count, taken);
         position_ = next_ == records_.size() ? batch_end_ : model::next(taken.back().offset);
         position_epoch_ = batch_epoch_;
     }

@@ -34,8 +34,9 @@ std::optional<LeaderEpoch> from_the_wire(std::int32_t epoch) {
 void PositionKeeper::run(sim::Fiber& fiber) {
     for (;;) {
         const Questions resets = in_doubt(fiber, FetchState::kAwaitReset);
-        const Questions validations = in_doubt(fiber, FetchState::kAwaitValidation);
         if (!resets.empty()) reset(fiber, resets);
+        // Only now: partitions may have been revoked during that request.
+        const Questions validations = in_doubt(fiber, FetchState::kAwaitValidation);
         if (!validations.empty()) validate(fiber, validations);
         if (resets.empty() && validations.empty()) {
             assignment_.work.wait(fiber, next_retry(fiber));

@@ -99,7 +99,6 @@ SendResult Producer::send_and_wait(sim::Fiber& fiber, const ProducerRecord& reco
 }
 
 void Producer::add_to_transaction(PartitionQueue& queue) {
-    if (!transactions_->is_transactional()) return;
     // Another fiber may have ended the transaction while this one waited for memory.
     const auto allowed = transactions_->check_send();
     if (allowed) {

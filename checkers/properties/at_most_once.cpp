@@ -146,19 +146,26 @@ private:
                                    const ledger::WrittenBatch& again) const {
         if (first.sent == kNoNumber) return false;
         const auto& sent = ledger_.sends().batches();
-        const auto& elections = ledger_.logs().partitions()[first.partition].elections;
-        return std::ranges::any_of(
-            ledger_.sends().out_of_order(), [&](const ledger::OutOfOrder& each) {
-                const bool is_meanwhile = first.written < each.event && each.event < again.written;
-                const bool is_same = sent[each.batch].producer == sent[first.sent].producer &&
-                                     sent[each.batch].partition == sent[first.sent].partition;
-                return is_meanwhile && is_same &&
-                       std::ranges::none_of(elections, [&](const auto& election) {
-                           return election.leader == each.broker &&
-                                  election.leader_epoch >= first.leader_epoch &&
-                                  election.event < each.event;
-                       });
-            });
+        for (const ledger::OutOfOrder& each : ledger_.sends().out_of_order()) {
+            const bool is_meanwhile = first.written < each.event && each.event < again.written;
+            const bool is_same = sent[each.batch].producer == sent[first.sent].producer &&
+                                 sent[each.batch].partition == sent[first.sent].partition;
+            if (!is_meanwhile || !is_same) continue;
+            const auto epoch = leader_epoch_of(each, first.partition);
+            if (epoch && *epoch < first.leader_epoch) return true;
+        }
+        return false;
+    }
+
+    /// Returns the epoch in which the broker led when it refused the batch, if it is known.
+    std::optional<std::int32_t> leader_epoch_of(const ledger::OutOfOrder& refusal,
+                                                std::uint32_t partition) const {
+        std::optional<std::int32_t> epoch;
+        for (const auto& election : ledger_.logs().partitions()[partition].elections) {
+            if (election.event > refusal.event) break;
+            if (election.leader == refusal.broker) epoch = election.leader_epoch;
+        }
+        return epoch;
     }
 
     /// Returns true if the next leader may have copied a compacted log, which keeps only the last

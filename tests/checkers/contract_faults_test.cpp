@@ -168,30 +168,31 @@ TEST(ContractFaults, a_consumer_finds_the_cluster_unless_it_never_bootstraps_aga
 
 TrialSetup with_pipeline() {
     TrialSetup setup = ToldTrial::usual();
-    setup.pipelines = {{.group = "sums", .workers = {"worker"}, .inputs = {}, .output = "orders"}};
+    setup.pipelines = {
+        {.group = "sums", .workers = {"producer-1"}, .inputs = {}, .output = "orders"}};
     return setup;
 }
 
 sim::HostId start_worker(ToldTrial& trial) {
     trial.begin();
-    trial.start("worker");
+    trial.start("producer-1");
     return sim::HostId(
-        static_cast<std::uint32_t>(trial.judge().contract().processes().find("worker").host));
+        static_cast<std::uint32_t>(trial.judge().contract().processes().find("producer-1").host));
 }
 
 TEST(ContractFaults, timestamps_may_be_refused_only_after_clock_jumps_of_an_hour) {
     ToldTrial trial(with_pipeline());
     const sim::WallClockJumped jump{.host = start_worker(trial),
                                     .by = sim::Duration::seconds(2000)};
-    trial.tell("worker", jump);
+    trial.tell("producer-1", jump);
     trial.phase(Phase::kHealing);
-    trial.tell("worker", model::ProducerBatchFailed{.partition = "orders-0",
-                                                    .batch = 1,
-                                                    .records = 1,
-                                                    .error = "INVALID_TIMESTAMP",
-                                                    .maybe_written = false});
+    trial.tell("producer-1", model::ProducerBatchFailed{.partition = "orders-0",
+                                                        .batch = 1,
+                                                        .records = 1,
+                                                        .error = "INVALID_TIMESTAMP",
+                                                        .maybe_written = false});
     EXPECT_FALSE(trial.judge().contract().excuse_for_stuck_group("sums"));
-    trial.tell("worker", jump);
+    trial.tell("producer-1", jump);
     EXPECT_TRUE(trial.judge().contract().excuse_for_stuck_group("sums"));
 }
 
@@ -206,7 +207,8 @@ TEST(ContractFaults, only_the_end_offset_of_a_replaced_leader_may_be_stale) {
                                               .correlation_id = 1,
                                               .bytes = 50,
                                               .error = std::nullopt});
-        return trial.judge().contract().excuse_for_stale_state("worker", setup.pipelines.front());
+        return trial.judge().contract().excuse_for_stale_state("producer-1",
+                                                               setup.pipelines.front());
     };
     EXPECT_FALSE(answer("broker-1"));
     trial.elect(2, 1, {2, 3});

@@ -95,7 +95,7 @@ public:
     /// Returns why a worker may have restored its state from only a part of the results.
     std::optional<std::string> excuse_for_stale_state(const std::string& worker,
                                                       const PipelineSetup& pipeline) const;
-    /// Returns why a node may fail each time that it starts.
+    /// Returns why a node may stay down after a log directory failed in its latest life.
     std::optional<std::string> excuse_for_failing_node(const std::string& node) const;
     /// Returns why a consumer may not reach the end of a partition that the final read reached.
     std::optional<std::string> excuse_for_stuck_reader(std::string_view partition) const;

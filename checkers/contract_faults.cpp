@@ -183,9 +183,8 @@ std::optional<std::string> Contract::excuse_for_stale_state(const std::string& w
 
 /// Source: Kafka, FileQuorumStateStore.readStateFromFile.
 std::optional<std::string> Contract::excuse_for_failing_node(const std::string& node) const {
-    if (!processes_.find(node).has_lost_synced_data || !down_reasons_.has_failed_directory(node)) {
-        return std::nullopt;
-    }
+    const Processes::Process& process = processes_.find(node);
+    if (process.alive || !process.has_lost_synced_data) return std::nullopt;
     return fmt::format(
         "{} cannot read its files: its disk lost data that it had reported as synced", node);
 }

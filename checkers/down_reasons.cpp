@@ -37,15 +37,9 @@ void DownReasons::on_event(const Events& event) {
         life().death = death_in_words(text_in(event, "death").value_or(""));
     } else if (const auto* directory = event.as<model::LogDirectoryFailed>()) {
         if (life().failure.empty()) life().failure = disk_failure(directory->error);
-        life().has_failed_directory = true;
     } else if (const auto* node = event.as<model::NodeFailed>()) {
         if (life().failure.empty()) life().failure = node->why;
     }
-}
-
-bool DownReasons::has_failed_directory(std::string_view process) const {
-    const auto found = lives_.find(process);
-    return found != lives_.end() && !found->second.alive && found->second.has_failed_directory;
 }
 
 std::string DownReasons::of(std::string_view process) const {

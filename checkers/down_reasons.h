@@ -22,13 +22,10 @@ public:
 
     /// Returns why the latest life of a process ended. Empty if it runs, or never ran.
     std::string of(std::string_view process) const;
-    /// Returns true if the process is down, and a log directory failed in its latest life.
-    bool has_failed_directory(std::string_view process) const;
 
 private:
     struct Life {
         bool alive = false;
-        bool has_failed_directory = false;
         std::string failure = {};  // The first thing that went wrong.
         std::string death = {};
     };

@@ -6,13 +6,9 @@
 #include <utility>
 
 #include "checkers/properties/witness.h"
+#include "checkers/white_box/shadow.h"
 
 namespace assize::checkers {
-namespace {
-
-constexpr std::string_view kPartitionOfQuorum = "__cluster_metadata-0";
-
-}  // namespace
 
 void Precursors::on_event(const Events& event) {
     if (!event.emitter) return;
@@ -128,7 +124,7 @@ void Precursors::on(const model::ConsumerPositionSet& fact, sim::ProcessId consu
 }
 
 void Precursors::on_controller_elected(sim::ProcessId controller, sim::EventId event) {
-    Partition& metadata = find(kPartitionOfQuorum);
+    Partition& metadata = find(kMetadataLabel);
     sim::EventId shortened(0);
     for (const auto& [node, replica] : metadata.replicas) {
         if (replica.shortened_at.value() == 0) continue;
@@ -142,8 +138,8 @@ void Precursors::on_controller_elected(sim::ProcessId controller, sim::EventId e
 
 const Precursors::Partition* Precursors::partition_of_violation(
     const PropertyVerdict& verdict) const {
-    auto found = verdict.name.starts_with("control.") ? partitions_.find(kPartitionOfQuorum)
-                                                      : partitions_.end();
+    auto found =
+        verdict.name.starts_with("control.") ? partitions_.find(kMetadataLabel) : partitions_.end();
     for (const SubjectRange& subject : verdict.subjects) {
         if (found == partitions_.end()) found = partitions_.find(subject.name);
     }

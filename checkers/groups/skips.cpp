@@ -43,7 +43,8 @@ public:
             if (is_processed(offset, row)) return;
             const bool is_hidden = history_.reads_committed && !ledger_.is_for_committed_readers(
                                                                    history_.partition, offset, row);
-            if (is_hidden || may_be_passed(offset, row)) return;
+            if (is_hidden) return;
+            if (row.may_be_left_out(history_.reads_committed) && !given_.find(offset)) return;
             const auto last = std::ranges::find_if(last_, [&](std::size_t stretch) {
                 return history_.stretches[stretch].begin <= offset;
             });
@@ -85,12 +86,6 @@ private:
     bool is_processed(std::int64_t offset, const OffsetRow& row) const {
         const Processed* known = processed_.find(offset);
         return known && known->times > 0 && (!row.send.known() || known->send == row.send);
-    }
-
-    /// Returns true if no member got the record, and a fetch may have left it out.
-    bool may_be_passed(std::int64_t offset, const OffsetRow& row) const {
-        const bool was_hidden = history_.reads_committed && row.aborted_before_loss;
-        return (was_hidden || row.compacted_elsewhere) && !given_.find(offset);
     }
 
     const Stretch* after(std::size_t stretch) const {

@@ -46,6 +46,11 @@ struct OffsetRow {
     bool compacted_before_loss = false;  // Compaction deleted it for a batch that was lost later.
     bool compacted_elsewhere = false;  // The final read got it, but a cleaner may have removed it.
     bool aborted_before_loss = false;  // It had a committed abort marker, which was lost.
+
+    /// Returns true if a fetch may have left the record out, although the log has it at the end.
+    bool may_be_left_out(bool reads_committed) const {
+        return compacted_elsewhere || (reads_committed && aborted_before_loss);
+    }
 };
 
 /// Where a send ends. In exactly one of these.

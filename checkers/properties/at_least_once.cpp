@@ -150,9 +150,8 @@ private:
         rows.for_each_in(begin, end, [&](std::int64_t offset, const OffsetRow& row) {
             if (row.fate != OffsetFate::kRead || !ledger_.sends().at(row.send).ok()) return;
             const bool is_hidden =
-                hides_aborted && (row.aborted_before_loss || !ledger_.is_for_committed_readers(
-                                                                 reading.partition, offset, row));
-            if (!is_hidden && !row.compacted_elsewhere) visit(offset, row);
+                hides_aborted && !ledger_.is_for_committed_readers(reading.partition, offset, row);
+            if (!is_hidden && !row.may_be_left_out(hides_aborted)) visit(offset, row);
         });
     }
 

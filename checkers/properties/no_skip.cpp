@@ -59,9 +59,8 @@ private:
         rows.for_each_in(from, after.offset, [&](std::int64_t offset, const OffsetRow& row) {
             if (!was_there(reading.partition, offset, row, after.event)) return;
             const bool is_hidden =
-                hides_aborted_ && (row.aborted_before_loss || !ledger_.is_for_committed_readers(
-                                                                  reading.partition, offset, row));
-            if (is_hidden || row.compacted_elsewhere) return;
+                hides_aborted_ && !ledger_.is_for_committed_readers(reading.partition, offset, row);
+            if (is_hidden || row.may_be_left_out(hides_aborted_)) return;
             Skip skip{.reading = &reading,
                       .before = std::nullopt,
                       .after = after,

@@ -61,9 +61,9 @@ void ProducerSequence::cut(const sim::Event& event, std::string_view topic_id, s
 /// it may not know the producer any more.
 void ProducerSequence::compact(const model::LogCleaned& fact, const sim::Event& event) {
     for (auto& [producer, batches] : logs_[log_of(event, fact.topic_id, fact.broker)]) {
-        for (Batch& batch : batches) {
-            if (batch.base >= fact.end || &batch == &batches.back()) break;
-            batch.may_be_compacted = true;
+        auto batch = std::ranges::partition_point(batches, &Batch::may_be_compacted);
+        for (; batches.end() - batch > 1 && batch->base < fact.end; ++batch) {
+            batch->may_be_compacted = true;
         }
     }
 }

@@ -179,7 +179,7 @@ std::int64_t LogChecker::end_of_whole_batches(const Place& place, std::int64_t c
     if (written == place.partition.epochs.end()) return cut_at;
     // The offsets were written twice, and the batches that this replica has are not known.
     if (const auto forked = written->second.forked_from;
-        forked && *forked < cut_at && place.partition.label == "__cluster_metadata-0") {
+        forked && *forked < cut_at && place.partition.label == kMetadataLabel) {
         return *forked;
     }
     const BatchMark* const batch = written->second.find_around(cut_at - 1);
@@ -284,8 +284,7 @@ void LogChecker::on(const LogStartMoved& fact, Place place) {
     }
     replica.move_log_start(fact.to);
     // Each node replaces its metadata log by snapshots of its own: that removes no epochs.
-    if (place.partition.label != "__cluster_metadata-0")
-        place.partition.removed.add(fact.from, fact.to);
+    if (place.partition.label != kMetadataLabel) place.partition.removed.add(fact.from, fact.to);
     check_bounds(place);
 }
 

@@ -71,7 +71,7 @@ void LogChecker::check_recovered(const LogLoaded& fact, const Place& place) {
     const auto lost_from = damage_.lost_from(place.partition, place.broker);
     std::int64_t left = std::min(lost_from.value_or(replica.end), replica.end);
     // Only a controller that lost its log leaves a gap here. No metadata can be applied after it.
-    if (place.partition.label == "__cluster_metadata-0" && !replica.gaps.empty()) {
+    if (place.partition.label == kMetadataLabel && !replica.gaps.empty()) {
         left = std::min(left, replica.gaps.front().begin);
     }
     const std::int64_t end_min = replica.is_restarting ? 0 : replica.end_of_records_below(left);
@@ -89,7 +89,7 @@ void LogChecker::fork(const Place& place, std::int64_t from) {
         written.forked_from = std::min(written.forked_from.value_or(from), from);
     };
     const EpochRuns& runs = place.replica.runs;
-    if (from == 0 && place.partition.label == "__cluster_metadata-0") {
+    if (from == 0 && place.partition.label == kMetadataLabel) {
         for (auto& [epoch, written] : place.partition.epochs) note(written);
     } else if (!runs.empty()) {
         note(place.partition.epochs[runs.last_epoch()]);

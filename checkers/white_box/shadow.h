@@ -15,6 +15,9 @@
 
 namespace assize::checkers {
 
+/// The partition of the metadata log.
+inline constexpr std::string_view kMetadataLabel = "__cluster_metadata-0";
+
 /// A batch written by the leader of its epoch.
 struct BatchMark {
     std::int64_t base;

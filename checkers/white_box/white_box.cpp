@@ -71,7 +71,7 @@ void WhiteBox::note_losses_of_quorum(const EventOf<WorldFacts>& event) {
         for (const std::int32_t node : lives_.wiped_by(event)) quorum_.wiped(node);
     }
     for (const LogDamage::Hit& hit : damage_.hits()) {
-        const bool is_metadata = hit.partition->label == "__cluster_metadata-0";
+        const bool is_metadata = hit.partition->label == kMetadataLabel;
         const bool is_wiped = lives_.node(hit.broker).wiped_at == event.id.value();
         if (!is_metadata || is_wiped) continue;
         // A single voter also counts records that it has not synced yet.

@@ -110,6 +110,7 @@ Verdict Judge::finish(const std::vector<Expectation>& expectations) {
     std::vector<PropertyVerdict> properties;
     for (const auto& checker : checkers_) properties.push_back(checker->finish(contract_));
     for (PropertyVerdict& property : properties) precursors_.add_to(property);
+    add_second_owner(properties);
     Verdict verdict = sum_up(std::move(properties), expectations);
     verdict.groups = groups_.accounts(contract_);
     verdict.pipelines = accounts_of_pipelines(groups_, ledger_, contract_);

@@ -6,9 +6,28 @@
 #include <utility>
 
 #include "checkers/properties/witness.h"
+#include "checkers/property.h"
 #include "checkers/white_box/shadow.h"
 
 namespace assize::checkers {
+namespace {
+
+bool has_witness_of_breach(const PropertyVerdict& verdict) {
+    return verdict.status == Status::kViolated && verdict.promise == Promise::kPromised &&
+           !verdict.witness.empty();
+}
+
+/// Requires: fewer than kMaxWitness causes, all before the last step of the witness.
+void add_causes(std::vector<WitnessStep>& witness, const std::vector<WitnessStep>& causes) {
+    std::erase_if(witness, [&](const WitnessStep& step) {
+        return std::ranges::count(causes, step.event, &WitnessStep::event) > 0;
+    });
+    while (witness.size() + causes.size() > kMaxWitness) witness.erase(witness.begin());
+    witness.insert(witness.end(), causes.begin(), causes.end());
+    keep_few(witness);
+}
+
+}  // namespace
 
 void Precursors::on_event(const Events& event) {
     if (!event.emitter) return;
@@ -57,7 +76,12 @@ void Precursors::on_role(const Events& event, Partition& partition) {
 void Precursors::on_log(const Events& event, Partition& partition) {
     const auto restart = [&](Replica& replica, std::int64_t end) {
         replica.process = event.emitter->process;
-        if (end < std::exchange(replica.log_end, end)) replica.shortened_at = event.id;
+        if (end >= std::exchange(replica.log_end, end)) return;
+        replica.shortened_at = event.id;
+        // The quorum can break its promise before any election.
+        if (&partition == &find(kMetadataLabel)) {
+            partition.precursors.push_back({{event.id, "has lost metadata"}});
+        }
     };
     if (const auto* appended = event.as<model::BatchAppended>()) {
         Replica& replica = partition.replicas[appended->broker];
@@ -148,10 +172,7 @@ const Precursors::Partition* Precursors::partition_of_violation(
 
 void Precursors::add_to(PropertyVerdict& verdict) const {
     std::vector<WitnessStep>& witness = verdict.witness;
-    if (verdict.status != Status::kViolated || verdict.promise != Promise::kPromised ||
-        witness.empty()) {
-        return;
-    }
+    if (!has_witness_of_breach(verdict)) return;
     const Partition* partition = partition_of_violation(verdict);
     if (!partition) return;
 
@@ -162,12 +183,28 @@ void Precursors::add_to(PropertyVerdict& verdict) const {
     for (auto each = end - std::min<std::ptrdiff_t>(2, end - all.begin()); each != end; ++each) {
         steps.insert(steps.end(), each->begin(), each->end());
     }
-    std::erase_if(witness, [&](const WitnessStep& step) {
-        return std::ranges::count(steps, step.event, &WitnessStep::event) > 0;
-    });
-    while (witness.size() + steps.size() > kMaxWitness) witness.erase(witness.begin());
-    witness.insert(witness.end(), steps.begin(), steps.end());
-    keep_few(witness);
+    add_causes(witness, steps);
+}
+
+void add_second_owner(std::vector<PropertyVerdict>& properties) {
+    const auto owners =
+        std::ranges::find(properties, property::kSingleOwner, &PropertyVerdict::name);
+    if (owners == properties.end() || !has_witness_of_breach(*owners)) return;
+    if (owners->subjects.empty() || owners->witness.size() >= kMaxWitness) return;
+    const SubjectRange& group = owners->subjects.front();
+    const auto is_same_generation = [&](const SubjectRange& each) {
+        return each.kind == group.kind && each.name == group.name && each.begin == group.begin;
+    };
+    std::vector<WitnessStep> causes = owners->witness;
+    causes.back().role = "a second owner";
+    for (PropertyVerdict& each : properties) {
+        if (!has_witness_of_breach(each) || each.witness.back().event <= causes.back().event) {
+            continue;
+        }
+        if (std::ranges::any_of(each.subjects, is_same_generation)) {
+            add_causes(each.witness, causes);
+        }
+    }
 }
 
 }  // namespace assize::checkers

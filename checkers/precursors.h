@@ -78,4 +78,8 @@ private:
     std::map<std::int64_t, OutOfRange> out_of_range_;  // The last one, by the host that got it.
 };
 
+/// Adds the steps by which a partition got two owners to the promises that broke later in the same
+/// generation of that group.
+void add_second_owner(std::vector<PropertyVerdict>& properties);
+
 }  // namespace assize::checkers

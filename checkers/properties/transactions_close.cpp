@@ -151,7 +151,10 @@ void TransactionsClose::tell(PropertyVerdict& verdict, const Hanging& hanging) c
     verdict.witness = {{hanging.written, "it begins there"},
                        {clock_.last_event(), "the end of the run"}};
     if (known) {
-        verdict.witness.push_back({known->changed_at, "the last state at its coordinator"});
+        const bool is_late_batch = !is_overdue_only && known->changed_at < hanging.written;
+        verdict.witness.push_back(
+            {known->changed_at, std::string(is_late_batch ? kBatchIsLateFromHere
+                                                          : "the last state at its coordinator")});
         verdict.subjects.push_back({"transaction", known->id, known->epoch, known->epoch + 1});
     }
     keep_few(verdict.witness);

@@ -78,7 +78,7 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& p
                                                     *fact.producer_id, epoch),
                             .observed = *wrong,
                             .causes = {{coordinators_.last_change(*fact.producer_id),
-                                        "from here on the leader has to refuse the batch"}}});
+                                        std::string(kBatchIsLateFromHere)}}});
 }
 
 void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlace& place) {

@@ -19,6 +19,10 @@
 
 namespace assize::checkers {
 
+/// The role in a witness of the state after which a partition is in no open transaction.
+inline constexpr std::string_view kBatchIsLateFromHere =
+    "from here on the leader has to refuse the batch";
+
 /// Checks T1 to T5 and T9: transactions, as their coordinators report them, and their markers.
 ///
 /// A state counts once its record is in __transaction_state. The records of a replaced coordinator,

@@ -2,6 +2,7 @@
 
 #include <sys/mman.h>
 
+#include <array>
 #include <new>
 
 #if defined(ASSIZE_ADDRESS_SANITIZER)
@@ -10,16 +11,40 @@
 
 namespace assize::sim::kernel {
 
+namespace {
+
+/// Slabs of simulations that have ended. A hunt runs thousands in turn, and mapping their stacks
+/// anew takes a tenth of its time.
+struct SpareSlabs {
+    std::array<std::byte*, 8> slabs;
+    std::size_t count;
+};
+thread_local SpareSlabs spare;
+
+void* take_slab(std::size_t bytes) {
+    if (spare.count > 0) return spare.slabs[--spare.count];
+    void* slab =
+        mmap(nullptr, bytes, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+    if (slab == MAP_FAILED) throw std::bad_alloc();
+    return slab;
+}
+
+}  // namespace
+
 StackSlabs::~StackSlabs() {
-    for (std::byte* slab : slabs_) munmap(slab, kStride * kStacksPerSlab);
+    for (std::byte* slab : slabs_) {
+        if (spare.count < spare.slabs.size()) {
+            spare.slabs[spare.count++] = slab;
+        } else {
+            munmap(slab, kStride * kStacksPerSlab);
+        }
+    }
 }
 
 std::byte* StackSlabs::allocate() {
     if (used_of_last_ == kStacksPerSlab) {
         slabs_.reserve(slabs_.size() + 1);
-        void* slab = mmap(nullptr, kStride * kStacksPerSlab, PROT_NONE,
-                          MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-        if (slab == MAP_FAILED) throw std::bad_alloc();
+        void* slab = take_slab(kStride * kStacksPerSlab);
 #if defined(ASSIZE_ADDRESS_SANITIZER)
         // Poison marks of earlier memory at this address survive munmap.
         ASAN_UNPOISON_MEMORY_REGION(slab, kStride * kStacksPerSlab);

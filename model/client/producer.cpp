@@ -86,7 +86,7 @@ sim::Result<SentRecord, SendError> Producer::add_record(sim::Fiber& fiber,
         accumulator_.append(fiber, partition, record, record.timestamp_ms.value_or(now_ms),
                             std::move(callback), deadline);
     if (!appended) return sim::Failure(appended.error());
-    on_appended(partition, record, bytes);
+    on_appended(appended->queue, record, bytes);
     if (transactions_) add_to_transaction(appended->queue);
     if (appended->may_send) wake_sender(appended->queue);
     return std::move(appended->record);
@@ -156,10 +156,10 @@ sim::Result<std::int32_t, SendError> Producer::choose_partition(sim::Fiber& fibe
 
 sim::Result<const std::vector<PartitionLeader>*, SendError> Producer::partitions_of(
     sim::Fiber& fiber, std::string_view topic, std::size_t at_least, sim::Deadline deadline) {
-    metadata_.add_topic(topic);
     for (;;) {
         const auto* leaders = metadata_.topic(topic);
         if (leaders && leaders->size() >= at_least) return leaders;
+        metadata_.add_topic(topic);
         const auto error = metadata_.topic_error(topic);
         if (error == wire::ErrorCode::kInvalidTopicException ||
             error == wire::ErrorCode::kTopicAuthorizationFailed) {
@@ -194,14 +194,13 @@ bool Producer::is_available(sim::Fiber& fiber, const PartitionLeader& leader) co
     return sender == senders_.end() || !sender->second->is_stuck(fiber.now(), patience);
 }
 
-void Producer::on_appended(const TopicPartition& partition, const ProducerRecord& record,
+void Producer::on_appended(const PartitionQueue& queue, const ProducerRecord& record,
                            std::size_t bytes) {
     const bool chosen_by_sticky =
         !record.partition && (!record.key || config_.partitioner_ignore_keys);
     if (chosen_by_sticky) {
-        const auto& batches = accumulator_.queue(partition).batches;
-        const bool at_boundary = batches.empty() || batches.back()->is_full();
-        partitioner_.on_appended(partition.topic, bytes, at_boundary);
+        const bool at_boundary = queue.batches.empty() || queue.batches.back()->is_full();
+        partitioner_.on_appended(queue.partition.topic, bytes, at_boundary);
     }
     if (nothing_to_expire_) {
         nothing_to_expire_ = false;

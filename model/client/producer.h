@@ -103,8 +103,7 @@ private:
     std::vector<PartitionLoad> loads_of(sim::Fiber& fiber, std::string_view topic,
                                         const std::vector<PartitionLeader>& leaders);
     bool is_available(sim::Fiber& fiber, const PartitionLeader& leader) const;
-    void on_appended(const TopicPartition& partition, const ProducerRecord& record,
-                     std::size_t bytes);
+    void on_appended(const PartitionQueue& queue, const ProducerRecord& record, std::size_t bytes);
     void wake_sender(const PartitionQueue& queue);
     void wake_senders();
     void add_to_transaction(PartitionQueue& queue);

@@ -55,8 +55,10 @@ sim::Result<RecordAccumulator::Appended, SendError> RecordAccumulator::append(
 }
 
 PartitionQueue& RecordAccumulator::queue(const TopicPartition& partition) {
+    if (last_used_ && last_used_->partition == partition) return *last_used_;
     const auto [entry, added] = queues_.try_emplace(partition, partition);
     if (added && transactions_) entry->second.sequences = &transactions_->sequences().of(partition);
+    last_used_ = &entry->second;
     return entry->second;
 }
 

@@ -100,6 +100,7 @@ private:
     TransactionState* const transactions_;
     BufferPool memory_;
     std::map<TopicPartition, PartitionQueue> queues_;
+    PartitionQueue* last_used_ = nullptr;  // Records without a key come in runs for one partition.
     std::map<std::uint64_t, ProducerBatch*> unsettled_;  // By number.
     std::uint64_t batches_made_ = 0;
     std::uint32_t flushes_ = 0;

@@ -39,6 +39,10 @@ void BrokerHeartbeats::on_controlled_shutdown(BrokerId broker, Offset offset) {
     if (!known) known = offset;
 }
 
+void BrokerHeartbeats::end_controlled_shutdown(BrokerId broker) {
+    brokers_[broker].controlled_shutdown_offset.reset();
+}
+
 bool BrokerHeartbeats::has_valid_session(BrokerId broker, sim::MonotonicInstant now) const {
     const auto found = brokers_.find(broker);
     return found != brokers_.end() && found->second.last_contact &&

@@ -42,6 +42,9 @@ public:
     /// Called when a controlled shutdown begins, with records up to `offset`. The broker can stop
     /// when all active brokers have applied them.
     void on_controlled_shutdown(BrokerId broker, Offset offset);
+    /// Called for a heartbeat of a fenced broker. A late one may unfence it and make
+    /// it a leader again: then it needs a new controlled shutdown.
+    void end_controlled_shutdown(BrokerId broker);
 
     bool has_valid_session(BrokerId broker, sim::MonotonicInstant now) const;
     /// Returns the unfenced broker whose session ended first, if any has ended.

@@ -89,6 +89,7 @@ wire::BrokerHeartbeatResponse QuorumController::handle(sim::Fiber& fiber,
                 });
             }
             heartbeats_.touch(broker, Offset(request.current_metadata_offset), now());
+            if (view.image.broker(broker)->fenced) heartbeats_.end_controlled_shutdown(broker);
             const bool goes = request.want_shut_down && !decided->response.is_fenced;
             if (goes && !decided->records.empty()) {
                 const Offset begin = next_offset();

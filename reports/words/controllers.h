@@ -16,7 +16,7 @@ inline constexpr EventWords kControllerWords[] = {
      Mark::kController},
     {"broker_fencing_changed", "fenced=true", "fenced {broker:node} ({reason:words})",
      "fences {broker}", Mark::kController, kHigh, kCluster, "{reason:words}"},
-    {"broker_fencing_changed", "in_controlled_shutdown=true",
+    {"broker_fencing_changed", "reason=controlled_shutdown",
      "{broker:node} begins a controlled shutdown ({reason:words})", "{broker} shuts down",
      Mark::kController, kHigh, kCluster},
     {"broker_fencing_changed", "reason=directory_failed",

@@ -261,6 +261,7 @@ bool Run::final_check() {
     begin(model::Phase::kFinalCheck);
     final_read_ = std::make_unique<FinalRead>(*world_);
     await(plan_.phases.healing.within, [&] { return final_read_->is_done(); });
+    const bool has_late_input = !workload_->pipelines_have_read(final_read_->ends());
     if (has_transactions(plan_) && !options_.outside) {
         committed_read_ = std::make_unique<CommittedRead>(*world_);
     }
@@ -270,6 +271,8 @@ bool Run::final_check() {
         return workload_->consumers_have_read(final_read_->ends()) &&
                (!committed_read_ || committed_read_->is_done(final_read_->ends()));
     });
+    // A commit is answered before its markers are written.
+    if (has_late_input && caught_up) go_on(kSettling);
     state(model::ConsumersAwaited{.caught_up = caught_up});
     return true;
 }

@@ -40,6 +40,8 @@ void WorkerLife::poll(sim::Fiber& fiber) {
     const auto polled = consumer_.poll(fiber, kWorkerPollTimeout);
     if (!polled) {
         has_failed_ = has_failed_ || !polled.error().partition;
+        // If the error lasts, no empty poll ends the transaction.
+        if (!has_failed_) end_transaction(fiber);
         return fiber.sleep(kPauseAfterPollError);
     }
     deliver(fiber.life(), *polled);

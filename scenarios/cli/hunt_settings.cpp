@@ -10,6 +10,7 @@
 #include "scenarios/cli/ending.h"
 #include "scenarios/cli/hunt_ending.h"
 #include "scenarios/cli/hunt_plans.h"
+#include "scenarios/cli/plan_options.h"
 #include "scenarios/cli/seed.h"
 #include "scenarios/cli/variant_name.h"
 #include "scenarios/file/units.h"
@@ -136,12 +137,7 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
     add("--new-to", settings.new_to, "Keep new failures there instead", "DIR");
     add("--junit", settings.junit, "Write a JUnit file", "FILE");
     add("--variant", settings.variant, "Plant a historical bug: assize list variants", "NAME");
-    parser
-        .add_option("--set", settings.settings,
-                    "Overrules the scenarios, such as cluster.brokers=5")
-        ->type_name("KEY=VALUE")
-        ->expected(1)
-        ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+    add_set(parser, settings.settings);
     parser.add_flag("--no-shrink", settings.no_shrink, "Keep plans as they were found");
     add_strict(parser, settings.strict);
     add_all_probes(parser, settings.all_probes);

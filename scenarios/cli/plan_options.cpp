@@ -8,15 +8,19 @@
 
 namespace assize::scenarios {
 
-void add_plan_options(CLI::App& parser, PlanOptions& options) {
-    parser.add_option("--seed", options.seed, "Decimal or 0x hex; default: the scenario's own")
-        ->type_name("N");
+void add_set(CLI::App& parser, std::vector<std::string>& settings) {
     parser
-        .add_option("--set", options.settings,
+        .add_option("--set", settings,
                     "Override a value, such as cluster.brokers=5; may be repeated")
         ->type_name("KEY=VALUE")
         ->expected(1)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+}
+
+void add_plan_options(CLI::App& parser, PlanOptions& options) {
+    parser.add_option("--seed", options.seed, "Decimal or 0x hex; default: the scenario's own")
+        ->type_name("N");
+    add_set(parser, options.settings);
     parser
         .add_option("--broker-config", options.broker_config,
                     "A server.properties for all nodes; overrides [cluster.config]")

@@ -20,6 +20,9 @@ struct PlanOptions {
     bool strict = false;
 };
 
+/// Adds --set. Requires: `settings` outlives the parser.
+void add_set(CLI::App& parser, std::vector<std::string>& settings);
+
 /// Adds all of them except the path. Requires: `options` outlives the parser.
 void add_plan_options(CLI::App& parser, PlanOptions& options);
 

@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -32,6 +33,12 @@ struct Kept {
     std::string plan_path;
     fs::path folder;
     std::optional<reports::RunSummary> summary = std::nullopt;
+
+    /// Returns true if the run had real clients, even if their session is missing now.
+    bool is_served() const {
+        return has_session(plan_path) ||
+               (summary && std::ranges::count(summary->files, kSessionFile) > 0);
+    }
 };
 
 sim::Result<Kept, LoadError> find_kept(const std::string& path) {
@@ -87,7 +94,7 @@ ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictn
     if (!plan) return complain_of_lines(plan.error().code, plan.error().why);
 
     const std::string reproduce = fmt::format("assize replay {}", path);
-    const bool is_served = has_session(kept->plan_path);
+    const bool is_served = kept->is_served();
     if (!is_served && !as_plan.empty()) {
         return complain(ExitCode::kUsage,
                         fmt::format("--as-plan is for runs of assize serve; {} needs no session",

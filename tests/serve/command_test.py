@@ -99,6 +99,8 @@ class Command(ServeTest):
                              (whole[:-8] + bytes(8), "it is damaged")]:
             path.write_bytes(content)
             self.assert_refused(65, f"session.bin: {why}", "replay", server.run)
+        path.unlink()
+        self.assert_refused(65, "session.bin", "replay", server.run)
 
     def test_the_session_of_a_killed_server_can_be_replayed(self):
         server = self.serve(self.scenario())

@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "scenarios/file/plan_file.h"
+#include "scenarios/hunt/results/hunt_result.h"
 #include "scenarios/hunt/shrink/parts.h"
 #include "scenarios/run/words.h"
 
@@ -55,6 +56,8 @@ std::string when(const FaultPlan& fault, const NeededFault& needed) {
 std::string commented_plan(const Plan& plan, const Failure& failure, const std::string& note) {
     std::string text;
     for (const FailureLine& line : kFailureLines) {
+        // A backtrace is of no use with another build.
+        if (failure.property == kCrashProperty && line.field == &Failure::observed) continue;
         const std::string& value = failure.*line.field;
         if (!value.empty()) text += fmt::format("{}{}\n", line.prefix, on_one_line(value));
     }

@@ -10,6 +10,7 @@ assize_library(
   history.h
   judge.h
   loss_oracle.h
+  metadata_answers.h
   precursors.h
   processes.h
   properties/acked_survives.h
@@ -37,6 +38,7 @@ assize_library(
   properties/sends_end.h
   properties/single_owner.h
   properties/story.h
+  properties/stuck_nodes.h
   properties/transactions_close.h
   properties/white_box_property.h
   properties/witness.h
@@ -52,6 +54,7 @@ assize_library(
   white_box/coordinator_records.h
   white_box/directory_checker.h
   white_box/epoch_runs.h
+  white_box/forgotten_partitions.h
   white_box/group_checker.h
   white_box/index_checker.h
   white_box/kraft_checker.h
@@ -74,6 +77,7 @@ assize_library(
   SOURCES
   contract.cpp
   contract_faults.cpp
+  contract_liveness.cpp
   damaged_messages.cpp
   down_reasons.cpp
   eligible_replicas.cpp
@@ -106,6 +110,7 @@ assize_library(
   properties/sends_end.cpp
   properties/single_owner.cpp
   properties/story.cpp
+  properties/stuck_nodes.cpp
   properties/transactions_close.cpp
   properties/white_box_property.cpp
   properties/witness.cpp
@@ -117,6 +122,7 @@ assize_library(
   white_box/controller_checker.cpp
   white_box/directory_checker.cpp
   white_box/epoch_runs.cpp
+  white_box/forgotten_partitions.cpp
   white_box/group_checker.cpp
   white_box/index_checker.cpp
   white_box/kraft_checker.cpp

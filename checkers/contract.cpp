@@ -100,6 +100,8 @@ Contract::Contract(const TrialSetup& setup, const sim::Trace& trace, const White
       losses_(white_box.losses()),
       quorum_(white_box.quorum()),
       retention_(white_box.retention()),
+      forgotten_(white_box.transactions().forgotten()),
+      damage_(white_box.damage()),
       processes_(trace) {}
 
 void Contract::on_event(const Events& event) {
@@ -111,6 +113,11 @@ void Contract::on_event(const Events& event) {
     if (is_healed_) on_event_after_healing(event);
     if (event.as<model::ProducerBatchSplit>() && event.emitter) {
         has_split_.emplace(trace_.name(event.emitter->process));
+    }
+    if (event.as<model::ProducersExpired>()) {
+        if (const auto name = partition_of(event)) {
+            has_expired_producers_.emplace(trace_.name(*name));
+        }
     }
     if (const auto* phase = event.as<model::PhaseBegan>()) {
         if (phase->phase == model::Phase::kFinalCheck) final_check_began_ = event.id;
@@ -132,8 +139,12 @@ void Contract::on_event(const Events& event) {
 
 void Contract::on_event_after_healing(const Events& event) {
     if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
-        if (failed->error != "INVALID_TIMESTAMP" || !event.emitter) return;
-        has_invalid_timestamps_.emplace(trace_.name(event.emitter->process));
+        if (!event.emitter) return;
+        const std::string producer(trace_.name(event.emitter->process));
+        if (failed->error == "INVALID_TIMESTAMP") has_invalid_timestamps_.insert(producer);
+        if (failed->error == "OUT_OF_ORDER_SEQUENCE_NUMBER" && final_check_began_) {
+            out_of_order_in_[producer] = failed->partition;
+        }
     } else if (const auto* served = event.as<model::FollowerReadServed>()) {
         const auto partition = partition_of(event);
         if (!partition) return;
@@ -244,13 +255,21 @@ std::optional<std::string> Contract::excuse_for_topic(std::string_view topic) co
     const auto found = std::ranges::find_if(losses, [&](const Loss& loss) {
         return loss.is_legal() && topic_of(loss.partition) == topic;
     });
-    if (found == losses.end()) return std::nullopt;
-    return excuse_for_loss(found->partition, found->begin, found->leader_epoch - 1);
+    if (found != losses.end()) {
+        return excuse_for_loss(found->partition, found->begin, found->leader_epoch - 1);
+    }
+    for (const std::string& partition : setup_.partitions_of(topic)) {
+        if (const auto from = losses_.may_be_gone_from(partition)) {
+            return excuse_for_loss(partition, *from);
+        }
+    }
+    return std::nullopt;
 }
 
-std::optional<std::string> Contract::excuse_for_coordinators() const {
+std::optional<std::string> Contract::excuse_for_coordinators(std::string_view id) const {
     auto excuse = excuse_for_topic("__transaction_state");
-    return excuse ? excuse : excuse_for_topic("__consumer_offsets");
+    if (!excuse) excuse = excuse_for_topic("__consumer_offsets");
+    return excuse ? excuse : excuse_by_forgotten_partition(id);
 }
 
 std::optional<std::string> Contract::excuse_for_committed_offset(

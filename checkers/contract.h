@@ -14,6 +14,7 @@
 #include "checkers/groups/stale_assignments.h"
 #include "checkers/groups/stale_end_offsets.h"
 #include "checkers/loss_oracle.h"
+#include "checkers/metadata_answers.h"
 #include "checkers/processes.h"
 #include "checkers/setup.h"
 #include "checkers/verdict.h"
@@ -23,7 +24,9 @@
 
 namespace assize::checkers {
 
+class ForgottenPartitions;
 class KraftChecker;
+class LogDamage;
 class WhiteBox;
 struct Violation;
 
@@ -34,15 +37,16 @@ struct Clause {
 };
 
 /// The guarantees that a run has to keep. They follow from its configuration and from the faults
-/// that happened; contract_faults.cpp has the clauses for faults.
+/// that happened; contract_faults.cpp and contract_liveness.cpp have the clauses for faults.
 /// Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for producers.
 class Contract {
 public:
-    using Events = EventOfAll<
-        Processes::Events, DownReasons::Events, OffsetsTopic::Events, DamagedMessages::Events,
-        StaleAssignments::Events,
-        EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged,
-                model::ConsumersAwaited, model::ProducerBatchFailed, model::FollowerReadServed>>;
+    using Events =
+        EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
+                   DamagedMessages::Events, StaleAssignments::Events,
+                   EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged,
+                           model::ConsumersAwaited, model::ProducerBatchFailed,
+                           model::FollowerReadServed, model::ProducersExpired>>;
 
     /// Requires: all outlive this.
     Contract(const TrialSetup& setup, const sim::Trace& trace, const WhiteBox& white_box);
@@ -53,8 +57,10 @@ public:
     const LossOracle& losses() const { return losses_; }
     const Processes& processes() const { return processes_; }
     const DownReasons& down_reasons() const { return down_reasons_; }
-    /// Returns the part that has to get events by itself, since it needs each message.
+    const ForgottenPartitions& forgotten() const { return forgotten_; }
+    /// Return the parts that have to get events by themselves, since they need each message.
     StaleEndOffsets& stale_end_offsets() { return stale_ends_; }
+    MetadataAnswers& metadata_answers() { return metadata_answers_; }
 
     /// Returns true if an event came after the begin of the final check, which need not see its
     /// effects. Only pipelines that are stuck still write then.
@@ -85,20 +91,29 @@ public:
     /// Returns why records of a topic may be gone that were acknowledged with acks=all: the first
     /// allowed loss in any of its partitions.
     std::optional<std::string> excuse_for_topic(std::string_view topic) const;
-    /// Returns the same for the states of groups and transactions.
-    std::optional<std::string> excuse_for_coordinators() const;
+    /// Returns the same for the states of groups and transactions: of one transactional id, or by
+    /// default of any.
+    std::optional<std::string> excuse_for_coordinators(std::string_view id = {}) const;
     /// Returns why a transaction that writes to the topic may never end: an allowed loss there or
     /// at the coordinators, or too few running replicas to write a decision or a marker.
     std::optional<std::string> excuse_for_open_transaction(std::string_view topic) const;
     /// Returns why a group may neither become stable nor catch up.
     std::optional<std::string> excuse_for_stuck_group(std::string_view group) const;
-    /// Returns why a worker may have restored its state from only a part of the results.
+    /// Returns why a worker may have restored its state from only a part of the results, before it
+    /// sent a result.
     std::optional<std::string> excuse_for_stale_state(const std::string& worker,
-                                                      const PipelineSetup& pipeline) const;
-    /// Returns why a node may stay down after a log directory failed in its latest life.
+                                                      const PipelineSetup& pipeline,
+                                                      sim::EventId sent) const;
+    /// Returns why a valid position of a consumer may have been reset at an event.
+    std::optional<std::string> excuse_for_stale_reset(const std::string& consumer,
+                                                      std::string_view partition,
+                                                      sim::EventId reset) const;
+    /// Returns why a node may stay down after it failed to read its files in its latest life.
     std::optional<std::string> excuse_for_failing_node(const std::string& node) const;
-    /// Returns why a consumer may not reach the end of a partition that the final read reached.
-    std::optional<std::string> excuse_for_stuck_reader(std::string_view partition) const;
+    /// Returns why a consumer may not get from the offset `next` to the end of a partition.
+    std::optional<std::string> excuse_for_stuck_reader(std::string_view consumer,
+                                                       std::string_view partition,
+                                                       std::int64_t next) const;
     /// Returns why a consumer may find no broker although the cluster has recovered.
     std::optional<std::string> excuse_for_lost_consumer(std::string_view consumer) const;
     /// Describes the first damaged record on the disk of a partition's leader, if there is one.
@@ -132,11 +147,15 @@ public:
 
 private:
     std::optional<std::string> excuse_by_timestamps(const std::string& producer) const;
+    std::optional<std::string> excuse_for_missing_topic(std::string_view topic) const;
+    std::optional<std::string> excuse_by_forgotten_partition(std::string_view id) const;
+    std::optional<std::string> excuse_by_expired_sequences(const std::string& producer) const;
     std::optional<std::string> excuse_by_clock_jump(std::string_view group) const;
     void on_event_after_healing(const Events& event);
     Clause of_control(std::string_view property) const;
     Clause of_transactions(std::string_view invariant, std::string_view property) const;
     Clause unless_void(std::string_view property, Clause clause) const;
+    std::optional<std::string> excuse_by_undone_truncation(const Violation& violation) const;
     std::optional<std::string> excuse_by_lost_metadata(sim::EventId until) const;
     /// The messages that a property depends on: those between nodes, or those of clients, too.
     enum class Reach : std::uint8_t { kCluster, kClients };
@@ -148,16 +167,22 @@ private:
     const LossOracle& losses_;
     const KraftChecker& quorum_;
     const RetentionChecker& retention_;
+    const ForgottenPartitions& forgotten_;
+    const LogDamage& damage_;
     Processes processes_;
     DamagedMessages damaged_messages_{trace_};
     DownReasons down_reasons_{trace_};
     OffsetsTopic offsets_topic_;
     StaleAssignments assignments_;
     StaleEndOffsets stale_ends_{trace_};
+    MetadataAnswers metadata_answers_;
     std::set<std::string, std::less<>> unclean_topics_;          // By dynamic settings; "" for all.
     std::set<std::string, std::less<>> compacted_topics_;        // The same.
     std::set<std::string, std::less<>> has_split_;               // Producers that split a batch.
     std::set<std::string, std::less<>> has_invalid_timestamps_;  // Producers, after healing.
+    std::set<std::string, std::less<>> has_expired_producers_;   // Partitions.
+    /// By producer, the last partition that refused its sequence numbers during the final check.
+    std::map<std::string, std::string> out_of_order_in_;
     /// The ends of the records that followers served after healing, by partition and broker.
     std::map<std::string, std::map<std::int32_t, std::int64_t>, std::less<>> served_by_followers_;
     bool is_healed_ = false;

@@ -2,15 +2,15 @@
 // happened, and applies only to what follows from it.
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>
 
-#include <array>
 #include "checkers/contract.h"
 #include "checkers/property.h"
+#include "checkers/white_box/forgotten_partitions.h"
 #include "checkers/white_box/kraft_checker.h"
+#include "checkers/white_box/log_damage.h"
 #include "checkers/white_box/violation.h"
 
 namespace assize::checkers {
@@ -34,6 +34,9 @@ Clause Contract::of_violation(const Violation& violation, std::string_view prope
         if (auto why = excuse_by_damaged_message(Reach::kCluster, violation.seen_at)) {
             return not_promised_since(std::move(*why));
         }
+    }
+    if (auto why = excuse_by_undone_truncation(violation)) {
+        return not_promised_since(std::move(*why));
     }
     if (invariant.starts_with('T')) return of_transactions(invariant, property);
     // A coordinator that lost the last epochs of a transactional id assigns them again.
@@ -60,6 +63,15 @@ Clause Contract::unless_void(std::string_view property, Clause clause) const {
         return not_promised_since(std::move(*why));
     }
     return clause;
+}
+
+std::optional<std::string> Contract::excuse_by_undone_truncation(const Violation& violation) const {
+    const auto& undone = damage_.undone_truncations();
+    const auto found = undone.find(violation.about.substr(0, violation.about.find(' ')));
+    if (found == undone.end() || found->second > violation.seen_at) return std::nullopt;
+    return fmt::format(
+        "a disk ignored the sync of a truncation of {}, and lost power: old records may be back",
+        found->first);
 }
 
 /// A voter that lost its disk has neither its vote nor the records that it had confirmed. Kafka
@@ -112,68 +124,19 @@ std::optional<std::string> Contract::excuse_by_split_batch(const ProducerSetup& 
         producer.name);
 }
 
-/// A broker that comes back with an empty disk as the last member of the ISR is unfenced before it
-/// has assigned its replicas to the new log directory. The controller finds them in no directory
-/// that is online, and elects nobody until the next check of the leader imbalance.
-/// Source: Kafka, ReplicationControlManager.handleAssignReplicasToDirs; seen with Kafka 4.4.0.
-std::optional<std::string> Contract::excuse_for_missing_leader(std::string_view partition,
-                                                               sim::Duration waited) const {
-    const LossOracle::InForce* state = losses_.in_force(partition);
-    if (!state || state->leader) return std::nullopt;
-    const ClusterSetup& cluster = setup_.cluster;
-    if (cluster.rebalances_leaders && waited >= cluster.imbalance_check_interval) {
-        return std::nullopt;
-    }
-    std::vector<std::string> wiped;
-    for (const std::int32_t broker : state->eligible()) {
-        std::string name = setup_.node_name(broker);
-        if (!processes_.is_running(name)) continue;
-        if (processes_.find(name).wipes == 0) return std::nullopt;
-        wiped.push_back(std::move(name));
-    }
-    if (wiped.empty()) return std::nullopt;
+std::optional<std::string> Contract::excuse_by_forgotten_partition(std::string_view id) const {
+    const auto* lost = forgotten_.find(id);
+    if (!lost) return std::nullopt;
     return fmt::format(
-        "{} has no leader yet: {} came back with an empty disk, and Kafka elects it only at the "
-        "next check of the leader imbalance (every {} s)",
-        partition, fmt::join(wiped, " "),
-        cluster.imbalance_check_interval.nanoseconds() / 1'000'000'000);
-}
-
-std::optional<std::string> Contract::excuse_for_open_transaction(std::string_view topic) const {
-    for (const auto each :
-         std::to_array<std::string_view>({"__transaction_state", "__consumer_offsets", topic})) {
-        if (auto why = excuse_for_topic(each)) return why;
-        if (auto why = excuse_for_refused_writes(each)) return why;
-    }
-    return std::nullopt;
-}
-
-/// A worker of a pipeline reads the results before it continues, and waits for the end of the
-/// transactions that have these or its offsets.
-std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view group) const {
-    if (auto why = excuse_by_clock_jump(group)) return why;
-    if (assignments_.of(group).has_skipped_assignment) {
-        return "a static member returned without a rebalance: as the leader of its group it does "
-               "not assign partitions that were added while it was away (KIP-814)";
-    }
-    for (const ConsumerSetup& each : setup_.consumers) {
-        if (!each.membership || each.membership->group != group) continue;
-        if (auto why = excuse_for_lost_consumer(each.name)) return why;
-    }
-    const PipelineSetup* pipeline = setup_.pipeline(group);
-    if (!pipeline) return excuse_for_refused_writes("__consumer_offsets");
-    for (const std::string& partition : setup_.partitions_of(pipeline->output)) {
-        if (auto why = damage_at_leader(partition)) return why;
-    }
-    for (const std::string& worker : pipeline->workers) {
-        if (auto why = excuse_by_timestamps(worker)) return why;
-    }
-    return excuse_for_open_transaction(pipeline->output);
+        "a bug of Kafka 4.4: a new coordinator confirmed {} for {} before that was committed, and "
+        "the next one did not know it (docs/kafka/lost-partition-of-transaction.md)",
+        lost->partition, lost->id);
 }
 
 std::optional<std::string> Contract::excuse_for_stale_state(const std::string& worker,
-                                                            const PipelineSetup& pipeline) const {
-    if (!stale_ends_.has_reached(processes_.find(worker).host, pipeline.output)) {
+                                                            const PipelineSetup& pipeline,
+                                                            sim::EventId sent) const {
+    if (!stale_ends_.has_reached(processes_.find(worker).host, pipeline.output, sent)) {
         return std::nullopt;
     }
     return fmt::format(
@@ -181,121 +144,16 @@ std::optional<std::string> Contract::excuse_for_stale_state(const std::string& w
         worker, pipeline.output);
 }
 
-/// Source: Kafka, FileQuorumStateStore.readStateFromFile.
-std::optional<std::string> Contract::excuse_for_failing_node(const std::string& node) const {
-    const Processes::Process& process = processes_.find(node);
-    if (process.alive || !process.has_lost_synced_data) return std::nullopt;
+/// The applications commit offsets without a leader epoch, so the next owner cannot tell that its
+/// leader is out of date. Source: KIP-320.
+std::optional<std::string> Contract::excuse_for_stale_reset(const std::string& consumer,
+                                                            std::string_view partition,
+                                                            sim::EventId reset) const {
+    const std::string topic(topic_of(partition));
+    if (!stale_ends_.has_reached(processes_.find(consumer).host, topic, reset)) return std::nullopt;
     return fmt::format(
-        "{} cannot read its files: its disk lost data that it had reported as synced", node);
-}
-
-/// Source: KIP-899.
-std::optional<std::string> Contract::excuse_for_lost_consumer(std::string_view consumer) const {
-    const ConsumerSetup* setup = setup_.consumer(consumer);
-    if (!setup || setup->rebootstraps) return std::nullopt;
-    for (const NodeSetup& node : setup_.nodes) {
-        if (!node.is_broker || processes_.is_running(node.name)) continue;
-        return fmt::format(
-            "with metadata.recovery.strategy=none {} asks only the brokers of its last metadata, "
-            "and {} stays down",
-            consumer, node.name);
-    }
-    return std::nullopt;
-}
-
-/// Healing does not set clocks back. Source: KIP-937; KIP-1030 for the limit.
-std::optional<std::string> Contract::excuse_by_timestamps(const std::string& producer) const {
-    constexpr sim::Duration kTimestampAfterMax = sim::Duration::seconds(3600);
-    if (!has_invalid_timestamps_.contains(producer)) return std::nullopt;
-    const sim::Duration own = processes_.find(producer).clock_jumps;
-    const bool is_far_off = std::ranges::any_of(setup_.nodes, [&](const NodeSetup& node) {
-        return node.is_broker && own + processes_.find(node.name).clock_jumps >= kTimestampAfterMax;
-    });
-    if (!is_far_off) return std::nullopt;
-    return fmt::format(
-        "a clock jumped, and the records of {} are further ahead of the leader's time than "
-        "message.timestamp.after.max.ms",
-        producer);
-}
-
-/// A consumer keeps its preferred read replica after a checksum error, and the leader names the
-/// same one again. Source: Kafka, CompletedFetch.fetchRecords; KIP-392.
-std::optional<std::string> Contract::excuse_for_stuck_reader(std::string_view partition) const {
-    const auto served = served_by_followers_.find(partition);
-    if (served == served_by_followers_.end()) return std::nullopt;
-    for (const auto& [broker, end] : served->second) {
-        const auto damaged = losses_.damaged_at(partition, broker);
-        if (!damaged || *damaged >= end) continue;
-        return fmt::format(
-            "the record at {}@{} is damaged on the disk of {}, from which consumers of its rack "
-            "read",
-            partition, *damaged, setup_.node_name(broker));
-    }
-    return std::nullopt;
-}
-
-/// A coordinator stores the time of an assignment by its wall clock, and computes the next one only
-/// after that time. Source: KAFKA-20266.
-std::optional<std::string> Contract::excuse_by_clock_jump(std::string_view group) const {
-    const LossOracle::InForce* state = losses_.in_force(offsets_partition_of(group));
-    if (!assignments_.of(group).is_assigning || !state) return std::nullopt;
-    for (const std::int32_t broker : state->replicas) {
-        const std::string name = setup_.node_name(broker);
-        if (processes_.find(name).clock_jumps <= consumers_awaited_for_) continue;
-        return fmt::format(
-            "the clock of {} jumped, and group.consumer.assignment.interval.ms is measured by the "
-            "clock of the coordinator",
-            name);
-    }
-    return std::nullopt;
-}
-
-std::optional<std::string> Contract::excuse_for_refused_writes(std::string_view topic) const {
-    for (const std::string& partition : setup_.partitions_of(topic)) {
-        const LossOracle::InForce* state = losses_.in_force(partition);
-        if (!state) continue;
-        const auto running = std::ranges::count_if(state->replicas, [&](std::int32_t broker) {
-            return processes_.is_running(setup_.node_name(broker));
-        });
-        // Followers that cannot copy a record may leave and join the ISR for ever.
-        if (auto why = excuse_for_lagging_replicas(partition); why && state->min_isr > 1)
-            return why;
-        if (running >= state->min_isr) continue;
-        return fmt::format("{} takes no writes: {} of its replicas run, and min.insync.replicas={}",
-                           partition, running, state->min_isr);
-    }
-    return std::nullopt;
-}
-
-/// A request of an operator can arrive after the next one, and replace that reassignment.
-/// Source: docs/kafka/rules.md#reassignment.
-std::optional<std::string> Contract::excuse_for_endless_reassignment(
-    std::string_view partition) const {
-    const LossOracle::InForce* state = losses_.in_force(partition);
-    if (!state || !state->adds_removed_replica) return std::nullopt;
-    return fmt::format(
-        "a reassignment of {} replaced another one, and removes a replica that the other one "
-        "added: Kafka does not end it until it is cancelled",
-        partition);
-}
-
-/// A leader whose disk damaged a record refuses it to followers with CORRUPT_MESSAGE. They ask
-/// again for ever: Kafka neither repairs the record nor gives up the leadership.
-/// Source: Kafka, AbstractFetcherThread.processFetchRequest.
-std::optional<std::string> Contract::excuse_for_lagging_replicas(std::string_view partition) const {
-    const auto damage = damage_at_leader(partition);
-    if (!damage) return std::nullopt;
-    return *damage + ": Kafka lets no follower copy it";
-}
-
-std::optional<std::string> Contract::damage_at_leader(std::string_view partition) const {
-    const LossOracle::InForce* state = losses_.in_force(partition);
-    if (!state || !state->leader) return std::nullopt;
-    const auto damaged = losses_.damaged_at(partition, *state->leader);
-    if (!damaged) return std::nullopt;
-    const std::string leader = setup_.node_name(*state->leader);
-    return fmt::format("the record at {}@{} is damaged on the disk of its leader, {}", partition,
-                       *damaged, leader);
+        "{} asked a leader that had been replaced, for which its offset was out of range",
+        consumer);
 }
 
 }  // namespace assize::checkers

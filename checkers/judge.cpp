@@ -64,6 +64,7 @@ void Judge::add_checkers() {
     router_.add(retention_);
     router_.add(contract_);
     router_.add(contract_.stale_end_offsets());
+    router_.add(contract_.metadata_answers());
     router_.add(precursors_);
     router_.add(ledger_);
     router_.add(accountant_);
@@ -73,7 +74,7 @@ void Judge::add_checkers() {
     add(std::make_unique<SendsEnd>(trace_, setup_, clock_));
     add(std::make_unique<TransactionsClose>(white_box_.transactions(), ledger_, clock_));
     add(std::make_unique<ConsumersCatchUp>(trace_, ledger_, groups_));
-    add(std::make_unique<GroupStabilises>(trace_, setup_, clock_));
+    add(std::make_unique<GroupStabilises>(trace_, setup_, clock_, white_box_.losses()));
     add(std::make_unique<SingleOwner>(trace_, white_box_));
     add(std::make_unique<OffsetsSurvive>(trace_, ledger_, white_box_));
     add(std::make_unique<KeyOrder>(ledger_));

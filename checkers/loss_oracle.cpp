@@ -318,6 +318,9 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
         loss.excuse = Loss::Excuse::kAllLost;
         loss.because = {all_lost->at(leader).since};
         ghost.uncommitted_losses.push_back(std::move(loss));
+        for (const auto& [epoch, to] : ghost.late_high_watermarks) {
+            on_late_commit(partition, to - 1, epoch);
+        }
         return std::nullopt;
     }
     ghost.committed_end = std::min(missing.value_or(ghost.committed_end), log_end);
@@ -330,6 +333,12 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     loss.because = {*unclean};
     losses_.push_back(std::move(loss));
     return missing ? std::optional(losses_.back()) : std::nullopt;
+}
+
+void LossOracle::on_late_high_watermark(const PartitionShadow& partition, std::int64_t to,
+                                        std::int32_t leader_epoch) {
+    ghost_of(partition).late_high_watermarks[leader_epoch] = to;
+    on_late_commit(partition, to - 1, leader_epoch);
 }
 
 bool LossOracle::on_late_commit(const PartitionShadow& partition, std::int64_t offset,

@@ -119,6 +119,9 @@ public:
     /// faults have taken it from all members of E meanwhile, which is a loss from now on.
     bool on_late_commit(const PartitionShadow& partition, std::int64_t offset,
                         std::int32_t leader_epoch);
+    /// A replaced leader has raised its high watermark: consumers can read below it.
+    void on_late_high_watermark(const PartitionShadow& partition, std::int64_t to,
+                                std::int32_t leader_epoch);
     /// The quorum has lost committed metadata, by a fault: elections may be based on an old ISR.
     void on_metadata_lost(sim::EventId at) { metadata_lost_ = at; }
 
@@ -172,6 +175,8 @@ private:
                                            // yet.
         std::optional<Taints> all_lost;    // Set while O2 allows a loss by faults.
         std::vector<Loss> uncommitted_losses;  // Allowed, but of no committed record so far.
+        /// The high watermarks that leaders reached after they were replaced, by their epochs.
+        std::map<std::int32_t, std::int64_t> late_high_watermarks = {};
     };
     Ghost& ghost_of(const PartitionShadow& partition);
     const Ghost* latest_ghost(std::string_view partition) const;

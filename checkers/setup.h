@@ -78,6 +78,7 @@ struct ConsumerSetup {
     std::optional<MembershipSetup> membership = std::nullopt;  // Unset: it uses assign().
     bool reads_committed = false;                              // isolation.level
     bool rebootstraps = true;                                  // metadata.recovery.strategy
+    std::string rack = {};                                     // client.rack
 
     bool operator==(const ConsumerSetup&) const = default;
 };
@@ -106,6 +107,7 @@ struct NodeSetup {
     /// The error of its wall clock at the start of the run, and its drift in parts per billion.
     sim::Duration clock_ahead = sim::Duration::zero();
     std::int64_t clock_drift_ppb = 0;
+    std::string rack = {};  // broker.rack
     /// The topics with the defaults of this node. Empty if it has no settings of its own.
     std::vector<TopicSetup> topics = {};
 

@@ -75,9 +75,10 @@ Cases<PipelineCase> find_cases(const std::vector<PipelinePart>& parts, const led
     for (const PipelinePart& part : parts) {
         if (!part.wrong_folds.first) continue;
         Clause clause = clause_of_pipeline(contract, *part.pipeline, part.partition);
-        const std::string& worker =
-            ledger.sends().producer_name(part.wrong_folds.first->result.producer);
-        if (auto why = contract.excuse_for_stale_state(worker, *part.pipeline)) {
+        const auto result = part.wrong_folds.first->result;
+        const std::string& worker = ledger.sends().producer_name(result.producer);
+        const sim::EventId sent = ledger.sends().at(result).invoked;
+        if (auto why = contract.excuse_for_stale_state(worker, *part.pipeline, sent)) {
             clause = {.promise = Promise::kNone, .reason = std::move(*why)};
         }
         cases.add(clause, {&part, nullptr});

@@ -74,16 +74,18 @@ bool begins_with_earliest(const Incident& incident, const Contract& contract,
     return !consumer || consumer->from_earliest;
 }
 
+std::string removal_of(const ledger::CommittedOffset& written) {
+    return fmt::format(
+        "the committed offset {} {}", written.offset,
+        written.removal == model::OffsetRemoval::kExpired ? "had expired" : "was deleted");
+}
+
 /// Returns why a group may lose the offset that it committed last; none if it may not.
 std::optional<std::string> excuse_for_offset(const Incident& incident, const Contract& contract,
                                              const std::string& group) {
     const ledger::CommittedOffset* written = incident.written;
     if (!written) return std::nullopt;
-    if (written->removed != ledger::kNoEvent) {
-        return fmt::format(
-            "the committed offset {} {}", written->offset,
-            written->removal == model::OffsetRemoval::kExpired ? "had expired" : "was deleted");
-    }
+    if (written->removed != ledger::kNoEvent) return removal_of(*written);
     return contract.excuse_for_committed_offset(group, written->written_at,
                                                 written->coordinator_epoch);
 }
@@ -98,6 +100,9 @@ std::optional<std::string> excuse_for_higher_offset(const Incident& incident,
     }
     for (const ledger::CommittedOffset& each : commits.written) {
         if (each.offset <= incident.last || each.written > incident.began) continue;
+        if (each.removed != ledger::kNoEvent && each.removed < incident.began) {
+            return removal_of(each);
+        }
         auto excuse = contract.excuse_for_committed_offset(ledger.group_name(incident.group),
                                                            each.written_at, each.coordinator_epoch);
         if (excuse) return excuse;
@@ -106,7 +111,7 @@ std::optional<std::string> excuse_for_higher_offset(const Incident& incident,
 }
 
 /// Returns what made auto.offset.reset begin elsewhere: a deletion that was due, or an allowed
-/// loss that left the position behind the end of the log.
+/// loss or a replaced leader that left the position behind the end of the log.
 std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
                                             const ledger::Ledger& ledger) {
     if (incident.position_by != model::PositionReason::kReset) return std::nullopt;
@@ -124,7 +129,9 @@ std::optional<std::string> excuse_for_reset(const Incident& incident, const Cont
             return contract.excuse_for_loss(partition, loss.begin);
         }
     }
-    return std::nullopt;
+    if (!incident.other) return std::nullopt;
+    return contract.excuse_for_stale_reset(ledger.readings().reader_name(incident.other->reader),
+                                           partition, incident.began);
 }
 
 /// Returns what allowed the next consumer to begin elsewhere than promised; none if nothing did.

@@ -15,10 +15,16 @@ void StaleAssignments::on_event(const Events& event) {
         if (removed->reason != model::MemberRemoval::kReplaced) return;
         Group& group = groups_[std::string(removed->group)];
         group.has_skipped_assignment = group.is_classic && group.has_new_partitions;
+        group.is_returning = group.is_classic;
+    } else if (const auto* ended = event.as<model::ConsumerRebalanceEnded>()) {
+        groups_[std::string(ended->group)].is_returning = false;
     } else if (const auto* partition = event.as<model::PartitionChanged>()) {
         const bool is_new = partition->partition_epoch == 0 && !partition->topic.starts_with("__");
         if (!is_new) return;
-        for (auto& [id, group] : groups_) group.has_new_partitions = true;
+        for (auto& [id, group] : groups_) {
+            group.has_new_partitions = true;
+            if (group.is_returning) group.has_skipped_assignment = true;
+        }
     }
 }
 

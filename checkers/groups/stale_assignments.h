@@ -13,8 +13,8 @@ namespace assize::checkers {
 /// Source: docs/kafka/rules.md#promises-after-faults.
 class StaleAssignments {
 public:
-    using Events =
-        EventOf<model::GroupStateChanged, model::GroupMemberRemoved, model::PartitionChanged>;
+    using Events = EventOf<model::GroupStateChanged, model::GroupMemberRemoved,
+                           model::PartitionChanged, model::ConsumerRebalanceEnded>;
 
     struct Group {
         bool is_classic = false;
@@ -24,6 +24,8 @@ public:
         bool has_new_partitions = false;
         /// A static member returned after that, without a rebalance (KIP-814).
         bool has_skipped_assignment = false;
+        /// A static member is returning, and waits for the answers to its requests.
+        bool is_returning = false;
     };
 
     void on_event(const Events& event);

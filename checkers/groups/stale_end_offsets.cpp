@@ -11,16 +11,18 @@ void StaleEndOffsets::on_event(const Events& event) {
     const Life life(event.emitter->process.value(), event.emitter->incarnation.value());
     if (const auto* sent = event.as<model::MessageSent>()) {
         if (sent->api != "ListOffsets" || sent->error) return;
-        for (const auto& [partition, epoch] : led_[life]) {
-            if (epoch == latest_epochs_.at(partition)) continue;
-            reached_.emplace(sent->peer.value(), topic_of(trace_.name(partition)));
+        for (const auto& [partition, led] : led_[life]) {
+            if (led.epoch == latest_epochs_.at({partition, led.topic_id})) continue;
+            const std::string topic(topic_of(trace_.name(partition)));
+            reached_.try_emplace({sent->peer.value(), topic}, event.id);
         }
     } else if (const auto* leader = event.as<model::BecameLeader>()) {
         const auto partition = partition_of(event);
         if (!partition) return;
         const std::int32_t epoch = leader->leader_epoch.value();
-        led_[life][*partition] = epoch;
-        std::int32_t& latest = latest_epochs_[*partition];
+        const std::string topic_id(leader->topic_id);
+        led_[life][*partition] = {topic_id, epoch};
+        std::int32_t& latest = latest_epochs_[{*partition, topic_id}];
         latest = std::max(latest, epoch);
     } else if (event.as<model::BecameFollower>() || event.as<model::ReplicaStopped>()) {
         if (const auto partition = partition_of(event)) led_[life].erase(*partition);

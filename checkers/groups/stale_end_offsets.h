@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,18 +25,25 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns true if a replaced leader of a partition of the topic has answered the host.
-    bool has_reached(std::int64_t host, const std::string& topic) const {
-        return reached_.contains({host, topic});
+    /// Returns true if a replaced leader of a partition of the topic answered the host before an
+    /// event.
+    bool has_reached(std::int64_t host, const std::string& topic, sim::EventId before) const {
+        const auto first = reached_.find({host, topic});
+        return first != reached_.end() && first->second < before;
     }
 
 private:
     using Life = std::pair<std::uint32_t, std::uint32_t>;  // Process and incarnation.
+    struct Leadership {
+        std::string topic_id;
+        std::int32_t epoch;
+    };
 
     const sim::Trace& trace_;
-    std::map<Life, std::map<sim::NameId, std::int32_t>> led_;  // Leader epochs by partition.
-    std::map<sim::NameId, std::int32_t> latest_epochs_;
-    std::set<std::pair<std::int64_t, std::string>> reached_;
+    std::map<Life, std::map<sim::NameId, Leadership>> led_;  // By partition.
+    /// By partition and topic id: a topic that is created again begins with epoch 0.
+    std::map<std::pair<sim::NameId, std::string>, std::int32_t> latest_epochs_;
+    std::map<std::pair<std::int64_t, std::string>, sim::EventId> reached_;
 };
 
 }  // namespace assize::checkers

@@ -133,7 +133,16 @@ void Logs::on(const model::LogStartMoved& fact, const sim::Event& event) {
 
 void Logs::on(const model::LogCleaned& fact, const sim::Event& event) {
     Partition* partition = partition_of(event, fact.topic_id);
-    if (partition) partition->cleaned_end = std::max(partition->cleaned_end, fact.end);
+    if (!partition || fact.end <= partition->cleaned_end) return;
+    partition->cleaned_end = fact.end;
+    partition->cleanings.emplace(fact.end, event.id);
+}
+
+bool Logs::was_cleaned(std::uint32_t partition, std::int64_t offset, sim::EventId before) const {
+    if (partition >= partitions().size()) return false;
+    const auto& cleanings = partitions()[partition].cleanings;
+    const auto first = cleanings.upper_bound(offset);
+    return first != cleanings.end() && first->second < before;
 }
 
 void Logs::on(const model::HighWatermarkMoved& fact, const sim::Event& event) {

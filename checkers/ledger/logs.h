@@ -80,6 +80,8 @@ public:
         std::vector<Load> loads = {};
         std::uint64_t truncations = 0;
         std::int64_t cleaned_end = 0;  // Below, a replica has compacted its log.
+        /// Each value that `cleaned_end` had, and the event that set it.
+        std::map<std::int64_t, sim::EventId> cleanings = {};
         /// In the log of the last leader, by their first offsets.
         std::vector<OpenedTransaction> transactions = {};
         /// The first offset of those that are open at the end, or the largest number.
@@ -124,6 +126,9 @@ public:
     TransactionFate fate_of(const WrittenBatch& batch) const;
     /// By the numbers of the partitions' names; there may be fewer than names.
     const std::vector<Partition>& partitions() const { return all_; }
+
+    /// Returns true if a replica had compacted its log beyond an offset before an event.
+    bool was_cleaned(std::uint32_t partition, std::int64_t offset, sim::EventId before) const;
 
 private:
     /// Returns what increased a log start. A follower adopts the deletions of its leader.

@@ -65,13 +65,14 @@ private:
             survives = survives || place.survives;
         });
         if (read) return;
-        if (deleted && !survives) {  // A retry may have written it more than once.
-            found_.excused += 1;
-            return;
-        }
         const std::uint32_t partition = ledger_.sends().at(send).partition;
         const Reading* last =
             partition == kNoNumber ? nullptr : ledger_.readings().final_of(partition);
+        // A retry may have written another copy, which the final read cannot see.
+        if (deleted && (last || !survives)) {
+            found_.excused += 1;
+            return;
+        }
         if (!last && !nobody_has(row.fate)) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty() && partition != kNoNumber) {
@@ -114,11 +115,8 @@ private:
     void look_at(const Reading& reading) {
         ledger::OffsetMap<bool> given;
         const std::int64_t begin = begin_of(reading);
-        std::int64_t end = begin;
-        for (const Delivery& delivery : reading.deliveries) {
-            given.at(delivery.offset) = true;
-            end = std::max(end, delivery.offset + 1);
-        }
+        const std::int64_t end = end_of(reading, begin);
+        for (const Delivery& delivery : reading.deliveries) given.at(delivery.offset) = true;
         look_at_jumps(reading, begin, given);
         for_each_due(reading, begin, INT64_MAX, [&](std::int64_t offset, const OffsetRow& row) {
             found_.for_consumers += 1;
@@ -130,6 +128,23 @@ private:
                 found_.late = &reading;
             }
         });
+    }
+
+    /// Returns the offset up to which a consumer has read. After a truncation it reads again from
+    /// the new end of the log.
+    static std::int64_t end_of(const Reading& reading, std::int64_t begin) {
+        std::int64_t end = begin;
+        std::size_t next = 0;
+        const auto read_until = [&](std::size_t index) {
+            for (; next < index; ++next) end = std::max(end, reading.deliveries[next].offset + 1);
+        };
+        for (const Reading::Turn& turn : reading.turns) {
+            if (turn.reason != model::PositionReason::kTruncation) continue;
+            read_until(turn.index);
+            end = std::min(end, turn.position);
+        }
+        read_until(reading.deliveries.size());
+        return end;
     }
 
     static std::int64_t begin_of(const Reading& reading) {

@@ -144,17 +144,26 @@ private:
     /// Source: Kafka, Metadata.updateLatestMetadata; KIP-899.
     bool was_refused_by_old_leader(const ledger::WrittenBatch& first,
                                    const ledger::WrittenBatch& again) const {
-        if (first.sent == kNoNumber) return false;
+        return std::ranges::any_of(refusals_between(first, again), [&](const auto& refusal) {
+            const auto epoch = leader_epoch_of(refusal, first.partition);
+            return epoch && *epoch < first.leader_epoch;
+        });
+    }
+
+    /// Returns the attempts of that producer and partition that were out of order between two
+    /// appends.
+    std::vector<ledger::OutOfOrder> refusals_between(const ledger::WrittenBatch& first,
+                                                     const ledger::WrittenBatch& again) const {
+        std::vector<ledger::OutOfOrder> refusals;
+        if (first.sent == kNoNumber) return refusals;
         const auto& sent = ledger_.sends().batches();
         for (const ledger::OutOfOrder& each : ledger_.sends().out_of_order()) {
             const bool is_meanwhile = first.written < each.event && each.event < again.written;
             const bool is_same = sent[each.batch].producer == sent[first.sent].producer &&
                                  sent[each.batch].partition == sent[first.sent].partition;
-            if (!is_meanwhile || !is_same) continue;
-            const auto epoch = leader_epoch_of(each, first.partition);
-            if (epoch && *epoch < first.leader_epoch) return true;
+            if (is_meanwhile && is_same) refusals.push_back(each);
         }
-        return false;
+        return refusals;
     }
 
     /// Returns the epoch in which the broker led when it refused the batch, if it is known.
@@ -215,16 +224,20 @@ private:
         });
     }
 
-    /// Returns true if the leader that wrote the second copy had loaded its log after the first
+    /// Returns true if a leader that got the retry had loaded its log after the first
     /// copy, while several batches of the producer were unacknowledged. A snapshot of producer
     /// states has only the last batch, so the log rejects the others as out of order. Then the
     /// producer raises its epoch and writes all of them again. Source: Kafka,
     /// ProducerStateManager.writeSnapshot.
     bool was_loaded(const ledger::WrittenBatch& first, const ledger::WrittenBatch& again) const {
         const auto& loads = ledger_.logs().partitions()[first.partition].loads;
+        const auto refusals = refusals_between(first, again);
         return std::ranges::any_of(loads, [&](const auto& load) {
-            return load.broker == again.broker && first.written < load.event &&
-                   load.event < again.written && unanswered(first, load.event) > 1;
+            if (load.event < first.written || again.written < load.event) return false;
+            const bool was_asked =
+                load.broker == again.broker ||
+                std::ranges::count(refusals, load.broker, &ledger::OutOfOrder::broker) > 0;
+            return was_asked && unanswered(first, load.event) > 1;
         });
     }
 

@@ -57,7 +57,8 @@ std::optional<Breach> breach_of(const Transaction& transaction, const Transactio
 Clause clause_of(const BrokenTransaction& broken, const Ledger& ledger, const Contract& contract) {
     const Clause clause = contract.of(property::kAtomicity);
     if (clause.promise == Promise::kNone) return clause;
-    auto excuse = contract.excuse_for_coordinators();
+    const Transaction& transaction = ledger.transactions().all()[broken.number];
+    auto excuse = contract.excuse_for_coordinators(ledger.word(transaction.id));
     for (const SendRef send :
          {broken.tally.first_committed, broken.tally.first_aborted, broken.tally.first_missing}) {
         if (excuse || !send.known()) continue;

@@ -48,12 +48,8 @@ void ClusterRecovers::on_event(const Events& event) {
         healing_->ended = event.at;
         healing_->whole = ended->whole;
         healing_->lacks = ended->lacks;
-    } else if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
-        if (event.emitter) {
-            failed_directories_[std::string(trace_.name(event.emitter->process))] = failed->path;
-        }
-    } else if (event.name() == "process_started" && event.emitter) {
-        failed_directories_.erase(std::string(trace_.name(event.emitter->process)));
+    } else {
+        stuck_.on_event(event);
     }
 }
 
@@ -68,15 +64,6 @@ std::vector<ClusterRecovers::Unled> ClusterRecovers::unled(const Contract& contr
         }
     }
     return unled;
-}
-
-std::optional<std::string> ClusterRecovers::directory_excuse(const Contract& contract) const {
-    for (const auto& [process, path] : failed_directories_) {
-        if (auto why = contract.excuse_for_failing_node(process)) return why;
-        if (!contract.processes().is_running(process)) continue;
-        return fmt::format("{} goes on without its log directory {}, which failed", process, path);
-    }
-    return std::nullopt;
 }
 
 /// Returns the reason why the cluster cannot recover, or nothing if any missing part has none.
@@ -94,12 +81,12 @@ std::optional<std::string> ClusterRecovers::excuse(const std::vector<Unled>& unl
     for (const Unled& each : unled) {
         auto excuse = excuse_of(each.partition, *each.state, contract);
         if (!excuse) excuse = contract.excuse_for_missing_leader(each.partition, waited);
-        if (!excuse) return directory_excuse(contract);
+        if (!excuse) return stuck_.excuse(contract);
         if (!first) first = excuse;
     }
     if (first) return first;
     if (auto excuse = lagging_excuse(contract)) return excuse;
-    return directory_excuse(contract);
+    return stuck_.excuse(contract);
 }
 
 /// Returns the reason why running replicas are not in sync, if each such partition has one, or why

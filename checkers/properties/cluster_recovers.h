@@ -1,12 +1,12 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "checkers/event_of.h"
+#include "checkers/properties/stuck_nodes.h"
 #include "checkers/property.h"
 #include "model/facts.h"
 
@@ -16,16 +16,16 @@ namespace assize::checkers {
 /// partition has a leader.
 ///
 /// There are excuses: most voters of the quorum are down, all members of a partition's ISR and ELR
-/// are down, or a broker runs with a failed log directory. Then nothing is promised, and the
+/// are down, or a node needs an operator (StuckNodes). Then nothing is promised, and the
 /// verdict is undecided with the excuse as its reason.
 /// Vacuous if no fault occurred. Undecided if the run ended before the healing did.
 class ClusterRecovers final : public PropertyChecker {
 public:
-    using Events = EventOf<WorldFacts, model::FaultBegan, model::PhaseBegan, model::HealingEnded,
-                           model::LogDirectoryFailed>;
+    using Events = EventOfAll<StuckNodes::Events,
+                              EventOf<model::FaultBegan, model::PhaseBegan, model::HealingEnded>>;
 
     /// Requires: `trace` outlives this object.
-    explicit ClusterRecovers(const sim::Trace& trace) : trace_(trace) {}
+    explicit ClusterRecovers(const sim::Trace& trace) : stuck_(trace) {}
 
     void on_event(const Events& event);
     PropertyVerdict finish(const Contract& contract) override;
@@ -47,15 +47,13 @@ private:
     std::vector<Unled> unled(const Contract& contract) const;
     std::optional<std::string> excuse(const std::vector<Unled>& unled,
                                       const Contract& contract) const;
-    std::optional<std::string> directory_excuse(const Contract& contract) const;
     static std::optional<std::string> lagging_excuse(const Contract& contract);
     void blame(const std::vector<Unled>& unled, PropertyVerdict& verdict) const;
 
-    const sim::Trace& trace_;
+    StuckNodes stuck_;
     std::int64_t faults_ = 0;
     sim::EventId last_fault_{0};
     std::optional<Healing> healing_;
-    std::map<std::string, std::string> failed_directories_;  // By process, since its last start.
 };
 
 }  // namespace assize::checkers

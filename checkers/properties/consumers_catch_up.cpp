@@ -27,11 +27,15 @@ std::optional<std::string> excuse_for_all(const auto& consumers,
     std::optional<std::string> excuse;
     for (const GroupDelivery::Part* part : groups) {
         excuse = contract.excuse_for_stuck_group(part->group);
-        if (!excuse) excuse = contract.excuse_for_stuck_reader(part->partition);
+        if (!excuse) {
+            excuse = contract.excuse_for_stuck_reader(part->owner, part->partition,
+                                                      part->skips.behind_from);
+        }
         if (!excuse) return std::nullopt;
     }
     for (const auto& [key, position] : consumers) {
-        excuse = contract.excuse_for_stuck_reader(key->second);
+        excuse =
+            contract.excuse_for_stuck_reader(key->first, key->second, position->next.value_or(0));
         if (!excuse) excuse = contract.excuse_for_lost_consumer(key->first);
         if (!excuse) return std::nullopt;
     }
@@ -64,11 +68,14 @@ void ConsumersCatchUp::on_event(const Events& event) {
         }
         Position& position = positions_[{std::string(process), std::string(delivered->partition)}];
         position.delivered_at = event.id;
+        position.was_moved = false;
         position.next = delivered->offset + 1;
     } else if (const auto* set = event.as<model::ConsumerPositionSet>()) {
         // Records that a reset passes are a matter of delivery.at-least-once.
         const auto known = positions_.find({std::string(process), std::string(set->partition)});
-        if (known == positions_.end() || set->reason != model::PositionReason::kReset) return;
+        if (known == positions_.end()) return;
+        known->second.was_moved = true;
+        if (set->reason != model::PositionReason::kReset) return;
         known->second.next = std::max(known->second.next.value_or(0), set->position_after.value());
     } else if (const auto* ended = event.as<model::FinalReadEnded>()) {
         FinalRead& read = final_reads_[std::string(ended->partition)];
@@ -84,6 +91,20 @@ void ConsumersCatchUp::forget(std::string_view topic) {
         if (topic_of(key.second) != topic) continue;
         position = {.assigned_at = position.assigned_at, .topic_deleted = true};
     }
+}
+
+bool ConsumersCatchUp::is_pending(const Contract& contract) const {
+    if (!not_whole_.empty()) return false;
+    for (const Loss& loss : contract.losses().losses()) {
+        for (const auto& [key, position] : positions_) {
+            if (key.second != loss.partition || position.was_moved) continue;
+            const bool has_read_lost =
+                position.next > loss.begin && position.delivered_at < loss.elected_at;
+            if (!has_read_lost || is_member(key.first, contract)) continue;
+            if (contract.processes().is_running(key.first)) return true;
+        }
+    }
+    return false;
 }
 
 bool ConsumersCatchUp::is_behind(const Key& key, const Position& position,

@@ -38,11 +38,14 @@ public:
 
     void on_event(const Events& event);
     PropertyVerdict finish(const Contract& contract) override;
+    /// Returns true if a running consumer has read records that were lost, and has not noticed it.
+    bool is_pending(const Contract& contract) const override;
 
 private:
     struct Position {
         sim::EventId assigned_at{0};
         sim::EventId delivered_at{0};
+        bool was_moved = false;                 // Its position was set after that delivery.
         std::optional<std::int64_t> next = {};  // After the last delivered record.
         bool topic_deleted = false;             // It may not exist again.
     };

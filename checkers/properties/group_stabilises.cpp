@@ -10,8 +10,8 @@
 namespace assize::checkers {
 
 GroupStabilises::GroupStabilises(const sim::Trace& trace, const TrialSetup& setup,
-                                 const RunClock& clock)
-    : trace_(trace), setup_(setup), clock_(clock) {
+                                 const RunClock& clock, const LossOracle& losses)
+    : trace_(trace), setup_(setup), clock_(clock), losses_(losses) {
     for (const TopicSetup& topic : setup.topics) {
         topics_[topic.name].added.resize(static_cast<std::size_t>(topic.partitions));
     }
@@ -122,6 +122,7 @@ std::vector<std::string> GroupStabilises::unowned(const Group& group, sim::Insta
             const std::optional<sim::Instant>& added = known->second.added[i];
             if (added && at - *added < group.metadata_max_age) continue;
             std::string partition = fmt::format("{}-{}", topic, i);
+            if (added && !losses_.in_force(partition)) continue;  // It was never committed.
             const auto owners = group.owners.find(partition);
             if (owners == group.owners.end() || owners->second.empty()) {
                 all.push_back(std::move(partition));

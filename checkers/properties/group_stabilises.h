@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/event_of.h"
+#include "checkers/loss_oracle.h"
 #include "checkers/property.h"
 #include "checkers/run_clock.h"
 #include "model/facts.h"
@@ -29,7 +30,8 @@ public:
                            model::HealingEnded, model::ConsumersAwaited>;
 
     /// Requires: all outlive this.
-    GroupStabilises(const sim::Trace& trace, const TrialSetup& setup, const RunClock& clock);
+    GroupStabilises(const sim::Trace& trace, const TrialSetup& setup, const RunClock& clock,
+                    const LossOracle& losses);
 
     void on_event(const Events& event);
     PropertyVerdict finish(const Contract& contract) override;
@@ -66,6 +68,7 @@ private:
     const sim::Trace& trace_;
     const TrialSetup& setup_;
     const RunClock& clock_;
+    const LossOracle& losses_;
     std::map<std::string, Group, std::less<>> groups_;
     /// The partitions of a topic. The setup also has those that an operator only asks for, so the
     /// number that a controller created counts, if the trace has it.

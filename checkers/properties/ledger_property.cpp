@@ -83,7 +83,8 @@ Clause unless_renumbered(Clause clause, const Ledger& ledger, SendRef ref) {
         const ledger::Send& before = sends[i];
         const bool has_failed = before.partition == send.partition &&
                                 before.error != ledger::kNoNumber && before.ended < send.ended;
-        if (!has_failed || ledger.word(before.error) != "OUT_OF_ORDER_SEQUENCE_NUMBER") continue;
+        if (!has_failed || ledger.word(before.error) == "REQUEST_TIMED_OUT") continue;
+        if (ledger.account().places_of({ref.producer, i}).empty()) continue;
         return {.promise = Promise::kNone,
                 .reason =
                     "an earlier batch of its transaction had failed, and it took over its sequence "

@@ -93,9 +93,9 @@ Clause clause_for_offset(const Contract& contract, std::string_view property,
                          std::optional<std::int32_t> leader_epoch);
 
 /// Returns the clause, unless the acknowledgement of the send may be that of another batch. After
-/// OUT_OF_ORDER_SEQUENCE_NUMBER a transactional producer gives the numbers of that batch to the
-/// next ones, even if it was written. Such a transaction can only be aborted. Source: Kafka,
-/// TxnPartitionEntry.adjustSequencesDueToFailedBatch.
+/// a final error from a broker a transactional producer gives the numbers of that batch to the
+/// next ones, even if an earlier attempt was written. Such a transaction can only be aborted.
+/// Source: Kafka, TxnPartitionEntry.adjustSequencesDueToFailedBatch.
 Clause unless_renumbered(Clause clause, const ledger::Ledger& ledger, ledger::SendRef send);
 /// Returns the leader epoch of a written batch, or nothing for kNoNumber.
 std::optional<std::int32_t> epoch_of(const ledger::Ledger& ledger, std::uint32_t written);

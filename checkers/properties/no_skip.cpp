@@ -60,7 +60,11 @@ private:
             if (!was_there(reading.partition, offset, row, after.event)) return;
             const bool is_hidden =
                 hides_aborted_ && !ledger_.is_for_committed_readers(reading.partition, offset, row);
-            if (is_hidden || row.may_be_left_out(hides_aborted_)) return;
+            if (is_hidden || (hides_aborted_ && row.aborted_before_loss)) return;
+            const bool was_compacted =
+                row.compacted_elsewhere &&
+                ledger_.logs().was_cleaned(reading.partition, offset, after.event);
+            if (was_compacted) return;
             Skip skip{.reading = &reading,
                       .before = std::nullopt,
                       .after = after,

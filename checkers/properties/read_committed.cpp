@@ -102,11 +102,24 @@ private:
         if (fate != TransactionFate::kAborted) {
             const auto* open =
                 stable_[reading.partition].open_at(ledger_.logs(), delivery.offset, delivery.event);
-            if (!open) return;
+            if (!open || is_hidden_by_deletion(*open, *row, found)) {
+                return;
+            }
             found.opened_by = open->opened_by;
         }
         aborted_ += fate == TransactionFate::kAborted ? 1 : 0;
         found_.add(clause(reading), found);
+    }
+
+    /// A replica that begins behind the records of an open transaction does not know it, and serves
+    /// those of other producers.
+    bool is_hidden_by_deletion(const ledger::Logs::OpenedTransaction& open, const OffsetRow& row,
+                               const DirtyRead& read) const {
+        const ledger::Logs& logs = ledger_.logs();
+        const auto* deletion = logs.partitions()[read.reading->partition].deletion_of(open.first);
+        return deletion && deletion->event < read.delivery.event &&
+               logs.written()[row.written].producer_id !=
+                   logs.written()[open.opened_by].producer_id;
     }
 
     Clause clause(const Reading& reading) const {

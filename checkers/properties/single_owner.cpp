@@ -30,6 +30,8 @@ void SingleOwner::on_event(const Events& event) {
         group.removed.erase(std::string(added->member));
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
         groups_[std::string(changed->group)].is_classic = changed->protocol != "consumer";
+    } else if (const auto* stored = event.as<model::MemberAssigned>()) {
+        on(*stored);
     } else if (event.name() == "process_died") {
         on_process_died(event);
     }
@@ -87,6 +89,18 @@ void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& eve
     }
 }
 
+/// A static member that leaves stays in the group, but releases the partitions that it had to
+/// revoke. After max.poll.interval.ms its application may still work on them. Source: KIP-848.
+void SingleOwner::on(const model::MemberAssigned& fact) {
+    constexpr std::int32_t kLeaveStaticEpoch = -2;
+    if (fact.generation != kLeaveStaticEpoch) return;
+    for (auto& [partition, owners] : groups_[std::string(fact.group)].partitions) {
+        for (auto& [consumer, owner] : owners) {
+            if (owner.member == fact.member) owner.has_left = true;
+        }
+    }
+}
+
 void SingleOwner::on_process_died(const sim::Event& event) {
     const std::string consumer = process_of(event);
     for (auto& [id, group] : groups_) {
@@ -103,7 +117,8 @@ void SingleOwner::check(const std::string& group_id, const std::string& partitio
         if (other == consumer) continue;
         const bool is_removed =
             group.removed.contains(owner.member) || group.removed.contains(newest.member);
-        if (is_removed || (group.is_classic && owner.generation != newest.generation)) {
+        if (is_removed || owner.has_left ||
+            (group.is_classic && owner.generation != newest.generation)) {
             zombies_ += 1;
             continue;
         }

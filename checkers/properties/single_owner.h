@@ -18,17 +18,16 @@ namespace assize::checkers {
 /// group.single-owner: no two current members of a group own a partition at the same time, from its
 /// assignment to its revocation.
 ///
-/// A consumer is no longer a current member after its coordinator has removed it, and in a classic
-/// group after it missed a generation. It may not have noticed yet, but its commits are rejected.
-/// Such zombies are counted, and are no violation. Nothing is promised after an allowed loss of the
-/// group's state.
-/// Source: G2 and G6.
+/// A consumer is no longer a current member after its coordinator has removed it or it has left as
+/// a static member, and in a classic group after it missed a generation. It may not have noticed
+/// yet, but its commits are rejected. Such zombies are counted, and are no violation. Nothing is
+/// promised after an allowed loss of the group's state. Source: G2 and G6.
 class SingleOwner final : public PropertyChecker {
 public:
     using Events =
         EventOf<WorldFacts, model::PartitionAssigned, model::PartitionRevoked,
                 model::ConsumerRebalanceEnded, model::GroupMemberRemoved, model::GroupMemberAdded,
-                model::GroupStateChanged, model::CoordinatorLoaded>;
+                model::GroupStateChanged, model::CoordinatorLoaded, model::MemberAssigned>;
 
     /// Requires: the arguments outlive this object; `box` handles each event before it does.
     SingleOwner(const sim::Trace& trace, const WhiteBox& box) : trace_(trace), box_(box) {}
@@ -43,6 +42,7 @@ private:
         std::int32_t generation = 0;
         sim::EventId assigned_at{0};
         sim::EventId assigned_before{0};  // The previous assignment to the same consumer.
+        bool has_left = false;
     };
     using Owners = std::map<std::string, Owner>;  // By consumer.
     struct Group {
@@ -67,6 +67,7 @@ private:
     void on(const model::PartitionRevoked& fact, const sim::Event& event);
     void on(const model::ConsumerRebalanceEnded& fact, const sim::Event& event);
     void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
+    void on(const model::MemberAssigned& fact);
     void on_process_died(const sim::Event& event);
     void check(const std::string& group, const std::string& partition, const std::string& consumer,
                sim::EventId event);

@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "checkers/properties/witness.h"
+#include "checkers/white_box/forgotten_partitions.h"
 
 namespace assize::checkers {
 
@@ -17,6 +18,16 @@ namespace {
 constexpr sim::Duration kTimeToNotice = sim::Duration::seconds(10);
 constexpr sim::Duration kTimeForMarkers = sim::Duration::seconds(20);
 constexpr std::size_t kEarlierStatesKept = 8;
+
+void add_causes(PropertyVerdict& verdict, const ForgottenPartitions::Addition* lost) {
+    if (!lost) return;
+    verdict.witness.insert(verdict.witness.begin(),
+                           {{lost->written, "this record is not committed"},
+                            {lost->loaded, "it loads the record"},
+                            {*lost->confirmed, "confirmed without a commit"},
+                            {*lost->forgotten, "it lacks the partition"}});
+    keep_few(verdict.witness);
+}
 
 }  // namespace
 
@@ -119,7 +130,9 @@ PropertyVerdict TransactionsClose::finish(const Contract& contract) {
                             .status = opened > 0 ? Status::kHeld : Status::kVacuous};
     verdict.exposure = {{"opened_in_partitions", opened}, {"open_at_the_end", open}};
     verdict.cases = hanging;
-    if (first) tell(verdict, *first);
+    if (!first) return verdict;
+    tell(verdict, *first);
+    if (first->known) add_causes(verdict, contract.forgotten().find(first->known->id));
     return verdict;
 }
 

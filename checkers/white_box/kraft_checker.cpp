@@ -55,8 +55,8 @@ void KraftChecker::on_event(const Events& event) {
         };
         (try_one(event.as<F>()), ...);
     };
-    log(std::type_identity<
-        std::tuple<LogLoaded, BatchAppended, LogTruncated, LogRestarted, LogStartMoved>>());
+    log(std::type_identity<std::tuple<LogCreated, LogLoaded, BatchAppended, LogTruncated,
+                                      LogRestarted, LogStartMoved>>());
 }
 
 // --- Voters that lost synced data.
@@ -394,9 +394,21 @@ std::size_t KraftChecker::majority() const {
 
 // --- Logs.
 
+/// A node that finds a snapshot but no segment has loaded an empty log.
+void KraftChecker::on(const LogCreated& fact) {
+    if (fact.log_start == 0) return;
+    LogLoaded empty{};
+    empty.broker = fact.broker;
+    empty.log_start = empty.log_end = fact.log_start;
+    on(empty);
+}
+
 void KraftChecker::on(const LogLoaded& fact) {
     Node& node = nodes_[fact.broker];
-    if (fact.log_end > std::max(node.log_end, fact.log_start)) {
+    const std::int64_t truncated_end = std::exchange(node.truncated_end, 0);
+    if (fact.log_end > node.log_end && fact.log_end <= truncated_end) {
+        node.log.merge(node.truncated);
+    } else if (fact.log_end > std::max(node.log_end, fact.log_start)) {
         violate("K6", fact.broker, "finds records that it never appended");
     }
     const std::int64_t before = node.log_end;
@@ -425,6 +437,7 @@ void KraftChecker::on(const LogLoaded& fact) {
 
 void KraftChecker::on(const BatchAppended& fact) {
     Node& node = nodes_[fact.broker];
+    node.truncated_end = 0;
     if (fact.base != node.log_end) {
         violate("K6", fact.broker, fmt::format("appends at {} behind {}", fact.base, node.log_end));
     }
@@ -447,6 +460,8 @@ void KraftChecker::on(const LogTruncated& fact) {
                 fmt::format("drops down to {} what is committed below {}", fact.to,
                             *node.high_watermark));
     }
+    node.truncated = Log(node.log.lower_bound(fact.to), node.log.end());
+    node.truncated_end = node.log_end;
     cut(node, fact.to);
     node.log_end = fact.to;
     check_majority_holds_committed(fact.broker);

@@ -27,9 +27,10 @@ namespace assize::checkers {
 /// Source: Kafka's documentation, "Replacing KRaft Controller Disks".
 class KraftChecker {
 public:
-    using Events = EventOfAll<model::KraftFacts,
-                              EventOf<model::LogLoaded, model::BatchAppended, model::LogTruncated,
-                                      model::LogRestarted, model::LogStartMoved>>;
+    using Events =
+        EventOfAll<model::KraftFacts,
+                   EventOf<model::LogCreated, model::LogLoaded, model::BatchAppended,
+                           model::LogTruncated, model::LogRestarted, model::LogStartMoved>>;
 
     explicit KraftChecker(Violations& violations) : violations_(violations) {}
 
@@ -75,6 +76,10 @@ private:
         std::optional<model::KraftElectionStored> stored;
         bool writable = false;
         Log log;
+        /// The records of the last truncation, and their end. They return if a crash interrupts it;
+        /// L5 checks that they return only then.
+        Log truncated;
+        std::int64_t truncated_end = 0;
         std::int64_t log_start = 0;
         std::int64_t log_end = 0;
         std::optional<std::int64_t> high_watermark;  // In this incarnation.
@@ -99,6 +104,7 @@ private:
     void on(const model::KraftLeadershipClaimed& fact);
     void on(const model::KraftFailed& fact);
     // Facts about metadata logs.
+    void on(const model::LogCreated& fact);
     void on(const model::LogLoaded& fact);
     void on(const model::BatchAppended& fact);
     void on(const model::LogTruncated& fact);

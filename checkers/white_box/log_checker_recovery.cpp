@@ -14,7 +14,10 @@ void LogChecker::on(const LogCreated& fact, Place place) {
     ReplicaShadow& replica = place.replica;
     const bool had_records = replica.exists && replica.end > replica.log_start;
     const auto lost_from = damage_.lost_from(place.partition, place.broker);
-    const bool may_be_gone = lost_from && *lost_from <= replica.log_start;
+    // A metadata log needs no records below its snapshot.
+    const bool is_metadata = place.partition.label == kMetadataLabel;
+    const std::int64_t needed_from = std::max(replica.log_start, is_metadata ? fact.log_start : 0);
+    const bool may_be_gone = lost_from.value_or(replica.end) <= needed_from;
     if (had_records && !may_be_gone) {
         violate("L5", place, fmt::format("a log up to {}", replica.end), "an empty one, made anew");
     }

@@ -101,6 +101,11 @@ void LogDamage::on_log(const sim::Event& event) {
             if constexpr (std::is_same_v<F, model::LogTruncated>) cut(fact, partition, fact.to);
             if constexpr (std::is_same_v<F, model::LogRestarted>) cut(fact, partition, 0);
         });
+    with_partition<model::LogTruncationFlushed>(
+        shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
+            Log& log = logs_[{partition.number, fact.broker}];
+            log.has_unsynced_truncation = !log.unsynced.empty();
+        });
 }
 
 // --- Faults --------------------------------------------------------------------------------
@@ -122,6 +127,9 @@ void LogDamage::on_disaster(const sim::Event& event) {
 }
 
 void LogDamage::lose_power(const Place& place) {
+    if (std::exchange(place.log.has_unsynced_truncation, false) && !place.log.unsynced.empty()) {
+        undone_truncations_.try_emplace(place.partition.label, now_);
+    }
     const std::int64_t durable_end = durable_end_of(place.shadow);
     std::int64_t from = durable_end;
     for (const auto& [path, offset] : std::exchange(place.log.unsynced, {})) {

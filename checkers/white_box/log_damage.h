@@ -28,7 +28,7 @@ namespace assize::checkers {
 class LogDamage {
 public:
     using Events = EventOf<WorldFacts, model::LogCreated, model::LogLoaded, model::LogTruncated,
-                           model::LogRestarted>;
+                           model::LogRestarted, model::LogTruncationFlushed>;
 
     /// Requires: the arguments outlive this object.
     LogDamage(const sim::Trace& trace, Shadows& shadows, const Lives& lives,
@@ -62,6 +62,12 @@ public:
     /// Returns the last event that may have removed records from a log, or 0 if there was none.
     std::uint64_t struck_at(const PartitionShadow& partition, std::int32_t broker) const;
 
+    /// Returns the partitions of which a replica may have old records again, because its disk had
+    /// ignored the sync of a truncation; each with the first such power failure.
+    const std::map<std::string, sim::EventId, std::less<>>& undone_truncations() const {
+        return undone_truncations_;
+    }
+
 private:
     struct Log {
         std::string directory = {};
@@ -72,6 +78,7 @@ private:
         std::optional<std::int64_t> damaged_from = std::nullopt;
         std::optional<std::int64_t> lost_from = std::nullopt;  // After a power failure or a wipe.
         std::uint64_t struck_at = 0;
+        bool has_unsynced_truncation = false;
     };
     struct Place {
         const PartitionShadow& partition;
@@ -100,6 +107,7 @@ private:
     const IndexChecker& indexes_;
     std::map<ReplicaKey, Log> logs_;
     std::vector<Hit> hits_;
+    std::map<std::string, sim::EventId, std::less<>> undone_truncations_;
     std::uint64_t now_ = 0;  // Event.
     bool has_lied_ = false;  // True if a log has unsynced files.
     /// The log that the latest event has read, if any, and its end offset.

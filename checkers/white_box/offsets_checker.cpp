@@ -15,8 +15,10 @@ void OffsetsChecker::on_event(const Events& event) {
     } else if (const auto* pending = event.as<model::OffsetPending>()) {
         add(*pending);
     } else if (const auto* decided = event.as<model::PendingOffsetsDecided>()) {
+        follow_epoch(decided->group, decided->coordinator_epoch);
         decide(*decided);
     } else if (const auto* fetched = event.as<model::CommittedOffsetFetched>()) {
+        follow_epoch(fetched->group, fetched->coordinator_epoch);
         check(*fetched);
     } else if (const auto* loaded = event.as<model::CoordinatorLoaded>()) {
         check(*loaded);
@@ -29,6 +31,15 @@ OffsetsChecker::Log& OffsetsChecker::log_of(std::string_view group) {
     const auto [partition, is_new] = partition_of_.try_emplace(std::string(group));
     if (is_new) partition->second = topic_.partition_of(group);
     return logs_[partition->second];
+}
+
+/// A coordinator that never learnt of the leaders in between gets a new epoch without loading its
+/// log, which lacks their records.
+void OffsetsChecker::follow_epoch(std::string_view group, std::int32_t epoch) {
+    const auto pending = pending_.find(group);
+    if (pending == pending_.end() || epoch <= log_of(group).coordinator_epoch) return;
+    const EpochRuns& log = shadows_.log_of_leader(topic_.partition_of(group), epoch);
+    if (!log.empty()) pending->second.on_loaded(log, log.end());
 }
 
 void OffsetsChecker::add(const model::OffsetPending& fact) {

@@ -55,6 +55,7 @@ private:
     };
 
     Log& log_of(std::string_view group);
+    void follow_epoch(std::string_view group, std::int32_t epoch);
     /// Requires: `fact` is an OffsetCommitted or a CommittedOffsetRemoved.
     template <class F>
     void add(const F& fact, bool is_tombstone);

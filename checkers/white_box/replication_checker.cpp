@@ -222,7 +222,9 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, Place place) {
         violate("R14", place, fmt::format("no progress with {} in sync", in_sync),
                 fmt::format("high watermark {} though {} must be", fact.to, replica.min_isr));
     }
-    if (replica.epoch != ghost.latest_epoch) return;
+    if (replica.epoch != ghost.latest_epoch) {
+        return losses_.on_late_high_watermark(place.partition, fact.to, replica.epoch);
+    }
     check_covered(place, replica, fact.from, fact.to);
     losses_.commit(place.partition, place.broker, fact.to);
 }
@@ -256,14 +258,20 @@ void ReplicationChecker::check_covered(const Place& place, const Replica& leader
     }
 }
 
-/// A leader that is cut off from the controller counts records that a follower has lost since.
+/// A leader that is cut off from the controller counts records that a follower has lost since: by a
+/// fault, or because a reassignment deleted its replica.
 bool ReplicationChecker::was_struck_since_fetch(const Place& place, const Replica& leader,
                                                 std::int32_t follower) const {
     const auto fetch = leader.fetches.find(follower);
     if (fetch == leader.fetches.end()) return false;
     const std::uint64_t sent_after =
         fetch->second.is_of_earlier_life ? leader.since : fetch->second.event.value();
-    return damage_.struck_at(place.partition, follower) > sent_after;
+    if (damage_.struck_at(place.partition, follower) > sent_after) return true;
+    const ReplicaShadow& shadow = place.partition.replicas.at(follower);
+    const LossOracle::InForce* in_force = losses_.in_force(place.partition);
+    const bool was_removed =
+        in_force && in_force->leader_epoch > leader.epoch && !in_force->isr.contains(follower);
+    return was_removed && shadow.loaded_at.value() > sent_after;
 }
 
 std::vector<WitnessStep> ReplicationChecker::causes_of_missing(const Place& place,

@@ -67,6 +67,8 @@ void TransactionChecker::on_event(const Events& event) {
         on(*sent);
     } else if (const auto* loaded = event.as<TransactionCoordinatorLoaded>()) {
         on(*loaded, event);
+    } else if (const auto* verified = event.as<TransactionVerified>()) {
+        forgotten_.on(*verified, event.id);
     } else {
         topic_.on_event(event);
     }
@@ -106,6 +108,7 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
     for (auto& [id, known] : known_) {
         if (known.log != fact.partition || fact.coordinator_epoch < epoch) continue;
         known.steps.on_loaded(shadows_.log_of_leader(known.log, epoch), fact.end);
+        note_uncommitted(known, event.id);
     }
     if (!event.emitter) return;
     const auto [found, is_new] = coordinators_.try_emplace(
@@ -115,6 +118,34 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
             fmt::format("{} as the coordinator in leader epoch {}",
                         trace_.name(found->second.first), fact.coordinator_epoch),
             std::string(trace_.name(event.emitter->process)), found->second.second);
+}
+
+void TransactionChecker::note_uncommitted(const Known& known, sim::EventId loaded) {
+    const std::int64_t committed = committed_end(known.log);
+    for (const Step& step : known.steps.absent) {
+        if (step.written_at >= committed) forgotten_.on_absent(step.event, loaded);
+    }
+    const Step* safe = nullptr;
+    for (const Step& step : known.steps.present) {
+        if (step.written_at < committed) safe = &step;
+        if (step.written_at < committed || step.state != "Ongoing") continue;
+        for (const std::string& partition : step.partitions) {
+            if (safe && safe->state == "Ongoing" && safe->partitions.contains(partition)) continue;
+            forgotten_.on_loaded_uncommitted({.id = known.id,
+                                              .producer_epoch = step.producer_epoch,
+                                              .partition = partition,
+                                              .written = step.event,
+                                              .loaded = loaded});
+        }
+    }
+    // A coordinator whose write timed out goes on from the state before it.
+    const std::vector<Step>& steps = known.steps.present;
+    for (std::size_t i = 1; i < steps.size(); ++i) {
+        const bool is_overwritten =
+            steps[i].coordinator_epoch == steps[i - 1].coordinator_epoch &&
+            !std::ranges::includes(steps[i].partitions, steps[i - 1].partitions);
+        if (is_overwritten) forgotten_.on_absent(steps[i - 1].event, loaded);
+    }
 }
 
 void TransactionChecker::on(const TransactionStateChanged& fact) {
@@ -204,13 +235,19 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
 // --- Markers.
 
 /// Also called for decisions that a new coordinator finds in its log. It sends their markers
-/// without waiting for the high watermark.
+/// without waiting for the high watermark, even if it is replaced already.
 void TransactionChecker::on(const TransactionMarkersSent& fact) {
     const auto found = known_.find(fact.transactional_id);
     if (found == known_.end() || found->second.steps.present.empty()) return;
     const Known& known = found->second;
     const Step& last = known.steps.present.back();
     if (fact.coordinator_epoch < last.coordinator_epoch) return;
+    const bool is_of_replaced = fact.coordinator_epoch < loaded_epochs_[known.log];
+    const auto is_decision = [&](const Step& step) {
+        return step.producer_epoch == fact.producer_epoch &&
+               step.state == (fact.commit ? "PrepareCommit" : "PrepareAbort");
+    };
+    if (is_of_replaced && std::ranges::any_of(known.steps.absent, is_decision)) return;
     const std::string about = fmt::format("transactional id {}", known.id);
     if (!last.is_prepared()) {
         violate("T4", about, "a decision before its markers",
@@ -238,7 +275,8 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
     if (!written_in_ || !partition || !ids_.contains(fact.producer_id)) return;
     const std::string label(trace_.name(*partition));
     Marker& marker = markers_[fact.producer_id][label];
-    if (*written_in_ < marker.leader_epoch) return;
+    const bool has_marker = marker.event > last_change(fact.producer_id);
+    if (has_marker && *written_in_ < marker.leader_epoch) return;
     marker = {.at = fact.base, .leader_epoch = *written_in_, .event = event.id};
     // An operator can abort a hanging transaction without a coordinator.
     if (fact.coordinator_epoch < 0) return;

@@ -12,6 +12,7 @@
 #include "checkers/event_of.h"
 #include "checkers/groups/offsets_topic.h"
 #include "checkers/white_box/coordinator_records.h"
+#include "checkers/white_box/forgotten_partitions.h"
 #include "checkers/white_box/shadow.h"
 #include "checkers/white_box/violation.h"
 #include "model/facts.h"
@@ -29,11 +30,11 @@ inline constexpr std::string_view kBatchIsLateFromHere =
 /// which may write for a while, are dropped and do not count.
 class TransactionChecker {
 public:
-    using Events =
-        EventOfAll<OffsetsTopic::Events,
-                   EventOf<model::BatchAppended, model::HighWatermarkMoved,
-                           model::TxnMarkerAppended, model::TransactionStateChanged,
-                           model::TransactionMarkersSent, model::TransactionCoordinatorLoaded>>;
+    using Events = EventOfAll<
+        OffsetsTopic::Events,
+        EventOf<model::BatchAppended, model::HighWatermarkMoved, model::TxnMarkerAppended,
+                model::TransactionStateChanged, model::TransactionMarkersSent,
+                model::TransactionCoordinatorLoaded, model::TransactionVerified>>;
 
     TransactionChecker(const sim::Trace& trace, const Shadows& shadows, Violations& violations)
         : trace_(trace), shadows_(shadows), violations_(violations) {}
@@ -48,6 +49,7 @@ public:
     sim::EventId last_change(std::int64_t producer_id) const;
     /// Returns true if the decision of a marker has increased the epoch of the producer.
     bool has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const;
+    const ForgottenPartitions& forgotten() const { return forgotten_; }
 
 private:
     using Partitions = std::set<std::string, std::less<>>;
@@ -89,6 +91,7 @@ private:
     void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
 
     const Step* last_step(std::int64_t producer_id) const;
+    void note_uncommitted(const Known& known, sim::EventId loaded);
     void note_decision(const Known& known, const Step& now);
     void check_step(const Known& known, const Step& now, std::string_view from);
     void check_complete(const Known& known, const Step& decision);
@@ -99,6 +102,7 @@ private:
     const sim::Trace& trace_;
     const Shadows& shadows_;
     Violations& violations_;
+    ForgottenPartitions forgotten_;
     OffsetsTopic topic_{"__transaction_state"};
     std::map<std::string, Known, std::less<>> known_;          // By transactional id.
     std::map<std::int64_t, std::string> ids_;                  // By producer id.

@@ -152,7 +152,8 @@ checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std:
         .from_earliest = config.auto_offset_reset == model::config::AutoOffsetReset::kEarliest,
         .reads_committed = config.isolation_level == model::config::IsolationLevel::kReadCommitted,
         .rebootstraps = config.metadata_recovery_strategy ==
-                        model::config::MetadataRecoveryStrategy::kRebootstrap};
+                        model::config::MetadataRecoveryStrategy::kRebootstrap,
+        .rack = config.client_rack};
 }
 
 checkers::MembershipSetup membership_setup(const std::string& group,
@@ -213,7 +214,8 @@ checkers::NodeSetup node_setup(const model::NodeConfig& node) {
             .is_broker = is_broker,
             .is_voter = node.roles != ProcessRoles::kBroker,
             .clock_ahead = node.clock.wall_at_start - sim::kWallEpoch,
-            .clock_drift_ppb = node.clock.wall_drift.parts_per_billion()};
+            .clock_drift_ppb = node.clock.wall_drift.parts_per_billion(),
+            .rack = node.rack.value_or("")};
 }
 
 }  // namespace

@@ -132,10 +132,40 @@ TEST_F(RecoveryAfterFaults, one_on_the_disk_of_a_follower_hinders_nobody) {
     EXPECT_EQ(verdict.status, Status::kViolated);
 }
 
+class LateRegistration : public RecoveryAfterFaults {
+protected:
+    /// Broker 2 has epoch 14. Returns the promise if a controller accepts one more registration.
+    Promise promise_after(std::string incarnation) {
+        trial.tell("broker-2", model::BrokerRegistered{2, "running", std::nullopt, 14});
+        trial.tell("broker-1",
+                   model::BrokerRegistrationAccepted{.controller = 1,
+                                                     .epoch = 1,
+                                                     .offset = 15,
+                                                     .broker = 2,
+                                                     .broker_epoch = 15,
+                                                     .incarnation = std::move(incarnation),
+                                                     .previous_epoch = std::nullopt,
+                                                     .fenced = true});
+        return heal(sim::Duration::seconds(60), "broker-2 is starting").promise;
+    }
+};
+
+TEST_F(LateRegistration, of_an_earlier_process_locks_the_broker_out) {
+    EXPECT_EQ(promise_after("ended"), Promise::kNone);
+}
+
+TEST_F(LateRegistration, of_the_running_process_does_not) {
+    EXPECT_EQ(promise_after("running"), Promise::kPromised);
+}
+
 // --- Clients that are stuck.
 
 TEST(ContractFaults, only_a_damaged_record_that_a_follower_serves_stops_its_consumers) {
-    ToldTrial trial;
+    TrialSetup setup = ToldTrial::usual();
+    for (NodeSetup& node : setup.nodes) node.rack = "a";
+    setup.consumers = {{.name = "consumer-1", .rack = "a"}, {.name = "consumer-2", .rack = "b"}};
+    ToldTrial trial(setup);
+    const Contract& contract = trial.judge().contract();
     trial.begin();
     trial.write(0);
     trial.rot("broker-2");
@@ -148,22 +178,56 @@ TEST(ContractFaults, only_a_damaged_record_that_a_follower_serves_stops_its_cons
                                              .begin = model::Offset(0),
                                              .end = model::Offset(1),
                                              .high_watermark = model::Offset(1)});
-        return trial.judge().contract().excuse_for_stuck_reader("orders-0");
+        return contract.excuse_for_stuck_reader("consumer-1", "orders-0", 0);
     };
     EXPECT_FALSE(serve(3));
     EXPECT_TRUE(serve(2));
+    EXPECT_FALSE(contract.excuse_for_stuck_reader("consumer-2", "orders-0", 0)) << "another rack";
+    EXPECT_FALSE(contract.excuse_for_stuck_reader("consumer-1", "orders-0", 1)) << "behind it";
+}
+
+sim::HostId start_client(ToldTrial& trial, std::string_view name) {
+    trial.begin();
+    trial.start(name);
+    return sim::HostId(
+        static_cast<std::uint32_t>(trial.judge().contract().processes().find(name).host));
+}
+
+sim::EventId respond(ToldTrial& trial, std::string_view broker, std::string_view api,
+                     sim::HostId client) {
+    return trial.tell(broker, model::MessageSent{.api = api,
+                                                 .side = model::MessageSide::kResponse,
+                                                 .peer = client,
+                                                 .correlation_id = 1,
+                                                 .bytes = 50,
+                                                 .error = std::nullopt});
 }
 
 TEST(ContractFaults, a_consumer_finds_the_cluster_unless_it_never_bootstraps_again) {
     TrialSetup setup = ToldTrial::usual();
     setup.consumers = {{.name = "consumer-1"}, {.name = "consumer-2", .rebootstraps = false}};
     ToldTrial trial(setup);
-    trial.begin();
+    const sim::HostId host = start_client(trial, "consumer-2");
     const Contract& contract = trial.judge().contract();
     EXPECT_FALSE(contract.excuse_for_lost_consumer("consumer-2"));
     trial.crash("broker-1");
     EXPECT_TRUE(contract.excuse_for_lost_consumer("consumer-2"));
     EXPECT_FALSE(contract.excuse_for_lost_consumer("consumer-1"));
+    trial.phase(Phase::kFinalCheck);
+    respond(trial, "broker-2", "Metadata", host);
+    EXPECT_FALSE(contract.excuse_for_lost_consumer("consumer-2")) << "it has found a broker";
+}
+
+TEST(ContractFaults, a_group_has_no_coordinator_if_too_few_brokers_run_to_create_its_topic) {
+    TrialSetup setup = ToldTrial::usual();
+    setup.topics.push_back({.name = "__consumer_offsets", .replication_factor = 3});
+    ToldTrial trial(setup);
+    trial.begin();
+    const Contract& contract = trial.judge().contract();
+    EXPECT_FALSE(contract.excuse_for_stuck_group("billing"));
+    trial.crash("broker-3");
+    EXPECT_THAT(contract.excuse_for_stuck_group("billing").value_or(""),
+                HasSubstr("__consumer_offsets cannot be created"));
 }
 
 TrialSetup with_pipeline() {
@@ -173,16 +237,9 @@ TrialSetup with_pipeline() {
     return setup;
 }
 
-sim::HostId start_worker(ToldTrial& trial) {
-    trial.begin();
-    trial.start("producer-1");
-    return sim::HostId(
-        static_cast<std::uint32_t>(trial.judge().contract().processes().find("producer-1").host));
-}
-
 TEST(ContractFaults, timestamps_may_be_refused_only_after_clock_jumps_of_an_hour) {
     ToldTrial trial(with_pipeline());
-    const sim::WallClockJumped jump{.host = start_worker(trial),
+    const sim::WallClockJumped jump{.host = start_client(trial, "producer-1"),
                                     .by = sim::Duration::seconds(2000)};
     trial.tell("producer-1", jump);
     trial.phase(Phase::kHealing);
@@ -196,19 +253,41 @@ TEST(ContractFaults, timestamps_may_be_refused_only_after_clock_jumps_of_an_hour
     EXPECT_TRUE(trial.judge().contract().excuse_for_stuck_group("sums"));
 }
 
+TEST(ContractFaults, sequence_numbers_stay_wrong_only_after_an_expiry_and_without_new_epochs) {
+    for (const std::int32_t version : {1, 2}) {
+        TrialSetup setup = with_pipeline();
+        setup.transaction_version = version;
+        ToldTrial trial(setup);
+        trial.begin();
+        trial.phase(Phase::kFinalCheck);
+        trial.tell("producer-1", model::ProducerBatchFailed{.partition = "orders-0",
+                                                            .batch = 1,
+                                                            .records = 1,
+                                                            .error = "OUT_OF_ORDER_SEQUENCE_NUMBER",
+                                                            .maybe_written = false});
+        const Contract& contract = trial.judge().contract();
+        EXPECT_FALSE(contract.excuse_for_stuck_group("sums"));
+        model::ProducersExpired expired{};
+        expired.broker = 1;
+        expired.topic_id = ToldTrial::kTopicId;
+        trial.tell("broker-1", expired);
+        EXPECT_EQ(contract.excuse_for_stuck_group("sums").has_value(), version == 1);
+    }
+}
+
 TEST(ContractFaults, only_the_end_offset_of_a_replaced_leader_may_be_stale) {
     const TrialSetup setup = with_pipeline();
     ToldTrial trial(setup);
-    const sim::HostId worker = start_worker(trial);
+    const sim::HostId worker = start_client(trial, "producer-1");
     const auto answer = [&](std::string_view broker) {
-        trial.tell(broker, model::MessageSent{.api = "ListOffsets",
-                                              .side = model::MessageSide::kResponse,
-                                              .peer = worker,
-                                              .correlation_id = 1,
-                                              .bytes = 50,
-                                              .error = std::nullopt});
-        return trial.judge().contract().excuse_for_stale_state("producer-1",
-                                                               setup.pipelines.front());
+        const sim::EventId sent = respond(trial, broker, "ListOffsets", worker);
+        const Contract& contract = trial.judge().contract();
+        const PipelineSetup& pipeline = setup.pipelines.front();
+        EXPECT_FALSE(contract.excuse_for_stale_state("producer-1", pipeline, sent))
+            << "earlier results";
+        EXPECT_FALSE(contract.excuse_for_stale_reset("producer-1", "orders-0", sent));
+        return contract.excuse_for_stale_state("producer-1", pipeline,
+                                               sim::EventId(sent.value() + 1));
     };
     EXPECT_FALSE(answer("broker-1"));
     trial.elect(2, 1, {2, 3});

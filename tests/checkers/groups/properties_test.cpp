@@ -105,6 +105,20 @@ TEST_F(GroupPropertiesTest, a_member_that_was_removed_may_still_believe_to_have_
     EXPECT_EQ(verdict(property::kSingleOwner).exposure.at("zombies"), 1);
 }
 
+TEST_F(GroupPropertiesTest, a_static_member_that_has_left_may_still_believe_to_have_a_partition) {
+    enter("", "Stable", 1, "consumer");
+    own("consumer-1", 1);
+    tell("broker-1",
+         model::MemberAssigned{.group = "billing",
+                               .member = "consumer-1",
+                               .coordinator_epoch = 0,
+                               .generation = -2,
+                               .partitions = ""},
+         {});
+    own("consumer-2", 2);
+    EXPECT_EQ(status(property::kSingleOwner), "held*");
+}
+
 TEST_F(GroupPropertiesTest, two_current_members_must_not_have_one_partition) {
     enter("", "Stable", 1, "consumer");
     own("consumer-1", 1);

@@ -292,6 +292,17 @@ sim::EventId Script::load(std::int32_t broker, std::int64_t end) {
                                              .segments_cut = 0});
 }
 
+void Script::compact_follower(std::int64_t end) {
+    tell_log(2, model::LogCleaned{.broker = 2,
+                                  .topic_id = topic_id_,
+                                  .base = 0,
+                                  .end = end,
+                                  .records_before = end,
+                                  .records_after = end - 1,
+                                  .bytes_before = 200,
+                                  .bytes_after = 100});
+}
+
 sim::EventId Script::delete_below(std::int64_t offset, model::LogStartReason reason) {
     std::int64_t& start = log_start_[partition_];
     const std::int64_t from = std::exchange(start, offset);

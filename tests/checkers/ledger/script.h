@@ -89,6 +89,8 @@ public:
     sim::EventId load(std::int32_t broker, std::int64_t end);
     sim::EventId delete_below(std::int64_t offset,
                               model::LogStartReason reason = model::LogStartReason::kRetention);
+    /// Broker 2 removes a record from its log below `end`.
+    void compact_follower(std::int64_t end);
     /// All of it: broker 1 writes it at `base` and commits it.
     void write(std::uint64_t batch, std::int64_t base);
     /// The send alone in a batch of its own number plus one: all of the way to its acknowledgement.

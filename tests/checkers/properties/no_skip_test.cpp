@@ -135,6 +135,21 @@ TEST_F(NoSkipTest, a_record_that_even_the_final_read_leaves_out) {
               "reader-1 passed over orders-0@2, where producer-1/2 is");
 }
 
+TEST(NoSkip, a_replaced_record_may_be_left_out_only_after_a_replica_was_compacted) {
+    for (const bool is_compacted_first : {true, false}) {
+        TrialSetup setup = Script::usual();
+        setup.topics = {{.name = "orders", .compacts = true}};
+        Script script(setup);
+        for (int i = 0; i < 2; ++i) script.whole(i, i, {.key = "same"});
+        script.assign("consumer-1", 0);
+        if (is_compacted_first) script.compact_follower(2);
+        script.read("consumer-1", {{1, 1}});
+        if (!is_compacted_first) script.compact_follower(2);
+        script.final_read(0, 2, {{0, 0}, {1, 1}});
+        EXPECT_EQ(script.status(property::kNoSkip), is_compacted_first ? "held*" : "violated*");
+    }
+}
+
 TEST_F(NoSkipTest, each_record_counts) {
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}, {4, 4}});

@@ -341,6 +341,39 @@ TEST_F(TransactionCheckerTest, two_producers_with_one_epoch) {
     EXPECT_EQ(violated(), "P5");
 }
 
+class CoordinatorMovesTwice : public TransactionCheckerTest {
+protected:
+    CoordinatorMovesTwice() { begin(); }
+
+    /// The second coordinator has the record at offset 1, and the third one lacks it.
+    bool is_known_bug(std::string_view error_of_second, std::string_view id = "pay") {
+        told.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 2, 1});
+        told.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", error_of_second});
+        told.tell(3, TransactionCoordinatorLoaded{"__transaction_state-0", 2, 1, 1});
+        return told.box().transactions().forgotten().find(id) != nullptr;
+    }
+};
+
+TEST_F(CoordinatorMovesTwice, Kafka_forgets_an_uncommitted_partition_that_it_has_confirmed) {
+    write({"Empty", "Ongoing", 0});
+    EXPECT_TRUE(is_known_bug(""));
+}
+
+TEST_F(CoordinatorMovesTwice, that_does_not_explain_the_loss_of_a_committed_one) {
+    state({"Empty", "Ongoing", 0});
+    EXPECT_FALSE(is_known_bug(""));
+}
+
+TEST_F(CoordinatorMovesTwice, nor_a_batch_that_was_not_confirmed) {
+    write({"Empty", "Ongoing", 0});
+    EXPECT_FALSE(is_known_bug("NOT_COORDINATOR"));
+}
+
+TEST_F(CoordinatorMovesTwice, nor_another_transactional_id) {
+    write({"Empty", "Ongoing", 0});
+    EXPECT_FALSE(is_known_bug("", "other"));
+}
+
 TEST_F(TransactionCheckerTest, a_sixth_batch_under_way) {
     for (std::uint64_t batch = 1; batch <= 6; ++batch) {
         told.tell(1, ProducerBatchSent{.partition = "orders-0",

@@ -121,6 +121,7 @@ constexpr std::string_view kKnownScenarios[]{
     "coordinator_crash_mid_commit",
     "coordinator_moves_offset_goes_back",
     "coordinator_moves_offset_stays_back",
+    "coordinator_moves_twice",
     "disk_full",
     "elr_saves",
     "epoch_exhaustion",

@@ -1,0 +1,58 @@
+#include "checkers/properties/stuck_nodes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace assize::checkers {
+
+void StuckNodes::on_event(const Events& event) {
+    if (!event.emitter) return;
+    const auto life = [&]() -> Life& {
+        return lives_[std::string(trace_.name(event.emitter->process))];
+    };
+    if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
+        life().failed_directory = failed->path;
+    } else if (event.as<model::KraftFailed>()) {
+        life().has_metadata_failed = true;
+    } else if (const auto* registered = event.as<model::BrokerRegistered>()) {
+        life().registered = *registered;
+    } else if (const auto* accepted = event.as<model::BrokerRegistrationAccepted>()) {
+        accepted_.push_back(*accepted);
+    } else if (event.name() == "process_started") {
+        life() = {};
+    }
+}
+
+/// A session begins with the first heartbeat. Without a session a controller accepts a registration
+/// with any other incarnation id, also the late one of a process that has ended. The running
+/// process never registers again. Source: Kafka, ClusterControlManager.registerBroker;
+/// BrokerLifecycleManager.
+bool StuckNodes::is_replaced(const model::BrokerRegistered& own) const {
+    return std::ranges::any_of(accepted_, [&](const auto& each) {
+        return each.broker == own.broker && each.broker_epoch > own.epoch &&
+               each.incarnation != own.incarnation;
+    });
+}
+
+std::optional<std::string> StuckNodes::excuse(const Contract& contract) const {
+    for (const auto& [process, life] : lives_) {
+        if (life.failed_directory || life.has_metadata_failed) {
+            if (auto why = contract.excuse_for_failing_node(process)) return why;
+        }
+        if (!contract.processes().is_running(process)) continue;
+        if (life.failed_directory) {
+            return fmt::format("{} goes on without its log directory {}, which failed", process,
+                               *life.failed_directory);
+        }
+        if (life.registered && is_replaced(*life.registered)) {
+            return fmt::format(
+                "a late registration from before its restart replaced that of {}: its heartbeats "
+                "fail until the next restart",
+                process);
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace assize::checkers

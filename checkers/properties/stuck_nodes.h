@@ -1,0 +1,44 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checkers/contract.h"
+#include "checkers/event_of.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Tracks the nodes that Kafka does not repair by itself, so that they need an operator.
+/// Source: docs/kafka/rules.md#promises-after-faults.
+class StuckNodes {
+public:
+    using Events = EventOf<WorldFacts, model::LogDirectoryFailed, model::KraftFailed,
+                           model::BrokerRegistered, model::BrokerRegistrationAccepted>;
+
+    /// Requires: `trace` outlives this object.
+    explicit StuckNodes(const sim::Trace& trace) : trace_(trace) {}
+
+    void on_event(const Events& event);
+
+    /// Describes the first such node, if there is one.
+    std::optional<std::string> excuse(const Contract& contract) const;
+
+private:
+    /// What happened to a node since its last start.
+    struct Life {
+        std::optional<std::string> failed_directory;
+        bool has_metadata_failed = false;
+        std::optional<model::BrokerRegistered> registered;
+    };
+
+    bool is_replaced(const model::BrokerRegistered& own) const;
+
+    const sim::Trace& trace_;
+    std::map<std::string, Life> lives_;  // By process.
+    std::vector<model::BrokerRegistrationAccepted> accepted_;
+};
+
+}  // namespace assize::checkers

@@ -133,12 +133,16 @@ DiskResult<void> LogSegment::note_largest_timestamp(sim::Fiber& fiber) {
                                TimeEntry{largest_->timestamp_ms, relative(largest_->offset)});
 }
 
+DiskResult<void> LogSegment::open_txn_index(sim::Fiber& fiber) {
+    if (files_.txns) return {};
+    auto made = TxnIndex::open(fiber, disk_, file(".txnindex"));
+    if (!made) return sim::Failure(made.error());
+    files_.txns = std::move(*made);
+    return {};
+}
+
 DiskResult<void> LogSegment::append(sim::Fiber& fiber, const TxnEntry& aborted) {
-    if (!files_.txns) {
-        auto made = TxnIndex::open(fiber, disk_, file(".txnindex"));
-        if (!made) return sim::Failure(made.error());
-        files_.txns = std::move(*made);
-    }
+    if (auto opened = open_txn_index(fiber); !opened) return opened;
     return files_.txns->append(fiber, aborted);
 }
 

@@ -100,6 +100,9 @@ public:
     DiskResult<void> index(sim::Fiber& fiber, const BatchSummary& batch, std::int64_t position,
                            std::int64_t index_interval_bytes);
     DiskResult<void> append(sim::Fiber& fiber, const TxnEntry& aborted);
+    /// Creates the transaction index if there is none. After that, aborted_txns() has an entry from
+    /// the moment that append() is called.
+    DiskResult<void> open_txn_index(sim::Fiber& fiber);
     /// Truncates the files at that position, at which the batch with that offset begins.
     DiskResult<void> truncate(sim::Fiber& fiber, std::int64_t position, Offset offset);
     /// Adds the largest timestamp to the time index. Called when the segment gets no more batches.

@@ -220,7 +220,11 @@ DiskResult<void> PartitionLog::index_batches(sim::Fiber& fiber, std::int64_t pos
         if (!indexed) return indexed;
         emit_index_added(active(), before);
     }
-    for (const TxnEntry& entry : std::exchange(aborted_, {})) {
+    // Readers do not wait for the disk: each entry is either in aborted_ or in the index.
+    while (!aborted_.empty()) {
+        if (auto opened = active().open_txn_index(fiber); !opened) return opened;
+        const TxnEntry entry = aborted_.front();
+        aborted_.erase(aborted_.begin());
         if (auto indexed = active().append(fiber, entry); !indexed) return indexed;
     }
     return {};

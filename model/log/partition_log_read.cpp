@@ -153,16 +153,22 @@ Offset PartitionLog::end_of_aborted_list(const LogSegment& segment, std::int64_t
 std::vector<AbortedTxn> PartitionLog::aborted_between(Offset begin, Offset end) const {
     std::vector<AbortedTxn> aborted;
     bool may_follow = true;  // Transactions that began before `end`.
-    for (std::size_t i = index_of_segment(segments_, begin); may_follow && i < segments_.size();
-         ++i) {
-        for (const TxnEntry& entry : segments_[i]->aborted_txns()) {
+    const auto collect = [&](std::span<const TxnEntry> entries) {
+        for (const TxnEntry& entry : entries) {
+            if (!may_follow) return;
             if (entry.last_offset >= begin && entry.first_offset < end) {
                 aborted.push_back(AbortedTxn{entry.producer_id, entry.first_offset});
             }
             may_follow = entry.last_stable_offset < end;
-            if (!may_follow) break;
         }
+    };
+    for (std::size_t i = index_of_segment(segments_, begin); may_follow && i < segments_.size();
+         ++i) {
+        collect(segments_[i]->aborted_txns());
     }
+    // A marker can be committed while its append still writes the indexes. Departs: Kafka's high
+    // watermark waits for the lock of the log.
+    collect(aborted_);
     const bool misses_last = config_.variant == Variant::kAbortedListMissesLast;
     if (misses_last && !aborted.empty()) aborted.pop_back();
     return aborted;

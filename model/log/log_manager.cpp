@@ -71,7 +71,10 @@ LogManager::Answer<std::shared_ptr<PartitionLog>> LogManager::get_or_create(
     auto log = PartitionLog::open(
         fiber, **directory,
         {.partition = placement.partition, .topic_id = placement.topic_id, .config = config});
-    if (log) logs_.insert_or_assign(placement.partition, *log);
+    if (!log) return log;
+    logs_.insert_or_assign(placement.partition, *log);
+    // The directory may have failed while this fiber waited for the disk.
+    if (!(*directory)->online()) return sim::Failure(ErrorCode::kKafkaStorageError);
     return log;
 }
 

@@ -42,7 +42,7 @@ wire::VoteResponse RaftMachine::handle(sim::Fiber& fiber, const wire::VoteReques
         error = ErrorCode::kInvalidVoterKey;
     }
     if (error != ErrorCode::kNone) emit_vote(*partition, /*granted=*/false, error);
-    const bool granted = error == ErrorCode::kNone && vote(fiber, *partition);
+    const bool granted = error == ErrorCode::kNone && !failed_ && vote(fiber, *partition);
     if (failed_) return top_level_error<Response>(ErrorCode::kBrokerNotAvailable);
     return vote_response(standing(error), granted);
 }

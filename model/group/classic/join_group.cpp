@@ -238,7 +238,8 @@ void ClassicGroups::on_static_member_stored(const continuation::StaticMemberRepl
         timers_.cancel({TimerKind::kSession, group->id(), stored.new_id});
         return renew_session(*group, replace_member(*group, stored.new_id, stored.old_id), now);
     }
-    emit_assignment(*group, *member);
+    // After a rebalance that began meanwhile, its assignment is that of an earlier generation.
+    if (group->state() != ClassicState::kCompletingRebalance) emit_assignment(*group, *member);
     wire::JoinGroupResponse response = joined_response(*group, stored.new_id);
     if (stored.version < kFirstWithSkipAssignment) {
         // A client that cannot skip the assignment must not assume that it is the leader.

@@ -15,6 +15,7 @@
 #include "scenarios/cli/failing_plan.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/progress.h"
+#include "scenarios/file/plan_file.h"
 #include "scenarios/hunt/results/plan_comment.h"
 #include "scenarios/hunt/workers/run_plans.h"
 #include "scenarios/near_miss.h"
@@ -33,6 +34,7 @@ struct CorpusOptions {
     std::string folder = "corpus";
     int workers = number_of_cores();
     bool update = false;
+    Judged judged = Judged::kPromises;
 };
 
 CorpusJson json_of_kept(const KeptFailure& kept) {
@@ -45,21 +47,29 @@ CorpusJson json_of_kept(const KeptFailure& kept) {
 
 // --- add
 
-ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common) {
+bool is_smaller(const Plan& one, const Plan& other) {
+    return to_toml(one, Defaults::kOmitted).size() < to_toml(other, Defaults::kOmitted).size();
+}
+
+ExitCode add_to_corpus(const std::vector<KeptFailure>& corpus, const CorpusOptions& options,
+                       const CommonOptions& common) {
     if (options.plan.empty()) {
         return complain(ExitCode::kUsage, "corpus add: which run or plan? (RUN|PLAN)");
     }
-    const auto failing = find_failing_plan(options.plan);
+    const auto failing = find_failing_plan(options.plan, {}, options.judged);
     if (!failing) return complain_of_lines(failing.error().code, failing.error().why);
     const auto text = read_text(failing->path);
     const std::string note = text ? note_in(comment_at_top(*text)) : "";
-    const auto path = keep(options.folder, failing->plan, failing->failure, note);
+    const KeptFailure* known = find_open(corpus, failing->failure);
+    const bool stays = known && is_smaller(known->plan, failing->plan);
+    const auto path =
+        stays ? known->path : keep(options.folder, failing->plan, failing->failure, note);
     if (!path) return complain(ExitCode::kCannotWrite, path.error());
     if (common.json) {
         fmt::print("{}\n", CorpusJson{{"path", *path}}.dump(2));
     } else if (!common.quiet) {
-        fmt::print("{}: {}\nwrote  {}\n", failing->failure.property, failing->failure.summary,
-                   *path);
+        fmt::print("{}: {}\n{}  {}\n", failing->failure.property, failing->failure.summary,
+                   stays ? "kept the smaller plan" : "wrote", *path);
     }
     return ExitCode::kHeld;
 }
@@ -74,8 +84,8 @@ ExitCode list_corpus(const std::vector<KeptFailure>& corpus, const CommonOptions
         return ExitCode::kHeld;
     }
     for (const KeptFailure& kept : corpus) {
-        fmt::print("{:<5}  {}\n       {}\n", kept.is_open() ? "open" : "fixed", kept.path,
-                   kept.failure.summary);
+        const char* state = !kept.error.empty() ? "stale" : kept.is_open() ? "open" : "fixed";
+        fmt::print("{:<5}  {}\n       {}\n", state, kept.path, kept.failure.summary);
     }
     return ExitCode::kHeld;
 }
@@ -86,19 +96,27 @@ std::vector<Standing> find_standings(const std::vector<KeptFailure>& corpus,
                                      const CorpusOptions& options, const CommonOptions& common) {
     ProgressLine progress(common, "verifying");
     std::vector<Standing> standings(corpus.size(), Standing::kStale);
-    std::vector<const Plan*> plans;
-    for (const KeptFailure& kept : corpus) plans.push_back(&kept.plan);
     std::size_t ended = 0;
     const auto interrupted = [&] {
         progress.show([&] { return fmt::format("{} of {} plans", ended, corpus.size()); });
         return InterruptGuard::asked_to_leave_off();
     };
-    run_plans(plans, {.workers = options.workers, .interrupted = interrupted},
-              [&](std::size_t index, const Outcome& outcome) {
-                  standings[index] = standing_of(corpus[index], outcome);
-                  ++ended;
-                  return plans.size();
-              });
+    for (const Judged judged : {Judged::kPromises, Judged::kAll}) {
+        std::vector<std::size_t> chosen;
+        std::vector<const Plan*> plans;
+        for (std::size_t i = 0; i < corpus.size(); ++i) {
+            if (corpus[i].judged() != judged) continue;
+            chosen.push_back(i);
+            plans.push_back(&corpus[i].plan);
+        }
+        const RunPlansOptions how{
+            .workers = options.workers, .limits = {.judged = judged}, .interrupted = interrupted};
+        run_plans(plans, how, [&](std::size_t index, const Outcome& outcome) {
+            standings[chosen[index]] = standing_of(corpus[chosen[index]], outcome);
+            ++ended;
+            return plans.size();
+        });
+    }
     return standings;
 }
 
@@ -159,15 +177,14 @@ ExitCode run_corpus(const CorpusOptions& options, const CommonOptions& common) {
     if (std::ranges::find(kCorpusActions, options.action) == kCorpusActions.end()) {
         return complain(ExitCode::kUsage, unknown_word("action", options.action, kCorpusActions));
     }
-    if (options.action == "add") return add_to_corpus(options, common);
     const auto corpus = read_corpus(options.folder);
     if (!corpus) return complain(ExitCode::kBadInput, corpus.error());
+    if (options.action == "add") return add_to_corpus(*corpus, options, common);
     if (corpus->empty()) {
         complain(ExitCode::kNothingRan, fmt::format("there are no plans in {}", options.folder));
-        return options.action == "list" ? ExitCode::kHeld : ExitCode::kNothingRan;
     }
     if (options.action == "list") return list_corpus(*corpus, common);
-    return verify_corpus(*corpus, options, common);
+    return corpus->empty() ? ExitCode::kNothingRan : verify_corpus(*corpus, options, common);
 }
 
 }  // namespace
@@ -190,6 +207,9 @@ Command add_corpus(CLI::App& line, const CommonOptions& common) {
         ->check(CLI::Range(1, 1024));
     parser->add_flag("--update", options->update,
                      "For verify: failures that are fixed become regression tests");
+    parser->add_flag_callback(
+        "--strict", [options] { options->judged = Judged::kAll; },
+        "For add: also keep a violation that no promise covers");
     return Command{.parser = parser,
                    .run = [options, &common] { return run_corpus(*options, common); }};
 }

@@ -46,8 +46,10 @@ LoadError no_failure(const std::string& path, const std::string& property, const
         return {ExitCode::kBadInput, fmt::format("{}: {}", path, outcome.why)};
     }
     if (outcome.failures.empty()) {
-        return {ExitCode::kNothingRan, fmt::format("{}: its run breaks no promised guarantee ({})",
-                                                   path, to_string(outcome.ending))};
+        return {ExitCode::kNothingRan,
+                fmt::format("{}: its run breaks no promised guarantee ({}); --strict includes "
+                            "violations that no promise covers",
+                            path, to_string(outcome.ending))};
     }
     return {ExitCode::kNothingRan, fmt::format("{}: its run does not violate {}, but {}", path,
                                                property, outcome.failures.front().property)};

@@ -23,7 +23,6 @@
 #include "scenarios/cli/mpi/mpi_ranks.h"
 #include "scenarios/cli/progress.h"
 #include "scenarios/cli/seed.h"
-#include "scenarios/system/subprocess.h"
 
 namespace assize::scenarios {
 
@@ -43,16 +42,6 @@ void print_head(const HuntSettings& settings, const HuntOptions& options,
     std::fflush(stdout);
 }
 
-/// Returns the command that runs the same seeds.
-std::string command_of(const HuntSettings& settings, const HuntResult& result) {
-    std::string command = "assize hunt";
-    for (const std::string& path : settings.paths) command += " " + for_shell(path);
-    command += fmt::format(" --seed {} --runs {}", seed_text(result.seed), result.runs);
-    for (const std::string& each : settings.settings) command += " --set " + for_shell(each);
-    if (!settings.variant.empty()) command += " --variant " + settings.variant;
-    return command;
-}
-
 /// GoogleTest's sign that a program knows about shards.
 void touch_shard_status_file() {
     if (const char* path = std::getenv("GTEST_SHARD_STATUS_FILE")) std::ofstream touched(path);
@@ -62,14 +51,14 @@ ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const Comm
     touch_shard_status_file();
     const HuntFiles files(settings.folder(options.shard), settings.junit);
     const auto write_so_far = [&](const HuntResult& result) {
-        files.write(result, HuntState::kRunning);
+        files.write(result, "the hunt has not ended");
     };
-    write_so_far({.seed = options.seed});
+    write_so_far({.seed = options.seed, .parts = {{options.command, options.shard}}});
     print_head(settings, options, common);
 
+    const InterruptGuard interrupt_guard;
     HuntResult result;
     {
-        const InterruptGuard interrupt_guard;
         ProgressLine progress(common, "hunting");
         options.interrupted = InterruptGuard::asked_to_leave_off;
         options.on_new_kind = write_so_far;
@@ -78,11 +67,7 @@ ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const Comm
         };
         result = hunt(options);
     }
-    for (std::string& error : files.write(result, HuntState::kEnded)) {
-        result.errors.push_back(std::move(error));
-    }
-    const ExitCode code = end_hunt(result, command_of(settings, result), common);
-    return settings.all_probes ? require_all_probes(result, code) : code;
+    return end_hunt(std::move(result), {.all_probes = settings.all_probes}, files, common);
 }
 
 ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {

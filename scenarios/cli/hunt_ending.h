@@ -2,22 +2,27 @@
 
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/exit_code.h"
+#include "scenarios/cli/hunt_files.h"
 #include "scenarios/hunt/results/hunt_result.h"
 
 namespace assize::scenarios {
 
-/// Returns the exit code of a hunt: by its worst failure, unless it was interrupted or could not
-/// write its results. kUndecided if a run exceeded its limits, or no run was decided.
-ExitCode exit_code_of(const HuntResult& result);
+/// What a result needs to pass, besides having no failure.
+struct HuntDemands {
+    bool all_probes = false;
+    bool all_parts = false;  // All shards are in it, and have ended.
+};
 
 /// Adds --all-probes to a command. Requires: `all_probes` outlives the parser.
 void add_all_probes(CLI::App& parser, bool& all_probes);
-/// Returns kViolated in place of kHeld if a probe was not reached, and prints the names.
-ExitCode require_all_probes(const HuntResult& result, ExitCode code);
 
-/// Prints the result as the common options say: the page or the JSON, annotations for GitHub
-/// Actions, and errors. Returns the exit code.
-ExitCode end_hunt(const HuntResult& result, const std::string& reproduce,
+/// Writes the files, and prints the result as the common options say: the page or the JSON,
+/// annotations for GitHub Actions, and errors.
+///
+/// Returns the exit code: that of the worst failure, unless the hunt was interrupted or could not
+/// write its results. kUndecided if a run exceeded its limits, no run was decided, or a part is
+/// missing.
+ExitCode end_hunt(HuntResult result, const HuntDemands& demands, const HuntFiles& files,
                   const CommonOptions& common);
 
 }  // namespace assize::scenarios

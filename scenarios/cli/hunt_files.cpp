@@ -7,6 +7,7 @@
 #include "scenarios/cli/build_info.h"
 #include "scenarios/file/properties.h"
 #include "scenarios/hunt/results/hunt_json.h"
+#include "scenarios/hunt/results/junit.h"
 #include "scenarios/system/output_file.h"
 
 namespace assize::scenarios {
@@ -16,7 +17,8 @@ namespace fs = std::filesystem;
 HuntFiles::HuntFiles(fs::path folder, fs::path junit)
     : folder_(std::move(folder)), junit_(std::move(junit)) {}
 
-std::vector<std::string> HuntFiles::write(const HuntResult& result, HuntState state) const {
+std::vector<std::string> HuntFiles::write(const HuntResult& result,
+                                          const std::string& trouble) const {
     const std::string git(build_info().git_revision);
     std::vector<std::string> errors;
     const auto write = [&](const fs::path& path, const std::string& content) {
@@ -24,7 +26,7 @@ std::vector<std::string> HuntFiles::write(const HuntResult& result, HuntState st
             errors.push_back(written.error());
     };
     write(folder_ / kHuntFile, to_hunt_json(result, git));
-    if (!junit_.empty()) write(junit_, to_junit(result, file::property_names(), git, state));
+    if (!junit_.empty()) write(junit_, to_junit(result, file::property_names(), git, trouble));
     return errors;
 }
 

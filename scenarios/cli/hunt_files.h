@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "scenarios/hunt/results/hunt_result.h"
-#include "scenarios/hunt/results/junit.h"
 
 namespace assize::scenarios {
 
@@ -16,8 +15,9 @@ public:
     /// `junit` is the path of the JUnit file; empty: none.
     HuntFiles(std::filesystem::path folder, std::filesystem::path junit);
 
-    /// Returns an error message for each file that could not be written.
-    std::vector<std::string> write(const HuntResult& result, HuntState state) const;
+    /// Returns an error message for each file that could not be written. `trouble`: as for
+    /// to_junit().
+    std::vector<std::string> write(const HuntResult& result, const std::string& trouble) const;
 
 private:
     std::filesystem::path folder_;

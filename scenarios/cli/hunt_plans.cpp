@@ -1,7 +1,6 @@
 #include "scenarios/cli/hunt_plans.h"
 
 #include <algorithm>
-#include <iterator>
 #include <memory>
 #include <utility>
 #include <variant>
@@ -10,6 +9,7 @@
 #include "scenarios/file/plan_file.h"
 #include "scenarios/file/plan_of.h"
 #include "scenarios/file/read_scenario.h"
+#include "scenarios/file/varied_values.h"
 #include "scenarios/hunt/swarm/swarm.h"
 
 namespace assize::scenarios {
@@ -24,12 +24,16 @@ struct HuntedFile {
     std::variant<Scenario, Plan> content = Plan{};
 };
 
-/// Returns the settings of a run: those of the user, and those drawn from [hunt].
+/// Returns the settings of a run: those of the user, and those drawn from [hunt] for other keys.
 std::vector<std::string> settings_for(const HuntedFile& file, std::uint64_t seed) {
     std::vector<std::string> settings = file.settings;
     const auto* scenario = std::get_if<Scenario>(&file.content);
     if (!scenario || !scenario->hunt) return settings;
-    std::ranges::move(draw_settings(*scenario, seed), std::back_inserter(settings));
+    for (std::string& drawn : draw_settings(*scenario, seed)) {
+        const std::string key = drawn.substr(0, drawn.find('=') + 1);
+        const auto has_key = [&](const std::string& own) { return own.starts_with(key); };
+        if (std::ranges::none_of(file.settings, has_key)) settings.push_back(std::move(drawn));
+    }
     // Not every combination is possible.
     if (!read_scenario(file.text, file.path, settings)) settings = file.settings;
     settings.emplace_back("hunt.in_runs=true");
@@ -62,6 +66,10 @@ sim::Result<HuntedFile, LoadError> read_hunted(const std::string& path, const Hu
                            ? take(file, read_plan(file.text, path, choice.settings))
                            : take(file, read_scenario(file.text, path, choice.settings));
     if (error) return sim::Failure(*error);
+    const auto* scenario = std::get_if<Scenario>(&file.content);
+    if (!scenario || !scenario->hunt) return file;
+    const auto errors = check_varied_values(*scenario->hunt, file.text, path, choice.settings);
+    if (!errors.empty()) return sim::Failure(LoadError{ExitCode::kBadInput, to_string(errors)});
     return file;
 }
 

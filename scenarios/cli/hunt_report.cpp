@@ -71,6 +71,7 @@ public:
         write("", kind.failure.summary);
         write("expected", kind.failure.expected);
         write("observed", kind.failure.observed.substr(0, kind.failure.observed.find('\n')));
+        write("unpromised", kind.failure.unpromised);
         write("also", fmt::format("{}", fmt::join(kind.also, ", ")));
         if (kind.runs > 0) write("seeds", seeds_of(kind));
         write("plan", plan_of_kind(kind));
@@ -133,12 +134,11 @@ std::string for_github(std::string_view text, std::string_view more) {
 
 }  // namespace
 
-std::string hunt_report(const HuntResult& result, const std::string& reproduce,
-                        reports::Color color) {
+std::string hunt_report(const HuntResult& result, reports::Color color) {
     HuntPage page(result, color);
     for (const FailureKind& kind : result.kinds) page.write_kind(kind);
     page.write_numbers();
-    page.write_command("reproduce", reproduce);
+    for (const std::string& each : commands_of(result.parts)) page.write_command("reproduce", each);
     return page.text();
 }
 

@@ -8,9 +8,8 @@
 namespace assize::scenarios {
 
 /// Returns the page that ends a hunt: a block for each kind of failure, then the numbers.
-/// `reproduce` is the command that repeats the whole hunt; it is the last line.
-std::string hunt_report(const HuntResult& result, const std::string& reproduce,
-                        reports::Color color);
+/// The last line is the command that repeats the hunt.
+std::string hunt_report(const HuntResult& result, reports::Color color);
 
 /// Returns the state of a running hunt in one line.
 std::string hunt_progress(const HuntResult& result);

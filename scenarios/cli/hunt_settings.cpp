@@ -3,9 +3,11 @@
 #include <fmt/format.h>
 
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "scenarios/cli/build_info.h"
+#include "scenarios/cli/complain.h"
 #include "scenarios/cli/cores.h"
 #include "scenarios/cli/ending.h"
 #include "scenarios/cli/hunt_ending.h"
@@ -22,8 +24,9 @@ namespace assize::scenarios {
 
 namespace {
 
-/// A hunt without any limit ends after this time.
+/// A hunt without --runs and --budget ends after this time.
 constexpr std::int64_t kDefaultBudgetSeconds = 300;
+constexpr std::int64_t kWorkersMost = 1024;
 
 LoadError invalid_option(std::string why) {
     return {ExitCode::kUsage, std::move(why)};
@@ -74,8 +77,7 @@ std::optional<LoadError> take_seed(const std::string& text, std::uint64_t& seed)
 
 std::optional<LoadError> take_budget(const HuntSettings& settings, HuntLimits& limits) {
     if (settings.budget.empty()) {
-        const bool is_limited = limits.runs || limits.kinds;
-        if (!is_limited) limits.budget_seconds = kDefaultBudgetSeconds;
+        if (!limits.runs) limits.budget_seconds = kDefaultBudgetSeconds;
         return std::nullopt;
     }
     const auto budget = file::read_duration(settings.budget);
@@ -100,10 +102,39 @@ std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& 
     if (auto wrong = take_number("--runs", settings.runs, 0, limits.runs)) return wrong;
     if (auto wrong = take_number("--max-fail", settings.max_fail, 1, limits.kinds)) return wrong;
     if (auto wrong = take_number("-j", settings.workers, 1, workers)) return wrong;
+    if (workers > kWorkersMost) {
+        return invalid_option(fmt::format("-j is {}; it is at most {}", workers, kWorkersMost));
+    }
     options.workers = static_cast<int>(workers);
     if (auto wrong = take_budget(settings, limits)) return wrong;
     if (auto wrong = take_shard(settings.shard, options.shard)) return wrong;
     return take_seed(settings.seed, options.seed);
+}
+
+std::string command_without_limits(const HuntSettings& settings, std::uint64_t seed) {
+    std::string command = "assize hunt";
+    for (const std::string& path : settings.paths) command += " " + for_shell(path);
+    command += " --seed " + seed_text(seed);
+    for (const std::string& each : settings.settings) command += " --set " + for_shell(each);
+    if (!settings.variant.empty()) command += " --variant " + settings.variant;
+    if (settings.strict) command += " --strict";
+    return command;
+}
+
+/// Removes the plans that other kinds of hunts have kept: with --strict, or with a planted bug that
+/// this one does not have. Prints the errors of stale plans.
+void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
+    std::set<std::optional<model::Variant>> variants{std::nullopt};
+    for (std::uint64_t seed = 0; seed <= settings.paths.size(); ++seed) {
+        variants.insert(options.source.plan(seed).cluster.variant);
+    }
+    std::erase_if(options.corpus, [&](const KeptFailure& kept) {
+        return !variants.contains(kept.plan.cluster.variant) ||
+               (kept.judged() == Judged::kAll && !settings.strict);
+    });
+    for (const KeptFailure& kept : options.corpus) {
+        if (!kept.error.empty()) complain_of_lines(ExitCode::kBadInput, kept.error);
+    }
 }
 
 }  // namespace
@@ -122,7 +153,7 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
         .add_option("scenario", settings.paths,
                     "Scenarios or plans to run with fresh seeds; default: random clusters")
         ->type_name("SCENARIO...");
-    add("--budget", settings.budget, "Real time, with shrinking; default without other limits: 5m",
+    add("--budget", settings.budget, "Real time, with shrinking; default without --runs: 5m",
         "TIME");
     add("--runs", settings.runs, "End after so many seeds", "N");
     add("--max-fail", settings.max_fail, "End after so many new kinds of failures", "N");
@@ -155,6 +186,7 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     auto source = plan_source(choice);
     if (!source) return sim::Failure(std::move(source.error()));
     options.source = std::move(*source);
+    options.command = command_without_limits(settings, options.seed);
     options.git = build_info().git_revision;
     if (!settings.no_shrink) options.shrink = shrink;
     options.of_run.judged = settings.strict ? Judged::kAll : Judged::kUnexpected;
@@ -165,6 +197,7 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     auto kept = read_corpus(corpus);
     if (!kept) return sim::Failure(LoadError{ExitCode::kBadInput, std::move(kept.error())});
     options.corpus = std::move(*kept);
+    select_from_corpus(settings, options);
     options.keep_in = settings.new_to.empty() ? corpus : settings.new_to;
     return options;
 }

@@ -1,21 +1,29 @@
 #include "scenarios/cli/interrupt.h"
 
 #include <csignal>
+#include <cstdint>
 #include <initializer_list>
+
+#include "scenarios/run/stopwatch.h"
 #include "scenarios/system/subprocess.h"
 
 namespace assize::scenarios {
 
 namespace {
 
+/// timeout(1) signals the process and then its group, and a closing terminal may send SIGHUP twice.
+constexpr std::int64_t kSameRequestNs = 100'000'000;
+
 volatile std::sig_atomic_t asked = 0;
+Stopwatch since_asked;
 
 extern "C" void on_interrupt(int signal) {
-    // A closing terminal may send SIGHUP twice.
-    if (asked != signal || signal == SIGHUP) {
+    if (asked != signal) {
         asked = signal;
+        since_asked = Stopwatch();
         return;
     }
+    if (signal == SIGHUP || since_asked.elapsed_ns() < kSameRequestNs) return;
     ChildProcess::kill_latest();
     std::signal(signal, SIG_DFL);
     std::raise(signal);

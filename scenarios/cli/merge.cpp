@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -49,9 +50,9 @@ sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
 std::optional<std::string> take_plan(FailureKind& kind, const fs::path& corpus) {
     if (kind.plan_file.empty()) return std::nullopt;
     const fs::path to = corpus / place_in_corpus(kind.failure);
-    std::error_code error;
+    std::error_code error, ignored;
     fs::create_directories(to.parent_path(), error);
-    if (!error) {
+    if (!error && !fs::equivalent(kind.plan_file, to, ignored)) {
         fs::copy_file(kind.plan_file, to, fs::copy_options::overwrite_existing, error);
     }
     if (error) return fmt::format("cannot copy {}: {}", kind.plan_file, error.message());
@@ -59,11 +60,20 @@ std::optional<std::string> take_plan(FailureKind& kind, const fs::path& corpus) 
     return std::nullopt;
 }
 
+bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
+    return std::ranges::find_first_of(one.parts, other.parts, &HuntPart::has_seeds_of) !=
+           one.parts.end();
+}
+
 ExitCode run_merge(const MergeOptions& options, const CommonOptions& common) {
     std::optional<HuntResult> merged;
     for (const std::string& path : options.parts) {
         auto part = read_part(path);
         if (!part) return complain_of_lines(part.error().code, part.error().why);
+        if (merged && has_same_seeds(*merged, *part)) {
+            return complain(ExitCode::kBadInput,
+                            fmt::format("{} has the same seeds as an earlier part", path));
+        }
         if (merged) {
             merge(*merged, *part);
         } else {
@@ -74,13 +84,8 @@ ExitCode run_merge(const MergeOptions& options, const CommonOptions& common) {
         auto error = take_plan(kind, fs::path(options.out) / "corpus");
         if (error) merged->errors.push_back(std::move(*error));
     }
-    for (std::string& error :
-         HuntFiles(options.out, options.junit).write(*merged, HuntState::kEnded)) {
-        merged->errors.push_back(std::move(error));
-    }
-    const std::string reproduce = fmt::format("assize hunt --seed 0x{:x}", merged->seed);
-    const ExitCode code = end_hunt(*merged, reproduce, common);
-    return options.all_probes ? require_all_probes(*merged, code) : code;
+    return end_hunt(std::move(*merged), {.all_probes = options.all_probes, .all_parts = true},
+                    HuntFiles(options.out, options.junit), common);
 }
 
 }  // namespace

@@ -33,6 +33,11 @@ public:
                 if (const auto index = run.log.find(row.event)) places_.insert(*index);
             }
         }
+        const checkers::PropertyVerdict* leading = run.summary.verdict.leading();
+        if (!leading) return;
+        for (const checkers::WitnessStep& step : leading->witness) {
+            if (const auto index = run.log.find(step.event)) places_.insert(*index);
+        }
     }
 
     /// Adds the events that the timeline of the other run shows, so that none seems to be missing

@@ -85,7 +85,8 @@ void write_needs(reports::Paper& paper, const WhyReport& report) {
             continue;
         }
         const std::string at = row.at ? reports::milliseconds(*row.at) : "-";
-        paper.line(fmt::format("  {:>10}  {:<{}}   {}", at, row.what, what, range_of(row)));
+        paper.text(fmt::format("  {:>10}  ", at),
+                   fmt::format("{:<{}}   {}", row.what, what, range_of(row)));
     }
     if (!rest.empty()) paper.phrases("  not needed  ", rest, "; ", 14);
 }

@@ -29,6 +29,7 @@ assize_sources(
   toml_text.h
   units.h
   value.h
+  varied_values.h
   SOURCES
   action_tables.cpp
   cast.cpp
@@ -64,5 +65,6 @@ assize_sources(
   target_text.cpp
   units.cpp
   value.cpp
+  varied_values.cpp
   workload_tables.cpp
   write_toml.cpp)

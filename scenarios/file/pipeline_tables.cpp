@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <string>
 
 #include "scenarios/file/cast.h"
@@ -124,6 +125,30 @@ std::string judge_outputs(const PipelinePlan& pipeline, const Scenario& scenario
     return "";
 }
 
+// Each output would become an input again, without end.
+std::string judge_cycle(const PipelinePlan& pipeline, const Scenario& scenario) {
+    std::set<std::string> reached{pipeline.to};
+    const auto is_reached = [&](const std::string& topic) { return reached.contains(topic); };
+    for (std::size_t round = 0; round < scenario.pipelines.size(); ++round) {
+        for (const PipelinePlan& each : scenario.pipelines) {
+            if (std::ranges::any_of(each.from, is_reached)) reached.insert(each.to);
+        }
+    }
+    const auto input = std::ranges::find_if(pipeline.from, is_reached);
+    if (input == pipeline.from.end()) return "";
+    return fmt::format("the pipelines form a cycle: the records of {} return to {}", pipeline.to,
+                       *input);
+}
+
+// Such a member would take inputs, and write no outputs.
+std::string judge_members(const PipelinePlan& pipeline, const Scenario& scenario) {
+    if (std::ranges::count(scenario.consumers, pipeline.group, &ConsumerScenario::group) == 0) {
+        return "";
+    }
+    return fmt::format("a [[consumer]] is in the group '{}' of this pipeline; it needs its own",
+                       pipeline.group);
+}
+
 }  // namespace
 
 void Whole<PipelinePlan>::judge(Reading& reading, const Value& value, PipelinePlan& pipeline) {
@@ -147,7 +172,11 @@ void Whole<PipelinePlan>::judge(Reading& reading, const Value& value, PipelinePl
         return judge_pipeline_name(name, scenario);
     });
     reading.judge_later(place_of(value, "to"), [pipeline](const Scenario& scenario) {
-        return judge_outputs(pipeline, scenario);
+        const std::string wrong = judge_outputs(pipeline, scenario);
+        return wrong.empty() ? judge_cycle(pipeline, scenario) : wrong;
+    });
+    reading.judge_later(value.place, [pipeline](const Scenario& scenario) {
+        return judge_members(pipeline, scenario);
     });
 }
 

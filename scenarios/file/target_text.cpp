@@ -164,7 +164,12 @@ std::string judge_coordinated(const std::string& name, const Scenario& scenario)
     const auto is_in = [&](const std::vector<std::string>& names) {
         return std::ranges::find(names, name) != names.end();
     };
-    if (!is_in(names_of_transactional_ids(scenario))) return judge_group(name, scenario);
+    const std::vector<std::string> ids = names_of_transactional_ids(scenario);
+    if (!is_in(ids)) {
+        const std::string wrong = judge_group(name, scenario);
+        if (wrong.empty() || ids.empty()) return wrong;
+        return fmt::format("{} (transactional ids: {})", wrong, fmt::join(ids, ", "));
+    }
     if (!is_in(names_of_groups(scenario))) return "";
     return fmt::format("'{}' is a group and a transactional id: each has a coordinator", name);
 }

@@ -13,6 +13,7 @@ assize_sources(
   results/failure_json.h
   results/findings.h
   results/hunt_json.h
+  results/hunt_parts.h
   results/hunt_result.h
   results/junit.h
   results/plan_comment.h
@@ -58,6 +59,7 @@ assize_sources(
   results/failure_json.cpp
   results/findings.cpp
   results/hunt_json.cpp
+  results/hunt_parts.cpp
   results/hunt_result.cpp
   results/junit.cpp
   results/plan_comment.cpp

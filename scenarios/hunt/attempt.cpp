@@ -17,7 +17,8 @@ Failure failure_of(const checkers::PropertyVerdict& verdict, const WitnessShapes
             .signature = shapes.signature(verdict.name, verdict.witness),
             .summary = verdict.summary,
             .expected = verdict.expected,
-            .observed = verdict.observed};
+            .observed = verdict.observed,
+            .unpromised = verdict.promise == checkers::Promise::kPromised ? "" : verdict.reason};
 }
 
 bool is_failure(const checkers::Verdict& verdict, const checkers::PropertyVerdict& property,
@@ -89,6 +90,7 @@ void set_ending(Outcome& outcome, const RunResult& result) {
         outcome.why = why_undecided(result.verdict);
     } else {
         outcome.ending = kHeld;
+        if (!result.errors.empty()) outcome.why = result.errors.front().what;
     }
 }
 

@@ -102,6 +102,7 @@ HuntResult Hunt::go() {
     search();
     if (options_.shrink && !is_interrupted()) shrink_all();
     findings_.result().wall_ns = stopwatch_.elapsed_ns();
+    findings_.result().parts.front().has_ended = true;
     return std::move(findings_.result());
 }
 

@@ -34,7 +34,8 @@ struct HuntLimits {
 
 struct HuntOptions {
     PlanSource source;
-    std::uint64_t seed = 1;  // Of the first run. The next run has the next seed.
+    std::string command = {};  // See HuntPart.
+    std::uint64_t seed = 1;    // Of the first run. The next run has the next seed.
     Shard shard = {};
     HuntLimits limits = {};
     int workers = 1;

@@ -20,6 +20,7 @@ struct Failure {
     std::string summary = {};  // One sentence, in the words of the verdict.
     std::string expected = {};
     std::string observed = {};
+    std::string unpromised = {};  // Why no promise covers it. Empty if one does.
     bool operator==(const Failure&) const = default;
 };
 
@@ -34,7 +35,7 @@ struct Outcome {
         kNoVerdict,  // The plan is not possible, or the cluster did not start: see `why`.
     };
     Ending ending = Ending::kNoVerdict;
-    std::string why = {};  // For kUndecided, kOverLimit and kNoVerdict.
+    std::string why = {};  // Why the run proves nothing, or less than its plan asked for.
     std::uint64_t trace_hash = 0;
     std::vector<Failure> failures = {};    // The leading one first.
     std::vector<std::string> probes = {};  // Names of the rare moments that it reached, sorted.

@@ -41,7 +41,6 @@ constexpr ShardVariables kShardVariables[]{
     {"CI_NODE_INDEX", "CI_NODE_TOTAL"},
     {"JOB_COMPLETION_INDEX", "JOB_COMPLETIONS"},
 };
-constexpr std::uint64_t kUnknownCount = 65'536;
 
 }  // namespace
 
@@ -55,7 +54,7 @@ std::optional<Shard> shard_of_environment() {
     for (const ShardVariables& each : kShardVariables) {
         if (const auto shard = shard_of(variable(each.index), variable(each.count))) return shard;
     }
-    return shard_of(variable("JOB_COMPLETION_INDEX"), kUnknownCount);
+    return shard_of(variable("JOB_COMPLETION_INDEX"), kUnknownShardCount);
 }
 
 std::string to_string(const Shard& shard) {

@@ -15,6 +15,8 @@ struct Shard {
     bool operator==(const Shard&) const = default;
 };
 
+inline constexpr std::uint64_t kUnknownShardCount = 65'536;
+
 /// Reads "2/4". The parts can be numbered from 1 to 4 or from 0 to 3: either way they cover all
 /// seeds. Returns none if it is no part.
 std::optional<Shard> parse_shard(std::string_view text);
@@ -24,7 +26,7 @@ std::optional<Shard> parse_shard(std::string_view text);
 /// JOB_COMPLETION_INDEX of a Kubernetes job. Returns none if there is no such variable.
 ///
 /// Kubernetes does not tell a job the number of its parts. Without a variable JOB_COMPLETIONS it is
-/// taken for 65 536, so that no two parts have a seed in common.
+/// kUnknownShardCount, so that no two parts have a seed in common.
 std::optional<Shard> shard_of_environment();
 
 /// Returns "2of4" for 2/4, for names of folders. 0/4 is the same part as 4/4: "4of4".

@@ -6,6 +6,7 @@
 
 import os
 import signal
+import time
 import unittest
 
 from own_client import Client, batch, request, write_to_leader
@@ -54,6 +55,7 @@ class Command(ServeTest):
         server.wait_for("pid")
         server.process.terminate()
         server.wait_for("stays")
+        time.sleep(0.2)  # Two signals within a tenth of a second count as one.
         server.process.terminate()
         server.process.communicate()
         self.assertEqual(server.process.returncode, -signal.SIGTERM)

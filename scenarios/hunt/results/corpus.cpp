@@ -68,12 +68,16 @@ std::string place_in_corpus(const Failure& failure) {
 
 bool KeptFailure::is_open() const {
     if (is_marked_fixed) return false;
-    if (!can_be_expected(failure)) return true;
+    if (!error.empty() || !can_be_expected(failure)) return true;
     const auto expected = plan.expect.find(failure.property);
     return expected != plan.expect.end() && expected->second == checkers::Status::kViolated;
 }
 
 sim::Result<std::vector<KeptFailure>, std::string> read_corpus(const std::string& folder) {
+    std::error_code ignored;
+    if (fs::is_regular_file(folder, ignored)) {
+        return sim::Failure(fmt::format("{} is a file; a corpus is a folder", folder));
+    }
     std::vector<KeptFailure> corpus;
     for (const std::string& path : plan_files_in(folder)) {
         auto kept = read_kept(path);
@@ -81,6 +85,13 @@ sim::Result<std::vector<KeptFailure>, std::string> read_corpus(const std::string
         corpus.push_back(std::move(*kept));
     }
     return corpus;
+}
+
+const KeptFailure* find_open(const std::vector<KeptFailure>& corpus, const Failure& failure) {
+    const auto found = std::ranges::find_if(corpus, [&](const KeptFailure& kept) {
+        return kept.failure.signature == failure.signature && kept.error.empty() && kept.is_open();
+    });
+    return found == corpus.end() ? nullptr : &*found;
 }
 
 sim::Result<std::string, std::string> keep(const std::string& folder, const Plan& plan,

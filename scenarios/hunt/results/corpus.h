@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/hunt/attempt.h"
 #include "scenarios/hunt/outcome.h"
 #include "scenarios/plan.h"
 #include "sim/result.h"
@@ -26,14 +27,20 @@ struct KeptFailure {
 
     /// Returns false if the failure was fixed: then the plan is a regression test, and must hold.
     bool is_open() const;
+    /// Returns the violations that count in a run of the plan: all, if it was found with --strict.
+    Judged judged() const { return failure.unpromised.empty() ? Judged::kPromises : Judged::kAll; }
 };
 
 /// Returns the place of a failure in a corpus: "<property>/<signature>.toml".
 std::string place_in_corpus(const Failure& failure);
 
 /// Returns all files of a corpus, sorted by path. A folder that does not exist is empty.
-/// Fails: a file cannot be read, or lacks the comment that says which failure it is.
+/// Fails: it is no folder; a file cannot be read, or lacks the comment that says which failure it
+/// is.
 sim::Result<std::vector<KeptFailure>, std::string> read_corpus(const std::string& folder);
+
+/// Returns the plan of the open failure with the same signature; null if there is none.
+const KeptFailure* find_open(const std::vector<KeptFailure>& corpus, const Failure& failure);
 
 /// Writes the plan of an open failure, and returns its path. Replaces an older file of the same
 /// signature; no incomplete file is ever visible. `note` is added to the header as comments; it

@@ -40,10 +40,11 @@ Failure difference(const Outcome& first, const Outcome& second) {
 
 Findings::Findings(const HuntOptions& options) : options_(options) {
     result_.seed = options.seed;
+    result_.parts = {{.command = options.command, .shard = options.shard}};
 }
 
 void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
-    ++result_.runs;
+    result_.parts.front().runs = ++result_.runs;
     ++result_.endings[std::string(to_string(outcome.ending))];
     result_.trace_hash ^= hash_of_run(seed, outcome.trace_hash);
     result_.events += static_cast<std::int64_t>(outcome.stats.events);
@@ -52,11 +53,17 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
         if (++result_.probes[probe] == 1) result_.last_new_run = result_.runs;
     }
     if (outcome.failures.empty()) {
-        if (outcome.ending != Outcome::Ending::kHeld) add_open(seed, outcome);
+        if (outcome.ending != Outcome::Ending::kHeld || !outcome.why.empty())
+            add_open(seed, outcome);
         return;
     }
     const Failure& failure = outcome.failures.front();
     FailureKind* kind = find_kind(result_.kinds, failure);
+    // Only the first shard runs the corpus. The others rely on its files.
+    if (!kind && options_.shard.index > 0) {
+        const KeptFailure* kept = find_open(options_.corpus, failure);
+        if (kept) kind = &add_known(*kept, failure, outcome);
+    }
     if (!kind) kind = &add_kind(failure, options_.source.plan(seed), outcome);
     const auto shortest = shortest_.find(failure.signature);
     if (shortest != shortest_.end() && outcome.stats.events < shortest->second.events) {
@@ -85,18 +92,23 @@ void Findings::add_replayed(const KeptFailure& kept, const Outcome& outcome) {
     const bool is_recorded = recorded != outcome.failures.end();
     const Failure& failure = is_recorded ? *recorded : outcome.failures.front();
     if (find_kind(result_.kinds, failure)) return;
-    if (!is_recorded) {
-        add_kind(failure, kept.plan, outcome);
-        report();
+    if (is_recorded) {
+        add_known(kept, failure, outcome);
         return;
     }
-    result_.kinds.push_back({.failure = failure,
-                             .trace_hash = outcome.trace_hash,
-                             .reproduce = "assize replay " + kept.path,
-                             .plan_file = kept.path,
-                             .was_known = true,
-                             .faults = kept.plan.faults.size(),
-                             .faults_found = kept.plan.faults.size()});
+    add_kind(failure, kept.plan, outcome);
+    report();
+}
+
+FailureKind& Findings::add_known(const KeptFailure& kept, const Failure& failure,
+                                 const Outcome& outcome) {
+    return result_.kinds.emplace_back(FailureKind{.failure = failure,
+                                                  .trace_hash = outcome.trace_hash,
+                                                  .reproduce = "assize replay " + kept.path,
+                                                  .plan_file = kept.path,
+                                                  .was_known = true,
+                                                  .faults = kept.plan.faults.size(),
+                                                  .faults_found = kept.plan.faults.size()});
 }
 
 void Findings::add_difference(const Plan& plan, const Outcome& first, const Outcome& second) {

@@ -58,6 +58,25 @@ Json open_json(const std::map<std::string, OpenRuns>& open) {
     return all;
 }
 
+Json parts_json(const std::vector<HuntPart>& parts) {
+    Json all = Json::array();
+    for (const HuntPart& part : parts) {
+        all.push_back({{"command", part.command},
+                       {"shard", part.shard.index},
+                       {"shards", part.shard.count},
+                       {"runs", part.runs},
+                       {"ended", part.has_ended}});
+    }
+    return all;
+}
+
+HuntPart read_hunt_part(const Json& from) {
+    return {.command = from.at("command"),
+            .shard = {.index = from.at("shard"), .count = from.at("shards")},
+            .runs = from.at("runs"),
+            .has_ended = from.at("ended")};
+}
+
 HuntResult read_result(const Json& from) {
     HuntResult result{
         .seed = from.at("seed"),
@@ -79,6 +98,7 @@ HuntResult read_result(const Json& from) {
             .runs = open.at("runs"), .seed = open.at("seed"), .why = open.at("why")};
     }
     for (const Json& kind : from.at("kinds")) result.kinds.push_back(read_kind(kind));
+    for (const Json& part : from.at("parts")) result.parts.push_back(read_hunt_part(part));
     return result;
 }
 
@@ -106,7 +126,8 @@ std::string to_hunt_json(const HuntResult& result, const std::string& git) {
                     {"wall_ns", result.wall_ns},
                     {"last_new_run", result.last_new_run},
                     {"errors", result.errors},
-                    {"interrupted", result.interrupted}};
+                    {"interrupted", result.interrupted},
+                    {"parts", parts_json(result.parts)}};
     return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

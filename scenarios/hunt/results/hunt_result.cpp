@@ -56,6 +56,7 @@ void merge(HuntResult& into, const HuntResult& part) {
     into.virtual_time += part.virtual_time;
     into.wall_ns = std::max(into.wall_ns, part.wall_ns);
     std::ranges::copy(part.errors, std::back_inserter(into.errors));
+    std::ranges::copy(part.parts, std::back_inserter(into.parts));
     into.interrupted = into.interrupted || part.interrupted;
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenarios/hunt/outcome.h"
+#include "scenarios/hunt/results/hunt_parts.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {
@@ -52,6 +53,7 @@ struct HuntResult {
     std::int64_t last_new_run = 0;         // The run that first reached a probe or failed anew.
     std::vector<std::string> errors = {};  // Files that could not be written.
     bool interrupted = false;
+    std::vector<HuntPart> parts = {};  // One, unless results were merged.
 };
 
 /// Returns the kind with the signature of the failure; null if there is none.

@@ -87,16 +87,21 @@ std::string failure_element(const FailureKind& kind) {
                        xml(failure.summary), xml(failure.signature), xml(body_of(kind)));
 }
 
-std::string test_case(const HuntResult& result, const std::string& property, HuntState state) {
+std::string test_case(const std::string& name, const std::string& content) {
+    return fmt::format("    <testcase classname=\"assize.hunt\" name=\"{}\">\n{}    </testcase>\n",
+                       xml(name), content);
+}
+
+std::string case_of_property(const HuntResult& result, const std::string& property,
+                             const std::string& trouble) {
     std::string content;
     for (const FailureKind& kind : result.kinds) {
         if (kind.failure.property == property) content += failure_element(kind);
     }
-    if (content.empty() && state == HuntState::kRunning) {
-        content = "      <skipped message=\"the hunt has not ended\"/>\n";
+    if (content.empty() && !trouble.empty()) {
+        content = fmt::format("      <skipped message=\"{}\"/>\n", xml(trouble));
     }
-    return fmt::format("    <testcase classname=\"assize.hunt\" name=\"{}\">\n{}    </testcase>\n",
-                       xml(property), content);
+    return test_case(property, content);
 }
 
 std::string property_element(std::string_view name, std::string_view value) {
@@ -106,7 +111,7 @@ std::string property_element(std::string_view name, std::string_view value) {
 }  // namespace
 
 std::string to_junit(const HuntResult& result, const std::vector<std::string>& properties,
-                     const std::string& git, HuntState state) {
+                     const std::string& git, const std::string& trouble) {
     std::vector<std::string> names = properties;
     names.insert(names.end(), {kCrashProperty, kDeterminismProperty});
     for (const FailureKind& kind : result.kinds) {
@@ -119,11 +124,16 @@ std::string to_junit(const HuntResult& result, const std::vector<std::string>& p
     std::size_t failures = 0;
     std::size_t skipped = 0;
     for (const std::string& name : names) {
-        const std::string element = test_case(result, name, state);
+        const std::string element = case_of_property(result, name, trouble);
         errors += element.find("<error ") != std::string::npos;
         failures += element.find("<failure ") != std::string::npos;
         skipped += element.find("<skipped ") != std::string::npos;
         cases += element;
+    }
+    if (!trouble.empty()) {
+        names.emplace_back("hunt");
+        cases += test_case("hunt", fmt::format("      <error message=\"{}\"/>\n", xml(trouble)));
+        errors += 1;
     }
     const std::string numbers =
         fmt::format("tests=\"{}\" failures=\"{}\" errors=\"{}\" skipped=\"{}\" time=\"{}.{:03}\"",

@@ -7,13 +7,13 @@
 
 namespace assize::scenarios {
 
-/// The state of the hunt that a JUnit file describes.
-enum class HuntState { kRunning, kEnded };
-
 /// Returns a JUnit file, as Jenkins, GitLab and GitHub actions read it: one test case for each
-/// property, and for "crash" and "determinism". Properties without a failure are skipped tests
-/// while the hunt runs, so that a hunt that was killed does not look as if it had passed.
+/// property, and for "crash" and "determinism".
+///
+/// `trouble` is why the hunt does not pass, apart from its failures; empty if nothing is wrong. It
+/// is the error of one more test case, "hunt". Properties without a failure are then skipped tests,
+/// so that a hunt that was killed or proves nothing does not look as if it had passed.
 std::string to_junit(const HuntResult& result, const std::vector<std::string>& properties,
-                     const std::string& git, HuntState state);
+                     const std::string& git, const std::string& trouble);
 
 }  // namespace assize::scenarios

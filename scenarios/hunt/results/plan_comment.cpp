@@ -25,6 +25,7 @@ constexpr std::array kFailureLines{FailureLine{"# violates   ", &Failure::proper
                                    FailureLine{"# summary    ", &Failure::summary},
                                    FailureLine{"# expected   ", &Failure::expected},
                                    FailureLine{"# observed   ", &Failure::observed},
+                                   FailureLine{"# unpromised ", &Failure::unpromised},
                                    FailureLine{"# signature  ", &Failure::signature}};
 
 std::string on_one_line(std::string text) {

@@ -21,7 +21,7 @@ PROGRAM = Path(sys.argv.pop(1)).resolve()
 HAS_MPI = len(sys.argv) > 1 and sys.argv[1].startswith("--mpirun=")
 MPIRUN = sys.argv.pop(1).partition("=")[2] if HAS_MPI else None
 
-HELD, VIOLATED, NOTHING_RAN, USAGE, BAD_INPUT = 0, 1, 4, 64, 65
+HELD, VIOLATED, UNDECIDED, NOTHING_RAN, USAGE, BAD_INPUT = 0, 1, 2, 4, 64, 65
 CANNOT_WRITE, INTERRUPTED = 74, 130  # As in scenarios/cli/exit_code.h.
 
 # The leader crashes.
@@ -139,6 +139,7 @@ class Hunt(Hunts):
         again = self.hunt("--runs", "0", *BUG)
         self.assertEqual(again.returncode, VIOLATED, "the corpus is run first")
         self.assertIn("known from the corpus", again.stdout)
+        self.assertEqual(self.hunt("--runs", "1").returncode, HELD, "without the bug")
 
     def test_with_the_same_seed_is_the_same(self):
         first = json.loads(self.hunt("--runs", "5", "--json").stdout)
@@ -160,6 +161,47 @@ class Hunt(Hunts):
         self.assertTrue(plan.is_relative_to(self.folder / "out" / "merged"))
         self.assertTrue(plan.exists())
 
+    def test_with_a_lost_part_does_not_pass(self):
+        first = self.hunt("--runs", "4", "--shard", "1/2")
+        self.assertEqual(first.stdout.splitlines()[-1],
+                         "reproduce  assize hunt small.toml --seed 0x1 --runs 4 --shard 1/2")
+        killed = self.begin("--budget", "5m", "--shard", "2/2")
+        killed.kill()
+        killed.communicate()
+        for parts, code, words in ((["1of2"], UNDECIDED, "only 1 of 2 shards"),
+                                   (["1of2", "1of2"], BAD_INPUT, "the same seeds"),
+                                   (["1of2", "2of2"], UNDECIDED, "shard 2/2 has not ended")):
+            merged = self.assize("merge", *(f"out/hunt-{each}" for each in parts),
+                                 "--junit", "junit.xml")
+            self.assertEqual(merged.returncode, code, merged.stderr)
+            self.assertIn(words, merged.stderr)
+        self.assertEqual(self.failures_of_junit()["hunt"], ["error"])
+
+    def test_in_a_later_part_does_not_replace_known_plans(self):
+        self.hunt("--runs", "6", "--corpus", "corpus", *BUG)
+        plans = {path: path.read_text() + "# by hand\n"
+                 for path in (self.folder / "corpus").rglob("*.toml")}
+        for path, text in plans.items():
+            path.write_text(text)
+        part = self.hunt("--runs", "6", "--corpus", "corpus", "--shard", "1/2", *BUG)
+        self.assertIn("known from the corpus", part.stdout)
+        self.assertEqual({path: path.read_text() for path in plans}, plans)
+
+    def test_that_is_strict_keeps_plans_that_still_fail(self):
+        strict = self.hunt("--runs", "6", "--strict", "--no-shrink", "--corpus", "corpus",
+                           "--set", "producer.0.config.acks=1", "--set",
+                           'fault.1={at="500ms", cut={from=["leader(orders-0)"], to=["brokers"]}}')
+        self.assertEqual(strict.returncode, VIOLATED, strict.stdout + strict.stderr)
+        self.assertIn("--strict", strict.stdout.splitlines()[-1])
+        verified = self.assize("corpus", "verify")
+        self.assertEqual(verified.returncode, HELD, verified.stdout)
+        self.assertIn("still fails", verified.stdout)
+        self.assertEqual(self.hunt("--runs", "1", "--corpus", "corpus").returncode, HELD)
+
+    def test_that_proves_nothing_has_an_error_in_junit(self):
+        self.hunt("--runs", "0", "--junit", "junit.xml")
+        self.assertEqual(self.failures_of_junit()["hunt"], ["error"])
+
     def test_in_github_actions_marks_the_scenario(self):
         answer = self.hunt("--runs", "6", "--max-fail", "1", *BUG, GITHUB_ACTIONS="true")
         self.assertRegex(answer.stderr, "(?m)^::error file=small.toml,title=[a-z.-]+::.*%0A")
@@ -177,6 +219,15 @@ class DisturbedHunt(Hunts):
         self.assertIn("VIOLATED", output)
         self.assertTrue(self.kept()["interrupted"])
         self.assertGreater(len(self.kept()["kinds"]), 0)
+
+    def test_by_the_two_signals_of_timeout_writes_its_result(self):
+        process = self.begin("--budget", "5m")
+        self.wait_for(process, lambda: children_of(process.pid))
+        for _ in range(2):
+            process.terminate()
+            time.sleep(0.001)
+        process.communicate()
+        self.assertTrue(self.kept()["interrupted"])
 
     def test_by_killed_workers_loses_no_run(self):
         process = self.begin("--runs", "12")
@@ -272,12 +323,17 @@ class HuntOfRanks(Hunts):
 
 class Refused(Hunts):
     def test_is_what_makes_no_sense(self):
+        (self.folder / "varied.toml").write_text(
+            '[hunt]\nvary = { "cluster.brokrs" = [4] }\n' + SCENARIO)
         for arguments, code, words in (
                 (["--runs", "many"], USAGE, "--runs is 'many'"),
                 (["--budget", "5"], USAGE, "--budget is '5'; it is a duration such as"),
                 (["--shard", "5/4"], USAGE, "--shard is '5/4'; it is a part such as 2/4"),
                 (["--variant", "acknowledge_before_irs"], USAGE, "did you mean"),
                 (["--set", "cluster.brokrs=5"], BAD_INPUT, "did you mean brokers?"),
+                (["-j", "4294967296"], USAGE, "it is at most 1024"),
+                (["--corpus", "small.toml"], BAD_INPUT, "a corpus is a folder"),
+                (["varied.toml"], BAD_INPUT, "varied.toml:2:10: cluster.brokrs=4: "),
                 (["missing.toml"], BAD_INPUT, "missing.toml"),
                 (["--runs", "0"], NOTHING_RAN, "nothing ran")):
             with self.subTest(arguments):

@@ -110,6 +110,7 @@ class Shrinking(unittest.TestCase):
         verified = self.assize("corpus", "verify")
         self.assertEqual(verified.returncode, HELD, verified.stderr)
         self.assertIn("still fails", verified.stdout)
+        self.assertIn("kept the smaller plan", self.assize("corpus", "add", "out/x-1").stdout)
 
         # Without the planted bug the failure is fixed, and the plan becomes a regression test.
         kept = next((self.folder / "corpus").rglob("*.toml"))

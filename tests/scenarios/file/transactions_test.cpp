@@ -68,6 +68,17 @@ TEST(Transactions, AreRefusedWithoutIdempotence) {
     EXPECT_EQ(refusal_in(with_pipeline("producer_config = { acks = 0 }")), "s.toml:29:21: " + why);
 }
 
+TEST(Pipelines, FormNoCycleAndShareNoGroupWithConsumers) {
+    EXPECT_EQ(refusal_in(with_pipeline("[[pipeline]]\nname = \"back\"\nfrom = [\"totals\"]\n"
+                                       "to = \"orders\"")),
+              "s.toml:28:6: the pipelines form a cycle: the records of totals return to orders\n"
+              "s.toml:32:6: the pipelines form a cycle: the records of orders return to totals\n");
+    EXPECT_EQ(
+        refusal_in(with_pipeline("[[consumer]]\ngroup = \"accounting\"\ntopics = [\"orders\"]")),
+        "s.toml:25:1: a [[consumer]] is in the group 'accounting' of this pipeline; it needs its "
+        "own\n");
+}
+
 TEST(Transactions, AreMissingWhereTheirKeysAre) {
     EXPECT_EQ(refusal_in(with_producer("abort_ratio = 10")),
               "s.toml:9:15: 'abort_ratio' is for transactions: the key 'transactional_id' is "

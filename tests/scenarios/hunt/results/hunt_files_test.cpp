@@ -22,7 +22,8 @@ HuntResult result_with(std::string summary) {
                        .runs = 1,
                        .seeds = {57},
                        .trace_hash = 0xfedcba9876543210}},
-            .trace_hash = 0xffffffffffffffff};
+            .trace_hash = 0xffffffffffffffff,
+            .parts = {{.command = "assize hunt", .shard = {1, 4}, .runs = 100, .has_ended = true}}};
 }
 
 TEST(HuntJson, GivesTheSameResultAgain) {
@@ -42,7 +43,7 @@ TEST(HuntJson, IsRefusedWithTheNameOfTheFile) {
 
 TEST(JUnit, HasATestForEachProperty) {
     const std::string xml =
-        to_junit(result_with("x"), {"order.key", "order.partition"}, "1f3c9aa", HuntState::kEnded);
+        to_junit(result_with("x"), {"order.key", "order.partition"}, "1f3c9aa", "");
     EXPECT_NE(xml.find(R"(tests="4" failures="1" errors="0" skipped="0")"), std::string::npos);
     EXPECT_NE(xml.find(R"(<failure message="x" type="order.key-12345678">)"), std::string::npos);
     EXPECT_NE(xml.find(R"(<property name="seed" value="0x2a"/>)"), std::string::npos);
@@ -50,14 +51,13 @@ TEST(JUnit, HasATestForEachProperty) {
 
 TEST(JUnit, SkipsWhatHasNotFailedWhileTheHuntRuns) {
     const std::string xml = to_junit(result_with("x"), {"order.key", "order.partition"}, "1f3c9aa",
-                                     HuntState::kRunning);
-    EXPECT_NE(xml.find(R"(tests="4" failures="1" errors="0" skipped="3")"), std::string::npos);
+                                     "the hunt has not ended");
+    EXPECT_NE(xml.find(R"(tests="5" failures="1" errors="1" skipped="3")"), std::string::npos);
 }
 
 TEST(JUnit, HasOnlyCharactersOfXml) {
     const auto message = [](std::string summary) {
-        const std::string xml =
-            to_junit(result_with(std::move(summary)), {}, "1f3c9aa", HuntState::kEnded);
+        const std::string xml = to_junit(result_with(std::move(summary)), {}, "1f3c9aa", "");
         const std::size_t begin = xml.find("<failure message=\"") + 18;
         return xml.substr(begin, xml.find('"', begin) - begin);
     };

@@ -1,0 +1,58 @@
+#include "scenarios/hunt/results/hunt_parts.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace assize::scenarios {
+
+namespace {
+
+std::string as_option(const Shard& shard) {
+    return fmt::format("{}/{}", shard.index == 0 ? shard.count : shard.index, shard.count);
+}
+
+/// Returns the value of --runs with which the part runs the same seeds.
+std::uint64_t runs_of_whole_hunt(const HuntPart& part) {
+    if (part.runs == 0) return 0;
+    return static_cast<std::uint64_t>(part.runs - 1) * part.shard.count + part.shard.index + 1;
+}
+
+}  // namespace
+
+std::string gaps_in(const std::vector<HuntPart>& parts) {
+    std::vector<std::string> gaps;
+    std::map<std::uint64_t, std::set<std::uint64_t>> indexes;  // By the number of shards.
+    for (const HuntPart& part : parts) {
+        indexes[part.shard.count].insert(part.shard.index);
+        if (part.has_ended) continue;
+        gaps.push_back(part.shard.count == 1
+                           ? std::string("the hunt has not ended")
+                           : fmt::format("shard {} has not ended", as_option(part.shard)));
+    }
+    for (const auto& [count, present] : indexes) {
+        if (count == kUnknownShardCount || present.size() == count) continue;
+        gaps.push_back(fmt::format("only {} of {} shards were given", present.size(), count));
+    }
+    return fmt::format("{}", fmt::join(gaps, "; "));
+}
+
+std::vector<std::string> commands_of(const std::vector<HuntPart>& parts) {
+    std::map<std::string, std::uint64_t> runs;  // By command.
+    for (const HuntPart& part : parts) {
+        runs[part.command] = std::max(runs[part.command], runs_of_whole_hunt(part));
+    }
+    std::vector<std::string> commands;
+    for (const auto& [command, most] : runs) {
+        commands.push_back(fmt::format("{} --runs {}", command, most));
+        if (std::ranges::count(parts, command, &HuntPart::command) > 1) continue;
+        const Shard& shard = std::ranges::find(parts, command, &HuntPart::command)->shard;
+        if (shard.count > 1) commands.back() += " --shard " + as_option(shard);
+    }
+    return commands;
+}
+
+}  // namespace assize::scenarios

@@ -27,7 +27,7 @@ model::config::ConsumerConfig reader_config(model::config::IsolationLevel isolat
 }  // namespace
 
 FinalRead::FinalRead(World& world) : world_(world) {
-    world_.add_helper("reader-1", [this](sim::Fiber& fiber) { read(fiber); });
+    world_.add_helper(std::string(kFinalReader), [this](sim::Fiber& fiber) { read(fiber); });
 }
 
 void FinalRead::read(sim::Fiber& fiber) {

@@ -14,6 +14,8 @@
 
 namespace assize::scenarios {
 
+inline constexpr std::string_view kFinalReader = "reader-1";
+
 /// The final check: a new consumer, "reader-1", reads each partition that has a leader from the log
 /// start offset to the end offset that the leader returns. Emits a fact for each.
 class FinalRead {

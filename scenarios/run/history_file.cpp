@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "scenarios/run/final_read.h"
 #include "sim/trace_line.h"
 
 namespace assize::scenarios {
@@ -35,6 +36,7 @@ void HistoryRecorder::on_event(const sim::Event& event) {
     if (const auto* delivered = event.as<model::RecordDelivered>()) return on(event, *delivered);
     if (const auto* assigned = event.as<model::PartitionAssigned>()) return on(event, *assigned);
     if (const auto* revoked = event.as<model::PartitionRevoked>()) return on(event, *revoked);
+    if (const auto* set = event.as<model::ConsumerPositionSet>()) return on(event, *set);
     if (const auto* began = event.as<model::OffsetCommitBegan>()) return on(event, *began);
     if (const auto* ended = event.as<model::OffsetCommitEnded>()) return on(event, *ended);
     if (const auto* began = event.as<model::FaultBegan>()) {
@@ -143,6 +145,16 @@ void HistoryRecorder::on(const sim::Event& event, const model::PartitionAssigned
     assign_owned(event, reader, {std::string(fact.group), fact.generation});
 }
 
+/// Jepsen has no seek. A member that reads its records again continues as a new process.
+void HistoryRecorder::on(const sim::Event& event, const model::ConsumerPositionSet& fact) {
+    if (fact.reason != model::PositionReason::kSeek || !fact.position_before) return;
+    Reader& reader = reader_of(event);
+    if (reader.owned.empty() || fact.position_after >= *fact.position_before) return;
+    Membership membership = assigns_[*reader.assign].membership;
+    reader = {.process = next_process_++, .owned = std::move(reader.owned)};
+    assign_owned(event, reader, std::move(membership));
+}
+
 void HistoryRecorder::on(const sim::Event& event, const model::PartitionRevoked& fact) {
     Reader& reader = reader_of(event);
     reader.owned.erase(std::string(fact.partition));
@@ -227,7 +239,10 @@ std::string HistoryRecorder::to_json_lines() const {
     constexpr std::string_view kKinds[] = {"send", "poll", "assign", "commit"};
     fmt::memory_buffer out;
     std::size_t index = 0;
+    // Jepsen's checks expect read_committed: with transactions only that final read counts.
+    const auto hidden = process_of(kCommittedReader) ? process_of(kFinalReader) : std::nullopt;
     for (const Operation& operation : operations_) {
+        if (operation.kind != Kind::kNemesis && operation.process == hidden) continue;
         if (operation.kind == Kind::kPoll && !polls_[operation.what].ended) continue;
         const bool is_nemesis = operation.kind == Kind::kNemesis;
         fmt::format_to(
@@ -242,6 +257,13 @@ std::string HistoryRecorder::to_json_lines() const {
             value_of(operation), membership_of(operation));
     }
     return fmt::to_string(out);
+}
+
+std::optional<std::int64_t> HistoryRecorder::process_of(std::string_view consumer) const {
+    for (const auto& [life, reader] : readers_) {
+        if (life.first == consumer) return reader.process;
+    }
+    return std::nullopt;
 }
 
 std::string HistoryRecorder::membership_of(const Operation& operation) const {

@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/facts/group_client.h"
-#include "model/facts/transaction_client.h"
-#include "model/facts/trial.h"
+#include "model/facts.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {
@@ -105,6 +103,7 @@ private:
     void on(const sim::Event& event, const model::RecordDelivered& fact);
     void on(const sim::Event& event, const model::PartitionAssigned& fact);
     void on(const sim::Event& event, const model::PartitionRevoked& fact);
+    void on(const sim::Event& event, const model::ConsumerPositionSet& fact);
     void on(const sim::Event& event, const model::OffsetCommitBegan& fact);
     void on(const sim::Event& event, const model::OffsetCommitEnded& fact);
     void assign_owned(const sim::Event& event, Reader& reader, Membership membership);
@@ -115,6 +114,8 @@ private:
     void begin_poll(const sim::Event& event, Reader& reader);
     std::int64_t take_process(const std::string& producer);
 
+    /// Returns the process of the first incarnation of a consumer, if it has read.
+    std::optional<std::int64_t> process_of(std::string_view consumer) const;
     /// Returns the fields that only operations of group members have.
     std::string membership_of(const Operation& operation) const;
     std::string value_of(const Operation& operation) const;

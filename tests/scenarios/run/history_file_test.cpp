@@ -81,6 +81,12 @@ TEST(HistoryFile, OfMembersOfAGroupHasTheirRebalancesAsAssignments) {
     EXPECT_NE(history.find(R"("f":"assign","value":["orders-1"])"), std::string::npos);
 }
 
+TEST(HistoryFile, OfAPipelineThatAbortsIsValid) {
+    Plan plan = plan_with_pipeline();
+    plan.pipelines.front().abort_ratio = sim::Chance::percent(40);
+    EXPECT_EQ(check(history_of(plan)).anomalies, std::vector<std::string>());
+}
+
 /// States facts by hand, as the users of clients would.
 class Facts {
 public:

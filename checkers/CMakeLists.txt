@@ -13,6 +13,7 @@ assize_library(
   metadata_answers.h
   precursors.h
   processes.h
+  refused_producers.h
   properties/acked_survives.h
   properties/at_least_once.h
   properties/at_most_once.h

@@ -109,6 +109,7 @@ void Contract::on_event(const Events& event) {
     down_reasons_.on_event(event);
     offsets_topic_.on_event(event);
     assignments_.on_event(event);
+    refused_.on_event(event);
     damaged_messages_.on_event(event);
     if (is_healed_) on_event_after_healing(event);
     if (event.as<model::ProducerBatchSplit>() && event.emitter) {

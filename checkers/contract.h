@@ -16,6 +16,7 @@
 #include "checkers/loss_oracle.h"
 #include "checkers/metadata_answers.h"
 #include "checkers/processes.h"
+#include "checkers/refused_producers.h"
 #include "checkers/setup.h"
 #include "checkers/verdict.h"
 #include "checkers/white_box/retention_checker.h"
@@ -43,7 +44,7 @@ class Contract {
 public:
     using Events =
         EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
-                   DamagedMessages::Events, StaleAssignments::Events,
+                   DamagedMessages::Events, StaleAssignments::Events, RefusedProducers::Events,
                    EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged,
                            model::ConsumersAwaited, model::ProducerBatchFailed,
                            model::FollowerReadServed, model::ProducersExpired>>;
@@ -97,6 +98,8 @@ public:
     /// Returns why a transaction that writes to the topic may never end: an allowed loss there or
     /// at the coordinators, or too few running replicas to write a decision or a marker.
     std::optional<std::string> excuse_for_open_transaction(std::string_view topic) const;
+    /// Returns why a transactional producer never got an id, if Kafka has to refuse it.
+    std::optional<std::string> excuse_for_refused_producer(const std::string& producer) const;
     /// Returns why a group may neither become stable nor catch up.
     std::optional<std::string> excuse_for_stuck_group(std::string_view group) const;
     /// Returns why a worker may have restored its state from only a part of the results, before it
@@ -176,6 +179,7 @@ private:
     StaleAssignments assignments_;
     StaleEndOffsets stale_ends_{trace_};
     MetadataAnswers metadata_answers_;
+    RefusedProducers refused_{trace_};
     std::set<std::string, std::less<>> unclean_topics_;          // By dynamic settings; "" for all.
     std::set<std::string, std::less<>> compacted_topics_;        // The same.
     std::set<std::string, std::less<>> has_split_;               // Producers that split a batch.

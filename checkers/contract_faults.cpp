@@ -136,6 +136,12 @@ std::optional<std::string> Contract::excuse_by_forgotten_partition(std::string_v
 std::optional<std::string> Contract::excuse_for_stale_state(const std::string& worker,
                                                             const PipelineSetup& pipeline,
                                                             sim::EventId sent) const {
+    for (const std::string& partition : setup_.partitions_of(pipeline.output)) {
+        const Deletion* deletion = deletion_of(partition, 0);
+        if (!deletion || !deletion->is_due || deletion->event > sent) continue;
+        return fmt::format("{} restores its state from {}, of which {} deleted records", worker,
+                           partition, to_string(deletion->limit));
+    }
     if (!stale_ends_.has_reached(processes_.find(worker).host, pipeline.output, sent)) {
         return std::nullopt;
     }

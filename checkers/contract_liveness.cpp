@@ -48,6 +48,20 @@ std::optional<std::string> Contract::excuse_for_open_transaction(std::string_vie
     return excuse_by_forgotten_partition({});
 }
 
+std::optional<std::string> Contract::excuse_for_refused_producer(
+    const std::string& producer) const {
+    const ProducerSetup* setup = setup_.producer(producer);
+    const auto error = refused_.error_of(producer);
+    if (!setup || setup->transactional_id.empty() || !error) return std::nullopt;
+    if (error->empty()) return excuse_for_missing_topic("__transaction_state");
+    if (setup->transaction_timeout <= setup_.cluster.transaction_max_timeout) return std::nullopt;
+    constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
+    return fmt::format(
+        "{} was told {}: transaction.timeout.ms={} is above transaction.max.timeout.ms={}",
+        producer, *error, setup->transaction_timeout / kMillisecond,
+        setup_.cluster.transaction_max_timeout / kMillisecond);
+}
+
 /// A worker of a pipeline reads the results before it continues, and waits for the end of the
 /// transactions that have these or its offsets.
 std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view group) const {
@@ -66,6 +80,7 @@ std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view gro
         if (auto why = damage_at_leader(partition)) return why;
     }
     for (const std::string& worker : pipeline->workers) {
+        if (auto why = excuse_for_refused_producer(worker)) return why;
         if (auto why = excuse_by_timestamps(worker)) return why;
         if (auto why = excuse_by_expired_sequences(worker)) return why;
     }

@@ -150,21 +150,29 @@ bool LossOracle::is_permitted(const Ghost& ghost, const InForce& state) const {
            may_elect_uncleanly_(ghost.partition->label);
 }
 
+/// Called for each change after metadata was lost. If that included the topic or an election, the
+/// records of the forgotten leaders are gone, although no new epoch begins.
+void LossOracle::add_loss_by_metadata(const PartitionShadow& partition, const InForce& state) {
+    const Ghost* lost = latest_ghost(partition.label);
+    if (!lost) return;
+    const InForce& before = *lost->in_force;
+    const bool is_new_topic = !ghost_of(partition).in_force;
+    if (!is_new_topic && state.partition_epoch > before.partition_epoch) return;
+    const bool has_leader = !is_new_topic && state.leader;
+    losses_.push_back(
+        {.partition = partition.label,
+         .begin = has_leader ? parting_of(partition, lost->latest_leader, *state.leader) : 0,
+         .end = lost->committed_end,
+         .leader = state.leader.value_or(-1),
+         .leader_epoch = before.leader_epoch + 1,
+         .elected_at = state.decided_at,
+         .excuse = Loss::Excuse::kMetadataLost,
+         .because = {*metadata_lost_}});
+}
+
 void LossOracle::on_in_force(PartitionShadow& partition, InForce state) {
     Ghost& ghost = ghost_of(partition);
-    if (!ghost.in_force && metadata_lost_) {
-        // The controllers had lost the topic, too, and it was created again.
-        if (const Ghost* lost = latest_ghost(partition.label)) {
-            losses_.push_back({.partition = partition.label,
-                               .begin = 0,
-                               .end = lost->committed_end,
-                               .leader = state.leader.value_or(-1),
-                               .leader_epoch = lost->in_force->leader_epoch + 1,
-                               .elected_at = state.decided_at,
-                               .excuse = Loss::Excuse::kMetadataLost,
-                               .because = {*metadata_lost_}});
-        }
-    }
+    if (metadata_lost_) add_loss_by_metadata(partition, state);
     if (ghost.in_force) {
         note_whether_all_lost(partition, ghost);
         if (is_from_outside(ghost, state)) {

@@ -179,6 +179,7 @@ private:
         std::map<std::int32_t, std::int64_t> late_high_watermarks = {};
     };
     Ghost& ghost_of(const PartitionShadow& partition);
+    void add_loss_by_metadata(const PartitionShadow& partition, const InForce& state);
     const Ghost* latest_ghost(std::string_view partition) const;
     static Brokers eligible_in(const Ghost& ghost);
     /// Returns also those that should be in the ELR.

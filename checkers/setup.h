@@ -124,6 +124,7 @@ struct ClusterSetup {
     std::optional<std::int64_t> retention_bytes = std::nullopt;  // log.retention.bytes
     bool rebalances_leaders = true;                              // auto.leader.rebalance.enable
     sim::Duration imbalance_check_interval = sim::Duration::seconds(300);
+    sim::Duration transaction_max_timeout = sim::Duration::seconds(900);
 
     bool operator==(const ClusterSetup&) const = default;
 };

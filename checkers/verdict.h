@@ -156,7 +156,7 @@ struct Lead {
     enum class Kind : std::uint8_t {
         kBroken,         // A promised property is violated, and the scenario did not expect it.
         kNotAsExpected,  // An expectation of the scenario is not met.
-        kRecords,        // Records were lost, torn, skipped, repeated or reordered.
+        kRecords,        // Records were lost, torn, skipped, repeated, wrong or reordered.
         kUndecided,      // The run does not show whether a promised property held.
         kHarm,           // Another harm: something is stuck, refused or unstable.
         kExpected,       // A property is violated as expected, which harmed no record.
@@ -174,8 +174,8 @@ Lead lead_of(const Verdict& verdict);
 /// Returns the expectation about a property. Null if there is none.
 const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict& property);
 
-/// Returns true if records were lost, torn, skipped, repeated or reordered, or something is stuck:
-/// what `assize run --strict` does not accept.
+/// Returns true if records were lost, torn, skipped, repeated, wrong or reordered, or something is
+/// stuck: what `assize run --strict` does not accept.
 bool has_harm_beyond_refusals(const RunAccount& account);
 
 }  // namespace assize::checkers

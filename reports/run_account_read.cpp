@@ -32,8 +32,8 @@ std::vector<checkers::TimeSpan> read_spans(JsonMembers& members, std::string_vie
 
 checkers::HarmAccount read_harm(JsonMembers& members) {
     using enum checkers::Harm;
-    return {.harm = members.word("harm", {kLost, kTorn, kSkipped, kRepeated, kReordered, kStuck,
-                                          kRefused, kUnstable}),
+    return {.harm = members.word("harm", {kLost, kTorn, kSkipped, kRepeated, kWrong, kReordered,
+                                          kStuck, kRefused, kUnstable}),
             .records = members.number("records"),
             .of = members.number("of"),
             .what = members.text("what"),

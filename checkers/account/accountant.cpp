@@ -72,6 +72,9 @@ RunAccount Accountant::add_up(const Verdict& verdict, const Contract& contract) 
     std::ranges::move(find_expired(groups_.parts(contract)), std::back_inserter(account.harms));
     std::ranges::move(find_refusals(ledger_, faults_, contract.setup(), account.sent),
                       std::back_inserter(account.harms));
+    if (auto refused = find_refused_producers(contract)) {
+        account.harms.push_back(std::move(*refused));
+    }
     if (auto unstable = instability(contract.setup())) {
         account.harms.push_back(std::move(*unstable));
     }

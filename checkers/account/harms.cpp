@@ -175,6 +175,10 @@ private:
                       pipeline.causes);
         add_incidents(Harm::kRepeated, pipeline.repeated, all, what, name, property::kExactlyOnce,
                       pipeline.causes);
+        if (pipeline.lost + pipeline.repeated > 0) return;  // Wrong results follow from them.
+        add_incidents(Harm::kWrong, pipeline.wrong_folds, all,
+                      fmt::format("results of pipeline {}", pipeline.group), name,
+                      property::kExactlyOnce, {});
     }
 
     /// Names the property if its verdict describes the group or pipeline, else the first cause.

@@ -88,4 +88,18 @@ std::vector<HarmAccount> find_refusals(const Ledger& ledger, const FaultTimes& f
     return harms;
 }
 
+std::optional<HarmAccount> find_refused_producers(const Contract& contract) {
+    HarmAccount harm{.harm = Harm::kRefused,
+                     .records = 0,
+                     .of = std::ssize(contract.setup().producers),
+                     .what = "producers",
+                     .property = {},
+                     .sentence = {}};
+    for (const ProducerSetup& producer : contract.setup().producers) {
+        auto why = contract.excuse_for_refused_producer(producer.name);
+        if (why && ++harm.records == 1) harm.sentence = std::move(*why);
+    }
+    return harm.records > 0 ? std::optional(harm) : std::nullopt;
+}
+
 }  // namespace assize::checkers

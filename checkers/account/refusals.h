@@ -1,10 +1,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "checkers/account/fault_times.h"
 #include "checkers/account/run_account.h"
+#include "checkers/contract.h"
 #include "checkers/ledger/ledger.h"
 #include "checkers/setup.h"
 
@@ -15,5 +17,8 @@ namespace assize::checkers {
 /// they also fail when their transaction is aborted. `sent` is the number of all sends.
 std::vector<HarmAccount> find_refusals(const ledger::Ledger& ledger, const FaultTimes& faults,
                                        const TrialSetup& setup, std::int64_t sent);
+
+/// Returns the transactional producers that Kafka gave no producer id, if there are any.
+std::optional<HarmAccount> find_refused_producers(const Contract& contract);
 
 }  // namespace assize::checkers

@@ -8,6 +8,7 @@ std::string_view to_string(Harm harm) {
         case Harm::kTorn: return "torn";
         case Harm::kSkipped: return "skipped";
         case Harm::kRepeated: return "repeated";
+        case Harm::kWrong: return "wrong";
         case Harm::kReordered: return "reordered";
         case Harm::kStuck: return "stuck";
         case Harm::kRefused: return "refused";

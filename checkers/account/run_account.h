@@ -16,6 +16,7 @@ enum class Harm : std::uint8_t {
     kTorn,       // A transaction that took effect in part, or aborted records read as committed.
     kSkipped,    // Records that a consumer passed, or that retention deleted before it read them.
     kRepeated,   // Records that took effect more than once.
+    kWrong,      // Results of a pipeline that do not follow from its inputs.
     kReordered,  // Records that were read in another order than they were sent or written.
     kStuck,      // Sends, consumers or partitions that made no progress to the end of the run.
     kRefused,    // Sends that failed although nothing was wrong with the cluster.

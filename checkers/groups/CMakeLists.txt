@@ -3,6 +3,7 @@ assize_sources(
   checkers
   HEADERS
   delivery.h
+  group_states.h
   incident.h
   offsets_topic.h
   partition_history.h
@@ -17,6 +18,7 @@ assize_sources(
   SOURCES
   delivery.cpp
   delivery_verdict.cpp
+  group_states.cpp
   incident.cpp
   offsets_topic.cpp
   partition_history.cpp

@@ -52,7 +52,10 @@ bool reads_committed(const TrialSetup& setup, const std::string& group) {
 }
 
 /// Whether a pipeline has seen all records that the partition ever had.
-bool has_seen_all(const GroupDelivery::Part& part, const Contract& contract) {
+bool has_seen_all(const GroupDelivery::Part& part, const PartitionHistory& history,
+                  const Contract& contract) {
+    const std::int64_t first = history.stretches.empty() ? 0 : history.stretches.front().begin;
+    if (first > 0 && first <= contract.deleted_below(part.partition)) return false;
     const auto begins_late = [&](const std::string& worker) {
         const ConsumerSetup* consumer = contract.setup().consumer(worker);
         return consumer && !consumer->from_earliest;
@@ -119,12 +122,15 @@ GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history,
             if (part.pipeline) {
                 explain_by_transaction(each, history, ledger_);
                 each.clause = clause_of_pipeline(contract, *part.pipeline, part.partition);
+                if (auto why = excuse_for_reset(each, contract, ledger_)) {
+                    each.clause = {.promise = Promise::kNone, .reason = std::move(*why)};
+                }
             } else {
                 settle(each, contract, ledger_);
             }
         }
     }
-    if (part.pipeline && has_seen_all(part, contract)) {
+    if (part.pipeline && has_seen_all(part, history, contract)) {
         part.wrong_folds = find_wrong_folds(history, ledger_);
     }
     return part;

@@ -39,6 +39,11 @@ void add_stretches(const Reading& reading, std::uint32_t index, std::vector<Stre
     for (std::size_t i = 0; i < turns.size(); ++i) {
         const bool is_last = i + 1 == turns.size();
         if (!is_last && turns[i + 1].index == turns[i].index) continue;  // It was replaced at once.
+        // A seek just before the partition is lost says nothing about the position of the group.
+        const bool is_unused = is_last && i > 0 && reading.over != kNoEvent &&
+                               turns[i].index == reading.deliveries.size() &&
+                               turns[i].reason == model::PositionReason::kSeek;
+        if (is_unused && turns[i - 1].index < turns[i].index) continue;
         const bool replaces = i > 0 && turns[i - 1].index == turns[i].index;
         add(&turns[i], replaces, is_last ? reading.deliveries.size() : turns[i + 1].index);
     }

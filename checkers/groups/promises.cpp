@@ -110,30 +110,6 @@ std::optional<std::string> excuse_for_higher_offset(const Incident& incident,
     return std::nullopt;
 }
 
-/// Returns what made auto.offset.reset begin elsewhere: a deletion that was due, or an allowed
-/// loss or a replaced leader that left the position behind the end of the log.
-std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
-                                            const ledger::Ledger& ledger) {
-    if (incident.position_by != model::PositionReason::kReset) return std::nullopt;
-    const std::string& partition = ledger.partition_name(incident.partition);
-    if (incident.anomaly == GroupAnomaly::kSkipped) {
-        if (incident.last >= contract.deleted_below(partition)) return std::nullopt;
-        const auto* deletion =
-            ledger.logs().partitions()[incident.partition].deletion_of(incident.last);
-        if (!deletion || deletion->event > incident.began) return std::nullopt;
-        return "the records were deleted before the next member came to them";
-    }
-    if (incident.kind != CauseKind::kPositionSetBack) return std::nullopt;
-    for (const Loss& loss : contract.losses().losses()) {
-        if (loss.partition == partition && loss.is_legal() && loss.elected_at < incident.began) {
-            return contract.excuse_for_loss(partition, loss.begin);
-        }
-    }
-    if (!incident.other) return std::nullopt;
-    return contract.excuse_for_stale_reset(ledger.readings().reader_name(incident.other->reader),
-                                           partition, incident.began);
-}
-
 /// Returns what allowed the next consumer to begin elsewhere than promised; none if nothing did.
 std::optional<std::string> excuse_for(const Incident& incident, const Contract& contract,
                                       const ledger::Ledger& ledger, const std::string& group) {
@@ -145,6 +121,7 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
     }
     const bool outside = incident.written && incident.written->generation < 0;
     switch (incident.kind) {
+        case CauseKind::kZombie: return excuse_for_higher_offset(incident, contract, ledger);
         case CauseKind::kOffsetWentBack:
             if (!outside) return excuse_for_higher_offset(incident, contract, ledger);
             [[fallthrough]];
@@ -172,6 +149,28 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
 }
 
 }  // namespace
+
+std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
+                                            const ledger::Ledger& ledger) {
+    if (incident.position_by != model::PositionReason::kReset) return std::nullopt;
+    const std::string& partition = ledger.partition_name(incident.partition);
+    if (incident.anomaly == GroupAnomaly::kSkipped) {
+        if (incident.last >= contract.deleted_below(partition)) return std::nullopt;
+        const auto* deletion =
+            ledger.logs().partitions()[incident.partition].deletion_of(incident.last);
+        if (!deletion || deletion->event > incident.began) return std::nullopt;
+        return "the records were deleted before the next member came to them";
+    }
+    if (incident.kind != CauseKind::kPositionSetBack) return std::nullopt;
+    for (const Loss& loss : contract.losses().losses()) {
+        if (loss.partition == partition && loss.is_legal() && loss.elected_at < incident.began) {
+            return contract.excuse_for_loss(partition, loss.begin);
+        }
+    }
+    if (!incident.other) return std::nullopt;
+    return contract.excuse_for_stale_reset(ledger.readings().reader_name(incident.other->reader),
+                                           partition, incident.began);
+}
 
 std::vector<std::string> groups_of(const TrialSetup& setup) {
     std::set<std::string> groups;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,6 +25,11 @@ std::vector<std::string> groups_of(const TrialSetup& setup);
 /// is promised to each member.
 /// Source: docs/kafka/invariants.md, C7.
 Clause promise_to_group(const TrialSetup& setup, std::string_view property, std::string_view group);
+
+/// Returns what made auto.offset.reset begin elsewhere: a deletion that was due, or an allowed
+/// loss or a replaced leader that left the position behind the end of the log.
+std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
+                                            const ledger::Ledger& ledger);
 
 /// Returns whether an incident was promised not to happen, and why: the promise to its group,
 /// unless what happened allows it (allowed losses of the log and of committed offsets, expiry,

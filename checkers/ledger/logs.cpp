@@ -1,6 +1,7 @@
 #include "checkers/ledger/logs.h"
 
 #include <algorithm>
+#include <iterator>
 #include <limits>
 #include <utility>
 
@@ -126,6 +127,7 @@ void Logs::on(const model::LogStartMoved& fact, const sim::Event& event) {
     if (!partition) return;
     Replica& replica = partition->replicas[fact.broker];
     replica.log_start = std::max(replica.log_start, fact.to);
+    if (fact.reason == model::LogStartReason::kLeader) replace_deleted(*partition, replica);
     if (fact.to <= partition->deleted_below()) return;
     partition->deletions.push_back(
         {.below = fact.to, .event = event.id, .by = deleted_by(replica, fact.reason)});
@@ -350,6 +352,24 @@ void Logs::inherit_removed(const Partition& partition, Replica& replica, std::in
          each != all.end() && written_[*each].end() <= below; ++each) {
         replica.held.push_back(*each);
     }
+}
+
+/// Gives a follower the history of its leader below the log start. It does not truncate diverging
+/// batches there, because the leader no longer knows their epochs; no client can read them.
+void Logs::replace_deleted(const Partition& partition, Replica& replica) const {
+    const auto leader = partition.replicas.find(partition.leader);
+    if (leader == partition.replicas.end()) return;
+    const auto end_of = [&](std::uint32_t batch) { return written_[batch].end(); };
+    std::vector<std::uint32_t>& own = replica.held;
+    const auto own_end = std::ranges::upper_bound(own, replica.log_start, {}, end_of);
+    if (own_end == own.begin()) return;
+    const std::uint32_t last = *std::prev(own_end);
+    const std::vector<std::uint32_t>& all = leader->second.held;
+    const auto other = std::ranges::lower_bound(all, end_of(last), {}, end_of);
+    if (other == all.end() || *other == last || end_of(*other) != end_of(last)) return;
+    own.erase(own.begin(), own_end);
+    own.insert(own.begin(), all.begin(), std::next(other));
+    replica.committed = 0;
 }
 
 void Logs::cut(Replica& replica, std::int64_t to, sim::EventId event) {

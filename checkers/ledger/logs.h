@@ -144,6 +144,7 @@ private:
     std::uint32_t write(Partition& partition, const model::BatchAppended& fact,
                         const sim::Event& event);
     std::uint32_t original_of(const Partition& partition, const model::BatchAppended& fact) const;
+    void replace_deleted(const Partition& partition, Replica& replica) const;
     void inherit_removed(const Partition& partition, Replica& replica, std::int64_t below) const;
     void cut(Replica& replica, std::int64_t to, sim::EventId event);
     std::int32_t final_replica(const Partition& partition) const;

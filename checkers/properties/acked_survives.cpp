@@ -195,8 +195,8 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
         } else if (found == partition.read.end() && is_replaced(acked)) {
             findings.deleted += 1;
         } else {
-            clause =
-                unless_renumbered(std::move(clause), ledger_, ledger_.sends().find(acked.value));
+            clause = unless_renumbered(std::move(clause), contract, ledger_,
+                                       ledger_.sends().find(acked.value));
             std::optional<std::string> instead;
             if (found != partition.read.end()) instead = found->second.value;
             findings.lost.push_back(

@@ -107,7 +107,8 @@ private:
         Clause clause = missing.place ? clause_for_place(contract_, property_, ledger_,
                                                          missing.send, *missing.place)
                                       : clause_for(contract_, property_, ledger_, missing.send);
-        found_.cases.add(unless_renumbered(std::move(clause), ledger_, missing.send), missing);
+        found_.cases.add(unless_renumbered(std::move(clause), contract_, ledger_, missing.send),
+                         missing);
     }
 
     /// Checks that a running consumer got all records that the final read found, from its first

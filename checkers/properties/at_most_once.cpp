@@ -130,7 +130,8 @@ private:
             const bool has_reason =
                 has_failed_send(duplicate, again->written) || has_lost_records(again->written) ||
                 was_loaded(*first, *again) || took_any_sequence(*first) ||
-                may_be_copied_without(*first, *again) || was_refused_by_old_leader(*first, *again);
+                may_be_copied_without(*first, *again) ||
+                was_refused_by_old_leader(*first, *again) || was_out_of_window(*first, *again);
             if (!has_reason) return std::nullopt;
             return "the producer had to raise its epoch, and a log knows duplicates only within "
                    "one epoch (KIP-360)";
@@ -147,6 +148,26 @@ private:
         return std::ranges::any_of(refusals_between(first, again), [&](const auto& refusal) {
             const auto epoch = leader_epoch_of(refusal, first.partition);
             return epoch && *epoch < first.leader_epoch;
+        });
+    }
+
+    /// Returns true if a retry was refused because the log had five later batches. The limit of
+    /// requests in flight is for one connection: a new leader gets more while the old one is
+    /// silent. Source: Kafka, RecordAccumulator.shouldStopDrainBatchesForPartition;
+    /// ProducerStateEntry.
+    bool was_out_of_window(const ledger::WrittenBatch& first,
+                           const ledger::WrittenBatch& again) const {
+        constexpr std::ptrdiff_t kBatchesRetained = 5;
+        const auto& written = ledger_.logs().written();
+        return std::ranges::any_of(refusals_between(first, again), [&](const auto& refusal) {
+            const auto refused =
+                std::ranges::find(written, refusal.batch, &ledger::WrittenBatch::sent);
+            if (refused == written.end() || refused->broker == refusal.broker) return false;
+            const auto is_later = [&](const ledger::WrittenBatch& each) {
+                return is_of_same_log(each, *refused) && each.base > refused->base &&
+                       each.written < refusal.event;
+            };
+            return std::ranges::count_if(written, is_later) >= kBatchesRetained;
         });
     }
 
@@ -195,12 +216,25 @@ private:
         if (log.has_expired(batch.producer_id, last_answered_before(batch), batch.written))
             return true;
         const auto& written = ledger_.logs().written();
-        const auto first = std::ranges::find_if(written, [&](const ledger::WrittenBatch& each) {
-            return each.partition == batch.partition && each.producer_id == batch.producer_id &&
-                   each.survives;
+        return std::ranges::any_of(written, [&](const ledger::WrittenBatch& each) {
+            return is_of_same_log(each, batch) && each.producer_epoch == batch.producer_epoch &&
+                   each.base_sequence > 0 && is_first_of_producer(each);
         });
-        return first != written.end() && first->base_sequence > 0 &&
-               first->producer_epoch == batch.producer_epoch;
+    }
+
+    static bool is_of_same_log(const ledger::WrittenBatch& one, const ledger::WrittenBatch& other) {
+        return one.partition == other.partition && one.producer_id == other.producer_id;
+    }
+
+    /// Returns true if the log had no batch of the producer below this one. A batch that was
+    /// truncated later counts, too: until then its log refuses the earlier ones.
+    bool is_first_of_producer(const ledger::WrittenBatch& batch) const {
+        return std::ranges::none_of(
+            ledger_.logs().written(), [&](const ledger::WrittenBatch& each) {
+                const bool was_there =
+                    each.survives || (!batch.survives && each.broker == batch.broker);
+                return is_of_same_log(each, batch) && each.base < batch.base && was_there;
+            });
     }
 
     /// Returns the append of the producer's last batch that had ended before this one was sent.
@@ -209,8 +243,7 @@ private:
         const auto& sent = ledger_.sends().batches();
         sim::EventId last = kNoEvent;
         for (const ledger::WrittenBatch& each : ledger_.logs().written()) {
-            if (each.partition != batch.partition || each.producer_id != batch.producer_id)
-                continue;
+            if (!is_of_same_log(each, batch)) continue;
             const sim::EventId ended = each.sent == kNoNumber ? kNoEvent : sent[each.sent].ended;
             if (each.written < ended && ended < sent[batch.sent].first_sent) last = each.written;
         }
@@ -247,10 +280,7 @@ private:
         const auto& sent = ledger_.sends().batches();
         return std::ranges::count_if(
             ledger_.logs().written(), [&](const ledger::WrittenBatch& each) {
-                if (each.partition != like.partition || each.producer_id != like.producer_id ||
-                    before < each.written) {
-                    return false;
-                }
+                if (!is_of_same_log(each, like) || before < each.written) return false;
                 const sim::EventId ended =
                     each.sent == kNoNumber ? kNoEvent : sent[each.sent].ended;
                 return ended == kNoEvent || before < ended;

@@ -128,7 +128,7 @@ std::optional<std::int64_t> ConsumersCatchUp::last_committed(std::string_view pa
     if (number == ledger::kNoNumber) return found;
     const auto& rows = ledger_.account().offsets(number);
     rows.for_each_in(0, last + 1, [&](std::int64_t offset, const ledger::OffsetRow& row) {
-        const bool is_read = row.fate == ledger::OffsetFate::kRead;
+        const bool is_read = row.fate == ledger::OffsetFate::kRead && !row.aborted_before_loss;
         if (is_read && ledger_.is_for_committed_readers(number, offset, row)) found = offset;
     });
     return found;

@@ -26,15 +26,16 @@ GroupStabilises::GroupStabilises(const sim::Trace& trace, const TrialSetup& setu
 
 void GroupStabilises::on_event(const Events& event) {
     if (groups_.empty()) return;
+    states_.on_event(event);
     if (const auto* changed = event.as<model::GroupStateChanged>()) {
         on(*changed, event);
-    } else if (const auto* unloaded = event.as<model::CoordinatorUnloaded>()) {
-        on(*unloaded, event);
+    } else if (event.as<model::BecameLeader>()) {
+        look_at_groups(event);
     } else if (const auto* assigned = event.as<model::PartitionAssigned>()) {
         if (!event.emitter) return;
         Group& group = groups_[std::string(assigned->group)];
         group.owners[std::string(assigned->partition)].emplace(trace_.name(event.emitter->process));
-        look_at(group, event);
+        look_at_groups(event);
     } else if (const auto* revoked = event.as<model::PartitionRevoked>()) {
         if (!event.emitter) return;
         groups_[std::string(revoked->group)].owners[std::string(revoked->partition)].erase(
@@ -49,12 +50,12 @@ void GroupStabilises::on_event(const Events& event) {
             phase->phase == model::Phase::kHealing || phase->phase == model::Phase::kFinalCheck;
         if (!is_healed || healed_at_) return;
         healed_at_ = event.id;
-        for (auto& [id, group] : groups_) look_at(group, event);
+        look_at_groups(event);
     } else if (const auto* healed = event.as<model::HealingEnded>()) {
         if (!healed->whole) not_whole_ = healed->lacks.empty() ? "not whole" : healed->lacks;
     } else if (event.as<model::ConsumersAwaited>()) {
         waited_until_ = event.id;
-        for (auto& [id, group] : groups_) look_at(group, event);
+        look_at_groups(event);
     } else if (event.name() == "process_died") {
         on_process_died(event);
     }
@@ -63,8 +64,7 @@ void GroupStabilises::on_event(const Events& event) {
 void GroupStabilises::on(const model::GroupStateChanged& fact, const sim::Event& event) {
     Group& group = groups_[std::string(fact.group)];
     // The changes of a broker that was paused may not take effect: its records are rejected.
-    if (fact.coordinator_epoch < group.coordinator_epoch) return;
-    group.coordinator_epoch = fact.coordinator_epoch;
+    if (fact.coordinator_epoch < states_.of(fact.group).coordinator_epoch) return;
     const bool is_stable = fact.to == "Stable";
     if (!is_stable && !group.unstable_since) {
         group.unstable_since = event.at;
@@ -73,23 +73,7 @@ void GroupStabilises::on(const model::GroupStateChanged& fact, const sim::Event&
         group.longest = std::max(group.longest, event.at - *group.unstable_since);
         group.unstable_since.reset();
     }
-    group.state = fact.to;
-    group.reason = fact.reason;
-    group.changed_at = event.id;
-    if (event.emitter) group.coordinator = trace_.name(event.emitter->process);
-    look_at(group, event);
-}
-
-void GroupStabilises::on(const model::CoordinatorUnloaded& fact, const sim::Event& event) {
-    for (const sim::Subject& subject : event.about.subjects) {
-        if (subject.kind != "group") continue;
-        const auto group = groups_.find(trace_.name(subject.name));
-        if (group == groups_.end() || group->second.coordinator_epoch != fact.coordinator_epoch) {
-            continue;
-        }
-        group->second.state.clear();
-        group->second.changed_at = event.id;
-    }
+    look_at_groups(event);
 }
 
 void GroupStabilises::on_process_died(const sim::Event& event) {
@@ -97,9 +81,6 @@ void GroupStabilises::on_process_died(const sim::Event& event) {
     const std::string name(trace_.name(event.emitter->process));
     for (auto& [id, group] : groups_) {
         for (auto& [partition, owners] : group.owners) owners.erase(name);
-        if (group.coordinator != name) continue;
-        group.state.clear();
-        group.changed_at = event.id;
     }
 }
 
@@ -133,9 +114,12 @@ std::vector<std::string> GroupStabilises::unowned(const Group& group, sim::Insta
 }
 
 /// Stores the time at which a group is stable and complete for the first time after the faults.
-void GroupStabilises::look_at(Group& group, const sim::Event& event) const {
-    if (!healed_at_ || group.stable_at || group.state != "Stable") return;
-    if (unowned(group, event.at).empty()) group.stable_at = event.at;
+void GroupStabilises::look_at_groups(const sim::Event& event) {
+    if (!healed_at_) return;
+    for (auto& [id, group] : groups_) {
+        if (group.stable_at || states_.of(id).name != "Stable") continue;
+        if (unowned(group, event.at).empty()) group.stable_at = event.at;
+    }
 }
 
 bool GroupStabilises::has_running_member(const std::string& id, const Contract& contract) const {
@@ -148,7 +132,8 @@ bool GroupStabilises::has_running_member(const std::string& id, const Contract& 
 bool GroupStabilises::is_pending(const Contract& contract) const {
     return not_whole_.empty() && std::ranges::any_of(groups_, [&](const auto& group) {
                // It can lose members again, whose JoinGroup waits for a dead coordinator.
-               const bool is_stable = group.second.stable_at && group.second.state == "Stable";
+               const bool is_stable =
+                   group.second.stable_at && states_.of(group.first).name == "Stable";
                return !is_stable && has_running_member(group.first, contract);
            });
 }
@@ -197,16 +182,16 @@ void GroupStabilises::explain(const std::string& id, const Group& group,
     if (count > 3) missing.resize(3);
     verdict.summary = fmt::format("group {} did not become stable after the faults", id);
     verdict.expected = "a stable group, and a running owner for each partition";
-    verdict.observed = group.state.empty()
-                           ? "no coordinator has the group"
-                           : fmt::format("it is {} ({})", group.state, group.reason);
+    const GroupStates::State& state = states_.of(id);
+    verdict.observed = state.name.empty() ? "no coordinator has the group"
+                                          : fmt::format("it is {} ({})", state.name, state.reason);
     if (count > 0) {
         verdict.observed += fmt::format("; no consumer reads {}{}", fmt::join(missing, " "),
                                         count > 3 ? fmt::format(" and {} more", count - 3) : "");
     }
     const sim::EventId none{0};
     verdict.witness = {{healed_at_.value_or(none), "the faults are over"},
-                       {group.changed_at, "its last change of state"},
+                       {state.changed_at, "its last change of state"},
                        {waited_until_.value_or(none), "violated here"}};
     keep_few(verdict.witness);
     verdict.subjects = {{"group", id, 0, INT32_MAX}};

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/event_of.h"
+#include "checkers/groups/group_states.h"
 #include "checkers/loss_oracle.h"
 #include "checkers/property.h"
 #include "checkers/run_clock.h"
@@ -24,10 +25,10 @@ namespace assize::checkers {
 /// not recover. Source: docs/kafka/rules.md#classic-groups.
 class GroupStabilises final : public PropertyChecker {
 public:
-    using Events = EventOf<WorldFacts, model::GroupStateChanged, model::CoordinatorUnloaded,
-                           model::PartitionAssigned, model::PartitionRevoked,
-                           model::PartitionChanged, model::TopicDeleted, model::PhaseBegan,
-                           model::HealingEnded, model::ConsumersAwaited>;
+    using Events =
+        EventOfAll<GroupStates::Events,
+                   EventOf<model::PartitionAssigned, model::PartitionRevoked, model::TopicDeleted,
+                           model::PhaseBegan, model::HealingEnded, model::ConsumersAwaited>>;
 
     /// Requires: all outlive this.
     GroupStabilises(const sim::Trace& trace, const TrialSetup& setup, const RunClock& clock,
@@ -41,11 +42,6 @@ public:
 
 private:
     struct Group {
-        std::string state = {};  // Empty if no running broker coordinates the group.
-        std::string reason = {};
-        std::string coordinator = {};  // The process that reported the state.
-        std::int32_t coordinator_epoch = -1;
-        sim::EventId changed_at{0};
         std::set<std::string> topics = {};
         sim::Duration metadata_max_age = sim::Duration::zero();
         std::map<std::string, std::set<std::string>> owners = {};  // Consumers, by partition.
@@ -56,10 +52,9 @@ private:
     };
 
     void on(const model::GroupStateChanged& fact, const sim::Event& event);
-    void on(const model::CoordinatorUnloaded& fact, const sim::Event& event);
     bool has_running_member(const std::string& id, const Contract& contract) const;
     void on_process_died(const sim::Event& event);
-    void look_at(Group& group, const sim::Event& event) const;
+    void look_at_groups(const sim::Event& event);
     void add_partition(const model::PartitionChanged& fact, sim::Instant at);
     /// Returns the partitions that the group should read at that time, but that no member owns.
     std::vector<std::string> unowned(const Group& group, sim::Instant at) const;
@@ -69,6 +64,7 @@ private:
     const TrialSetup& setup_;
     const RunClock& clock_;
     const LossOracle& losses_;
+    GroupStates states_{trace_};
     std::map<std::string, Group, std::less<>> groups_;
     /// The partitions of a topic. The setup also has those that an operator only asks for, so the
     /// number that a controller created counts, if the trace has it.

@@ -74,11 +74,34 @@ Clause clause_for_offset(const Contract& contract, std::string_view property, co
     return contract.of(property);
 }
 
-Clause unless_renumbered(Clause clause, const Ledger& ledger, SendRef ref) {
+namespace {
+
+/// Returns true if another producer had the same id and epoch. Each counts its transactions from 1.
+bool has_epoch_of_earlier_producer(const Ledger& ledger, std::uint32_t transaction) {
+    const auto& all = ledger.transactions().all();
+    const ledger::Transaction& own = all[transaction];
+    return std::any_of(all.begin(), all.begin() + transaction,
+                       [&](const ledger::Transaction& each) {
+                           return each.producer_id == own.producer_id &&
+                                  each.producer_epoch == own.producer_epoch &&
+                                  (each.producer != own.producer || each.number >= own.number);
+                       });
+}
+
+}  // namespace
+
+Clause unless_renumbered(Clause clause, const Contract& contract, const Ledger& ledger,
+                         SendRef ref) {
     if (clause.promise == Promise::kNone || !ref.known()) return clause;
     const auto& sends = ledger.sends().of(ref.producer);
     const ledger::Send& send = sends[ref.number];
     if (send.transaction == ledger::kNoNumber) return clause;
+    if (has_epoch_of_earlier_producer(ledger, send.transaction)) {
+        if (auto why = contract.excuse_for_topic("__transaction_state")) {
+            return {.promise = Promise::kNone,
+                    .reason = "its producer got the epoch of an earlier one, since " + *why};
+        }
+    }
     for (std::uint32_t i = ref.number; i-- > 0 && sends[i].transaction == send.transaction;) {
         const ledger::Send& before = sends[i];
         const bool has_failed = before.partition == send.partition &&

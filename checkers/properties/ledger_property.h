@@ -95,8 +95,10 @@ Clause clause_for_offset(const Contract& contract, std::string_view property,
 /// Returns the clause, unless the acknowledgement of the send may be that of another batch. After
 /// a final error from a broker a transactional producer gives the numbers of that batch to the
 /// next ones, even if an earlier attempt was written. Such a transaction can only be aborted.
+/// A producer also repeats the numbers of an earlier one if its coordinator has lost that epoch.
 /// Source: Kafka, TxnPartitionEntry.adjustSequencesDueToFailedBatch.
-Clause unless_renumbered(Clause clause, const ledger::Ledger& ledger, ledger::SendRef send);
+Clause unless_renumbered(Clause clause, const Contract& contract, const ledger::Ledger& ledger,
+                         ledger::SendRef send);
 /// Returns the leader epoch of a written batch, or nothing for kNoNumber.
 std::optional<std::int32_t> epoch_of(const ledger::Ledger& ledger, std::uint32_t written);
 

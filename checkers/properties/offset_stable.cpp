@@ -91,8 +91,8 @@ private:
         if (!row || row->reading == kNoNumber || row->send == ref) return;
         const sim::EventId seen = seen_at(row->send, send.partition, send.offset);
         if (seen == kNoEvent) return;
-        Clause promise =
-            unless_renumbered(clause(send.partition, send.offset, ref, row->send), ledger_, ref);
+        Clause promise = unless_renumbered(clause(send.partition, send.offset, ref, row->send),
+                                           contract_, ledger_, ref);
         if (send.acks != -1 && promise.promise == Promise::kPromised) {
             promise = {.promise = Promise::kNone,
                        .reason =

@@ -126,7 +126,7 @@ private:
             return {.promise = Promise::kNone,
                     .reason =
                         "the log had forgotten the producer after producer.id.expiration.ms, and "
-                        "took the later batch with any sequence number"};
+                        "took a batch with any epoch and sequence number"};
         }
         // After a loss, later records get the offsets below those of lost ones.
         const bool is_written_in_order = found.earlier_at.written < found.later_at.written;
@@ -144,7 +144,7 @@ private:
     }
 
     /// Returns true if the producer expired between the last batch that the log took in order, and
-    /// the one that overtook.
+    /// the one that was overtaken.
     bool was_forgotten(const Overtaking& found) const {
         if (found.later_at.written == kNoNumber) return false;
         const auto& written = ledger_.logs().written();
@@ -159,7 +159,11 @@ private:
                     row.send.producer == found.earlier.producer && row.send < found.earlier;
                 if (is_before && row.written != kNoNumber) in_order = written[row.written].written;
             });
-        return log.has_expired(later.producer_id, in_order, later.written);
+        const std::uint32_t earlier = found.earlier_at.written;
+        const sim::EventId until = earlier == kNoNumber
+                                       ? later.written
+                                       : std::max(later.written, written[earlier].written);
+        return log.has_expired(later.producer_id, in_order, until);
     }
 
     /// Returns true if the records went to different brokers, or the producer connected in between.

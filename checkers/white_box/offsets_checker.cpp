@@ -39,7 +39,21 @@ void OffsetsChecker::follow_epoch(std::string_view group, std::int32_t epoch) {
     const auto pending = pending_.find(group);
     if (pending == pending_.end() || epoch <= log_of(group).coordinator_epoch) return;
     const EpochRuns& log = shadows_.log_of_leader(topic_.partition_of(group), epoch);
-    if (!log.empty()) pending->second.on_loaded(log, log.end());
+    if (!log.empty()) reload_pending(pending->first, log, log.end());
+}
+
+void OffsetsChecker::reload_pending(const std::string& group, const EpochRuns& log,
+                                    std::int64_t end) {
+    CoordinatorRecords<Pending>& pending = pending_[group];
+    std::erase_if(decided_[group], [&](const Decided& each) {
+        const Record& marker = each.marker;
+        const std::int32_t epoch =
+            log.epoch_at(marker.written_at).value_or(marker.coordinator_epoch);
+        if (marker.written_at < end && epoch == marker.coordinator_epoch) return false;
+        pending.absent.push_back(each.offset);
+        return true;
+    });
+    pending.on_loaded(log, end);
 }
 
 void OffsetsChecker::add(const model::OffsetPending& fact) {
@@ -77,7 +91,9 @@ void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
         .coordinator_epoch = log.epoch_at(fact.written_at).value_or(fact.coordinator_epoch),
         .is_tombstone = false};
     for (const Pending& each : found->second.present) {
-        if (!fact.commit || !is_decided(each)) continue;
+        if (!is_decided(each)) continue;
+        decided_[found->first].push_back({.offset = each, .marker = marker});
+        if (!fact.commit) continue;
         log_of(fact.group)
             .records[{std::string(fact.group), each.partition}]
             .present.push_back(marker);
@@ -119,9 +135,8 @@ void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
     Log& log = logs_[std::string(fact.partition)];
     log.coordinator_epoch = fact.coordinator_epoch;
     const EpochRuns& loaded = shadows_.log_of_leader(fact.partition, fact.coordinator_epoch);
-    for (auto& [group, pending] : pending_) {
-        if (topic_.partition_of(group) != fact.partition) continue;
-        pending.on_loaded(loaded, fact.end);
+    for (const auto& [group, pending] : pending_) {
+        if (topic_.partition_of(group) == fact.partition) reload_pending(group, loaded, fact.end);
     }
     std::int64_t offsets = 0;
     sim::EventId last{0};

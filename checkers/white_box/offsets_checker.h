@@ -21,7 +21,7 @@ namespace assize::checkers {
 /// the number of committed offsets that follows from the records below the log end offset. An
 /// offset in a transaction counts once its commit marker is written.
 ///
-/// Memory: 24 bytes for each committed offset.
+/// Memory: 24 bytes for each committed offset, and 90 more in a transaction.
 class OffsetsChecker {
 public:
     using Events = EventOfAll<OffsetsTopic::Events,
@@ -49,6 +49,11 @@ private:
         std::int32_t coordinator_epoch;
         sim::EventId event;
     };
+    /// An offset whose transaction has a marker. It is pending again in a log without that marker.
+    struct Decided {
+        Pending offset;
+        Record marker;
+    };
     struct Log {
         std::int32_t coordinator_epoch = -1;  // Of the coordinator that loaded it last.
         std::map<std::pair<std::string, std::string>, CoordinatorRecords<Record>> records = {};
@@ -56,6 +61,7 @@ private:
 
     Log& log_of(std::string_view group);
     void follow_epoch(std::string_view group, std::int32_t epoch);
+    void reload_pending(const std::string& group, const EpochRuns& log, std::int64_t end);
     /// Requires: `fact` is an OffsetCommitted or a CommittedOffsetRemoved.
     template <class F>
     void add(const F& fact, bool is_tombstone);
@@ -71,6 +77,7 @@ private:
     std::map<std::string, std::string, std::less<>> partition_of_;             // By group.
     std::map<std::string, Log, std::less<>> logs_;                             // By partition.
     std::map<std::string, CoordinatorRecords<Pending>, std::less<>> pending_;  // By group.
+    std::map<std::string, std::vector<Decided>, std::less<>> decided_;         // By group.
 };
 
 }  // namespace assize::checkers

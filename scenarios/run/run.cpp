@@ -57,6 +57,16 @@ sim::Duration longest_join(const checkers::TrialSetup& setup) {
     return longest;
 }
 
+/// Returns how long a transaction coordinator may wait for a write. A leader that waited for a
+/// replica outside the ISR raises its high watermark only with the next append.
+sim::Duration longest_transaction(const checkers::TrialSetup& setup) {
+    sim::Duration longest = sim::Duration::zero();
+    for (const checkers::ProducerSetup& each : setup.producers) {
+        if (!each.transactional_id.empty()) longest = std::max(longest, each.transaction_timeout);
+    }
+    return longest;
+}
+
 sim::Duration longest_start_up(const model::ClusterConfig& cluster) {
     return std::ranges::max(cluster.nodes, {}, &model::NodeConfig::start_up).start_up;
 }
@@ -267,7 +277,9 @@ bool Run::final_check() {
     }
     await(plan_.phases.healing.within + longest_join(judge_.contract().setup()),
           [&] { return !judge_.is_pending(); });
-    const bool caught_up = await(plan_.phases.healing.within, [&] {
+    const sim::Duration for_late_input =
+        has_late_input ? longest_transaction(judge_.contract().setup()) : 0_s;
+    const bool caught_up = await(plan_.phases.healing.within + for_late_input, [&] {
         return workload_->consumers_have_read(final_read_->ends()) &&
                (!committed_read_ || committed_read_->is_done(final_read_->ends()));
     });

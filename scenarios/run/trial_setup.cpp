@@ -122,7 +122,8 @@ checkers::ClusterSetup cluster_setup(const model::config::BrokerConfig& broker) 
             .retention_ms = in_ms_or_unlimited(broker.log_retention),
             .retention_bytes = broker.log_retention_bytes,
             .rebalances_leaders = broker.auto_leader_rebalance_enable,
-            .imbalance_check_interval = broker.leader_imbalance_check_interval};
+            .imbalance_check_interval = broker.leader_imbalance_check_interval,
+            .transaction_max_timeout = broker.transaction_max_timeout};
 }
 
 checkers::CommitTime commit_time(Commits commits) {

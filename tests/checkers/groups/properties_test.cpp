@@ -269,6 +269,41 @@ TEST_F(GroupPropertiesTest, a_coordinator_that_wakes_up_late_does_not_take_the_g
     EXPECT_EQ(status(property::kGroupStabilises), "held*");
 }
 
+class ReplacedCoordinatorTest : public GroupPropertiesTest {
+protected:
+    /// Broker 2 coordinates in epoch 1 and dies. Broker 1 does not notice.
+    ReplacedCoordinatorTest() {
+        enter("", "Stable", 1);
+        take("consumer-1", 0);
+        tell("broker-2",
+             model::GroupStateChanged{"billing", "classic", 1, "", "Empty", 2, 0, "test"}, {});
+        die("broker-2");
+    }
+    std::string status_after_election_in(std::string_view partition) {
+        tell("broker-1",
+             model::BecameLeader{.broker = model::BrokerId(1),
+                                 .topic_id = "elected-id",
+                                 .leader_epoch = model::LeaderEpoch(2),
+                                 .partition_epoch = model::PartitionEpoch(2),
+                                 .start_offset = model::Offset(0),
+                                 .replicas = {model::BrokerId(1)},
+                                 .isr = {model::BrokerId(1)},
+                                 .min_isr = 1},
+             {{"records", trace().intern(partition), 0, 0}});
+        begin(Phase::kHealing);
+        await(true);
+        return status(property::kGroupStabilises);
+    }
+};
+
+TEST_F(ReplacedCoordinatorTest, has_the_group_again_if_it_is_elected_again) {
+    EXPECT_EQ(status_after_election_in("__consumer_offsets-0"), "held*");
+}
+
+TEST_F(ReplacedCoordinatorTest, does_not_if_it_leads_another_partition) {
+    EXPECT_EQ(status_after_election_in("__consumer_offsets-1"), "violated*");
+}
+
 TEST_F(GroupPropertiesTest, a_partition_that_an_operator_did_not_get_needs_no_reader) {
     TrialSetup setup = GroupScript::members(CommitTime::kAfterProcessing);
     setup.topics[0].partitions = 2;

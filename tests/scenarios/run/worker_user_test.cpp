@@ -63,6 +63,37 @@ TEST(WorkerUser, RepeatsWhatItHasAborted) {
     EXPECT_GT(run.count("record_transformed"), outputs_by_input(run).size());
 }
 
+TEST(WorkerUser, BeginsBehindDeletedInputsWithoutBreakingAPromise) {
+    Plan plan = plan_with_pipeline();
+    plan.pipelines.front().joins = {2_s, 2_s};
+    plan.faults = {fault_at(1_s, fault::DeleteRecords{"orders-0"})};
+    EXPECT_EQ(run(plan).verdict.result, checkers::Result::kHeld);
+}
+
+TEST(WorkerUser, CannotRestoreStatesFromDeletedResults) {
+    Plan plan = plan_with_pipeline();
+    plan.faults = {fault_at(2_s, fault::Crash{"accounting-1"}, 500_ms),
+                   fault_at(2_s, fault::Crash{"accounting-2"}, 500_ms),
+                   fault_at(2200_ms, fault::DeleteRecords{"totals-0"}),
+                   fault_at(2200_ms, fault::DeleteRecords{"totals-1"})};
+    const checkers::Verdict verdict = run(plan).verdict;
+    EXPECT_EQ(verdict.result, checkers::Result::kHeld) << "it is not promised";
+    ASSERT_FALSE(verdict.account.harms.empty());
+    EXPECT_EQ(verdict.account.harms.front().harm, checkers::Harm::kWrong);
+}
+
+TEST(WorkerUser, IsRefusedWithATimeoutAboveTheMaximum) {
+    Plan plan = plan_with_pipeline();
+    plan.pipelines.front().producer_config["transaction.timeout.ms"] = "900001";
+    plan.phases.healing.within = 10_s;
+    const checkers::Verdict verdict = run(plan).verdict;
+    EXPECT_NE(verdict.result, checkers::Result::kViolated);
+    ASSERT_FALSE(verdict.account.harms.empty());
+    const checkers::HarmAccount& harm = verdict.account.harms.back();
+    EXPECT_EQ(harm.harm, checkers::Harm::kRefused);
+    EXPECT_TRUE(harm.sentence.starts_with("accounting-1 was told INVALID_TRANSACTION_TIMEOUT"));
+}
+
 TEST(WorkerUser, RestoresTheStatesOfKeysThatItTakesOver) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().joins = {0_s, 2_s};

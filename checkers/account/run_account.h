@@ -19,7 +19,7 @@ enum class Harm : std::uint8_t {
     kWrong,      // Results of a pipeline that do not follow from its inputs.
     kReordered,  // Records that were read in another order than they were sent or written.
     kStuck,      // Sends, consumers or partitions that made no progress to the end of the run.
-    kRefused,    // Sends that failed although nothing was wrong with the cluster.
+    kRefused,    // Sends or producers that failed although nothing was wrong with the cluster.
     kUnstable,   // Elections of leaders although nothing was wrong with the cluster.
 };
 std::string_view to_string(Harm harm);

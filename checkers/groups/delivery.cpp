@@ -43,6 +43,21 @@ void settle(Incident& incident, const Contract& contract, const Ledger& ledger) 
     incident.clause = clause_of(incident, contract, ledger);
 }
 
+/// A reset explains only the inputs that no committed offset had passed before it.
+void settle_in_pipeline(Incident& incident, const PartitionHistory& history,
+                        const PipelineSetup& pipeline, const Contract& contract,
+                        const Ledger& ledger) {
+    const bool was_passed = incident.anomaly == GroupAnomaly::kSkipped && incident.written &&
+                            incident.written->offset > incident.first;
+    if (auto why = was_passed ? std::nullopt : excuse_for_reset(incident, contract, ledger)) {
+        incident.clause = {.promise = Promise::kNone, .reason = std::move(*why)};
+        return;
+    }
+    explain_by_transaction(incident, history, ledger);
+    incident.clause =
+        clause_of_pipeline(contract, pipeline, ledger.partition_name(incident.partition));
+}
+
 /// Whether the members of a group get no records of aborted transactions.
 bool reads_committed(const TrialSetup& setup, const std::string& group) {
     return std::ranges::any_of(setup.consumers, [&](const ConsumerSetup& consumer) {
@@ -120,11 +135,7 @@ GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history,
     for (std::vector<Incident>* all : {&part.repeats.incidents, &part.skips.incidents}) {
         for (Incident& each : *all) {
             if (part.pipeline) {
-                explain_by_transaction(each, history, ledger_);
-                each.clause = clause_of_pipeline(contract, *part.pipeline, part.partition);
-                if (auto why = excuse_for_reset(each, contract, ledger_)) {
-                    each.clause = {.promise = Promise::kNone, .reason = std::move(*why)};
-                }
+                settle_in_pipeline(each, history, *part.pipeline, contract, ledger_);
             } else {
                 settle(each, contract, ledger_);
             }

@@ -116,7 +116,7 @@ void explain_by_transaction(Incident& incident, const PartitionHistory& history,
                             const Ledger& ledger) {
     if (incident.anomaly == GroupAnomaly::kRepeated) {
         explain_repeat(incident, history, ledger);
-    } else if (incident.kind != CauseKind::kOutOfRange) {
+    } else {
         explain_skip(incident, history, ledger);
     }
 }

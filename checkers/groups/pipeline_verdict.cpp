@@ -57,6 +57,17 @@ void tell_fold(PropertyVerdict& verdict, const ledger::Ledger& ledger, const Pip
                          found.result.number, std::int64_t{found.result.number} + 1}};
 }
 
+/// Returns the first transformation of the worker since it got the partition of a wrong result.
+sim::EventId first_after_restore(const ledger::Ledger& ledger, const WrongFolds::Case& wrong) {
+    for (const ledger::Reading& reading : ledger.readings().all()) {
+        const auto& all = reading.transformed;
+        if (std::ranges::binary_search(all, wrong.event, {}, &ledger::Transformation::event)) {
+            return all.front().event;
+        }
+    }
+    return wrong.event;
+}
+
 /// The first input of a pipeline that has not one committed result, or the first wrong fold.
 struct PipelineCase {
     const PipelinePart* part;
@@ -71,13 +82,15 @@ Cases<PipelineCase> find_cases(const std::vector<PipelinePart>& parts, const led
         for (const Incident& each : part.repeats.incidents) cases.add(each.clause, {&part, &each});
         for (const Incident& each : part.skips.incidents) cases.add(each.clause, {&part, &each});
     }
-    if (cases.first()) return cases;  // A wrong fold follows from them.
+    if (cases.first() && cases.clause().promise == Promise::kPromised) return cases;
     for (const PipelinePart& part : parts) {
-        if (!part.wrong_folds.first) continue;
+        // A wrong fold follows from an incident in its own partition.
+        const bool has_incident = !part.repeats.incidents.empty() || !part.skips.incidents.empty();
+        if (!part.wrong_folds.first || has_incident) continue;
         Clause clause = clause_of_pipeline(contract, *part.pipeline, part.partition);
         const auto result = part.wrong_folds.first->result;
         const std::string& worker = ledger.sends().producer_name(result.producer);
-        const sim::EventId sent = ledger.sends().at(result).invoked;
+        const sim::EventId sent = first_after_restore(ledger, *part.wrong_folds.first);
         if (auto why = contract.excuse_for_stale_state(worker, *part.pipeline, sent)) {
             clause = {.promise = Promise::kNone, .reason = std::move(*why)};
         }

@@ -6,6 +6,7 @@
 #include <iterator>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -157,17 +158,21 @@ private:
     /// ProducerStateEntry.
     bool was_out_of_window(const ledger::WrittenBatch& first,
                            const ledger::WrittenBatch& again) const {
-        constexpr std::ptrdiff_t kBatchesRetained = 5;
+        constexpr std::size_t kBatchesRetained = 5;
         const auto& written = ledger_.logs().written();
         return std::ranges::any_of(refusals_between(first, again), [&](const auto& refusal) {
             const auto refused =
                 std::ranges::find(written, refusal.batch, &ledger::WrittenBatch::sent);
             if (refused == written.end() || refused->broker == refusal.broker) return false;
-            const auto is_later = [&](const ledger::WrittenBatch& each) {
-                return is_of_same_log(each, *refused) && each.base > refused->base &&
-                       each.written < refusal.event;
-            };
-            return std::ranges::count_if(written, is_later) >= kBatchesRetained;
+            std::set<std::int64_t> later;  // By first sequence number: a retry counts once.
+            for (const ledger::WrittenBatch& each : batches_of_producer(*refused)) {
+                const bool is_later = each.producer_epoch == refused->producer_epoch &&
+                                      each.base_sequence > refused->base_sequence;
+                const bool is_there = each.written < refusal.event &&
+                                      (each.survives || each.broker == refusal.broker);
+                if (is_later && is_there) later.insert(each.base_sequence);
+            }
+            return later.size() >= kBatchesRetained;
         });
     }
 
@@ -215,11 +220,18 @@ private:
         const auto& log = ledger_.logs().partitions()[batch.partition];
         if (log.has_expired(batch.producer_id, last_answered_before(batch), batch.written))
             return true;
-        const auto& written = ledger_.logs().written();
-        return std::ranges::any_of(written, [&](const ledger::WrittenBatch& each) {
-            return is_of_same_log(each, batch) && each.producer_epoch == batch.producer_epoch &&
-                   each.base_sequence > 0 && is_first_of_producer(each);
+        const std::vector<ledger::WrittenBatch> own = batches_of_producer(batch);
+        return std::ranges::any_of(own, [&](const ledger::WrittenBatch& each) {
+            return each.producer_epoch == batch.producer_epoch && each.base_sequence > 0 &&
+                   is_first_of(own, each);
         });
+    }
+
+    std::vector<ledger::WrittenBatch> batches_of_producer(const ledger::WrittenBatch& like) const {
+        std::vector<ledger::WrittenBatch> own;
+        std::ranges::copy_if(ledger_.logs().written(), std::back_inserter(own),
+                             [&](const auto& each) { return is_of_same_log(each, like); });
+        return own;
     }
 
     static bool is_of_same_log(const ledger::WrittenBatch& one, const ledger::WrittenBatch& other) {
@@ -228,13 +240,12 @@ private:
 
     /// Returns true if the log had no batch of the producer below this one. A batch that was
     /// truncated later counts, too: until then its log refuses the earlier ones.
-    bool is_first_of_producer(const ledger::WrittenBatch& batch) const {
-        return std::ranges::none_of(
-            ledger_.logs().written(), [&](const ledger::WrittenBatch& each) {
-                const bool was_there =
-                    each.survives || (!batch.survives && each.broker == batch.broker);
-                return is_of_same_log(each, batch) && each.base < batch.base && was_there;
-            });
+    static bool is_first_of(const std::vector<ledger::WrittenBatch>& own,
+                            const ledger::WrittenBatch& batch) {
+        return std::ranges::none_of(own, [&](const ledger::WrittenBatch& each) {
+            return each.base < batch.base &&
+                   (each.survives || (!batch.survives && each.broker == batch.broker));
+        });
     }
 
     /// Returns the append of the producer's last batch that had ended before this one was sent.

@@ -96,11 +96,12 @@ Clause unless_renumbered(Clause clause, const Contract& contract, const Ledger& 
     const auto& sends = ledger.sends().of(ref.producer);
     const ledger::Send& send = sends[ref.number];
     if (send.transaction == ledger::kNoNumber) return clause;
-    if (has_epoch_of_earlier_producer(ledger, send.transaction)) {
-        if (auto why = contract.excuse_for_topic("__transaction_state")) {
-            return {.promise = Promise::kNone,
-                    .reason = "its producer got the epoch of an earlier one, since " + *why};
-        }
+    const auto loss = contract.excuse_for_topic("__transaction_state");
+    const auto is_written = [](const ledger::Place& at) { return at.written != ledger::kNoNumber; };
+    if (loss && std::ranges::none_of(ledger.account().places_of(ref), is_written) &&
+        has_epoch_of_earlier_producer(ledger, send.transaction)) {
+        return {.promise = Promise::kNone,
+                .reason = "its producer got the epoch of an earlier one, since " + *loss};
     }
     for (std::uint32_t i = ref.number; i-- > 0 && sends[i].transaction == send.transaction;) {
         const ledger::Send& before = sends[i];

@@ -144,7 +144,7 @@ private:
     }
 
     /// Returns true if the producer expired between the last batch that the log took in order, and
-    /// the one that was overtaken.
+    /// the one that overtook.
     bool was_forgotten(const Overtaking& found) const {
         if (found.later_at.written == kNoNumber) return false;
         const auto& written = ledger_.logs().written();
@@ -160,9 +160,11 @@ private:
                 if (is_before && row.written != kNoNumber) in_order = written[row.written].written;
             });
         const std::uint32_t earlier = found.earlier_at.written;
-        const sim::EventId until = earlier == kNoNumber
-                                       ? later.written
-                                       : std::max(later.written, written[earlier].written);
+        // A batch of an old epoch needs no gap in the sequence numbers, only a late expiry.
+        const bool is_of_old_epoch =
+            earlier != kNoNumber && written[earlier].producer_epoch < later.producer_epoch;
+        const sim::EventId until =
+            is_of_old_epoch ? std::max(later.written, written[earlier].written) : later.written;
         return log.has_expired(later.producer_id, in_order, until);
     }
 

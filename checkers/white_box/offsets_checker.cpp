@@ -45,14 +45,15 @@ void OffsetsChecker::follow_epoch(std::string_view group, std::int32_t epoch) {
 void OffsetsChecker::reload_pending(const std::string& group, const EpochRuns& log,
                                     std::int64_t end) {
     CoordinatorRecords<Pending>& pending = pending_[group];
-    std::erase_if(decided_[group], [&](const Decided& each) {
-        const Record& marker = each.marker;
+    const auto is_in_log = [&](const Record& marker) {
         const std::int32_t epoch =
             log.epoch_at(marker.written_at).value_or(marker.coordinator_epoch);
-        if (marker.written_at < end && epoch == marker.coordinator_epoch) return false;
-        pending.absent.push_back(each.offset);
-        return true;
-    });
+        return marker.written_at < end && epoch == marker.coordinator_epoch;
+    };
+    std::vector<Decided>& decided = decided_[group];
+    for (; !decided.empty() && !is_in_log(decided.back().marker); decided.pop_back()) {
+        pending.absent.push_back(decided.back().offset);
+    }
     pending.on_loaded(log, end);
 }
 

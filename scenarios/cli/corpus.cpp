@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -47,12 +48,18 @@ CorpusJson json_of_kept(const KeptFailure& kept) {
 
 // --- add
 
-bool is_smaller(const Plan& one, const Plan& other) {
-    return to_toml(one, Defaults::kOmitted).size() < to_toml(other, Defaults::kOmitted).size();
+/// Returns the file of a smaller plan for the same failure, if the corpus has one.
+std::optional<std::string> find_smaller(const std::string& folder, const FailingPlan& failing) {
+    const auto corpus = read_corpus(folder);
+    const KeptFailure* kept = corpus ? find_open(*corpus, failing.failure) : nullptr;
+    const auto size = [](const Plan& plan) { return to_toml(plan, Defaults::kOmitted).size(); };
+    const bool is_same = kept && kept->plan.cluster.variant == failing.plan.cluster.variant &&
+                         kept->failure.unpromised.empty() == failing.failure.unpromised.empty();
+    if (!is_same || size(kept->plan) >= size(failing.plan)) return std::nullopt;
+    return kept->path;
 }
 
-ExitCode add_to_corpus(const std::vector<KeptFailure>& corpus, const CorpusOptions& options,
-                       const CommonOptions& common) {
+ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common) {
     if (options.plan.empty()) {
         return complain(ExitCode::kUsage, "corpus add: which run or plan? (RUN|PLAN)");
     }
@@ -60,16 +67,15 @@ ExitCode add_to_corpus(const std::vector<KeptFailure>& corpus, const CorpusOptio
     if (!failing) return complain_of_lines(failing.error().code, failing.error().why);
     const auto text = read_text(failing->path);
     const std::string note = text ? note_in(comment_at_top(*text)) : "";
-    const KeptFailure* known = find_open(corpus, failing->failure);
-    const bool stays = known && is_smaller(known->plan, failing->plan);
+    const auto smaller = find_smaller(options.folder, *failing);
     const auto path =
-        stays ? known->path : keep(options.folder, failing->plan, failing->failure, note);
+        smaller ? *smaller : keep(options.folder, failing->plan, failing->failure, note);
     if (!path) return complain(ExitCode::kCannotWrite, path.error());
     if (common.json) {
         fmt::print("{}\n", CorpusJson{{"path", *path}}.dump(2));
     } else if (!common.quiet) {
         fmt::print("{}: {}\n{}  {}\n", failing->failure.property, failing->failure.summary,
-                   stays ? "kept the smaller plan" : "wrote", *path);
+                   smaller ? "kept the smaller plan" : "wrote", *path);
     }
     return ExitCode::kHeld;
 }
@@ -177,9 +183,9 @@ ExitCode run_corpus(const CorpusOptions& options, const CommonOptions& common) {
     if (std::ranges::find(kCorpusActions, options.action) == kCorpusActions.end()) {
         return complain(ExitCode::kUsage, unknown_word("action", options.action, kCorpusActions));
     }
+    if (options.action == "add") return add_to_corpus(options, common);
     const auto corpus = read_corpus(options.folder);
     if (!corpus) return complain(ExitCode::kBadInput, corpus.error());
-    if (options.action == "add") return add_to_corpus(*corpus, options, common);
     if (corpus->empty()) {
         complain(ExitCode::kNothingRan, fmt::format("there are no plans in {}", options.folder));
     }

@@ -58,7 +58,7 @@ sim::Duration longest_join(const checkers::TrialSetup& setup) {
 }
 
 /// Returns how long a transaction coordinator may wait for a write. A leader that waited for a
-/// replica outside the ISR raises its high watermark only with the next append.
+/// replica outside the ISR raises its high watermark only with the next append or ISR change.
 sim::Duration longest_transaction(const checkers::TrialSetup& setup) {
     sim::Duration longest = sim::Duration::zero();
     for (const checkers::ProducerSetup& each : setup.producers) {

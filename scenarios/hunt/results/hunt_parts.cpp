@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 namespace assize::scenarios {
 
@@ -25,17 +26,20 @@ std::uint64_t runs_of_whole_hunt(const HuntPart& part) {
 
 std::string gaps_in(const std::vector<HuntPart>& parts) {
     std::vector<std::string> gaps;
-    std::map<std::uint64_t, std::set<std::uint64_t>> indexes;  // By the number of shards.
+    using Whole = std::pair<std::string, std::uint64_t>;  // Its command and number of shards.
+    std::map<Whole, std::set<std::uint64_t>> indexes;
     for (const HuntPart& part : parts) {
-        indexes[part.shard.count].insert(part.shard.index);
+        indexes[{part.command, part.shard.count}].insert(part.shard.index);
         if (part.has_ended) continue;
         gaps.push_back(part.shard.count == 1
                            ? std::string("the hunt has not ended")
                            : fmt::format("shard {} has not ended", as_option(part.shard)));
     }
-    for (const auto& [count, present] : indexes) {
+    for (const auto& [whole, present] : indexes) {
+        const auto& [command, count] = whole;
         if (count == kUnknownShardCount || present.size() == count) continue;
-        gaps.push_back(fmt::format("only {} of {} shards were given", present.size(), count));
+        gaps.push_back(
+            fmt::format("only {} of {} shards of '{}' were given", present.size(), count, command));
     }
     return fmt::format("{}", fmt::join(gaps, "; "));
 }

@@ -135,7 +135,8 @@ std::string judge_cycle(const PipelinePlan& pipeline, const Scenario& scenario) 
         }
     }
     const auto input = std::ranges::find_if(pipeline.from, is_reached);
-    if (input == pipeline.from.end()) return "";
+    // A pipeline that writes to its own input has an error already.
+    if (input == pipeline.from.end() || *input == pipeline.to) return "";
     return fmt::format("the pipelines form a cycle: the records of {} return to {}", pipeline.to,
                        *input);
 }

@@ -168,7 +168,7 @@ std::string judge_coordinated(const std::string& name, const Scenario& scenario)
     if (!is_in(ids)) {
         const std::string wrong = judge_group(name, scenario);
         if (wrong.empty() || ids.empty()) return wrong;
-        return fmt::format("{} (transactional ids: {})", wrong, fmt::join(ids, ", "));
+        return fmt::format("{}; the transactional ids are {}", wrong, fmt::join(ids, ", "));
     }
     if (!is_in(names_of_groups(scenario))) return "";
     return fmt::format("'{}' is a group and a transactional id: each has a coordinator", name);

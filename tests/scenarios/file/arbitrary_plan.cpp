@@ -267,7 +267,7 @@ ProducerPlan transactional_producer() {
 
 PipelinePlan pipeline() {
     PipelinePlan pipeline{.name = "accounting",
-                          .group = pick<std::string>({"billing", "accounting"}),
+                          .group = pick<std::string>({"books", "accounting"}),
                           .from = {"orders"},
                           .to = "other.topic",
                           .workers = 2,

@@ -157,7 +157,8 @@ TEST(Pipelines, AndTheirTransactionsAreTargets) {
     EXPECT_EQ(refusal_of_fault("crash = \"coordinator(accounting-2)\""), "");
     EXPECT_EQ(refusal_of_fault("crash = \"leader(__transaction_state-49)\""), "");
     EXPECT_EQ(refusal_of_fault("crash = \"coordinator(accounting-3)\""),
-              "s.toml:33:9: there is no group 'accounting-3' (did you mean accounting?)\n");
+              "s.toml:33:9: there is no group 'accounting-3' (did you mean accounting?); the "
+              "transactional ids are accounting-1, accounting-2\n");
     EXPECT_EQ(refusal_in(with_producer("transactional_id = \"orders\"") +
                          "[[fault]]\nat = \"1s\"\ncrash = \"coordinator(orders-2)\"\n"),
               "");

@@ -247,7 +247,10 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
         return step.producer_epoch == fact.producer_epoch &&
                step.state == (fact.commit ? "PrepareCommit" : "PrepareAbort");
     };
-    if (is_of_replaced && std::ranges::any_of(known.steps.absent, is_decision)) return;
+    if (is_of_replaced && (std::ranges::any_of(known.steps.absent, is_decision) ||
+                           std::ranges::any_of(known.steps.present, is_decision))) {
+        return;
+    }
     const std::string about = fmt::format("transactional id {}", known.id);
     if (!last.is_prepared()) {
         violate("T4", about, "a decision before its markers",

@@ -26,7 +26,7 @@ std::vector<std::string> groups_of(const TrialSetup& setup);
 /// Source: docs/kafka/invariants.md, C7.
 Clause promise_to_group(const TrialSetup& setup, std::string_view property, std::string_view group);
 
-/// Returns what made auto.offset.reset begin elsewhere: a deletion that was due, or an allowed
+/// Returns the cause of a reset by auto.offset.reset: a deletion that was due, or an allowed
 /// loss or a replaced leader that left the position behind the end of the log.
 std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
                                             const ledger::Ledger& ledger);

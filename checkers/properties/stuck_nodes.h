@@ -27,7 +27,7 @@ public:
     std::optional<std::string> excuse(const Contract& contract) const;
 
 private:
-    /// What happened to a node since its last start.
+    /// The failures and the registration of a node since its last start.
     struct Life {
         std::optional<std::string> failed_directory;
         bool has_metadata_failed = false;

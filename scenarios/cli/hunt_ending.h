@@ -7,7 +7,7 @@
 
 namespace assize::scenarios {
 
-/// What a result needs to pass, besides having no failure.
+/// The conditions for a hunt to pass, besides having no failure.
 struct HuntDemands {
     bool all_probes = false;
     bool all_parts = false;  // All shards are in it, and have ended.

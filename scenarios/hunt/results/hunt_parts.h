@@ -10,7 +10,7 @@ namespace assize::scenarios {
 
 /// A hunt, or one shard of it, whose runs are in a result.
 struct HuntPart {
-    std::string command;  // Of the whole hunt, without its limits: "assize hunt --seed 0x2a".
+    std::string command;  // The whole hunt, without its limits: "assize hunt --seed 0x2a".
     Shard shard = {};
     std::int64_t runs = 0;
     bool has_ended = false;  // False while it runs, and if it was killed.

@@ -153,17 +153,22 @@ public:
                                   outcome.timeout.value_or(write_timeout_)};
         if (outcome.records.empty()) return Answer<Written<Response>>(std::move(written));
 
-        const auto appended = log_.append(fiber, outcome.records, now(fiber), outcome.transaction);
-        if (appended) {
-            const Offset first = appended->info.first_offset;
+        // At once, so that the trace has the facts of each record, even if the append then fails.
+        bool is_in_log = false;
+        const auto apply = [&](Offset first) {
+            is_in_log = true;
             if (phase_ == Phase::kActive && outcome.replay == Replay::kYes) {
                 replay(outcome.records, first);
             }
             if (outcome.on_appended) outcome.on_appended(outcome.records, first, now(fiber));
             wake_if_earlier();
-        }
+        };
+        const auto appended =
+            log_.append(fiber, outcome.records, now(fiber), outcome.transaction, std::ref(apply));
         if (outcome.then) {
-            written.settled = follow_up(std::move(outcome.then), appended, written.timeout);
+            written.settled = follow_up(std::move(outcome.then), appended,
+                                        {.error = wire::ErrorCode::kNone, .is_in_log = is_in_log},
+                                        written.timeout);
         }
         if (!appended) return Answer<Written<Response>>(sim::Failure(appended.error()));
         written.appended = *appended;
@@ -208,9 +213,9 @@ private:
         if (const auto error = refusal(); error != wire::ErrorCode::kNone) {
             return sim::Failure(error);
         }
-        const auto appended = log_.append_marker(fiber, marker, transaction_version, now(fiber));
-        if (appended && phase_ == Phase::kActive) apply_marker(marker, appended->info.first_offset);
-        return appended;
+        return log_.append_marker(fiber, marker, transaction_version, now(fiber), [&](Offset at) {
+            if (phase_ == Phase::kActive) apply_marker(marker, at);
+        });
     }
 
     void apply_marker(const wire::EndTransactionMarker& marker, Offset at) {
@@ -234,11 +239,12 @@ private:
     // their error, or that of the shard if it was closed meanwhile.
     sim::Future<wire::ErrorCode> follow_up(std::function<Outcome<>(WriteResult, Now)> then,
                                            ShardLog::Answer<ShardLog::Appended> appended,
-                                           sim::Duration timeout) {
+                                           WriteResult written, sim::Duration timeout) {
         const auto settled = std::make_shared<sim::Promise<wire::ErrorCode>>();
         tasks_.spawn([self = this->shared_from_this(), then = std::move(then),
-                      appended = std::move(appended), timeout, settled](sim::Fiber& fiber) {
-            WriteResult result{.error = wire::ErrorCode::kNone, .is_in_log = appended.has_value()};
+                      appended = std::move(appended), written, timeout,
+                      settled](sim::Fiber& fiber) {
+            WriteResult result = written;
             if (!appended) {
                 result.error = appended.error();
             } else if (const auto committed =

@@ -76,7 +76,7 @@ ShardLog::Answer<Offset> ShardLog::read_all(sim::Fiber& fiber, const Reader& rea
 
 ShardLog::Answer<ShardLog::Appended> ShardLog::append(
     sim::Fiber& fiber, const std::vector<Record>& records, Now now,
-    const std::optional<WriteTransaction>& transaction) {
+    const std::optional<WriteTransaction>& transaction, const log::OnWritten& on_written) {
     wire::BatchOptions options;
     log::TransactionTerms terms;
     if (transaction) {
@@ -90,23 +90,28 @@ ShardLog::Answer<ShardLog::Appended> ShardLog::append(
         batch.append(now.wall_ms, record.key.span(),
                      record.value ? std::optional(record.value->span()) : std::nullopt);
     }
-    return append_batch(fiber, batch.build(), terms);
+    return append_batch(fiber, batch.build(), terms, on_written);
 }
 
 ShardLog::Answer<ShardLog::Appended> ShardLog::append_marker(
     sim::Fiber& fiber, const wire::EndTransactionMarker& marker, std::int8_t transaction_version,
-    Now now) {
+    Now now, const log::OnWritten& on_written) {
     return append_batch(fiber, wire::end_transaction_batch({.timestamp_ms = now.wall_ms}, marker),
-                        {.transaction_version = transaction_version});
+                        {.transaction_version = transaction_version}, on_written);
 }
 
 ShardLog::Answer<ShardLog::Appended> ShardLog::append_batch(sim::Fiber& fiber,
                                                             const std::vector<std::byte>& batch,
-                                                            const log::TransactionTerms& terms) {
-    const auto appended = partition_->append(fiber, batch, replication::Acks::kAll,
-                                             log::AppendOrigin::kCoordinator, terms);
+                                                            const log::TransactionTerms& terms,
+                                                            const log::OnWritten& on_written) {
+    const auto note = [&](Offset first) {
+        last_written_ = first + RecordCount(wire::first_batch(batch)->last_offset_delta());
+        on_written(first);
+    };
+    const auto appended =
+        partition_->append(fiber, batch, replication::Acks::kAll, log::AppendOrigin::kCoordinator,
+                           terms, std::ref(note));
     if (!appended) return sim::Failure(appended.error().code);
-    last_written_ = appended->info.last_offset;
     return *appended;
 }
 

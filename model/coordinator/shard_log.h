@@ -48,10 +48,12 @@ public:
 
     /// Appends the records as one batch. Fails: like Partition::append() with Acks::kAll.
     Answer<Appended> append(sim::Fiber& fiber, const std::vector<Record>& records, Now now,
-                            const std::optional<WriteTransaction>& transaction = std::nullopt);
+                            const std::optional<WriteTransaction>& transaction,
+                            const log::OnWritten& on_written);
     /// Appends the marker of a transaction. Fails: like append().
     Answer<Appended> append_marker(sim::Fiber& fiber, const wire::EndTransactionMarker& marker,
-                                   std::int8_t transaction_version, Now now);
+                                   std::int8_t transaction_version, Now now,
+                                   const log::OnWritten& on_written);
     /// Fails: like Partition::wait_until_committed().
     Answer<void> wait_until_committed(sim::Fiber& fiber, const Appended& appended,
                                       sim::Deadline deadline);
@@ -61,7 +63,8 @@ public:
 
 private:
     Answer<Appended> append_batch(sim::Fiber& fiber, const std::vector<std::byte>& batch,
-                                  const log::TransactionTerms& terms);
+                                  const log::TransactionTerms& terms,
+                                  const log::OnWritten& on_written);
 
     const std::shared_ptr<replication::Partition> partition_;
     const std::optional<Variant> variant_;

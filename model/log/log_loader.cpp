@@ -250,16 +250,24 @@ DiskResult<void> LogLoader::start_over(sim::Fiber& fiber) {
 
 DiskResult<void> LogLoader::load_producers(sim::Fiber& fiber) {
     if (auto dropped = snapshots_.drop_above(fiber, log_.log_end); !dropped) return dropped;
-    if (log_.segments_scanned > 0) {
+    if (log_.segments_scanned == 0) {
+        if (auto rebuilt = rebuild_producers(fiber); !rebuilt) return rebuilt;
+    } else if (!are_producers_in_snapshot()) {
         if (auto taken = snapshots_.take(fiber, log_.producers, log_.log_end); !taken) return taken;
-    } else if (auto rebuilt = rebuild_producers(fiber); !rebuilt) {
-        return rebuilt;
     }
     // Kafka loads the snapshot of the log end, which has only the last batch of each producer. The
     // retry of an earlier one is out of order from now on.
     log_.producers.keep_last_batches();
     log_.producers.on_high_watermark(log_.high_watermark);
-    return {};
+    return snapshots_.remove_stray(fiber, log_.segments);
+}
+
+/// Returns true if recovery has read the producers from a snapshot at the log end. It must not be
+/// replaced by a file that is not durable: retention may have deleted their batches.
+/// Source: Kafka, ProducerStateManager.takeSnapshot.
+bool LogLoader::are_producers_in_snapshot() const {
+    return log_.segments_scanned == 1 && log_.segments.back()->empty() &&
+           snapshots_.has(log_.log_end) && log_.log_end > Offset(0);
 }
 
 DiskResult<void> LogLoader::rebuild_producers(sim::Fiber& fiber) {

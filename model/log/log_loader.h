@@ -63,6 +63,7 @@ private:
     DiskResult<void> start_over(sim::Fiber& fiber);
 
     DiskResult<void> load_producers(sim::Fiber& fiber);
+    bool are_producers_in_snapshot() const;
     DiskResult<void> rebuild_producers(sim::Fiber& fiber);
     DiskResult<void> trim_epochs(sim::Fiber& fiber, bool trusted);
     LogSegment& active() const { return *log_.segments.back(); }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -30,6 +31,10 @@ struct TransactionTerms {
     /// Decides about markers: from version 2 on, one has the epoch after that of its transaction.
     std::int8_t transaction_version = 0;
 };
+
+/// Called with the first offset when batches are in the log. The append may wait for the disk after
+/// that, and fail. Must not block.
+using OnWritten = std::function<void(Offset first)>;
 
 /// Whether an append changed the log, or was answered out of memory.
 enum class Appended : std::uint8_t {

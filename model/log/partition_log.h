@@ -112,7 +112,8 @@ public:
     sim::Result<AppendInfo, AppendError> append_as_leader(sim::Fiber& fiber,
                                                           std::span<const std::byte> records,
                                                           LeaderEpoch epoch, AppendOrigin origin,
-                                                          const TransactionTerms& terms = {});
+                                                          const TransactionTerms& terms = {},
+                                                          const OnWritten& on_written = {});
     /// Called before the coordinator is asked whether a transaction includes this partition.
     /// Returns the guard with which the batch can be appended after that; none if the transaction
     /// is open here, so that there is nothing to ask. Fails: kInvalidProducerEpoch.
@@ -214,7 +215,7 @@ private:
 
     // Writing: partition_log_append.cpp.
     Answer<AppendInfo> append_batches(sim::Fiber& fiber, std::span<const std::byte> bytes,
-                                      AppendOrigin origin);
+                                      AppendOrigin origin, const OnWritten& on_written = {});
     sim::Result<void, AppendError> check_and_stamp_scratch(const StampingRules& rules);
     Answer<std::optional<AppendInfo>> find_duplicate(AppendOrigin origin,
                                                      const TransactionTerms& terms);

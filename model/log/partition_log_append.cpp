@@ -18,7 +18,7 @@ using wire::ErrorCode;
 
 sim::Result<AppendInfo, AppendError> PartitionLog::append_as_leader(
     sim::Fiber& fiber, std::span<const std::byte> records, LeaderEpoch epoch, AppendOrigin origin,
-    const TransactionTerms& terms) {
+    const TransactionTerms& terms, const OnWritten& on_written) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(AppendError(turn.error()));
 
@@ -36,7 +36,7 @@ sim::Result<AppendInfo, AppendError> PartitionLog::append_as_leader(
         if (*duplicate) return **duplicate;
     }
 
-    auto appended = append_batches(fiber, scratch_, origin);
+    auto appended = append_batches(fiber, scratch_, origin, on_written);
     if (!appended) return sim::Failure(AppendError(appended.error()));
     if (config_.message_timestamp_type == TimestampPolicy::kLogAppendTime) {
         appended->log_append_time_ms = rules.now_ms;
@@ -150,7 +150,8 @@ PartitionLog::Answer<std::optional<AppendInfo>> PartitionLog::find_duplicate(
 /// in the file. If the fiber is killed after that, the next call completes the indexes.
 PartitionLog::Answer<AppendInfo> PartitionLog::append_batches(sim::Fiber& fiber,
                                                               std::span<const std::byte> bytes,
-                                                              AppendOrigin origin) {
+                                                              AppendOrigin origin,
+                                                              const OnWritten& on_written) {
     const IncomingBatches& batches = *incoming_;
     AppendInfo info{.first_offset = log_end_offset_,
                     .last_offset = log_end_offset_ - RecordCount(1),
@@ -185,6 +186,7 @@ PartitionLog::Answer<AppendInfo> PartitionLog::append_batches(sim::Fiber& fiber,
     for (std::size_t i = 0; i < batches.views.size(); ++i) {
         take_in(batches.views[i], batches.checksums[i], origin);
     }
+    if (on_written) on_written(info.first_offset);
 
     if (auto indexed = index_batches(fiber, position); !indexed) {
         return sim::Failure(fail(indexed.error(), "append"));

@@ -65,6 +65,17 @@ DiskResult<void> ProducerSnapshots::remove_below(sim::Fiber& fiber, Offset offse
     return {};
 }
 
+// Compaction deletes only the snapshots of the segments that it replaces. Another one would have
+// transactions whose markers are gone. Source: ProducerStateManager.removeStraySnapshots.
+DiskResult<void> ProducerSnapshots::remove_stray(sim::Fiber& fiber, const LogSegments& segments) {
+    for (const Offset offset : std::set(offsets_)) {
+        const bool is_last = offset == *offsets_.rbegin() && offset > segments.back()->base();
+        if (is_last || segments[index_of_segment(segments, offset)]->base() == offset) continue;
+        if (auto gone = remove(fiber, offset); !gone) return gone;
+    }
+    return {};
+}
+
 DiskResult<void> ProducerSnapshots::drop_above(sim::Fiber& fiber, Offset offset) {
     if (offsets_.empty() || *offsets_.rbegin() <= offset) return {};
     if (auto deleted = remove_from(fiber, next(offset)); !deleted) return deleted;

@@ -34,6 +34,8 @@ public:
     /// Adds a snapshot that was found on disk.
     void add(Offset offset) { offsets_.insert(offset); }
 
+    bool has(Offset offset) const { return offsets_.contains(offset); }
+
     /// Writes the snapshot for `offset`; sync() makes it durable.
     DiskResult<void> take(sim::Fiber& fiber, const ProducerStates& states, Offset offset);
     /// Makes the snapshots at or below `offset` durable.
@@ -44,6 +46,8 @@ public:
     DiskResult<void> remove_from(sim::Fiber& fiber, Offset offset);
     /// Deletes all below `offset`.
     DiskResult<void> remove_below(sim::Fiber& fiber, Offset offset);
+    /// Deletes those that are not at the base of a segment, except for the last one of the log.
+    DiskResult<void> remove_stray(sim::Fiber& fiber, const LogSegments& segments);
     /// Deletes all above `offset`, and makes that durable: they include records that were lost, and
     /// whose offsets will be used again.
     DiskResult<void> drop_above(sim::Fiber& fiber, Offset offset);

@@ -129,7 +129,8 @@ public:
     sim::Result<Appended, log::AppendError> append(sim::Fiber& fiber,
                                                    std::span<const std::byte> records, Acks acks,
                                                    log::AppendOrigin origin,
-                                                   const log::TransactionTerms& terms = {});
+                                                   const log::TransactionTerms& terms = {},
+                                                   const log::OnWritten& on_written = {});
     /// Calls PartitionLog::start_verification(). Fails also with kNotLeaderOrFollower.
     Answer<std::optional<log::VerificationGuard>> start_verification(
         sim::Fiber& fiber, const log::TransactionStart& start);

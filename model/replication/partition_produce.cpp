@@ -18,11 +18,11 @@ std::int32_t count(const Brokers& brokers) {
 
 sim::Result<Partition::Appended, log::AppendError> Partition::append(
     sim::Fiber& fiber, std::span<const std::byte> records, Acks acks, log::AppendOrigin origin,
-    const log::TransactionTerms& terms) {
+    const log::TransactionTerms& terms, const log::OnWritten& on_written) {
     const auto turn = turn_.lock(fiber);
     if (const auto error = refusal_to_append(acks)) return sim::Failure(log::AppendError(*error));
     const LeaderEpoch epoch = std::get<LeaderState>(role_).epoch();
-    const auto info = log_->append_as_leader(fiber, records, epoch, origin, terms);
+    const auto info = log_->append_as_leader(fiber, records, epoch, origin, terms, on_written);
     if (!info) return sim::Failure(info.error());
     // It is still the leader, because `turn_` is held, or it was stopped: waiting fibers check
     // that.

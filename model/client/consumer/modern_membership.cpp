@@ -50,7 +50,10 @@ sim::Result<bool, wire::ErrorCode> ModernMembership::poll(sim::Fiber& fiber, sim
     if (is_over && !owned.empty()) context_.owned.lose(fiber, assigned_as_, owned);
     if (member_.state() == ModernState::kFailed) return sim::Failure(*failure_);
     if (member_.state() == ModernState::kOutside) join(fiber, "the consumer started");
-    if (member_.state() == ModernState::kRemoved) join(fiber, "the group has removed the member");
+    if (member_.state() == ModernState::kRemoved) {
+        join(fiber, std::exchange(was_too_slow_, false) ? "poll() was not called in time"
+                                                        : "the group has removed the member");
+    }
     if (member_.state() == ModernState::kReconciling) reconcile(fiber);
     return member_.identity().generation.has_value();
 }
@@ -208,6 +211,7 @@ void ModernMembership::send_heartbeat(sim::Fiber& fiber) {
 void ModernMembership::on_poll_timeout(sim::Fiber& fiber) {
     const ModernMember::Request farewell = member_.farewell();
     member_.on_poll_timeout();
+    was_too_slow_ = true;
     static_cast<void>(
         context_.coordinator.call(fiber, farewell, versions::kConsumerGroupHeartbeat));
     context_.assignment.arrived.notify_all();

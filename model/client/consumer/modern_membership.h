@@ -68,6 +68,7 @@ private:
     std::uint64_t unresolved_version_ = 0;    // Metadata version without all names of the target.
 
     sim::MonotonicInstant poll_due_at_;
+    bool was_too_slow_ = false;  // It has left because poll() was not called in time.
     sim::MonotonicInstant heartbeat_at_ = sim::MonotonicInstant::origin();
     std::uint32_t failed_heartbeats_ = 0;  // In a row.
     sim::Condition membership_changed_;    // Wakes the heartbeat fiber.

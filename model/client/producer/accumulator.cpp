@@ -121,7 +121,7 @@ void RecordAccumulator::split_and_requeue(std::unique_ptr<ProducerBatch> batch) 
         return make_batch(batch->partition(), size_limit, std::exchange(memory, 0),
                           batch->options().created_at);
     });
-    unsettled_.erase(batch->number());
+    unsettled_.erase({batch->options().created_at, batch->number()});
     if (transactions_) transactions_->sequences().remove(*batch);
     PartitionQueue& queue = this->queue(batch->partition());
     while (!parts.empty()) {
@@ -132,7 +132,7 @@ void RecordAccumulator::split_and_requeue(std::unique_ptr<ProducerBatch> batch) 
 }
 
 void RecordAccumulator::settle(ProducerBatch& batch, const BatchResult& result) {
-    unsettled_.erase(batch.number());
+    unsettled_.erase({batch.options().created_at, batch.number()});
     memory_.release(batch.options().memory_reserved);
     batch.settle(result);
 }
@@ -144,14 +144,14 @@ ProducerBatch* RecordAccumulator::oldest() const {
 std::vector<std::shared_ptr<BatchOutcome>> RecordAccumulator::outcomes() const {
     std::vector<std::shared_ptr<BatchOutcome>> outcomes;
     outcomes.reserve(unsettled_.size());
-    for (const auto& [number, batch] : unsettled_) outcomes.push_back(batch->outcome());
+    for (const auto& [age, batch] : unsettled_) outcomes.push_back(batch->outcome());
     return outcomes;
 }
 
 std::vector<ProducerBatch*> RecordAccumulator::unsettled() const {
     std::vector<ProducerBatch*> batches;
     batches.reserve(unsettled_.size());
-    for (const auto& [number, batch] : unsettled_) batches.push_back(batch);
+    for (const auto& [age, batch] : unsettled_) batches.push_back(batch);
     return batches;
 }
 
@@ -170,7 +170,7 @@ std::unique_ptr<ProducerBatch> RecordAccumulator::make_batch(const TopicPartitio
                                         .created_at = created_at,
                                         .compression = compression_of(config_.compression_type),
                                         .transactional = config_.transactional_id.has_value()});
-    unsettled_.emplace(batch->number(), batch.get());
+    unsettled_.emplace(std::pair(created_at, batch->number()), batch.get());
     return batch;
 }
 

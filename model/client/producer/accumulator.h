@@ -101,7 +101,8 @@ private:
     BufferPool memory_;
     std::map<TopicPartition, PartitionQueue> queues_;
     PartitionQueue* last_used_ = nullptr;  // Records without a key come in runs for one partition.
-    std::map<std::uint64_t, ProducerBatch*> unsettled_;  // By number.
+    /// By the time of creation and the number. The parts of a split batch have its time.
+    std::map<std::pair<sim::MonotonicInstant, std::uint64_t>, ProducerBatch*> unsettled_;
     std::uint64_t batches_made_ = 0;
     std::uint32_t flushes_ = 0;
     std::size_t drained_first_ = 0;  // First queue of the last drain, for fairness.

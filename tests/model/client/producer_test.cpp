@@ -321,6 +321,25 @@ TEST(Producer, a_batch_too_large_for_the_broker_is_split_and_every_record_hears_
     EXPECT_GT(world.cluster.produce_requests, 2u);
 }
 
+TEST(Producer, the_parts_of_a_split_batch_expire_at_its_time_even_behind_a_later_batch) {
+    ProducerWorld world;
+    world.config.linger = 5_ms;
+    world.config.request_timeout = 4_s;
+    world.config.delivery_timeout = 5_s;
+    world.cluster.produce_script = {
+        {.error = wire::ErrorCode::kMessageTooLarge, .append = false, .delay = 3_s},
+        {.append = false, .delay = 60_s}};
+    world.run(30_s, [&](sim::Fiber& fiber, Producer& producer) {
+        const auto began = fiber.now();
+        const SentRecord first = *producer.send(fiber, record("a"));
+        ASSERT_TRUE(producer.send(fiber, record("b")));
+        fiber.sleep(2_s);
+        ASSERT_TRUE(producer.send(fiber, record("c")));
+        EXPECT_FALSE(first.get(fiber));
+        EXPECT_LT(fiber.now() - began, 5100_ms);
+    });
+}
+
 TEST(Producer, facts_say_by_their_users_numbers_which_records_a_batch_holds_split_or_not) {
     ProducerWorld world;
     NumbersSent sent;

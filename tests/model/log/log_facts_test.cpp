@@ -102,6 +102,40 @@ TEST(LogFacts, and_of_all_producers_after_a_truncation_and_a_load) {
     }
 }
 
+TEST(LogFacts, the_snapshot_of_deleted_batches_survives_two_power_losses) {
+    LogWorld world(nothing_survives());
+    Heard heard(world);
+    world.run([&](sim::Fiber& fiber, LogDirectory& directory) {
+        const auto log = must_open(fiber, directory);
+        append_batch(fiber, *log, of_producer(7, 0, false));
+        ASSERT_TRUE(log->roll(fiber));
+        ASSERT_TRUE(log->flush(fiber));
+        const std::string segment = log->path() + "/00000000000000000000.log";
+        ASSERT_TRUE(world.disk().unlink(fiber, segment));
+        ASSERT_TRUE(world.disk().sync_directory(fiber, log->path()));
+    });
+    for (int i = 0; i < 2; ++i) {
+        world.cut_power();
+        world.run([&](sim::Fiber& fiber, LogDirectory& directory) {
+            const auto log = must_open(fiber, directory);
+            ASSERT_TRUE(world.disk().sync_directory(fiber, log->path()));
+        });
+    }
+    ASSERT_EQ(heard.rebuilt.size(), 2u);
+    EXPECT_EQ(heard.rebuilt.back().producer_ids, (Numbers{7}));
+}
+
+TEST(LogFacts, a_restart_deletes_the_snapshot_of_the_restart_before) {
+    LogWorld world;
+    for (std::int32_t sequence = 0; sequence < 6; sequence += 2) {
+        world.run([&](sim::Fiber& fiber, LogDirectory& directory) {
+            append_batch(fiber, *must_open(fiber, directory), of_producer(7, sequence, false));
+        });
+    }
+    EXPECT_FALSE(world.disk().exists("/data/orders-0/00000000000000000002.snapshot"));
+    EXPECT_TRUE(world.disk().exists("/data/orders-0/00000000000000000004.snapshot"));
+}
+
 TEST(LogFacts, a_log_that_no_idempotent_producer_writes_to_says_nothing_of_producers) {
     LogWorld world;
     Heard heard(world);

@@ -72,6 +72,7 @@ assize_library(
   white_box/retention_checker.h
   white_box/session_checker.h
   white_box/shadow.h
+  white_box/silent_differences.h
   white_box/transaction_checker.h
   white_box/violation.h
   white_box/white_box.h
@@ -141,6 +142,7 @@ assize_library(
   white_box/retention_checker.cpp
   white_box/session_checker.cpp
   white_box/shadow.cpp
+  white_box/silent_differences.cpp
   white_box/transaction_checker.cpp
   white_box/violation.cpp
   white_box/white_box.cpp

@@ -101,7 +101,7 @@ Contract::Contract(const TrialSetup& setup, const sim::Trace& trace, const White
       quorum_(white_box.quorum()),
       retention_(white_box.retention()),
       forgotten_(white_box.transactions().forgotten()),
-      damage_(white_box.damage()),
+      differences_(white_box.differences()),
       processes_(trace) {}
 
 void Contract::on_event(const Events& event) {
@@ -118,6 +118,12 @@ void Contract::on_event(const Events& event) {
     if (event.as<model::ProducersExpired>()) {
         if (const auto name = partition_of(event)) {
             has_expired_producers_.emplace(trace_.name(*name));
+        }
+    }
+    if (const auto* stopped = event.as<model::FetcherStopped>()) {
+        const auto name = partition_of(event);
+        if (name && stopped->reason == "OFFSET_OUT_OF_RANGE") {
+            failed_followers_[std::string(trace_.name(*name))] = stopped->leader_epoch.value();
         }
     }
     if (const auto* phase = event.as<model::PhaseBegan>()) {
@@ -146,6 +152,9 @@ void Contract::on_event_after_healing(const Events& event) {
         if (failed->error == "OUT_OF_ORDER_SEQUENCE_NUMBER" && final_check_began_) {
             out_of_order_in_[producer] = failed->partition;
         }
+    } else if (const auto* began = event.as<model::ConsumerRebalanceBegan>()) {
+        if (!final_check_began_ || began->reason.find("poll()") == std::string_view::npos) return;
+        slow_groups_.emplace(began->group);
     } else if (const auto* served = event.as<model::FollowerReadServed>()) {
         const auto partition = partition_of(event);
         if (!partition) return;
@@ -234,6 +243,8 @@ std::optional<std::string> Contract::excuse_for_loss(
                 return elected + ", although it was neither in the ISR nor in the ELR";
             case Loss::Excuse::kAllLost:
                 return elected + " after faults had taken records from all members of ISR and ELR";
+            case Loss::Excuse::kSilentDifference:
+                return fmt::format("{}; {}", elected, to_string(loss.difference->cause));
             case Loss::Excuse::kMetadataLost:
                 return fmt::format("the controllers had lost committed metadata of {}", partition);
         }

@@ -10,6 +10,7 @@
 #include "checkers/damaged_messages.h"
 #include "checkers/down_reasons.h"
 #include "checkers/event_of.h"
+#include "checkers/groups/late_heartbeats.h"
 #include "checkers/groups/offsets_topic.h"
 #include "checkers/groups/stale_assignments.h"
 #include "checkers/groups/stale_end_offsets.h"
@@ -27,7 +28,7 @@ namespace assize::checkers {
 
 class ForgottenPartitions;
 class KraftChecker;
-class LogDamage;
+class SilentDifferences;
 class WhiteBox;
 struct Violation;
 
@@ -42,12 +43,12 @@ struct Clause {
 /// Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for producers.
 class Contract {
 public:
-    using Events =
-        EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
-                   DamagedMessages::Events, StaleAssignments::Events, RefusedProducers::Events,
-                   EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged,
-                           model::ConsumersAwaited, model::ProducerBatchFailed,
-                           model::FollowerReadServed, model::ProducersExpired>>;
+    using Events = EventOfAll<
+        Processes::Events, DownReasons::Events, OffsetsTopic::Events, DamagedMessages::Events,
+        StaleAssignments::Events, RefusedProducers::Events,
+        EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged,
+                model::ConsumersAwaited, model::ProducerBatchFailed, model::FollowerReadServed,
+                model::ProducersExpired, model::ConsumerRebalanceBegan, model::FetcherStopped>>;
 
     /// Requires: all outlive this.
     Contract(const TrialSetup& setup, const sim::Trace& trace, const WhiteBox& white_box);
@@ -62,6 +63,7 @@ public:
     /// Return the parts that have to get events by themselves, since they need each message.
     StaleEndOffsets& stale_end_offsets() { return stale_ends_; }
     MetadataAnswers& metadata_answers() { return metadata_answers_; }
+    LateHeartbeats& late_heartbeats() { return late_heartbeats_; }
 
     /// Returns true if an event came after the begin of the final check, which need not see its
     /// effects. Only pipelines that are stuck still write then.
@@ -95,18 +97,23 @@ public:
     /// Returns the same for the states of groups and transactions: of one transactional id, or by
     /// default of any.
     std::optional<std::string> excuse_for_coordinators(std::string_view id = {}) const;
+    /// Returns why clients may have changed between two logs of one name before an event.
+    std::optional<std::string> excuse_for_second_topic(std::string_view partition,
+                                                       sim::EventId event) const;
     /// Returns why a transaction that writes to the topic may never end: an allowed loss there or
     /// at the coordinators, or too few running replicas to write a decision or a marker.
     std::optional<std::string> excuse_for_open_transaction(std::string_view topic) const;
+    /// Returns why a coordinator may abort a transaction so much later than at its timeout.
+    std::optional<std::string> excuse_for_late_timeout(sim::Duration late_by) const;
     /// Returns why a transactional producer never got an id, if Kafka has to refuse it.
     std::optional<std::string> excuse_for_refused_producer(const std::string& producer) const;
     /// Returns why a group may neither become stable nor catch up.
     std::optional<std::string> excuse_for_stuck_group(std::string_view group) const;
-    /// Returns why a worker may have restored its state from only a part of the results, before it
-    /// sent a result.
+    /// Returns why a worker may have restored its state from only a part of the results, before
+    /// the event `transformed`.
     std::optional<std::string> excuse_for_stale_state(const std::string& worker,
                                                       const PipelineSetup& pipeline,
-                                                      sim::EventId sent) const;
+                                                      sim::EventId transformed) const;
     /// Returns why a valid position of a consumer may have been reset at an event.
     std::optional<std::string> excuse_for_stale_reset(const std::string& consumer,
                                                       std::string_view partition,
@@ -153,12 +160,14 @@ private:
     std::optional<std::string> excuse_for_missing_topic(std::string_view topic) const;
     std::optional<std::string> excuse_by_forgotten_partition(std::string_view id) const;
     std::optional<std::string> excuse_by_expired_sequences(const std::string& producer) const;
-    std::optional<std::string> excuse_by_clock_jump(std::string_view group) const;
+    std::optional<std::string> excuse_for_stuck_member(const ConsumerSetup& member) const;
+    std::optional<std::string> excuse_by_clock_jump(std::string_view log, std::string_view setting,
+                                                    sim::Duration late_by) const;
     void on_event_after_healing(const Events& event);
     Clause of_control(std::string_view property) const;
     Clause of_transactions(std::string_view invariant, std::string_view property) const;
     Clause unless_void(std::string_view property, Clause clause) const;
-    std::optional<std::string> excuse_by_undone_truncation(const Violation& violation) const;
+    std::optional<std::string> excuse_by_silent_difference(const Violation& violation) const;
     std::optional<std::string> excuse_by_lost_metadata(sim::EventId until) const;
     /// The messages that a property depends on: those between nodes, or those of clients, too.
     enum class Reach : std::uint8_t { kCluster, kClients };
@@ -171,7 +180,7 @@ private:
     const KraftChecker& quorum_;
     const RetentionChecker& retention_;
     const ForgottenPartitions& forgotten_;
-    const LogDamage& damage_;
+    const SilentDifferences& differences_;
     Processes processes_;
     DamagedMessages damaged_messages_{trace_};
     DownReasons down_reasons_{trace_};
@@ -179,12 +188,18 @@ private:
     StaleAssignments assignments_;
     StaleEndOffsets stale_ends_{trace_};
     MetadataAnswers metadata_answers_;
+    LateHeartbeats late_heartbeats_;
     RefusedProducers refused_{trace_};
     std::set<std::string, std::less<>> unclean_topics_;          // By dynamic settings; "" for all.
     std::set<std::string, std::less<>> compacted_topics_;        // The same.
     std::set<std::string, std::less<>> has_split_;               // Producers that split a batch.
     std::set<std::string, std::less<>> has_invalid_timestamps_;  // Producers, after healing.
     std::set<std::string, std::less<>> has_expired_producers_;   // Partitions.
+    /// The partitions of which a follower refused a batch that began below its log end,
+    /// with the leader epoch.
+    std::map<std::string, std::int32_t, std::less<>> failed_followers_;
+    /// The groups with a member that exceeded max.poll.interval.ms during the final check.
+    std::set<std::string, std::less<>> slow_groups_;
     /// By producer, the last partition that refused its sequence numbers during the final check.
     std::map<std::string, std::string> out_of_order_in_;
     /// The ends of the records that followers served after healing, by partition and broker.

@@ -4,13 +4,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "checkers/contract.h"
 #include "checkers/property.h"
 #include "checkers/white_box/forgotten_partitions.h"
 #include "checkers/white_box/kraft_checker.h"
-#include "checkers/white_box/log_damage.h"
+#include "checkers/white_box/silent_differences.h"
 #include "checkers/white_box/violation.h"
 
 namespace assize::checkers {
@@ -35,7 +36,7 @@ Clause Contract::of_violation(const Violation& violation, std::string_view prope
             return not_promised_since(std::move(*why));
         }
     }
-    if (auto why = excuse_by_undone_truncation(violation)) {
+    if (auto why = excuse_by_silent_difference(violation)) {
         return not_promised_since(std::move(*why));
     }
     if (invariant.starts_with('T')) return of_transactions(invariant, property);
@@ -65,13 +66,14 @@ Clause Contract::unless_void(std::string_view property, Clause clause) const {
     return clause;
 }
 
-std::optional<std::string> Contract::excuse_by_undone_truncation(const Violation& violation) const {
-    const auto& undone = damage_.undone_truncations();
-    const auto found = undone.find(violation.about.substr(0, violation.about.find(' ')));
-    if (found == undone.end() || found->second > violation.seen_at) return std::nullopt;
-    return fmt::format(
-        "a disk ignored the sync of a truncation of {}, and lost power: old records may be back",
-        found->first);
+std::optional<std::string> Contract::excuse_by_silent_difference(const Violation& violation) const {
+    constexpr auto kAboutRoles = std::to_array<std::string_view>(
+        {"R1", "R2", "R4", "R14", "R16", "R19", "L8", "K1", "K2", "K10", "K12", "K14"});
+    if (std::ranges::count(kAboutRoles, violation.invariant) > 0) return std::nullopt;
+    const SilentDifference* difference = differences_.first_in(violation.partition);
+    if (!difference || difference->since > violation.seen_at) return std::nullopt;
+    return fmt::format("a replica of {} may differ from the others: {}", violation.partition,
+                       to_string(difference->cause));
 }
 
 /// A voter that lost its disk has neither its vote nor the records that it had confirmed. Kafka
@@ -93,6 +95,16 @@ std::optional<std::string> Contract::excuse_by_lost_metadata(sim::EventId until)
         "epoch {}",
         voter, voter == setup_.node_name(lost->leader) ? "itself" : setup_.node_name(lost->leader),
         lost->epoch);
+}
+
+std::optional<std::string> Contract::excuse_for_second_topic(std::string_view partition,
+                                                             sim::EventId event) const {
+    const bool is_lost = std::ranges::any_of(losses_.losses(), [&](const Loss& loss) {
+        return loss.partition == partition && loss.excuse == Loss::Excuse::kMetadataLost &&
+               loss.elected_at < event;
+    });
+    if (!is_lost) return std::nullopt;
+    return fmt::format("the controllers had lost committed metadata of {}", partition);
 }
 
 /// Kafka checks the record batches in a message and believes the rest: high watermarks, offsets,
@@ -135,14 +147,14 @@ std::optional<std::string> Contract::excuse_by_forgotten_partition(std::string_v
 
 std::optional<std::string> Contract::excuse_for_stale_state(const std::string& worker,
                                                             const PipelineSetup& pipeline,
-                                                            sim::EventId sent) const {
+                                                            sim::EventId transformed) const {
     for (const std::string& partition : setup_.partitions_of(pipeline.output)) {
         const Deletion* deletion = deletion_of(partition, 0);
-        if (!deletion || !deletion->is_due || deletion->event > sent) continue;
+        if (!deletion || !deletion->is_due || deletion->event > transformed) continue;
         return fmt::format("{} restores its state from {}, of which {} deleted records", worker,
                            partition, to_string(deletion->limit));
     }
-    if (!stale_ends_.has_reached(processes_.find(worker).host, pipeline.output, sent)) {
+    if (!stale_ends_.has_reached(processes_.find(worker).host, pipeline.output, transformed)) {
         return std::nullopt;
     }
     return fmt::format(

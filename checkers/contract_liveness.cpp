@@ -48,6 +48,13 @@ std::optional<std::string> Contract::excuse_for_open_transaction(std::string_vie
     return excuse_by_forgotten_partition({});
 }
 
+std::optional<std::string> Contract::excuse_for_late_timeout(sim::Duration late_by) const {
+    for (const std::string& log : setup_.partitions_of("__transaction_state")) {
+        if (auto why = excuse_by_clock_jump(log, "transaction.timeout.ms", late_by)) return why;
+    }
+    return std::nullopt;
+}
+
 std::optional<std::string> Contract::excuse_for_refused_producer(
     const std::string& producer) const {
     const ProducerSetup* setup = setup_.producer(producer);
@@ -65,14 +72,23 @@ std::optional<std::string> Contract::excuse_for_refused_producer(
 /// A worker of a pipeline reads the results before it continues, and waits for the end of the
 /// transactions that have these or its offsets.
 std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view group) const {
-    if (auto why = excuse_by_clock_jump(group)) return why;
+    if (assignments_.of(group).is_assigning) {
+        constexpr std::string_view kInterval = "group.consumer.assignment.interval.ms";
+        if (auto why = excuse_by_clock_jump(offsets_partition_of(group), kInterval,
+                                            consumers_awaited_for_))
+            return why;
+    }
     if (assignments_.of(group).has_skipped_assignment) {
         return "a static member returned without a rebalance: as the leader of its group it does "
                "not assign partitions that were added while it was away (KIP-814)";
     }
     for (const ConsumerSetup& each : setup_.consumers) {
         if (!each.membership || each.membership->group != group) continue;
-        if (auto why = excuse_for_lost_consumer(each.name)) return why;
+        if (auto why = excuse_for_stuck_member(each)) return why;
+    }
+    if (slow_groups_.contains(group)) {
+        return "a member needs longer than max.poll.interval.ms for the records of one poll(): it "
+               "leaves the group before it can commit them";
     }
     const PipelineSetup* pipeline = setup_.pipeline(group);
     if (!pipeline) return excuse_for_refused_writes("__consumer_offsets");
@@ -84,7 +100,23 @@ std::optional<std::string> Contract::excuse_for_stuck_group(std::string_view gro
         if (auto why = excuse_by_timestamps(worker)) return why;
         if (auto why = excuse_by_expired_sequences(worker)) return why;
     }
+    if (auto why = excuse_for_late_timeout(consumers_awaited_for_)) return why;
     return excuse_for_open_transaction(pipeline->output);
+}
+
+std::optional<std::string> Contract::excuse_for_stuck_member(const ConsumerSetup& member) const {
+    if (auto why = excuse_for_lost_consumer(member.name)) return why;
+    if (late_heartbeats_.has(processes_.find(member.name).host)) {
+        return fmt::format(
+            "a heartbeat of {} arrived after its next one: the assignment in that response is not "
+            "sent again",
+            member.name);
+    }
+    if (member.membership->is_session_timeout_valid) return std::nullopt;
+    return fmt::format(
+        "{} cannot join: its session.timeout.ms is not between group.min.session.timeout.ms and "
+        "group.max.session.timeout.ms",
+        member.name);
 }
 
 /// Source: Kafka, FileQuorumStateStore.readStateFromFile.
@@ -165,18 +197,19 @@ std::optional<std::string> Contract::excuse_for_stuck_reader(std::string_view co
     return std::nullopt;
 }
 
-/// A coordinator stores the time of an assignment by its wall clock, and computes the next one only
-/// after that time. Source: KAFKA-20266.
-std::optional<std::string> Contract::excuse_by_clock_jump(std::string_view group) const {
-    const LossOracle::InForce* state = losses_.in_force(offsets_partition_of(group));
-    if (!assignments_.of(group).is_assigning || !state) return std::nullopt;
+/// A coordinator stores the times of assignments and of transactions by its wall clock, and acts
+/// only after that time. Source: KAFKA-20266.
+std::optional<std::string> Contract::excuse_by_clock_jump(std::string_view log,
+                                                          std::string_view setting,
+                                                          sim::Duration late_by) const {
+    const LossOracle::InForce* state = losses_.in_force(log);
+    if (!state) return std::nullopt;
     for (const std::int32_t broker : state->replicas) {
         const std::string name = setup_.node_name(broker);
-        if (processes_.find(name).clock_jumps <= consumers_awaited_for_) continue;
+        if (processes_.find(name).clock_jumps <= late_by) continue;
         return fmt::format(
-            "the clock of {} jumped, and group.consumer.assignment.interval.ms is measured by the "
-            "clock of the coordinator",
-            name);
+            "the clock of {} jumped, and {} is measured by the clock of the coordinator", name,
+            setting);
     }
     return std::nullopt;
 }
@@ -202,7 +235,10 @@ std::optional<std::string> Contract::excuse_for_refused_writes(std::string_view 
         const LossOracle::InForce* state = losses_.in_force(partition);
         if (!state) continue;
         const auto running = std::ranges::count_if(state->replicas, [&](std::int32_t broker) {
-            return processes_.is_running(setup_.node_name(broker));
+            const std::string name = setup_.node_name(broker);
+            const bool is_offline =
+                down_reasons_.runs_after_failure(name) && !state->isr.contains(broker);
+            return processes_.is_running(name) && !is_offline;
         });
         // Followers that cannot copy a record may leave and join the ISR for ever.
         if (auto why = excuse_for_lagging_replicas(partition); why && state->min_isr > 1)
@@ -230,9 +266,22 @@ std::optional<std::string> Contract::excuse_for_endless_reassignment(
 /// again for ever: Kafka neither repairs the record nor gives up the leadership.
 /// Source: Kafka, AbstractFetcherThread.processFetchRequest.
 std::optional<std::string> Contract::excuse_for_lagging_replicas(std::string_view partition) const {
-    const auto damage = damage_at_leader(partition);
-    if (!damage) return std::nullopt;
-    return *damage + ": Kafka lets no follower copy it";
+    if (auto damage = damage_at_leader(partition)) {
+        return *damage + ": Kafka lets no follower copy it";
+    }
+    const auto& deletions = retention_.of(partition);
+    const bool by_request =
+        std::ranges::count(deletions, Deletion::Limit::kRequest, &Deletion::limit) > 0;
+    const auto failed = failed_followers_.find(partition);
+    const LossOracle::InForce* state = losses_.in_force(partition);
+    if (!by_request || failed == failed_followers_.end() || !state ||
+        failed->second != state->leader_epoch) {
+        return std::nullopt;
+    }
+    return fmt::format(
+        "DeleteRecords moved the log start of {} into a batch, and a follower whose log ends there "
+        "refuses that batch until the next election",
+        partition);
 }
 
 std::optional<std::string> Contract::damage_at_leader(std::string_view partition) const {

@@ -42,6 +42,11 @@ void DownReasons::on_event(const Events& event) {
     }
 }
 
+bool DownReasons::runs_after_failure(std::string_view process) const {
+    const auto found = lives_.find(process);
+    return found != lives_.end() && found->second.alive && !found->second.failure.empty();
+}
+
 std::string DownReasons::of(std::string_view process) const {
     const auto found = lives_.find(process);
     if (found == lives_.end() || found->second.alive) return "";

@@ -22,6 +22,8 @@ public:
 
     /// Returns why the latest life of a process ended. Empty if it runs, or never ran.
     std::string of(std::string_view process) const;
+    /// Returns true if a process runs on after a failure, such as that of a log directory.
+    bool runs_after_failure(std::string_view process) const;
 
 private:
     struct Life {

@@ -65,12 +65,13 @@ void Judge::add_checkers() {
     router_.add(contract_);
     router_.add(contract_.stale_end_offsets());
     router_.add(contract_.metadata_answers());
+    router_.add(contract_.late_heartbeats());
     router_.add(precursors_);
     router_.add(ledger_);
     router_.add(accountant_);
     add(std::make_unique<AckedSurvives>(trace_, ledger_));
     add(std::make_unique<ProducerSequence>(trace_, white_box_));
-    add(std::make_unique<ClusterRecovers>(trace_));
+    add(std::make_unique<ClusterRecovers>(trace_, contract_));
     add(std::make_unique<SendsEnd>(trace_, setup_, clock_));
     add(std::make_unique<TransactionsClose>(white_box_.transactions(), ledger_, clock_));
     add(std::make_unique<ConsumersCatchUp>(trace_, ledger_, groups_));

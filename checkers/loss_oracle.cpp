@@ -198,7 +198,10 @@ void LossOracle::on_in_force(PartitionShadow& partition, InForce state) {
     ghost.in_force = std::move(state);
     Brokers now = all_eligible_in(ghost);
     now.insert(ghost.in_force->last_known_elr.begin(), ghost.in_force->last_known_elr.end());
-    std::erase_if(ghost.tainted, [&](const auto& entry) { return !now.contains(entry.first); });
+    // A damaged record stays on the disk while its replica leaves the ISR and returns.
+    std::erase_if(ghost.tainted, [&](const auto& entry) {
+        return !now.contains(entry.first) && !damage_.damaged_at(partition, entry.first);
+    });
     note_whether_all_lost(partition, ghost);
 }
 
@@ -257,7 +260,13 @@ bool LossOracle::is_loss_legal(const PartitionShadow& partition) {
 
 std::optional<std::int64_t> LossOracle::may_be_gone_from(std::string_view partition) const {
     const Ghost* ghost = latest_ghost(partition);
-    if (!ghost || !ghost->all_lost || ghost->all_lost->empty()) return std::nullopt;
+    if (!ghost || !ghost->all_lost) return std::nullopt;
+    if (ghost->all_lost->empty()) {
+        // E is empty after a change of min.insync.replicas has cleared the ELR.
+        const auto& leader = ghost->latest_leader;
+        const bool was_struck = leader && damage_.struck_at(*ghost->partition, *leader) > 0;
+        return was_struck ? std::optional<std::int64_t>(0) : std::nullopt;
+    }
     std::int64_t from = ghost->committed_end;
     for (const auto& [broker, taint] : *ghost->all_lost) from = std::min(from, taint.from);
     return from;
@@ -278,7 +287,9 @@ std::int64_t LossOracle::parting_of(const PartitionShadow& partition,
     if (!now) return 0;
     if (!old || !old->exists || old == now) return now->end;
     const std::int64_t begin = std::max(old->log_start, now->log_start);
-    return old->runs.first_missing_in(now->runs, begin, old->end).value_or(old->end);
+    const auto parting = old->runs.first_missing_in(now->runs, begin, old->end).value_or(old->end);
+    // Without a common record the logs may also differ among the deleted ones.
+    return parting > begin ? parting : 0;
 }
 
 namespace {
@@ -293,17 +304,36 @@ std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
 
 }  // namespace
 
+/// The shadow of the leader does not show which records differ, so none is known to be missing.
+void LossOracle::add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,
+                                        std::int32_t leader_epoch, sim::EventId at) {
+    const SilentDifference* difference = differences_.find(partition, leader);
+    if (!difference) return;
+    losses_.push_back({.partition = partition.label,
+                       .begin = difference->from,
+                       .end = difference->from,
+                       .leader = leader,
+                       .leader_epoch = leader_epoch,
+                       .elected_at = at,
+                       .excuse = Loss::Excuse::kSilentDifference,
+                       .because = {difference->since},
+                       .difference = *difference});
+}
+
 /// O3.
 std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, std::int32_t leader,
                                               std::int32_t leader_epoch, sim::EventId at) {
     Ghost& ghost = ghost_of(partition);
+    add_loss_by_difference(partition, leader, leader_epoch, at);
     auto missing = first_committed_missing(partition, leader);
     const ReplicaShadow* log = partition.find(leader);
     const std::int64_t log_end = log ? log->end : 0;
     if (log) ghost.committed.cut_begin(end_of_empty_beginning(*log));
     if (!ghost.in_force && !eligible_in(ghost).contains(leader)) ghost.unclean = at;
     note_whether_all_lost(partition, ghost);
-    const std::optional<sim::EventId> unclean = std::exchange(ghost.unclean, std::nullopt);
+    const std::optional<sim::EventId> unclean = ghost.unclean;
+    // A broker may begin to lead after a later election has replaced it.
+    if (leader_epoch >= ghost.last_unclean_epoch) ghost.unclean.reset();
     const std::optional<Taints> all_lost = std::exchange(ghost.all_lost, std::nullopt);
     const auto old_leader = std::exchange(ghost.latest_leader, leader);
     ghost.is_led_from_outside = false;

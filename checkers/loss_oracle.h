@@ -14,6 +14,7 @@
 #include "checkers/white_box/lives.h"
 #include "checkers/white_box/log_damage.h"
 #include "checkers/white_box/shadow.h"
+#include "checkers/white_box/silent_differences.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -24,10 +25,11 @@ namespace assize::checkers {
 /// earlier epoch that has not heard of it may still acknowledge records, which are lost then.
 struct Loss {
     enum class Excuse : std::uint8_t {
-        kNone,             // The records had to be there.
-        kUncleanElection,  // The new leader was neither in the ISR nor in the ELR.
-        kAllLost,          // Faults took records from the logs of all members of ISR and ELR.
-        kMetadataLost,     // The quorum had lost committed metadata, so the ISR may be wrong.
+        kNone,              // The records had to be there.
+        kUncleanElection,   // The new leader was neither in the ISR nor in the ELR.
+        kAllLost,           // Faults took records from the logs of all members of ISR and ELR.
+        kMetadataLost,      // The quorum had lost committed metadata, so the ISR may be wrong.
+        kSilentDifference,  // The log of the new leader may differ, and it does not know that.
     };
     std::string partition;  // "orders-0"
     std::int64_t begin;     // The first missing offset ...
@@ -37,11 +39,13 @@ struct Loss {
     sim::EventId elected_at;  // When the new leader began to lead.
     Excuse excuse;
     std::vector<sim::EventId> because = {};  // The election, or the faults.
+    std::optional<SilentDifference> difference = std::nullopt;
 
     bool is_legal() const { return excuse != Excuse::kNone; }
     /// Returns true if the loss takes a record that a leader of that epoch acknowledged.
     bool takes(std::string_view from, std::int64_t offset, std::int32_t epoch) const {
-        return partition == from && offset >= begin && epoch < leader_epoch;
+        return partition == from && offset >= begin && epoch < leader_epoch &&
+               (!difference || offset < difference->end);
     }
 };
 
@@ -56,7 +60,8 @@ struct Loss {
 /// nothing.
 /// O1: each member of E that is not tainted has all committed records.
 /// O2: a loss is allowed after an unclean election that was permitted; or, from the offset on where
-///     the new leader is tainted, after all of E were tainted.
+///     the new leader is tainted, after all of E were tainted; or from the SilentDifference of the
+///     new leader on.
 /// O3: what the next leader lacks is gone, and no longer committed.
 /// Source: docs/kafka/rules.md#loss-of-records.
 class LossOracle {
@@ -67,8 +72,9 @@ public:
     using Brokers = std::set<std::int32_t>;
 
     /// Requires: all outlive this.
-    LossOracle(Shadows& shadows, const Lives& lives, const LogDamage& damage)
-        : shadows_(shadows), lives_(lives), damage_(damage) {}
+    LossOracle(Shadows& shadows, const Lives& lives, const LogDamage& damage,
+               const SilentDifferences& differences)
+        : shadows_(shadows), lives_(lives), damage_(damage), differences_(differences) {}
 
     /// The state of a partition in the committed metadata.
     struct InForce {
@@ -180,6 +186,8 @@ private:
     };
     Ghost& ghost_of(const PartitionShadow& partition);
     void add_loss_by_metadata(const PartitionShadow& partition, const InForce& state);
+    void add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,
+                                std::int32_t leader_epoch, sim::EventId at);
     const Ghost* latest_ghost(std::string_view partition) const;
     static Brokers eligible_in(const Ghost& ghost);
     /// Returns also those that should be in the ELR.
@@ -196,6 +204,7 @@ private:
     Shadows& shadows_;
     const Lives& lives_;
     const LogDamage& damage_;
+    const SilentDifferences& differences_;
     UncleanRule may_elect_uncleanly_;
     bool has_elr_ = false;
     sim::EventId min_isr_changed_at_{0};

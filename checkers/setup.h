@@ -13,6 +13,9 @@ namespace assize::checkers {
 // The configuration of a run, as far as it determines which guarantees hold. All values are
 // effective ones, with defaults applied.
 
+/// The process of the final check.
+inline constexpr std::string_view kFinalReader = "reader-1";
+
 struct TopicSetup {
     std::string name;
     std::int32_t partitions = 1;
@@ -67,6 +70,7 @@ struct MembershipSetup {
     sim::Duration session_timeout = sim::Duration::seconds(45);
     sim::Duration max_poll_interval = sim::Duration::seconds(300);
     sim::Duration metadata_max_age = sim::Duration::seconds(300);  // metadata.max.age.ms
+    bool is_session_timeout_valid = true;  // Within the limits of the brokers.
 
     bool operator==(const MembershipSetup&) const = default;
 };
@@ -139,7 +143,7 @@ struct TrialSetup {
     bool elr = true;                       // eligible.leader.replicas.version >= 1 (KIP-966)
     std::int32_t transaction_version = 2;  // transaction.version
     bool verifies_transactions = true;     // transaction.partition.verification.enable
-    std::string reader = "reader-1";       // The consumer of the final check.
+    std::string reader = std::string(kFinalReader);    // The consumer of the final check.
     sim::Duration date_shift = sim::Duration::zero();  // From 1 January 2026 to the start.
     bool has_real_clients = false;                     // They emit no facts about their groups.
 

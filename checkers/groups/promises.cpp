@@ -110,6 +110,40 @@ std::optional<std::string> excuse_for_higher_offset(const Incident& incident,
     return std::nullopt;
 }
 
+/// Returns why a valid position of a consumer may have been reset at an event.
+std::optional<std::string> excuse_for_setback(const ledger::Reading* reading, sim::EventId reset,
+                                              const std::string& partition,
+                                              const Contract& contract,
+                                              const ledger::Ledger& ledger) {
+    for (const Loss& loss : contract.losses().losses()) {
+        if (loss.partition == partition && loss.is_legal() && loss.elected_at < reset) {
+            return contract.excuse_for_loss(partition, loss.begin);
+        }
+    }
+    if (!reading) return std::nullopt;
+    return contract.excuse_for_stale_reset(ledger.readings().reader_name(reading->reader),
+                                           partition, reset);
+}
+
+/// Returns why a member may have committed a lower offset: its position was reset before.
+std::optional<std::string> excuse_for_lower_commit(const Incident& incident,
+                                                   const Contract& contract,
+                                                   const ledger::Ledger& ledger) {
+    if (!incident.request) return std::nullopt;
+    const std::string& partition = ledger.partition_name(incident.partition);
+    for (const ledger::Reading& reading : ledger.readings().all()) {
+        if (reading.group != incident.group || reading.partition != incident.partition) continue;
+        for (const ledger::Reading::Turn& turn : reading.turns) {
+            const bool is_meanwhile =
+                incident.request->began < turn.event && turn.event < incident.began;
+            if (turn.reason != model::PositionReason::kReset || !is_meanwhile) continue;
+            auto why = excuse_for_setback(&reading, turn.event, partition, contract, ledger);
+            if (why) return why;
+        }
+    }
+    return std::nullopt;
+}
+
 /// Returns what allowed the next consumer to begin elsewhere than promised; none if nothing did.
 std::optional<std::string> excuse_for(const Incident& incident, const Contract& contract,
                                       const ledger::Ledger& ledger, const std::string& group) {
@@ -121,8 +155,10 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
     }
     const bool outside = incident.written && incident.written->generation < 0;
     switch (incident.kind) {
+        case CauseKind::kPositionSetBack:
         case CauseKind::kZombie: return excuse_for_higher_offset(incident, contract, ledger);
         case CauseKind::kOffsetWentBack:
+            if (auto why = excuse_for_lower_commit(incident, contract, ledger)) return why;
             if (!outside) return excuse_for_higher_offset(incident, contract, ledger);
             [[fallthrough]];
         case CauseKind::kCommittedFromOutside:
@@ -162,14 +198,7 @@ std::optional<std::string> excuse_for_reset(const Incident& incident, const Cont
         return "the records were deleted before the next member came to them";
     }
     if (incident.kind != CauseKind::kPositionSetBack) return std::nullopt;
-    for (const Loss& loss : contract.losses().losses()) {
-        if (loss.partition == partition && loss.is_legal() && loss.elected_at < incident.began) {
-            return contract.excuse_for_loss(partition, loss.begin);
-        }
-    }
-    if (!incident.other) return std::nullopt;
-    return contract.excuse_for_stale_reset(ledger.readings().reader_name(incident.other->reader),
-                                           partition, incident.began);
+    return excuse_for_setback(incident.other, incident.began, partition, contract, ledger);
 }
 
 std::vector<std::string> groups_of(const TrialSetup& setup) {

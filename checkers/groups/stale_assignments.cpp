@@ -5,12 +5,17 @@ namespace assize::checkers {
 void StaleAssignments::on_event(const Events& event) {
     if (const auto* changed = event.as<model::GroupStateChanged>()) {
         Group& group = groups_[std::string(changed->group)];
+        if (changed->coordinator_epoch < group.coordinator_epoch) return;
+        group.coordinator_epoch = changed->coordinator_epoch;
         group.is_classic = changed->protocol == "classic";
         group.is_assigning = changed->to == "Assigning";
         // The next coordinator knows nothing of a rebalance that has only begun.
         if (changed->to != "Stable" && changed->to != "PreparingRebalance") {
+            if (group.has_new_partitions) group.complete_from = changed->generation;
             group.has_new_partitions = group.has_skipped_assignment = false;
         }
+        // That generation may be lost, or not committed.
+        if (changed->generation < group.complete_from) group.has_new_partitions = true;
     } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
         if (removed->reason != model::MemberRemoval::kReplaced) return;
         Group& group = groups_[std::string(removed->group)];

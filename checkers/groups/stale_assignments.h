@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
@@ -17,11 +18,14 @@ public:
                            model::PartitionChanged, model::ConsumerRebalanceEnded>;
 
     struct Group {
+        std::int32_t coordinator_epoch = -1;
         bool is_classic = false;
         /// Its coordinator has yet to compute the next assignment (KIP-848).
         bool is_assigning = false;
         /// Partitions were added since its last rebalance.
         bool has_new_partitions = false;
+        /// The first generation that has the partitions that were added.
+        std::int32_t complete_from = -1;
         /// A static member returned after that, without a rebalance (KIP-814).
         bool has_skipped_assignment = false;
         /// A static member is returning, and waits for the answers to its requests.

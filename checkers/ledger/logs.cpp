@@ -91,6 +91,7 @@ void Logs::on(const model::LogTruncated& fact, const sim::Event& event) {
     Partition* partition = partition_of(event, fact.topic_id);
     if (!partition) return;
     partition->truncations += 1;
+    partition->loads.push_back({fact.broker, event.id});
     cut(partition->replicas[fact.broker], fact.to, event.id);
 }
 

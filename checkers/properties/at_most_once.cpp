@@ -96,6 +96,10 @@ private:
         Clause clause =
             clause_for_place(contract_, property_, ledger_, duplicate.send, duplicate.one);
         if (clause.promise == Promise::kPromised) {
+            clause =
+                clause_for_place(contract_, property_, ledger_, duplicate.send, duplicate.other);
+        }
+        if (clause.promise == Promise::kPromised) {
             auto excuse = excuse_of_producer(duplicate);
             if (excuse) clause = {.promise = Promise::kNone, .reason = std::move(*excuse)};
         }
@@ -268,10 +272,10 @@ private:
         });
     }
 
-    /// Returns true if a leader that got the retry had loaded its log after the first
-    /// copy, while several batches of the producer were unacknowledged. A snapshot of producer
-    /// states has only the last batch, so the log rejects the others as out of order. Then the
-    /// producer raises its epoch and writes all of them again. Source: Kafka,
+    /// Returns true if a leader that got the retry had loaded or truncated its log after the
+    /// first copy, while several batches of the producer were unacknowledged. A snapshot of
+    /// producer states has only the last batch, so the log rejects the others as out of order. Then
+    /// the producer raises its epoch and writes all of them again. Source: Kafka,
     /// ProducerStateManager.writeSnapshot.
     bool was_loaded(const ledger::WrittenBatch& first, const ledger::WrittenBatch& again) const {
         const auto& loads = ledger_.logs().partitions()[first.partition].loads;

@@ -48,6 +48,8 @@ void ClusterRecovers::on_event(const Events& event) {
         healing_->ended = event.at;
         healing_->whole = ended->whole;
         healing_->lacks = ended->lacks;
+        for (const Unled& each : unled(contract_)) healing_->unled.insert(each.partition);
+        if (!ended->whole) healing_->lagging_excuse = lagging_excuse(contract_);
     } else {
         stuck_.on_event(event);
     }
@@ -85,7 +87,7 @@ std::optional<std::string> ClusterRecovers::excuse(const std::vector<Unled>& unl
         if (!first) first = excuse;
     }
     if (first) return first;
-    if (auto excuse = lagging_excuse(contract)) return excuse;
+    if (healing_->lagging_excuse) return healing_->lagging_excuse;
     return stuck_.excuse(contract);
 }
 
@@ -151,7 +153,11 @@ PropertyVerdict ClusterRecovers::finish(const Contract& contract) {
         verdict.observed = "none";
         return verdict;
     }
-    const std::vector<Unled> unled = this->unled(contract);
+    std::vector<Unled> unled = this->unled(contract);
+    // A broker that stays down can be elected later, until its session has expired.
+    std::erase_if(unled, [&](const Unled& each) {
+        return each.state->leader && !healing_->unled.contains(each.partition);
+    });
     if (healing_->whole && unled.empty()) {
         if (faults_ > 0) verdict.status = Status::kHeld;
         return verdict;

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,8 +25,9 @@ public:
     using Events = EventOfAll<StuckNodes::Events,
                               EventOf<model::FaultBegan, model::PhaseBegan, model::HealingEnded>>;
 
-    /// Requires: `trace` outlives this object.
-    explicit ClusterRecovers(const sim::Trace& trace) : stuck_(trace) {}
+    /// Requires: the arguments outlive this object.
+    ClusterRecovers(const sim::Trace& trace, const Contract& contract)
+        : contract_(contract), stuck_(trace) {}
 
     void on_event(const Events& event);
     PropertyVerdict finish(const Contract& contract) override;
@@ -38,6 +40,9 @@ private:
         sim::Instant ended = sim::Instant::origin();
         bool whole = false;
         std::string lacks = {};
+        std::set<std::string> unled = {};  // The partitions without a leader at its end.
+        /// As of its end: a later election can remove the reason.
+        std::optional<std::string> lagging_excuse = {};
     };
     struct Unled {
         std::string partition;
@@ -50,6 +55,7 @@ private:
     static std::optional<std::string> lagging_excuse(const Contract& contract);
     void blame(const std::vector<Unled>& unled, PropertyVerdict& verdict) const;
 
+    const Contract& contract_;
     StuckNodes stuck_;
     std::int64_t faults_ = 0;
     sim::EventId last_fault_{0};

@@ -75,6 +75,9 @@ private:
         } else if (auto excuse = contract_.excuse_for_committed_offset(
                        group, found.before->written_at, found.before->coordinator_epoch)) {
             clause = {.promise = Promise::kNone, .reason = std::move(*excuse)};
+        } else if (auto why = contract_.excuse_for_second_topic(
+                       ledger_.partition_name(found.partition), found.after->written)) {
+            clause = {.promise = Promise::kNone, .reason = std::move(*why)};
         }
         found_.add(clause, found);
     }

@@ -88,6 +88,45 @@ bool has_epoch_of_earlier_producer(const Ledger& ledger, std::uint32_t transacti
                        });
 }
 
+/// Returns true if a send got the offset of one that failed in an earlier transaction of the same
+/// producer epoch, which happens only during a commit. A producer asks for no new epoch then, but
+/// uses the sequence numbers again. Source: Kafka, TransactionManager.maybeTransitionToErrorState
+/// and handleFailedBatch.
+bool has_numbers_of_failed_commit(const Ledger& ledger, SendRef ref) {
+    const auto& sends = ledger.sends().of(ref.producer);
+    const auto& transactions = ledger.transactions().all();
+    const ledger::Send& send = sends[ref.number];
+    const ledger::Transaction& own = transactions[send.transaction];
+    for (std::uint32_t i = 0; i < ref.number; ++i) {
+        const ledger::Send& before = sends[i];
+        if (before.error == ledger::kNoNumber || before.transaction == ledger::kNoNumber) continue;
+        const ledger::Transaction& failed = transactions[before.transaction];
+        const bool is_same_epoch =
+            failed.producer_id == own.producer_id && failed.producer_epoch == own.producer_epoch;
+        if (!is_same_epoch || before.transaction == send.transaction) continue;
+        const auto is_there = [&](const ledger::Place& at) {
+            return at.partition == send.partition && at.offset == send.offset;
+        };
+        if (std::ranges::any_of(ledger.account().places_of({ref.producer, i}), is_there))
+            return true;
+    }
+    return false;
+}
+
+/// Returns why a send of a transaction may have been taken for a duplicate of an earlier one.
+std::optional<std::string> excuse_for_taken_numbers(const Contract& contract, const Ledger& ledger,
+                                                    SendRef ref) {
+    if (contract.setup().transaction_version < 2 && has_numbers_of_failed_commit(ledger, ref)) {
+        return "it got the sequence numbers of a batch that was written, but had failed during an "
+               "earlier commit: with transaction.version below 2 the epoch stays";
+    }
+    const std::uint32_t transaction = ledger.sends().of(ref.producer)[ref.number].transaction;
+    if (!has_epoch_of_earlier_producer(ledger, transaction)) return std::nullopt;
+    const auto loss = contract.excuse_for_topic("__transaction_state");
+    if (!loss) return std::nullopt;
+    return "its producer got the epoch of an earlier one, since " + *loss;
+}
+
 }  // namespace
 
 Clause unless_renumbered(Clause clause, const Contract& contract, const Ledger& ledger,
@@ -96,12 +135,11 @@ Clause unless_renumbered(Clause clause, const Contract& contract, const Ledger& 
     const auto& sends = ledger.sends().of(ref.producer);
     const ledger::Send& send = sends[ref.number];
     if (send.transaction == ledger::kNoNumber) return clause;
-    const auto loss = contract.excuse_for_topic("__transaction_state");
     const auto is_written = [](const ledger::Place& at) { return at.written != ledger::kNoNumber; };
-    if (loss && std::ranges::none_of(ledger.account().places_of(ref), is_written) &&
-        has_epoch_of_earlier_producer(ledger, send.transaction)) {
-        return {.promise = Promise::kNone,
-                .reason = "its producer got the epoch of an earlier one, since " + *loss};
+    if (std::ranges::none_of(ledger.account().places_of(ref), is_written)) {
+        if (auto why = excuse_for_taken_numbers(contract, ledger, ref)) {
+            return {.promise = Promise::kNone, .reason = std::move(*why)};
+        }
     }
     for (std::uint32_t i = ref.number; i-- > 0 && sends[i].transaction == send.transaction;) {
         const ledger::Send& before = sends[i];

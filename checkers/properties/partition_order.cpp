@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 
 #include "checkers/properties/segments.h"
 #include "checkers/properties/story.h"
@@ -51,11 +52,17 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const StepBack& found)
     story.close();
 }
 
+Clause clause_of_order(const std::string& partition, sim::EventId delivered,
+                       const Contract& contract) {
+    auto excuse = contract.excuse_for_second_topic(partition, delivered);
+    if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
+    return contract.of(property::kOrderPartition);
+}
+
 }  // namespace
 
 PropertyVerdict PartitionOrder::finish(const Contract& contract) {
     Cases<StepBack> cases;
-    const Clause clause = contract.of(property::kOrderPartition);
     for (const Reading& reading : ledger_.readings().all()) {
         for_each_delivery(
             reading, [&](const Delivery& delivery, std::int64_t at_least, const Delivery* before) {
@@ -65,7 +72,9 @@ PropertyVerdict PartitionOrder::finish(const Contract& contract) {
                                .before = std::nullopt,
                                .at_least = at_least};
                 if (before) found.before = *before;
-                cases.add(clause, found);
+                cases.add(clause_of_order(ledger_.partition_name(reading.partition), delivery.event,
+                                          contract),
+                          found);
             });
     }
     PropertyVerdict verdict =

@@ -116,6 +116,12 @@ private:
                         "the producer had given it up: what is under way may still be "
                         "written, behind what was sent since"};
         }
+        if (is_late_attempt(found)) {
+            return {.promise = Promise::kNone,
+                    .reason =
+                        "with acks=1 the acknowledged copy was lost, and an attempt that had timed "
+                        "out was written later"};
+        }
         if (had_no_batch_before(earlier)) {
             return {.promise = Promise::kNone,
                     .reason =
@@ -141,6 +147,12 @@ private:
                         "may overtake one that is still under way"};
         }
         return clause;
+    }
+
+    bool is_late_attempt(const Overtaking& found) const {
+        const Send& send = ledger_.sends().at(found.earlier);
+        if (send.acks != 1 || !send.ok() || found.earlier_at.written == kNoNumber) return false;
+        return ledger_.logs().written()[found.earlier_at.written].written > send.ended;
     }
 
     /// Returns true if the producer expired between the last batch that the log took in order, and

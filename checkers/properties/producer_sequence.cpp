@@ -25,15 +25,15 @@ void ProducerSequence::on_event(const Events& event) {
     } else if (event.as<model::DuplicateRecognized>()) {
         duplicates_ += 1;
     } else if (const auto* truncated = event.as<model::LogTruncated>()) {
-        cut(event, truncated->topic_id, truncated->broker, truncated->to);
+        logs_.erase(log_of(event, truncated->topic_id, truncated->broker));
     } else if (const auto* loaded = event.as<model::LogLoaded>()) {
-        cut(event, loaded->topic_id, loaded->broker, loaded->log_end);
+        logs_.erase(log_of(event, loaded->topic_id, loaded->broker));
     } else if (const auto* created = event.as<model::LogCreated>()) {
-        cut(event, created->topic_id, created->broker, 0);
+        logs_.erase(log_of(event, created->topic_id, created->broker));
     } else if (const auto* restarted = event.as<model::LogRestarted>()) {
-        cut(event, restarted->topic_id, restarted->broker, 0);
-    } else if (const auto* cleaned = event.as<model::LogCleaned>()) {
-        compact(*cleaned, event);
+        logs_.erase(log_of(event, restarted->topic_id, restarted->broker));
+    } else if (const auto* rebuilt = event.as<model::ProducerStatesRebuilt>()) {
+        rebuild(*rebuilt, event);
     } else if (const auto* expired = event.as<model::ProducersExpired>()) {
         const auto log = logs_.find(log_of(event, expired->topic_id, expired->broker));
         if (log == logs_.end()) return;
@@ -48,39 +48,29 @@ ProducerSequence::Log ProducerSequence::log_of(const sim::Event& event, std::str
             std::string(topic_id), broker};
 }
 
-void ProducerSequence::cut(const sim::Event& event, std::string_view topic_id, std::int32_t broker,
-                           std::int64_t end) {
-    const auto log = logs_.find(log_of(event, topic_id, broker));
-    if (log == logs_.end()) return;
-    for (auto& [producer, batches] : log->second) {
-        while (!batches.empty() && batches.back().base >= end) batches.pop_back();
-    }
-}
-
-/// Compaction keeps only the last batch of a producer for certain. If the log loses that one later,
-/// it may not know the producer any more.
-void ProducerSequence::compact(const model::LogCleaned& fact, const sim::Event& event) {
-    for (auto& [producer, batches] : logs_[log_of(event, fact.topic_id, fact.broker)]) {
-        auto batch = std::ranges::partition_point(batches, &Batch::may_be_compacted);
-        for (; batches.end() - batch > 1 && batch->base < fact.end; ++batch) {
-            batch->may_be_compacted = true;
-        }
+void ProducerSequence::rebuild(const model::ProducerStatesRebuilt& fact, const sim::Event& event) {
+    Producers& producers = logs_[log_of(event, fact.topic_id, fact.broker)];
+    for (std::size_t i = 0; i < fact.producer_ids.size(); ++i) {
+        producers.insert_or_assign(fact.producer_ids[i], Batch{.base = fact.at,
+                                                               .epoch = fact.producer_epochs.at(i),
+                                                               .first = fact.last_sequences.at(i),
+                                                               .count = 1,
+                                                               .event = event.id});
     }
 }
 
 void ProducerSequence::append(const model::BatchAppended& fact, const sim::Event& event) {
     const Log log = log_of(event, fact.topic_id, fact.broker);
-    std::vector<Batch>& batches = logs_[log][*fact.producer_id];
     const Batch now{.base = fact.base,
                     .epoch = fact.producer_epoch.value_or(0),
                     .first = *fact.base_sequence,
                     .count = fact.end - fact.base,
                     .event = event.id};
     batches_ += 1;
+    const auto [last, is_first] = logs_[log].try_emplace(*fact.producer_id, now);
+    const Batch before = std::exchange(last->second, now);
     // A follower may copy a log that has been compacted in the meantime.
-    if (!batches.empty() && !batches.back().may_be_compacted &&
-        fact.origin != model::AppendedBy::kReplication) {
-        const Batch& before = batches.back();
+    if (!is_first && fact.origin != model::AppendedBy::kReplication) {
         const std::int64_t next = (before.first + before.count) % kSequences;
         if (now.epoch < before.epoch) {
             violate(log, fmt::format("an epoch of at least {}", before.epoch), before, now,
@@ -93,19 +83,15 @@ void ProducerSequence::append(const model::BatchAppended& fact, const sim::Event
                     now, *fact.producer_id);
         }
     }
-    batches.push_back(now);
 }
 
 /// Handles a marker with a later epoch, which ends the sequence numbers of the previous epoch.
 void ProducerSequence::raise_epoch(const model::TxnMarkerAppended& fact, const sim::Event& event) {
-    std::vector<Batch>& batches =
-        logs_[log_of(event, fact.topic_id, fact.broker)][fact.producer_id];
-    if (!batches.empty() && batches.back().epoch >= fact.producer_epoch) return;
-    batches.push_back({.base = fact.base,
-                       .epoch = fact.producer_epoch,
-                       .first = 0,
-                       .count = 0,
-                       .event = event.id});
+    const Batch marker{
+        .base = fact.base, .epoch = fact.producer_epoch, .first = 0, .count = 0, .event = event.id};
+    Producers& producers = logs_[log_of(event, fact.topic_id, fact.broker)];
+    Batch& last = producers.try_emplace(fact.producer_id, marker).first->second;
+    if (last.epoch < marker.epoch) last = marker;
 }
 
 void ProducerSequence::violate(const Log& log, std::string expected, const Batch& before,

@@ -6,7 +6,6 @@
 #include <string>
 #include <string_view>
 #include <tuple>
-#include <vector>
 
 #include "checkers/event_of.h"
 #include "checkers/property.h"
@@ -22,13 +21,15 @@ namespace assize::checkers {
 /// flight as a log can recognize (P9).
 ///
 /// The first batch of a producer in a log may have any number, as may the first one after the log
-/// has removed the state of the producer. Vacuous if no batch has a producer id.
+/// has removed the state of the producer. After a truncation or a restart the numbers continue from
+/// the state that the log has rebuilt, which L6 compares with its batches. Vacuous if no batch has
+/// a producer id.
 class ProducerSequence final : public PropertyChecker {
 public:
     using Events =
         EventOf<model::BatchAppended, model::TxnMarkerAppended, model::DuplicateRecognized,
                 model::LogTruncated, model::LogLoaded, model::LogCreated, model::LogRestarted,
-                model::ProducersExpired, model::LogCleaned>;
+                model::ProducersExpired, model::ProducerStatesRebuilt>;
 
     /// Requires: the arguments outlive this object; `box` handles each event before it does.
     ProducerSequence(const sim::Trace& trace, const WhiteBox& box) : trace_(trace), box_(box) {}
@@ -43,16 +44,13 @@ private:
         std::int64_t first;  // The first sequence number.
         std::int64_t count;
         sim::EventId event;
-        bool may_be_compacted = false;
     };
-    using Producers = std::map<std::int64_t, std::vector<Batch>>;    // By producer id.
+    using Producers = std::map<std::int64_t, Batch>;  // The last one, by producer id.
     using Log = std::tuple<std::string, std::string, std::int32_t>;  // Partition, topic id, broker.
 
     void append(const model::BatchAppended& fact, const sim::Event& event);
-    void compact(const model::LogCleaned& fact, const sim::Event& event);
+    void rebuild(const model::ProducerStatesRebuilt& fact, const sim::Event& event);
     void raise_epoch(const model::TxnMarkerAppended& fact, const sim::Event& event);
-    void cut(const sim::Event& event, std::string_view topic_id, std::int32_t broker,
-             std::int64_t end);
     Log log_of(const sim::Event& event, std::string_view topic_id, std::int32_t broker) const;
     void violate(const Log& log, std::string expected, const Batch& before, const Batch& now,
                  std::int64_t producer);

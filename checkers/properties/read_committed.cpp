@@ -108,7 +108,7 @@ private:
             found.opened_by = open->opened_by;
         }
         aborted_ += fate == TransactionFate::kAborted ? 1 : 0;
-        found_.add(clause(reading), found);
+        found_.add(clause(reading, fate), found);
     }
 
     /// A replica that begins behind the records of an open transaction does not know it, and serves
@@ -122,15 +122,19 @@ private:
                    logs.written()[open.opened_by].producer_id;
     }
 
-    Clause clause(const Reading& reading) const {
+    Clause clause(const Reading& reading, TransactionFate fate) const {
         if (!reads_committed(contract_, ledger_, reading)) {
             return {.promise = Promise::kNone,
                     .reason =
                         "with isolation.level=read_uncommitted a consumer gets the records of all "
                         "transactions"};
         }
-        auto excuse =
-            contract_.excuse_for_topic(topic_of(ledger_.partition_name(reading.partition)));
+        const std::string& partition = ledger_.partition_name(reading.partition);
+        auto excuse = contract_.excuse_for_topic(topic_of(partition));
+        // A leader that cannot read a marker after a restart does not wait for its replication.
+        if (!excuse && fate == TransactionFate::kCommitted) {
+            excuse = contract_.damage_at_leader(partition);
+        }
         if (!excuse) excuse = contract_.excuse_for_coordinators();
         if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
         return contract_.of(property::kReadCommitted);

@@ -92,8 +92,7 @@ void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& eve
 /// A static member that leaves stays in the group, but releases the partitions that it had to
 /// revoke. After max.poll.interval.ms its application may still work on them. Source: KIP-848.
 void SingleOwner::on(const model::MemberAssigned& fact) {
-    constexpr std::int32_t kLeaveStaticEpoch = -2;
-    if (fact.generation != kLeaveStaticEpoch) return;
+    if (fact.generation != kEpochOfAbsentStaticMember) return;
     for (auto& [partition, owners] : groups_[std::string(fact.group)].partitions) {
         for (auto& [consumer, owner] : owners) {
             if (owner.member == fact.member) owner.has_left = true;

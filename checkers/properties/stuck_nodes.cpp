@@ -13,6 +13,11 @@ void StuckNodes::on_event(const Events& event) {
     };
     if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
         life().failed_directory = failed->path;
+        had_failed_directory_.emplace(trace_.name(event.emitter->process));
+    } else if (const auto* node = event.as<model::NodeFailed>()) {
+        life().has_log_twice = node->why.find("another log directory") != std::string::npos;
+    } else if (event.as<model::BrokerFencingLearned>()) {
+        life().is_loading_again = false;
     } else if (event.as<model::KraftFailed>()) {
         life().has_metadata_failed = true;
     } else if (const auto* registered = event.as<model::BrokerRegistered>()) {
@@ -20,7 +25,7 @@ void StuckNodes::on_event(const Events& event) {
     } else if (const auto* accepted = event.as<model::BrokerRegistrationAccepted>()) {
         accepted_.push_back(*accepted);
     } else if (event.name() == "process_started") {
-        life() = {};
+        life() = {.is_loading_again = life().has_log_twice};
     }
 }
 
@@ -39,6 +44,13 @@ std::optional<std::string> StuckNodes::excuse(const Contract& contract) const {
     for (const auto& [process, life] : lives_) {
         if (life.failed_directory || life.has_metadata_failed) {
             if (auto why = contract.excuse_for_failing_node(process)) return why;
+        }
+        if ((life.has_log_twice || life.is_loading_again) &&
+            had_failed_directory_.contains(process)) {
+            return fmt::format(
+                "{} does not start: it created a log again while its first directory had failed, "
+                "and has it twice now",
+                process);
         }
         if (!contract.processes().is_running(process)) continue;
         if (life.failed_directory) {

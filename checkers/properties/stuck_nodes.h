@@ -2,6 +2,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,7 +17,8 @@ namespace assize::checkers {
 class StuckNodes {
 public:
     using Events = EventOf<WorldFacts, model::LogDirectoryFailed, model::KraftFailed,
-                           model::BrokerRegistered, model::BrokerRegistrationAccepted>;
+                           model::NodeFailed, model::BrokerFencingLearned, model::BrokerRegistered,
+                           model::BrokerRegistrationAccepted>;
 
     /// Requires: `trace` outlives this object.
     explicit StuckNodes(const sim::Trace& trace) : trace_(trace) {}
@@ -29,15 +31,18 @@ public:
 private:
     /// The failures and the registration of a node since its last start.
     struct Life {
-        std::optional<std::string> failed_directory;
+        std::optional<std::string> failed_directory = {};
         bool has_metadata_failed = false;
-        std::optional<model::BrokerRegistered> registered;
+        bool has_log_twice = false;     // In two log directories.
+        bool is_loading_again = false;  // Its last life ended so, and it is not unfenced yet.
+        std::optional<model::BrokerRegistered> registered = {};
     };
 
     bool is_replaced(const model::BrokerRegistered& own) const;
 
     const sim::Trace& trace_;
-    std::map<std::string, Life> lives_;  // By process.
+    std::map<std::string, Life> lives_;           // By process.
+    std::set<std::string> had_failed_directory_;  // Processes, in any life.
     std::vector<model::BrokerRegistrationAccepted> accepted_;
 };
 

@@ -66,9 +66,13 @@ void TransactionsClose::forget_truncated() {
     }
 }
 
-bool TransactionsClose::is_overdue(const Known& known) const {
+sim::Duration TransactionsClose::overdue_by(const Known& known) const {
     const sim::Instant begin = std::max(known.since, healed_);
-    return clock_.now() - begin > known.timeout + kTimeToNotice + kTimeForMarkers;
+    return clock_.now() - begin - (known.timeout + kTimeToNotice + kTimeForMarkers);
+}
+
+bool TransactionsClose::is_overdue(const Known& known) const {
+    return overdue_by(known) > sim::Duration::zero();
 }
 
 std::optional<TransactionsClose::Hanging> TransactionsClose::judge(
@@ -118,6 +122,9 @@ PropertyVerdict TransactionsClose::finish(const Contract& contract) {
     if (first && clause.promise == Promise::kPromised) {
         auto excuse = contract.excuse_for_open_transaction(topic_of(first->partition));
         if (first->known) {
+            if (!excuse && first->known->is_under_way() && is_overdue(*first->known)) {
+                excuse = contract.excuse_for_late_timeout(overdue_by(*first->known));
+            }
             for (const std::string& partition : first->known->partitions) {
                 if (!excuse) excuse = contract.excuse_for_refused_writes(topic_of(partition));
             }

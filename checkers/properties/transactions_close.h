@@ -62,6 +62,7 @@ private:
 
     void on(const model::TransactionStateChanged& fact, const sim::Event& event);
     void forget_truncated();
+    sim::Duration overdue_by(const Known& known) const;
     bool is_overdue(const Known& known) const;
     std::optional<Hanging> judge(std::uint32_t partition,
                                  const ledger::Logs::OpenedTransaction& open) const;

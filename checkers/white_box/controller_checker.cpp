@@ -231,7 +231,8 @@ void ControllerChecker::check_reassignment(const Partition& before, const Partit
         are_apart(now.replicas, old.removing) && includes(now.replicas, old.adding);
     if (!completed) return;
     const auto& awaited = old.adding.size() < old.removing.size() ? now.replicas : old.adding;
-    if (includes(now.isr, awaited)) return;
+    // An unclean election in the same change replaces the ISR that has ended the reassignment.
+    if (includes(now.isr, awaited) || (now.unclean && includes(old.isr, awaited))) return;
     violate("R18", name_of(now),
             fmt::format("all of {} in sync when the reassignment ends", list(awaited)),
             fmt::format("ISR {}", list(now.isr)), {before.decided_at, at});

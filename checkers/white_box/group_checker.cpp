@@ -25,9 +25,6 @@ constexpr auto kClassicSteps = std::to_array<Step>({
     {"CompletingRebalance", "Stable"},
 });
 
-/// The epoch of a static member of the new protocol that left and may return (KIP-848).
-constexpr std::int32_t kEpochOfAbsentStaticMember = -2;
-
 std::set<std::string, std::less<>> words_of(std::string_view text) {
     std::istringstream words{std::string(text)};
     std::set<std::string, std::less<>> all;
@@ -118,7 +115,10 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
     const auto removed = group.removed.find(fact.member);
     if (removed != group.removed.end()) {
         // Consumers of the new protocol choose their ids themselves, and keep them.
-        if (group.is_classic()) {
+        // A static member gets its old id back if the record with the new one is not committed.
+        const std::vector<std::string>& ids = group.replaced[std::string(fact.instance)];
+        const bool is_reverted = ids.size() >= 2 && ids[ids.size() - 2] == fact.member;
+        if (group.is_classic() && !is_reverted) {
             violate("G4", group, "a new id for a member that joins again",
                     fmt::format("{}, which was removed", fact.member), removed->second);
         }
@@ -136,7 +136,12 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
 
 void GroupChecker::on(const GroupMemberRemoved& fact, Group& group) {
     const auto member = group.members.find(fact.member);
-    if (member != group.members.end()) group.members.erase(member);
+    if (member != group.members.end()) {
+        if (fact.reason == MemberRemoval::kReplaced) {
+            group.replaced[member->second.instance].push_back(member->first);
+        }
+        group.members.erase(member);
+    }
     group.removed.insert_or_assign(std::string(fact.member), violations_.event());
 }
 

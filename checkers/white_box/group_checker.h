@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "checkers/event_of.h"
 #include "checkers/groups/offsets_topic.h"
@@ -15,6 +16,9 @@
 #include "sim/trace.h"
 
 namespace assize::checkers {
+
+/// The epoch of a static member of the new protocol that left and may return (KIP-848).
+inline constexpr std::int32_t kEpochOfAbsentStaticMember = -2;
 
 /// Checks G1 to G4, G7 and G9: the consumer groups, as their coordinators report them.
 ///
@@ -47,6 +51,8 @@ private:
         sim::EventId changed_at{0};
         std::map<std::string, Member, std::less<>> members = {};
         std::map<std::string, sim::EventId, std::less<>> removed = {};  // Members, and when.
+        /// The ids that static members had before their current ones, by instance id.
+        std::map<std::string, std::vector<std::string>, std::less<>> replaced = {};
 
         bool is_classic() const { return protocol != "consumer"; }
     };

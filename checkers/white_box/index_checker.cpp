@@ -41,7 +41,8 @@ bool IndexChecker::is_judged(const Place& place) const {
 
 void IndexChecker::violate(const Place& place, std::string_view what, const WrongMark& wrong) {
     violations_.add("L4",
-                    {.about = fmt::format("{} at {}", place.partition.label, place.broker),
+                    {.partition = place.partition.label,
+                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
                      .expected = fmt::format("{}: {}", what, wrong.expected),
                      .observed = wrong.observed,
                      .witnesses = {place.replica ? place.replica->appended_at : sim::EventId(0)}});

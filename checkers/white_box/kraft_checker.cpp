@@ -124,7 +124,7 @@ void KraftChecker::on(const KraftStarted& fact) {
         violate("K6", fact.node,
                 fmt::format("log end {} is said to be {}", node.log_end, fact.log_end));
     }
-    node.started = true;
+    node.started = node.are_snapshots_known = true;
     node.role = KraftRole::kUnattached;
     node.epoch = fact.stored_epoch;
     node.leader = std::nullopt;
@@ -405,6 +405,7 @@ void KraftChecker::on(const LogCreated& fact) {
 
 void KraftChecker::on(const LogLoaded& fact) {
     Node& node = nodes_[fact.broker];
+    node.are_snapshots_known = false;
     const std::int64_t truncated_end = std::exchange(node.truncated_end, 0);
     if (fact.log_end > node.log_end && fact.log_end <= truncated_end) {
         node.log.merge(node.truncated);
@@ -473,14 +474,13 @@ void KraftChecker::on(const LogRestarted& fact) {
     node.log_start = fact.at;
     node.log_end = fact.at;
     check_majority_holds_committed(fact.broker);
-    // The snapshots of a node are unknown until it has started.
-    if (node.started) check_snapshot_at_log_start(fact.broker);
+    check_snapshot_at_log_start(fact.broker);
 }
 
 void KraftChecker::on(const LogStartMoved& fact) {
     Node& node = nodes_[fact.broker];
     node.log_start = fact.to;
-    if (node.started) check_snapshot_at_log_start(fact.broker);
+    check_snapshot_at_log_start(fact.broker);
 }
 
 void KraftChecker::cut(Node& node, std::int64_t end) {
@@ -502,12 +502,13 @@ void KraftChecker::on(const KraftSnapshotCreated& fact) {
 
 void KraftChecker::on(const KraftSnapshotDeleted& fact) {
     nodes_[fact.node].snapshots.erase(fact.end);
-    if (nodes_[fact.node].started) check_snapshot_at_log_start(fact.node);
+    check_snapshot_at_log_start(fact.node);
 }
 
 void KraftChecker::check_snapshot_at_log_start(std::int32_t id) {
     const Node& node = nodes_[id];
-    if (node.log_start > 0 && !node.snapshots.contains(node.log_start)) {
+    if (node.are_snapshots_known && node.log_start > 0 &&
+        !node.snapshots.contains(node.log_start)) {
         violate("K9", id, fmt::format("has no snapshot at its log start {}", node.log_start));
     }
 }
@@ -546,7 +547,8 @@ void KraftChecker::violate(std::string_view invariant, std::int32_t node, const 
         metadata_lost_->seen_at = violations_.event();
         return;
     }
-    violations_.add(invariant, {.about = fmt::format("node {}", node),
+    violations_.add(invariant, {.partition = std::string(kMetadataLabel),
+                                .about = fmt::format("node {}", node),
                                 .expected = std::string(statement_of(invariant)),
                                 .observed = what});
 }

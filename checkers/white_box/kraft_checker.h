@@ -69,6 +69,8 @@ private:
     struct Node {
         bool is_voter = true;
         bool started = false;  // In any incarnation.
+        /// False from loading its log until it has started: it may have stored a snapshot last.
+        bool are_snapshots_known = false;
         model::KraftRole role = model::KraftRole::kUnattached;
         std::int32_t epoch = 0;
         std::optional<std::int32_t> leader;

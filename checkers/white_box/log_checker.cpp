@@ -25,7 +25,8 @@ void LogChecker::violate(std::string_view invariant, const Place& place, std::st
                          std::string observed, std::vector<sim::EventId> witnesses) {
     if (witnesses.empty()) witnesses.push_back(place.replica.appended_at);
     violations_.add(invariant,
-                    {.about = fmt::format("{} at {}", place.partition.label, place.broker),
+                    {.partition = place.partition.label,
+                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
                      .expected = std::move(expected),
                      .observed = std::move(observed),
                      .witnesses = std::move(witnesses)});

@@ -33,7 +33,7 @@ std::optional<std::int64_t> segment_of(std::string_view path) {
 /// deleted them.
 bool is_expendable(std::string_view path) {
     for (const std::string_view suffix :
-         {".index", ".timeindex", ".txnindex", ".snapshot", ".deleted", "partition.metadata.tmp"}) {
+         {".index", ".timeindex", ".txnindex", ".snapshot", ".deleted"}) {
         if (path.ends_with(suffix)) return true;
     }
     return false;
@@ -73,6 +73,9 @@ void LogDamage::on_event(const Events& event) {
     }
     if (has_lied_ && name == "file_synced") return on_sync(event, path_of(event));
     if (has_lied_ && name == "directory_synced") return on_sync(event, {});
+    if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
+        had_failed_directory_.insert(failed->broker);
+    }
     on_log(event);
 }
 
@@ -80,6 +83,7 @@ void LogDamage::on_event(const Events& event) {
 void LogDamage::forget_what_was_read() {
     Log& log = logs_[just_read_->first];
     log.lost_from.reset();
+    log.undone_from.reset();
     if (log.damaged_from && *log.damaged_from >= just_read_->second) log.damaged_from.reset();
     just_read_.reset();
 }
@@ -96,8 +100,18 @@ void LogDamage::on_log(const sim::Event& event) {
     };
     with_partition<model::LogCreated, model::LogLoaded, model::LogTruncated, model::LogRestarted>(
         shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
-            if constexpr (std::is_same_v<F, model::LogCreated>) read(fact, partition, 0);
-            if constexpr (std::is_same_v<F, model::LogLoaded>) read(fact, partition, fact.log_end);
+            if constexpr (std::is_same_v<F, model::LogCreated>) {
+                Log& log = logs_[{partition.number, fact.broker}];
+                if (is_in_failed_directory(log, fact.broker, fact.path)) log.lost_from = 0;
+                const std::pair place(lives_.host_of(fact.broker).value_or(-1),
+                                      std::string(fact.path));
+                if (without_topic_id_.erase(place) > 0) log.lost_pages_from = 0;
+                read(fact, partition, 0);
+            }
+            if constexpr (std::is_same_v<F, model::LogLoaded>) {
+                note_silent_difference(fact, partition);
+                read(fact, partition, fact.log_end);
+            }
             if constexpr (std::is_same_v<F, model::LogTruncated>) cut(fact, partition, fact.to);
             if constexpr (std::is_same_v<F, model::LogRestarted>) cut(fact, partition, 0);
         });
@@ -106,6 +120,33 @@ void LogDamage::on_log(const sim::Event& event) {
             Log& log = logs_[{partition.number, fact.broker}];
             log.has_unsynced_truncation = !log.unsynced.empty();
         });
+}
+
+/// Returns true if a broker with a failed directory has another log than the known one at `path`.
+bool LogDamage::is_in_failed_directory(const Log& log, std::int32_t broker,
+                                       std::string_view path) const {
+    return !log.directory.empty() && log.directory != path &&
+           had_failed_directory_.contains(broker);
+}
+
+/// Recovery trusts the segments below the recovery point, so it does not end the log at lost ones.
+void LogDamage::note_silent_difference(const model::LogLoaded& fact,
+                                       const PartitionShadow& partition) {
+    const auto add = [&](SilentDifference::Cause cause, std::int64_t from) {
+        differences_.add(partition, fact.broker, cause, from, sim::EventId(now_));
+    };
+    const Log& log = logs_[{partition.number, fact.broker}];
+    if (log.undone_from && *log.undone_from < fact.log_end) {
+        add(SilentDifference::Cause::kFalseSync, *log.undone_from);
+    }
+    const ReplicaShadow* shadow = partition.find(fact.broker);
+    const bool was_emptied = shadow && fact.log_end < std::min(shadow->end, partition.cleaned_end);
+    if (was_emptied && shadow->end_of_records_below(shadow->end) <= fact.log_end) {
+        add(SilentDifference::Cause::kEmptyEnd, fact.log_end);
+    }
+    if (is_in_failed_directory(log, fact.broker, fact.path)) {
+        add(SilentDifference::Cause::kSecondLog, 0);
+    }
 }
 
 // --- Faults --------------------------------------------------------------------------------
@@ -127,15 +168,20 @@ void LogDamage::on_disaster(const sim::Event& event) {
 }
 
 void LogDamage::lose_power(const Place& place) {
-    if (std::exchange(place.log.has_unsynced_truncation, false) && !place.log.unsynced.empty()) {
-        undone_truncations_.try_emplace(place.partition.label, now_);
-    }
+    const bool undoes_truncation =
+        std::exchange(place.log.has_unsynced_truncation, false) && !place.log.unsynced.empty();
     const std::int64_t durable_end = durable_end_of(place.shadow);
     std::int64_t from = durable_end;
+    bool has_records = place.log.lost_pages_from.has_value();
     for (const auto& [path, offset] : std::exchange(place.log.unsynced, {})) {
         from = std::min(from, offset);
+        has_records = has_records || path.find("checkpoint") == std::string::npos;
     }
     from = std::min(from, std::exchange(place.log.lost_pages_from, {}).value_or(from));
+    // A node applies all of its metadata log, so it notices a gap there.
+    const bool leaves_gap =
+        has_records && from < durable_end && place.partition.label != kMetadataLabel;
+    if (undoes_truncation || leaves_gap) lower(place.log.undone_from, from);
     if (from >= std::max(place.shadow.end, durable_end)) return;
     lower(place.log.lost_from, from);
     hit(place, from, from < durable_end);
@@ -154,14 +200,22 @@ void LogDamage::on_fault(const sim::Event& event) {
     if (!lies && effect != "loses_pages") return;
     const std::string path = text_in(event, "path").value_or("");
     if (is_expendable(path)) return;
-    for_logs_with(number_in(event, "host").value_or(-1), path, [&](const Place& place) {
+    const std::int64_t host = number_in(event, "host").value_or(-1);
+    if (path.ends_with("partition.metadata.tmp")) without_topic_id_.emplace(host, parent_of(path));
+    for_logs_with(host, path, [&](const Place& place) {
         const auto segment = segment_of(path);
         const ReplicaShadow& shadow = place.shadow;
         const bool is_own_directory = path == place.log.directory && !shadow.segments.empty();
         const std::int64_t from = segment            ? std::max(*segment, shadow.recovery_point)
                                   : is_own_directory ? shadow.segments.back()
                                                      : shadow.log_start;
-        if (!lies) return lower(place.log.lost_pages_from, from);
+        if (!lies) {
+            // The pages of earlier syncs without effect are lost, too.
+            const auto earlier = place.log.unsynced.find(path);
+            if (earlier != place.log.unsynced.end())
+                lower(place.log.lost_pages_from, earlier->second);
+            return lower(place.log.lost_pages_from, from);
+        }
         has_lied_ = true;
         const auto known = place.log.unsynced.try_emplace(path, from).first;
         known->second = std::min(known->second, from);

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "checkers/white_box/index_checker.h"
 #include "checkers/white_box/lives.h"
 #include "checkers/white_box/shadow.h"
+#include "checkers/white_box/silent_differences.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
@@ -24,16 +26,22 @@ namespace assize::checkers {
 /// - A wipe removes all records.
 /// - Bit rot and misdirected writes damage the log from their offset on.
 ///
+/// A log that is read with records beyond an undone sync has a SilentDifference.
 /// Crashes of a process, and slow, stuck or failing operations, remove no records.
 class LogDamage {
 public:
-    using Events = EventOf<WorldFacts, model::LogCreated, model::LogLoaded, model::LogTruncated,
-                           model::LogRestarted, model::LogTruncationFlushed>;
+    using Events =
+        EventOf<WorldFacts, model::LogCreated, model::LogLoaded, model::LogTruncated,
+                model::LogRestarted, model::LogTruncationFlushed, model::LogDirectoryFailed>;
 
     /// Requires: the arguments outlive this object.
     LogDamage(const sim::Trace& trace, Shadows& shadows, const Lives& lives,
-              const IndexChecker& indexes)
-        : trace_(trace), shadows_(shadows), lives_(lives), indexes_(indexes) {}
+              const IndexChecker& indexes, SilentDifferences& differences)
+        : trace_(trace),
+          shadows_(shadows),
+          lives_(lives),
+          indexes_(indexes),
+          differences_(differences) {}
 
     /// Must be called for each event, before all others see it.
     void begin(sim::EventId event);
@@ -62,12 +70,6 @@ public:
     /// Returns the last event that may have removed records from a log, or 0 if there was none.
     std::uint64_t struck_at(const PartitionShadow& partition, std::int32_t broker) const;
 
-    /// Returns the partitions of which a replica may have old records again, because its disk had
-    /// ignored the sync of a truncation; each with the first such power failure.
-    const std::map<std::string, sim::EventId, std::less<>>& undone_truncations() const {
-        return undone_truncations_;
-    }
-
 private:
     struct Log {
         std::string directory = {};
@@ -77,6 +79,8 @@ private:
         std::optional<std::int64_t> lost_pages_from = std::nullopt;  // The same, permanently.
         std::optional<std::int64_t> damaged_from = std::nullopt;
         std::optional<std::int64_t> lost_from = std::nullopt;  // After a power failure or a wipe.
+        /// The first offset at which a power failure may have undone a sync, until the log is read.
+        std::optional<std::int64_t> undone_from = std::nullopt;
         std::uint64_t struck_at = 0;
         bool has_unsynced_truncation = false;
     };
@@ -94,6 +98,8 @@ private:
     void on_damage(const sim::Event& event, std::string_view path, std::int64_t position);
     void on_sync(const sim::Event& event, std::string_view path);
     void on_log(const sim::Event& event);
+    bool is_in_failed_directory(const Log& log, std::int32_t broker, std::string_view path) const;
+    void note_silent_difference(const model::LogLoaded& fact, const PartitionShadow& partition);
     void hit(const Place& place, std::int64_t from, bool was_durable);
     /// Calls `visit(place)` for the logs of a host that have the file or directory.
     template <class Visit>
@@ -105,11 +111,15 @@ private:
     Shadows& shadows_;
     const Lives& lives_;
     const IndexChecker& indexes_;
+    SilentDifferences& differences_;
     std::map<ReplicaKey, Log> logs_;
     std::vector<Hit> hits_;
-    std::map<std::string, sim::EventId, std::less<>> undone_truncations_;
-    std::uint64_t now_ = 0;  // Event.
-    bool has_lied_ = false;  // True if a log has unsynced files.
+    /// The hosts and directories of logs that are being created, and whose topic id is not synced.
+    /// A log without it is set aside.
+    std::set<std::pair<std::int64_t, std::string>> without_topic_id_;
+    std::set<std::int32_t> had_failed_directory_;  // Brokers.
+    std::uint64_t now_ = 0;                        // Event.
+    bool has_lied_ = false;                        // True if a log has unsynced files.
     /// The log that the latest event has read, if any, and its end offset.
     std::optional<std::pair<ReplicaKey, std::int64_t>> just_read_;
 };

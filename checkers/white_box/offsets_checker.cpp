@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 namespace assize::checkers {
 
@@ -45,14 +46,15 @@ void OffsetsChecker::follow_epoch(std::string_view group, std::int32_t epoch) {
 void OffsetsChecker::reload_pending(const std::string& group, const EpochRuns& log,
                                     std::int64_t end) {
     CoordinatorRecords<Pending>& pending = pending_[group];
-    const auto is_in_log = [&](const Record& marker) {
-        const std::int32_t epoch =
-            log.epoch_at(marker.written_at).value_or(marker.coordinator_epoch);
-        return marker.written_at < end && epoch == marker.coordinator_epoch;
-    };
-    std::vector<Decided>& decided = decided_[group];
-    for (; !decided.empty() && !is_in_log(decided.back().marker); decided.pop_back()) {
-        pending.absent.push_back(decided.back().offset);
+    CoordinatorRecords<Decided>& decided = decided_[group];
+    decided.on_loaded(log, end);
+    std::set<sim::EventId> seen;
+    for (const Decided& each : decided.present) seen.insert(each.offset.event);
+    const auto is_seen = [&](const Pending& each) { return !seen.insert(each.event).second; };
+    std::erase_if(pending.present, is_seen);
+    std::erase_if(pending.absent, is_seen);
+    for (const Decided& each : decided.absent) {
+        if (!is_seen(each.offset)) pending.absent.push_back(each.offset);
     }
     pending.on_loaded(log, end);
 }
@@ -93,7 +95,8 @@ void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
         .is_tombstone = false};
     for (const Pending& each : found->second.present) {
         if (!is_decided(each)) continue;
-        decided_[found->first].push_back({.offset = each, .marker = marker});
+        decided_[found->first].present.push_back(
+            {each, marker.written_at, marker.coordinator_epoch});
         if (!fact.commit) continue;
         log_of(fact.group)
             .records[{std::string(fact.group), each.partition}]
@@ -109,7 +112,8 @@ void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
         const bool is_known = fact.coordinator_epoch >= each.coordinator_epoch;
         if (each.partition != fact.partition || !is_known) continue;
         violations_.add(
-            "G8", {.about = fmt::format("group {}", fact.group),
+            "G8", {.partition = topic_.partition_of(fact.group),
+                   .about = fmt::format("group {}", fact.group),
                    .expected = fmt::format("no offset of {} before the transaction of producer "
                                            "id {} has ended",
                                            fact.partition, each.producer_id),
@@ -149,7 +153,8 @@ void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
         last = std::max(last, records.back().event);
     }
     if (offsets == fact.offsets) return;
-    violations_.add("G10", {.about = std::string(fact.partition),
+    violations_.add("G10", {.partition = std::string(fact.partition),
+                            .about = std::string(fact.partition),
                             .expected = fmt::format("{} committed offsets", offsets),
                             .observed = fmt::format("{}", fact.offsets),
                             .witnesses = {last}});

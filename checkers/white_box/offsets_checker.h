@@ -52,7 +52,8 @@ private:
     /// An offset whose transaction has a marker. It is pending again in a log without that marker.
     struct Decided {
         Pending offset;
-        Record marker;
+        std::int64_t written_at;  // Of the marker.
+        std::int32_t coordinator_epoch;
     };
     struct Log {
         std::int32_t coordinator_epoch = -1;  // Of the coordinator that loaded it last.
@@ -77,7 +78,7 @@ private:
     std::map<std::string, std::string, std::less<>> partition_of_;             // By group.
     std::map<std::string, Log, std::less<>> logs_;                             // By partition.
     std::map<std::string, CoordinatorRecords<Pending>, std::less<>> pending_;  // By group.
-    std::map<std::string, std::vector<Decided>, std::less<>> decided_;         // By group.
+    std::map<std::string, CoordinatorRecords<Decided>, std::less<>> decided_;  // By group.
 };
 
 }  // namespace assize::checkers

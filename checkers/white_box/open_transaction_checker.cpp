@@ -25,7 +25,7 @@ bool is_of_replaced_leader(const BatchAppended& fact, const PartitionShadow& par
 
 void OpenTransactionChecker::on_event(const Events& event) {
     if (const auto* appended = event.as<BatchAppended>()) {
-        if (!writes_in_transaction(*appended) && before_cut_.empty()) return;
+        if (!writes_in_transaction(*appended) && before_cut_.empty() && markers_.empty()) return;
     } else if (logs_.empty() && before_cut_.empty()) {
         return;
     }
@@ -55,6 +55,7 @@ void OpenTransactionChecker::forget_committed(Transactions& transactions,
 
 void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& place) {
     before_cut_.erase(place.key);
+    note_missed_markers(fact, place);
     if (!writes_in_transaction(fact)) return;
     Transactions& transactions = logs_[place.key];
     const std::int64_t epoch = fact.producer_epoch.value_or(0);
@@ -72,7 +73,8 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& p
     if (is_of_replaced_leader(fact, place.partition)) return;
     const auto wrong = coordinators_.why_not_open(*fact.producer_id, place.partition.label);
     if (!wrong) return;
-    violations_.add("T10", {.about = fmt::format("{}@{}", place.partition.label, fact.base),
+    violations_.add("T10", {.partition = place.partition.label,
+                            .about = fmt::format("{}@{}", place.partition.label, fact.base),
                             .expected = fmt::format("a transaction of producer id {} (epoch {}) "
                                                     "that includes the partition",
                                                     *fact.producer_id, epoch),
@@ -81,7 +83,34 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& p
                                         std::string(kBatchIsLateFromHere)}}});
 }
 
+/// A marker is removed delete.retention.ms after the records of its transaction. A replica that
+/// copies the log later may still have these records.
+void OpenTransactionChecker::note_missed_markers(const BatchAppended& fact,
+                                                 const ReplicaPlace& place) {
+    const std::int64_t passed = std::min(fact.base, place.partition.cleaned_end);
+    const auto log = passed > 0 ? logs_.find(place.key) : logs_.end();
+    if (log == logs_.end()) return;
+    for (const InLog& each : log->second) {
+        const auto markers = markers_.find({place.partition.number, each.producer_id});
+        if (each.marker != kNoMarker || markers == markers_.end()) continue;
+        const auto was_compacted = [&](const Markers::value_type& marker) {
+            const auto& [offset, epoch] = marker;
+            const EpochRuns* runs = place.partition.runs_before_cleaning(offset, offset + 1);
+            return runs && runs->epoch_at(offset) == epoch;
+        };
+        const auto first = markers->second.lower_bound({each.first, 0});
+        const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
+        if (std::none_of(first, end, was_compacted)) continue;
+        // If it takes aborted records for committed ones, its cleaner removes earlier records.
+        differences_.add(place.partition, place.broker, SilentDifference::Cause::kMissedMarker, 0,
+                         violations_.event());
+    }
+}
+
 void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlace& place) {
+    if (const auto epoch = place.replica ? place.replica->runs.epoch_at(fact.base) : std::nullopt) {
+        markers_[{place.partition.number, fact.producer_id}].emplace(fact.base, *epoch);
+    }
     const auto log = logs_.find(place.key);
     if (log == logs_.end()) return;
     InLog* open = find_open(log->second, fact.producer_id);
@@ -89,7 +118,8 @@ void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlac
     open->marker = fact.base;
     const bool is_late = fact.producer_epoch <= open->last_epoch;
     if (!is_late || !coordinators_.has_own_epoch(fact.producer_id, fact.producer_epoch)) return;
-    violations_.add("T11", {.about = fmt::format("{}@{}", place.partition.label, fact.base),
+    violations_.add("T11", {.partition = place.partition.label,
+                            .about = fmt::format("{}@{}", place.partition.label, fact.base),
                             .expected = fmt::format("an epoch above {}, which the records have",
                                                     open->last_epoch),
                             .observed = fmt::format("epoch {}", fact.producer_epoch),
@@ -107,7 +137,8 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact, const Repli
     const std::int64_t most = is_begun ? unstable->first : fact.high_watermark;
     const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
     if (fact.last_stable_offset <= std::max(most, log_start)) return;
-    violations_.add("T8", {.about = fmt::format("{} at {}", place.partition.label, place.broker),
+    violations_.add("T8", {.partition = place.partition.label,
+                           .about = fmt::format("{} at {}", place.partition.label, place.broker),
                            .expected = fmt::format("a last stable offset of {} at most", most),
                            .observed = fmt::format("{}, with the high watermark at {}",
                                                    fact.last_stable_offset, fact.high_watermark),
@@ -131,6 +162,8 @@ void OpenTransactionChecker::cut(const ReplicaPlace& place, std::int64_t end) {
     const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
     std::erase_if(log->second,
                   [&](const InLog& each) { return each.first >= end || each.first < log_start; });
+    // A damaged batch may name another producer, or hide the batches behind it.
+    if (damage_.damaged_at(place.partition, place.broker)) log->second.clear();
     for (InLog& each : log->second) {
         if (each.marker >= end) each.marker = kNoMarker;
         if (each.marker == kNoMarker) each.is_stable = false;

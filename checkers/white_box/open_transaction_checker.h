@@ -2,10 +2,14 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
+#include <utility>
 #include <vector>
 
 #include "checkers/event_of.h"
+#include "checkers/white_box/log_damage.h"
 #include "checkers/white_box/shadow.h"
+#include "checkers/white_box/silent_differences.h"
 #include "checkers/white_box/transaction_checker.h"
 #include "checkers/white_box/violation.h"
 #include "model/facts.h"
@@ -15,7 +19,8 @@ namespace assize::checkers {
 
 /// Checks T8, T10 and T11: the transactions in each log, from their first record to their marker.
 ///
-/// Transactions are kept until their markers are committed.
+/// Transactions are kept until their markers are committed. A replica that misses a marker has a
+/// SilentDifference.
 class OpenTransactionChecker {
 public:
     using Events =
@@ -24,9 +29,14 @@ public:
                 model::LogLoaded, model::LogCreated, model::LogRestarted>;
 
     /// Requires: the arguments outlive this object.
-    OpenTransactionChecker(Shadows& shadows, const TransactionChecker& coordinators,
+    OpenTransactionChecker(Shadows& shadows, const LogDamage& damage,
+                           const TransactionChecker& coordinators, SilentDifferences& differences,
                            Violations& violations)
-        : shadows_(shadows), coordinators_(coordinators), violations_(violations) {}
+        : shadows_(shadows),
+          damage_(damage),
+          coordinators_(coordinators),
+          differences_(differences),
+          violations_(violations) {}
 
     void on_event(const Events& event);
 
@@ -53,13 +63,19 @@ private:
     void on(const model::LogCreated& fact, const ReplicaPlace& place);
     void on(const model::LogRestarted& fact, const ReplicaPlace& place);
 
+    void note_missed_markers(const model::BatchAppended& fact, const ReplicaPlace& place);
     static void forget_committed(Transactions& transactions, const ReplicaPlace& place);
     void cut(const ReplicaPlace& place, std::int64_t end);
     static InLog* find_open(Transactions& transactions, std::int64_t producer_id);
 
     Shadows& shadows_;
+    const LogDamage& damage_;
     const TransactionChecker& coordinators_;
+    SilentDifferences& differences_;
     Violations& violations_;
+    using Markers = std::set<std::pair<std::int64_t, std::int32_t>>;  // Offsets and leader epochs.
+    /// The markers of each producer, by the number of the partition and its id.
+    std::map<std::pair<std::size_t, std::int64_t>, Markers> markers_;
     std::map<ReplicaKey, Transactions> logs_;  // Only logs with transactions.
     /// The transactions before a truncation that is not durable yet. A power failure may undo it.
     std::map<ReplicaKey, Transactions> before_cut_;

@@ -51,7 +51,8 @@ void ProducerChecker::on_event(const Events& event) {
 void ProducerChecker::violate(const Place& place, std::int64_t producer,
                               const std::optional<ProducerMemory>& expected,
                               const std::optional<ProducerMemory>& observed, sim::EventId witness) {
-    violations_.add("L6", {.about = fmt::format("{} at {}", place.partition.label, place.broker),
+    violations_.add("L6", {.partition = place.partition.label,
+                           .about = fmt::format("{} at {}", place.partition.label, place.broker),
                            .expected = fmt::format("of producer {} it remembers {}", producer,
                                                    to_string(expected)),
                            .observed = to_string(observed),
@@ -124,6 +125,9 @@ void ProducerChecker::on(const LogCleaned& fact, const Place& place) {
     if (!log) return;
     log->known.cleaned_end = std::max(log->known.cleaned_end, fact.end);
     for (auto& [id, producer] : log->known.producers) {
+        // Compaction keeps no batch for a producer that has expired.
+        if (!producer.memory)
+            producer.compacted_below = std::max(producer.compacted_below, fact.end);
         if (producer.history.size() > 0) producer.cleaned_to = producer.history.last().end();
     }
 }
@@ -184,7 +188,8 @@ void ProducerChecker::judge_rebuilt(Log& log, const Memories& told, const Place&
         const auto memory = found == told.end() ? std::nullopt : std::optional(found->second);
         const ProducerHistory::Missing missing{
             .first_below = std::max(log.known.log_start_max, producer.expired_below),
-            .any_below = producer.compacted_below};
+            .any_below = producer.compacted_below,
+            .markers_below = log.known.cleaned_end};
         if (is_judged && !producer.history.allows(memory, missing)) {
             violate(place, id, producer.history.fold(), memory, log.rebuilt_at);
         }

@@ -82,6 +82,14 @@ std::optional<ProducerMemory> compared(std::optional<ProducerMemory> memory,
 bool ProducerHistory::allows(const std::optional<ProducerMemory>& memory,
                              const Missing& missing) const {
     if (fold() == memory) return true;  // The common case.
+    const auto marker = std::ranges::find(steps_.rbegin(), steps_.rend(),
+                                          ProducerStep::Kind::kMarker, &ProducerStep::kind);
+    const bool may_be_empty = marker != steps_.rend() && marker->base < missing.markers_below;
+    if (may_be_empty && memory && memory->coordinator_epoch < marker->coordinator_epoch) {
+        ProducerMemory with_marker = *memory;
+        with_marker.coordinator_epoch = marker->coordinator_epoch;
+        if (allows(with_marker, missing)) return true;
+    }
     using Memories = std::vector<std::optional<ProducerMemory>>;
     const auto add = [](Memories& all, const std::optional<ProducerMemory>& one) {
         if (std::ranges::find(all, one) == all.end()) all.push_back(one);

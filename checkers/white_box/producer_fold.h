@@ -54,8 +54,9 @@ public:
 
     /// The batches that may be missing in the files from which a state is rebuilt.
     struct Missing {
-        std::int64_t first_below = 0;  // Any number of first batches that begin below.
-        std::int64_t any_below = 0;    // Any batches that begin below: it was compacted.
+        std::int64_t first_below = 0;    // Any number of first batches that begin below.
+        std::int64_t any_below = 0;      // Any batches that begin below: it was compacted.
+        std::int64_t markers_below = 0;  // The content of markers below: compaction empties them.
     };
     /// Returns true if `memory` can result from the batches in the files.
     bool allows(const std::optional<ProducerMemory>& memory, const Missing& missing) const;

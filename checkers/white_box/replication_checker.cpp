@@ -53,7 +53,8 @@ void ReplicationChecker::violate(std::string_view invariant, const Place& place,
                                  std::vector<sim::EventId> witnesses,
                                  std::vector<WitnessStep> causes) {
     violations_.add(invariant,
-                    {.about = fmt::format("{} at {}", place.partition.label, place.broker),
+                    {.partition = place.partition.label,
+                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
                      .expected = std::move(expected),
                      .observed = std::move(observed),
                      .witnesses = std::move(witnesses),
@@ -101,8 +102,10 @@ void ReplicationChecker::on(const BecameLeader& fact, Place place) {
         place.ghost.latest_leader = place.broker;
     } else if (replica.role == Role::kNone && losses_.is_loss_legal(place.partition)) {
         // After the controllers lost their log, a broker that restarts leads in its old epoch
-        // again.
-        if (losses_.first_committed_missing(place.partition, place.broker)) {
+        // again. One that has not applied the later metadata yet is not the leader.
+        const LossOracle::InForce* in_force = losses_.in_force(place.partition);
+        const bool is_replaced = in_force && in_force->leader_epoch > epoch;
+        if (!is_replaced && losses_.first_committed_missing(place.partition, place.broker)) {
             check_new_leader(place, place.ghost.latest_epoch + 1);
         }
     }
@@ -271,7 +274,8 @@ bool ReplicationChecker::was_struck_since_fetch(const Place& place, const Replic
     const LossOracle::InForce* in_force = losses_.in_force(place.partition);
     const bool was_removed =
         in_force && in_force->leader_epoch > leader.epoch && !in_force->isr.contains(follower);
-    return was_removed && shadow.loaded_at.value() > sent_after;
+    // A leader that was paused reads fetches from before the deletion.
+    return was_removed && shadow.loaded_at.value() > leader.since;
 }
 
 std::vector<WitnessStep> ReplicationChecker::causes_of_missing(const Place& place,

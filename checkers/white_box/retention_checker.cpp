@@ -66,7 +66,8 @@ const std::vector<Deletion>& RetentionChecker::of(std::string_view partition) co
 void RetentionChecker::violate(const ReplicaPlace& place, std::string expected,
                                std::string observed) {
     violations_.add("L7",
-                    {.about = fmt::format("{} at {}", place.partition.label, place.broker),
+                    {.partition = place.partition.label,
+                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
                      .expected = std::move(expected),
                      .observed = std::move(observed),
                      .witnesses = {place.replica ? place.replica->appended_at : sim::EventId(0)}});

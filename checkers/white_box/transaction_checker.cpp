@@ -154,20 +154,31 @@ void TransactionChecker::on(const TransactionStateChanged& fact) {
         known.id = fact.transactional_id;
         known.log = topic_.partition_of(known.id);
     }
+    // A broker that is elected again writes in the new epoch before it has reloaded its
+    // coordinator.
+    const std::int32_t epoch =
+        last_record_.base <= fact.written_at && fact.written_at < last_record_.end
+            ? std::max(fact.coordinator_epoch, last_record_.leader_epoch)
+            : fact.coordinator_epoch;
     Step now{.state = std::string(fact.to),
              .producer_id = fact.producer_id,
              .producer_epoch = fact.producer_epoch,
-             .coordinator_epoch = fact.coordinator_epoch,
+             .coordinator_epoch = epoch,
              .written_at = fact.written_at,
              .partitions = partitions_in(fact.partitions),
              .event = violations_.event()};
     const auto loaded = loaded_epochs_.find(known.log);
-    const bool is_replaced =
-        loaded != loaded_epochs_.end() && fact.coordinator_epoch < loaded->second;
+    const bool is_replaced = loaded != loaded_epochs_.end() && epoch < loaded->second;
     if (now.is_prepared()) note_decision(known, now);
     if (!is_replaced) check_step(known, now, fact.from);
     std::vector<Step>& steps = is_replaced ? known.steps.absent : known.steps.present;
-    if (steps.size() >= kStepsKept) steps.erase(steps.begin());
+    if (steps.size() >= kStepsKept) {
+        // A coordinator that cannot commit repeats one step from the same state.
+        const bool is_repeated =
+            std::ranges::all_of(steps.begin() + 1, steps.end(),
+                                [&](const Step& each) { return each.state == now.state; });
+        steps.erase(steps.begin() + (is_repeated ? 1 : 0));
+    }
     steps.push_back(std::move(now));
 }
 
@@ -268,7 +279,11 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
 }
 
 void TransactionChecker::on(const BatchAppended& fact) {
-    if (!fact.control) return;
+    if (!fact.control) {
+        if (fact.origin == AppendedBy::kCoordinator)
+            last_record_ = {fact.base, fact.end, fact.leader_epoch};
+        return;
+    }
     written_in_.reset();
     if (fact.origin != AppendedBy::kReplication) written_in_ = fact.leader_epoch;
 }

@@ -112,6 +112,12 @@ private:
     std::map<std::int64_t, std::map<std::string, Marker, std::less<>>> markers_;
     /// The leader epoch of the control batch that was appended last. None if a follower copied it.
     std::optional<std::int32_t> written_in_;
+    /// The last batch of records that a coordinator appended. Its facts follow at once.
+    struct {
+        std::int64_t base = -1;
+        std::int64_t end = -1;
+        std::int32_t leader_epoch = -1;
+    } last_record_;
     /// By partition of __transaction_state and leader epoch.
     std::map<std::pair<std::string, std::int32_t>, std::pair<sim::ProcessId, sim::EventId>>
         coordinators_;

@@ -132,7 +132,8 @@ void Violations::add(std::string_view invariant, Finding finding) {
                     .observed = std::move(finding.observed),
                     .witnesses = std::move(finding.witnesses),
                     .seen_at = event_,
-                    .causes = std::move(finding.causes)});
+                    .causes = std::move(finding.causes),
+                    .partition = std::move(finding.partition)});
     if (on_violation_) on_violation_(all_.back());
 }
 

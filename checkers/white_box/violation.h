@@ -21,6 +21,7 @@ struct Violation {
     std::vector<sim::EventId> witnesses;  // In order; the last one shows the violation.
     sim::EventId seen_at;
     std::vector<WitnessStep> causes = {};  // Earlier events that led to it.
+    std::string partition = {};            // The log that it is about, if there is one.
 };
 
 /// Returns one line: "R6 of orders-0: <statement>: expected ..., observed ... (events 3, 17)".
@@ -45,6 +46,7 @@ public:
 
     /// A violation reported by a checker.
     struct Finding {
+        std::string partition = {};
         std::string about;
         std::string expected;
         std::string observed;

@@ -9,8 +9,9 @@ WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
     : trace_(trace),
       violations_(std::move(on_violation)),
       shadows_(trace),
-      damage_(trace, shadows_, lives_, indexes_),
-      losses_(shadows_, lives_, damage_),
+      differences_(shadows_),
+      damage_(trace, shadows_, lives_, indexes_, differences_),
+      losses_(shadows_, lives_, damage_, differences_),
       quorum_(violations_),
       producers_(shadows_, lives_, violations_),
       indexes_(shadows_, lives_, violations_),
@@ -21,7 +22,7 @@ WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
       groups_(violations_),
       offsets_(shadows_, violations_),
       transactions_(trace, shadows_, violations_),
-      open_transactions_(shadows_, transactions_, violations_),
+      open_transactions_(shadows_, damage_, transactions_, differences_, violations_),
       sessions_(violations_),
       directories_(shadows_, lives_, damage_, violations_) {
     add_checkers();
@@ -35,6 +36,7 @@ WhiteBox::~WhiteBox() {
 void WhiteBox::add_checkers() {
     router_.add<&WhiteBox::note_lives>(*this);
     router_.add(lives_);
+    router_.add(differences_);
     router_.add(damage_);
     router_.add<&WhiteBox::note_losses_of_quorum>(*this);
     // The loss oracle must handle an event before the checkers that need it.

@@ -22,6 +22,7 @@
 #include "checkers/white_box/retention_checker.h"
 #include "checkers/white_box/session_checker.h"
 #include "checkers/white_box/shadow.h"
+#include "checkers/white_box/silent_differences.h"
 #include "checkers/white_box/transaction_checker.h"
 #include "checkers/white_box/violation.h"
 #include "model/facts.h"
@@ -69,6 +70,7 @@ public:
     const TransactionChecker& transactions() const { return transactions_; }
     /// Returns the records that faults may have removed from logs, as of the last event.
     const LogDamage& damage() const { return damage_; }
+    const SilentDifferences& differences() const { return differences_; }
     /// Sets the retention limits. Without them, brokers may delete any old records.
     void set_retention_rule(RetentionChecker::Rule rule) { retention_.set_rule(std::move(rule)); }
     /// Returns the records that retention and DeleteRecords have deleted.
@@ -87,6 +89,7 @@ private:
     Violations violations_;
     Lives lives_;
     Shadows shadows_;
+    SilentDifferences differences_;
     LogDamage damage_;
     LossOracle losses_;
     KraftChecker quorum_;

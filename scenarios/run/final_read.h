@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/setup.h"
 #include "model/client/admin.h"
 #include "model/client/consumer.h"
 #include "model/types.h"
@@ -14,7 +15,7 @@
 
 namespace assize::scenarios {
 
-inline constexpr std::string_view kFinalReader = "reader-1";
+using checkers::kFinalReader;
 
 /// The final check: a new consumer, "reader-1", reads each partition that has a leader from the log
 /// start offset to the end offset that the leader returns. Emits a fact for each.

@@ -145,6 +145,13 @@ sim::Duration session_timeout(const model::config::ConsumerConfig& config,
                : config.session_timeout;
 }
 
+bool is_session_timeout_valid(const model::config::ConsumerConfig& config,
+                              const model::config::BrokerConfig& broker) {
+    return config.group_protocol == model::config::GroupProtocol::kConsumer ||
+           (config.session_timeout >= broker.group_min_session_timeout &&
+            config.session_timeout <= broker.group_max_session_timeout);
+}
+
 checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std::string> topics,
                                        const model::config::ConsumerConfig& config) {
     return {
@@ -163,7 +170,8 @@ checkers::MembershipSetup membership_setup(const std::string& group,
     return {.group = group,
             .session_timeout = session_timeout(config, broker),
             .max_poll_interval = config.max_poll_interval,
-            .metadata_max_age = config.metadata_max_age};
+            .metadata_max_age = config.metadata_max_age,
+            .is_session_timeout_valid = is_session_timeout_valid(config, broker)};
 }
 
 checkers::ConsumerSetup consumer_setup(const Plan& plan, const ConsumerPlan& consumer,

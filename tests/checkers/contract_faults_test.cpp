@@ -132,6 +132,60 @@ TEST_F(RecoveryAfterFaults, one_on_the_disk_of_a_follower_hinders_nobody) {
     EXPECT_EQ(verdict.status, Status::kViolated);
 }
 
+TEST_F(RecoveryAfterFaults, a_later_election_does_not_change_the_reason) {
+    trial.decide({.isr = {1, 2}});
+    trial.rot("broker-1");
+    trial.phase(Phase::kHealing);
+    trial.healed(false, "the ISR of orders-0 is {1 2}");
+    trial.elect(2, 1, {1, 2});
+    EXPECT_EQ(trial.about(property::kClusterRecovers).promise, Promise::kNone);
+}
+
+TEST_F(RecoveryAfterFaults, a_follower_may_refuse_a_batch_only_after_delete_records) {
+    const Contract& contract = trial.judge().contract();
+    trial.tell("broker-3", model::FetcherStopped{.broker = model::BrokerId(3),
+                                                 .topic_id = ToldTrial::kTopicId,
+                                                 .leader = model::BrokerId(1),
+                                                 .leader_epoch = model::LeaderEpoch(0),
+                                                 .reason = "OFFSET_OUT_OF_RANGE"});
+    EXPECT_FALSE(contract.excuse_for_lagging_replicas("orders-0"));
+    trial.delete_below(1, model::LogStartReason::kDeleteRecords);
+    EXPECT_TRUE(contract.excuse_for_lagging_replicas("orders-0"));
+    trial.elect(2, 1, {1, 2});
+    EXPECT_FALSE(contract.excuse_for_lagging_replicas("orders-0"));
+}
+
+TEST_F(RecoveryAfterFaults, a_replica_in_a_failed_directory_does_not_count_for_the_minimum) {
+    const Contract& contract = trial.judge().contract();
+    trial.crash("broker-3");
+    trial.decide({.isr = {1}});
+    EXPECT_FALSE(contract.excuse_for_refused_writes("orders"));
+    trial.tell("broker-2", model::LogDirectoryFailed{
+                               .broker = 2, .path = "/data", .operation = "read", .error = "io"});
+    EXPECT_TRUE(contract.excuse_for_refused_writes("orders"));
+}
+
+class LogInTwoDirectories : public RecoveryAfterFaults {
+protected:
+    Promise promise_after_restart() {
+        trial.crash("broker-2");
+        trial.start("broker-2");
+        trial.tell("broker-2", model::NodeFailed{2, "another log directory has a log of this"});
+        trial.crash("broker-2");
+        return heal(sim::Duration::seconds(60), "broker-2 is down").promise;
+    }
+};
+
+TEST_F(LogInTwoDirectories, needs_an_operator_after_a_directory_had_failed) {
+    trial.tell("broker-2", model::LogDirectoryFailed{
+                               .broker = 2, .path = "/data", .operation = "read", .error = "io"});
+    EXPECT_EQ(promise_after_restart(), Promise::kNone);
+}
+
+TEST_F(LogInTwoDirectories, is_a_violation_without_that) {
+    EXPECT_EQ(promise_after_restart(), Promise::kPromised);
+}
+
 class LateRegistration : public RecoveryAfterFaults {
 protected:
     /// Broker 2 has epoch 14. Returns the promise if a controller accepts one more registration.
@@ -230,6 +284,54 @@ TEST(ContractFaults, a_group_has_no_coordinator_if_too_few_brokers_run_to_create
                 HasSubstr("__consumer_offsets cannot be created"));
 }
 
+TEST(ContractFaults, only_a_member_that_is_too_slow_after_the_faults_stops_its_group) {
+    ToldTrial trial;
+    trial.begin();
+    const auto rejoin = [&](std::string_view reason) {
+        trial.tell("consumer-1", model::ConsumerRebalanceBegan{"billing", "", -1, reason});
+        return trial.judge().contract().excuse_for_stuck_group("billing");
+    };
+    EXPECT_FALSE(rejoin("poll() was not called in time"));
+    trial.phase(Phase::kFinalCheck);
+    EXPECT_FALSE(rejoin("the group rebalances"));
+    EXPECT_TRUE(rejoin("poll() was not called in time"));
+    EXPECT_FALSE(trial.judge().contract().excuse_for_stuck_group("shipping"));
+}
+
+TEST(ContractFaults, a_member_with_an_invalid_session_timeout_cannot_join) {
+    for (const bool is_valid : {true, false}) {
+        TrialSetup setup = ToldTrial::usual();
+        setup.consumers = {{.name = "consumer-1",
+                            .membership = MembershipSetup{.group = "billing",
+                                                          .is_session_timeout_valid = is_valid}}};
+        ToldTrial trial(setup);
+        trial.begin();
+        EXPECT_NE(trial.judge().contract().excuse_for_stuck_group("billing").has_value(), is_valid);
+    }
+}
+
+bool may_miss_assignment(std::initializer_list<std::int32_t> ids) {
+    TrialSetup setup = ToldTrial::usual();
+    setup.consumers = {{.name = "consumer-1", .membership = MembershipSetup{.group = "billing"}}};
+    ToldTrial trial(setup);
+    const sim::HostId host = start_client(trial, "consumer-1");
+    for (const std::int32_t id : ids) {
+        if (id == 0) trial.start("consumer-1");
+        trial.tell("broker-1", model::MessageReceived{.api = "ConsumerGroupHeartbeat",
+                                                      .side = model::MessageSide::kRequest,
+                                                      .peer = host,
+                                                      .correlation_id = id,
+                                                      .bytes = 50});
+    }
+    return trial.judge().contract().excuse_for_stuck_group("billing").has_value();
+}
+
+TEST(ContractFaults, a_member_may_miss_its_assignment_only_after_a_late_heartbeat) {
+    EXPECT_FALSE(may_miss_assignment({7, 8, 9}));
+    EXPECT_FALSE(may_miss_assignment({7, 8, 0, 1})) << "a restart";
+    EXPECT_TRUE(may_miss_assignment({8, 7, 9}));
+}
+
 TrialSetup with_pipeline() {
     TrialSetup setup = ToldTrial::usual();
     setup.pipelines = {
@@ -251,6 +353,17 @@ TEST(ContractFaults, timestamps_may_be_refused_only_after_clock_jumps_of_an_hour
     EXPECT_FALSE(trial.judge().contract().excuse_for_stuck_group("sums"));
     trial.tell("producer-1", jump);
     EXPECT_TRUE(trial.judge().contract().excuse_for_stuck_group("sums"));
+}
+
+TEST(ContractFaults, a_transaction_may_time_out_as_much_later_as_the_clock_has_jumped) {
+    TrialSetup setup = ToldTrial::usual();
+    setup.topics.push_back({.name = "__transaction_state"});
+    ToldTrial trial(setup);
+    const sim::HostId host = start_client(trial, "broker-1");
+    trial.decide({}, "__transaction_state-0");
+    trial.tell("broker-1", sim::WallClockJumped{.host = host, .by = sim::Duration::seconds(-100)});
+    EXPECT_TRUE(trial.judge().contract().excuse_for_late_timeout(sim::Duration::seconds(99)));
+    EXPECT_FALSE(trial.judge().contract().excuse_for_late_timeout(sim::Duration::seconds(101)));
 }
 
 TEST(ContractFaults, sequence_numbers_stay_wrong_only_after_an_expiry_and_without_new_epochs) {

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "sim/disk/facts.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {
@@ -232,8 +233,9 @@ TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost
         Lives lives;
         Violations violations;
         const IndexChecker indexes(shadows, lives, violations);
-        const LogDamage damage(trace, shadows, lives, indexes);
-        LossOracle oracle(shadows, lives, damage);
+        SilentDifferences differences(shadows);
+        const LogDamage damage(trace, shadows, lives, indexes, differences);
+        LossOracle oracle(shadows, lives, damage, differences);
         PartitionShadow before{.number = 0, .topic_id = "a", .label = "orders-0"};
         PartitionShadow after{.number = 1, .topic_id = "b", .label = "orders-0"};
         oracle.on_in_force(before, {.leader_epoch = 3, .leader = 1, .isr = {1}});
@@ -442,6 +444,74 @@ TEST_F(UncleanLossTest, a_clean_election_after_it_has_no_excuse) {
     ASSERT_EQ(losses().size(), 2u);
     EXPECT_EQ(losses()[1].excuse, Excuse::kNone);
     EXPECT_EQ(losses()[1].begin, 0);
+}
+
+// --- Damage that a replica does not notice.
+
+TEST_F(LossOracleTest, a_damaged_record_still_counts_after_its_replica_has_rejoined_the_isr) {
+    trial.rot("broker-2");
+    trial.decide({.isr = {1}});
+    trial.decide({.isr = {1, 2}});
+    trial.decide({.isr = {2}});
+    trial.crash("broker-2");
+    trial.start("broker-2");
+    trial.load(2, 0);
+    trial.elect(2, 1, {2});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+}
+
+class FalseSync : public LossOracleTest {
+protected:
+    /// Broker 2 syncs all records, while its disk has that fault. Then it loses power.
+    void sync_and_restart(std::string_view effect, std::int64_t log_end) {
+        const auto host = trial.judge().contract().processes().find("broker-2").host;
+        trial.tell("broker-2",
+                   sim::DiskFaultStruck{.host = sim::HostId(static_cast<std::uint32_t>(host)),
+                                        .fault = sim::DiskFaultId(1),
+                                        .path = "orders-0/00000000000000000000.log",
+                                        .operation = sim::DiskOperation::kSync,
+                                        .effect = effect});
+        trial.flush(2, 3);
+        lose(2, log_end);
+    }
+};
+
+TEST_F(FalseSync, may_leave_a_gap_in_the_log_of_a_later_leader) {
+    sync_and_restart("lies", 3);
+    trial.elect(2, 1);
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kSilentDifference));
+    EXPECT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 0, 0));
+    EXPECT_FALSE(trial.judge().contract().excuse_for_loss("orders-0", 3, 0)) << "written later";
+}
+
+TEST_F(FalseSync, allows_no_loss_under_another_leader) {
+    sync_and_restart("lies", 3);
+    trial.elect(3, 1);
+    EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(FalseSync, allows_no_loss_if_the_replica_has_copied_the_records_again) {
+    sync_and_restart("lies", 3);
+    trial.truncate(2, 0);
+    for (std::int64_t n = 0; n < 3; ++n) trial.copy(2, n, 0);
+    trial.elect(2, 1);
+    EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(FalseSync, is_not_a_slow_one) {
+    sync_and_restart("slow", 3);
+    trial.elect(2, 1);
+    EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(LossOracleTest, an_empty_isr_and_elr_allow_a_loss_only_after_a_fault_of_the_last_leader) {
+    trial.decide({.isr = {1}});
+    trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {}});
+    const LossOracle& oracle = trial.judge().white_box().losses();
+    lose(2, 0);
+    EXPECT_EQ(oracle.may_be_gone_from("orders-0"), std::nullopt);
+    lose(1, 0);
+    EXPECT_EQ(oracle.may_be_gone_from("orders-0"), 0);
 }
 
 }  // namespace

@@ -44,6 +44,16 @@ protected:
                                                    .high_watermark = 0,
                                                    .recovery_point = 0});
     }
+    void rebuild(std::int64_t at, std::int64_t last_sequence) {
+        trial.tell("broker-1", model::ProducerStatesRebuilt{.broker = 1,
+                                                            .topic_id = ToldTrial::kTopicId,
+                                                            .at = at,
+                                                            .producer_ids = {7},
+                                                            .producer_epochs = {0},
+                                                            .last_sequences = {last_sequence},
+                                                            .coordinator_epochs = {-1},
+                                                            .txn_first_offsets = {-1}});
+    }
     void forget(std::int64_t producer) {
         trial.tell("broker-1",
                    model::ProducersExpired{
@@ -89,6 +99,7 @@ TEST_F(ProducerSequenceTest, what_was_truncated_may_be_written_again) {
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 2, .count = 2, .sequence = 2});
     truncate(4, 2);
+    rebuild(2, 1);
     append({.base = 2, .count = 2, .sequence = 2});
     EXPECT_EQ(status(), Status::kHeld);
 }
@@ -145,6 +156,26 @@ TEST_F(ProducerSequenceTest, a_new_epoch_that_goes_on_with_the_old_numbers) {
 }
 
 TEST_F(ProducerSequenceTest, a_truncation_that_leaves_a_gap) {
+    append({.base = 0, .count = 2, .sequence = 0});
+    append({.base = 2, .count = 2, .sequence = 2});
+    truncate(4, 2);
+    rebuild(2, 1);
+    append({.base = 2, .count = 2, .sequence = 4});
+    EXPECT_EQ(status(), Status::kViolated);
+}
+
+TEST_F(ProducerSequenceTest, a_log_that_rebuilds_another_state_than_its_batches_have) {
+    trial.begin();
+    append({.base = 0, .count = 2, .sequence = 0});
+    append({.base = 2, .count = 2, .sequence = 2});
+    truncate(4, 2);
+    rebuild(2, 3);
+    append({.base = 2, .count = 2, .sequence = 4});
+    EXPECT_EQ(status(), Status::kViolated);
+}
+
+TEST_F(ProducerSequenceTest, a_log_that_forgets_a_producer_in_a_truncation) {
+    trial.begin();
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 2, .count = 2, .sequence = 2});
     truncate(4, 2);

@@ -106,6 +106,15 @@ TEST_F(LogDamageTest, but_not_for_lost_pages) {
     EXPECT_EQ(lose_power(), 4);
 }
 
+TEST_F(LogDamageTest, lost_pages_include_those_of_an_earlier_lie) {
+    strike(kSegment, "lies");
+    told.flushed(1, 4, 8);
+    strike(kSegment, "loses_pages");
+    sync(kSegment);
+    told.flushed(1, 8, 10);
+    EXPECT_EQ(lose_power(), 4);
+}
+
 TEST_F(LogDamageTest, a_fault_in_another_log_takes_nothing_here) {
     strike("/data/orders-1/00000000000000000000.log", "lies");
     rot("/data/orders-1/00000000000000000000.log", 10);
@@ -132,6 +141,20 @@ TEST_F(LogDamageTest, what_faults_took_is_told_until_the_log_is_read) {
     EXPECT_EQ(told.box().damage().lost_from(*partition, 1), 4);
     told.append(1, {.base = 6, .end = 7, .epoch = 0});
     EXPECT_EQ(told.box().damage().lost_from(*partition, 1), std::nullopt);
+}
+
+TEST_F(LogDamageTest, a_log_may_be_created_again_in_another_directory_only_after_one_has_failed) {
+    const auto create = [&](const char* path) {
+        told.tell(1, model::LogCreated{
+                         .broker = 1, .topic_id = Told::kTopicId, .log_start = 0, .path = path});
+        told.append(1, {.base = 0, .end = 1, .epoch = 0});
+    };
+    create("/data-b/orders-0");
+    EXPECT_EQ(told.violated(), "L5");
+    told.tell(1, model::LogDirectoryFailed{
+                     .broker = 1, .path = "/data-b", .operation = "append", .error = "io"});
+    create("/data/orders-0");
+    EXPECT_EQ(told.violated(), "L5") << "no second one";
 }
 
 }  // namespace

@@ -82,5 +82,15 @@ TEST(ProducerFold, any_batch_may_be_missing_where_the_log_was_compacted) {
     EXPECT_FALSE(all.allows(ProducerMemory{.epoch = 1, .last_sequence = 4}, {.any_below = 11}));
 }
 
+TEST(ProducerFold, a_marker_has_no_coordinator_epoch_only_after_compaction) {
+    ProducerHistory all = history({in_txn(0, 4), data(5, -1, 1)});
+    all.mark(5, 3);
+    const ProducerMemory without{.epoch = 1};
+    EXPECT_FALSE(all.allows(without, {.markers_below = 5}));
+    EXPECT_TRUE(all.allows(without, {.markers_below = 6}));
+    EXPECT_FALSE(
+        all.allows(ProducerMemory{.epoch = 1, .coordinator_epoch = 4}, {.markers_below = 6}));
+}
+
 }  // namespace
 }  // namespace assize::checkers

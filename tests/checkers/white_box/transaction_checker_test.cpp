@@ -65,6 +65,21 @@ protected:
         batch({.broker = 2, .base = base}, 0, epoch, true, control);
         if (control) marker({.broker = 2, .base = base}, true, epoch, 0);
     }
+    /// Broker 2 copies the first record of a transaction, and after a compaction the third batch.
+    bool differs_after_copy(bool with_marker) {
+        batch({.broker = 2, .base = 0}, 0, 0, true, false);
+        told.tell(1, LogCleaned{.broker = 1,
+                                .topic_id = Told::kTopicId,
+                                .base = 0,
+                                .end = 2,
+                                .records_before = 2,
+                                .records_after = 0,
+                                .bytes_before = 200,
+                                .bytes_after = 0});
+        if (with_marker) append_at_replaced_leader(1, 0, true);
+        batch({.broker = 2, .base = 2}, 0, 0, true, false);
+        return told.box().differences().first_in("orders-0") != nullptr;
+    }
     void stable(std::int64_t offset) {
         told.tell(1, LastStableOffsetChanged{.broker = 1,
                                              .topic_id = Told::kTopicId,
@@ -339,6 +354,34 @@ TEST_F(TransactionCheckerTest, two_producers_with_one_epoch) {
                                              .reason = "test"});
     }
     EXPECT_EQ(violated(), "P5");
+}
+
+TEST_F(TransactionCheckerTest, a_coordinator_that_cannot_commit_repeats_its_abort_many_times) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    for (int i = 0; i < 20; ++i) write({"Ongoing", "PrepareAbort", 1});
+    EXPECT_EQ(violated(), "");
+    write({"CompleteCommit", "Ongoing", 1});
+    EXPECT_EQ(violated(), "T1");
+}
+
+class CompactedMarker : public TransactionCheckerTest {
+protected:
+    CompactedMarker() {
+        begin();
+        told.create(2);
+        append(0);
+        append_marker(true, 0);
+        append(0);
+    }
+};
+
+TEST_F(CompactedMarker, makes_a_replica_differ_that_has_the_records_before_it) {
+    EXPECT_TRUE(differs_after_copy(false));
+}
+
+TEST_F(CompactedMarker, not_one_that_has_copied_it) {
+    EXPECT_FALSE(differs_after_copy(true));
 }
 
 class CoordinatorMovesTwice : public TransactionCheckerTest {

@@ -1,0 +1,60 @@
+#include "checkers/white_box/silent_differences.h"
+
+#include <algorithm>
+#include <type_traits>
+
+namespace assize::checkers {
+
+std::string_view to_string(SilentDifference::Cause cause) {
+    switch (cause) {
+        case SilentDifference::Cause::kFalseSync:
+            return "its disk had ignored syncs and lost power, so records may be missing in the "
+                   "middle of its log, or be back after a truncation";
+        case SilentDifference::Cause::kMissedMarker:
+            return "compaction had removed a marker before this replica copied it "
+                   "(delete.retention.ms), so the next marker ends that transaction";
+        case SilentDifference::Cause::kSecondLog:
+            return "it has a second log of the partition in a directory that had failed";
+        case SilentDifference::Cause::kEmptyEnd:
+            return "its log was truncated where compaction had left no record, so it ended earlier "
+                   "after a restart";
+    }
+    return "";
+}
+
+void SilentDifferences::on_event(const Events& event) {
+    if (of_replicas_.empty()) return;
+    with_partition<model::LogTruncated, model::LogCreated, model::LogRestarted>(
+        shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
+            if constexpr (std::is_same_v<F, model::LogTruncated>) {
+                const SilentDifference* known = find(partition, fact.broker);
+                if (known && known->from < fact.to) return;
+            }
+            of_replicas_.erase({partition.number, fact.broker});
+        });
+}
+
+void SilentDifferences::add(const PartitionShadow& partition, std::int32_t broker,
+                            SilentDifference::Cause cause, std::int64_t from, sim::EventId now) {
+    SilentDifference difference{.cause = cause, .from = from, .end = from, .since = now};
+    for (const auto& [id, replica] : partition.replicas) {
+        difference.end = std::max(difference.end, replica.end);
+    }
+    first_.try_emplace(partition.label, difference);
+    const auto known = of_replicas_.try_emplace({partition.number, broker}, difference).first;
+    known->second.from = std::min(known->second.from, difference.from);
+    known->second.end = std::max(known->second.end, difference.end);
+}
+
+const SilentDifference* SilentDifferences::find(const PartitionShadow& partition,
+                                                std::int32_t broker) const {
+    const auto found = of_replicas_.find({partition.number, broker});
+    return found == of_replicas_.end() ? nullptr : &found->second;
+}
+
+const SilentDifference* SilentDifferences::first_in(std::string_view partition) const {
+    const auto found = first_.find(partition);
+    return found == first_.end() ? nullptr : &found->second;
+}
+
+}  // namespace assize::checkers

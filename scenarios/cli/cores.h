@@ -2,6 +2,9 @@
 
 namespace assize::scenarios {
 
+/// The limit of the option -j.
+inline constexpr int kWorkersMost = 1024;
+
 /// Returns the number of cores that this process may use.
 int number_of_cores();
 

@@ -210,7 +210,7 @@ Command add_corpus(CLI::App& line, const CommonOptions& common) {
         ->type_name("DIR");
     parser->add_option("-j,--jobs", options->workers, "Processes; default: all cores")
         ->type_name("N")
-        ->check(CLI::Range(1, 1024));
+        ->check(CLI::Range(1, kWorkersMost));
     parser->add_flag("--update", options->update,
                      "For verify: failures that are fixed become regression tests");
     parser->add_flag_callback(

@@ -26,7 +26,6 @@ namespace {
 
 /// A hunt without --runs and --budget ends after this time.
 constexpr std::int64_t kDefaultBudgetSeconds = 300;
-constexpr std::int64_t kWorkersMost = 1024;
 
 LoadError invalid_option(std::string why) {
     return {ExitCode::kUsage, std::move(why)};

@@ -7,6 +7,7 @@
 #include "scenarios/cli/seed.h"
 #include "scenarios/file/plan_file.h"
 #include "scenarios/file/read_scenario.h"
+#include "scenarios/file/units.h"
 #include "scenarios/hunt/swarm/swarm.h"
 #include "scenarios/system/input_file.h"
 #include "scenarios/system/subprocess.h"
@@ -17,6 +18,20 @@ namespace {
 
 LoadError bad_input(std::string why) {
     return {ExitCode::kBadInput, std::move(why)};
+}
+
+/// Reads the only setting of the swarm: "phases.faults=20s".
+sim::Result<sim::Duration, LoadError> length_of_faults(std::string_view setting) {
+    constexpr std::string_view kKey = "phases.faults=";
+    constexpr sim::Duration kLongest = sim::Duration::seconds(600);
+    const auto length =
+        setting.starts_with(kKey) ? file::read_duration(setting.substr(kKey.size())) : std::nullopt;
+    if (length && *length > sim::Duration::zero() && *length <= kLongest) return *length;
+    return sim::Failure(LoadError{
+        ExitCode::kUsage,
+        fmt::format("--set {}: the swarm is drawn, and takes only phases.faults, a time of at most "
+                    "600s such as 20s; other settings need a scenario",
+                    setting)});
 }
 
 }  // namespace
@@ -42,11 +57,17 @@ sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::str
 }  // namespace
 
 sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
-    if (!choice.settings.empty() || choice.broker_config) {
-        return sim::Failure(LoadError{
-            ExitCode::kUsage, "--set and --broker-config need a scenario: the swarm is drawn"});
+    if (choice.broker_config) {
+        return sim::Failure(
+            LoadError{ExitCode::kUsage, "--broker-config needs a scenario: the swarm is drawn"});
     }
-    Plan plan = draw_plan(choice.seed.value_or(1));
+    sim::Duration faults = sim::Duration::zero();
+    for (const std::string& setting : choice.settings) {
+        const auto length = length_of_faults(setting);
+        if (!length) return sim::Failure(length.error());
+        faults = *length;
+    }
+    Plan plan = draw_plan(choice.seed.value_or(1), faults);
     if (choice.variant) plan.cluster.variant = choice.variant;
     return plan;
 }

@@ -34,7 +34,7 @@ struct LoadError {
 /// Returns the content of a file. Fails: kBadInput.
 sim::Result<std::string, LoadError> read_text(const std::string& path);
 
-/// Draws the plan of a seed of the default swarm. Fails: kUsage if there are settings.
+/// Draws the plan of a seed of the default swarm. Fails: kUsage for any setting but phases.faults.
 sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice);
 
 /// Reads the file and draws the random parts of a scenario. The seed and variant of a plan are kept

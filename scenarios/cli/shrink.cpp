@@ -13,6 +13,7 @@
 #include "scenarios/cli/failing_plan.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/progress.h"
+#include "scenarios/hunt/results/corpus.h"
 #include "scenarios/hunt/results/plan_comment.h"
 #include "scenarios/run/stopwatch.h"
 #include "scenarios/system/output_file.h"
@@ -50,10 +51,12 @@ private:
     std::string error_;
 };
 
-/// Returns shrunk.toml in the folder of a run, or x-shrunk.toml beside the plan x.toml.
+/// Returns shrunk.toml in the folder of a run, or x-shrunk.toml beside the plan x.toml. A plan of a
+/// corpus is replaced, because a corpus has one file for each kind of failure.
 std::string default_output(const FailingPlan& failing) {
     const std::filesystem::path path = failing.path;
     const std::string stem = path.stem().string();
+    if (failing.path.ends_with(place_in_corpus(failing.failure))) return failing.path;
     return path.parent_path() / (stem == "plan" ? "shrunk.toml" : stem + "-shrunk.toml");
 }
 
@@ -143,7 +146,7 @@ Command add_shrink(CLI::App& line, const CommonOptions& common) {
         ->type_name("FILE");
     parser->add_option("-j,--jobs", options->workers, "Processes; default: all cores")
         ->type_name("N")
-        ->check(CLI::Range(1, 1024));
+        ->check(CLI::Range(1, kWorkersMost));
     parser
         ->add_option("--property", options->property,
                      "The guarantee whose violation is kept; default: the leading one")

@@ -89,7 +89,7 @@ Command add_why(CLI::App& line, const CommonOptions& common) {
         ->check(CLI::Range(0, 1'000));
     parser->add_option("-j,--jobs", command->options.workers, "Parallel runs; default: all cores")
         ->type_name("N")
-        ->check(CLI::Range(1, 1'024));
+        ->check(CLI::Range(1, kWorkersMost));
     return Command{.parser = parser,
                    .run = [command, &common] { return run_why(*command, common); }};
 }

@@ -58,7 +58,7 @@ std::optional<Shard> shard_of_environment() {
 }
 
 std::string to_string(const Shard& shard) {
-    return fmt::format("{}of{}", shard.index == 0 ? shard.count : shard.index, shard.count);
+    return fmt::format("{}of{}", shard.number(), shard.count);
 }
 
 }  // namespace assize::scenarios

@@ -12,6 +12,9 @@ namespace assize::scenarios {
 struct Shard {
     std::uint64_t index = 0;
     std::uint64_t count = 1;
+
+    /// Returns the number of the part from 1 to `count`: 0/4 is the same part as 4/4.
+    std::uint64_t number() const { return index == 0 ? count : index; }
     bool operator==(const Shard&) const = default;
 };
 
@@ -29,7 +32,7 @@ std::optional<Shard> parse_shard(std::string_view text);
 /// kUnknownShardCount, so that no two parts have a seed in common.
 std::optional<Shard> shard_of_environment();
 
-/// Returns "2of4" for 2/4, for names of folders. 0/4 is the same part as 4/4: "4of4".
+/// Returns "2of4" for 2/4, for names of folders.
 std::string to_string(const Shard& shard);
 
 }  // namespace assize::scenarios

@@ -13,7 +13,7 @@ namespace assize::scenarios {
 namespace {
 
 std::string as_option(const Shard& shard) {
-    return fmt::format("{}/{}", shard.index == 0 ? shard.count : shard.index, shard.count);
+    return fmt::format("{}/{}", shard.number(), shard.count);
 }
 
 /// Returns the value of --runs with which the part runs the same seeds.

@@ -13,10 +13,11 @@ namespace assize::scenarios {
 /// uses only some of the features, and each of them with another intensity ("swarm testing",
 /// Groce et al. 2012), because a run that does everything at once reaches few rare states.
 /// The scenario contains everything that was drawn; plan_of() then draws its records and faults.
-Scenario draw_swarm(std::uint64_t seed);
+/// The faults phase takes 3 to 8 s, or as long as its episode, but at least `least_faults`.
+Scenario draw_swarm(std::uint64_t seed, sim::Duration least_faults = sim::Duration::zero());
 
 /// Returns the plan of a seed in the default hunt.
-Plan draw_plan(std::uint64_t seed);
+Plan draw_plan(std::uint64_t seed, sim::Duration least_faults = sim::Duration::zero());
 
 // The hunt of a scenario file, with the bounds of its [hunt] table (docs/scenarios.md).
 

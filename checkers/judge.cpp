@@ -65,7 +65,8 @@ void Judge::add_checkers() {
     router_.add(contract_);
     router_.add(contract_.stale_end_offsets());
     router_.add(contract_.metadata_answers());
-    router_.add(contract_.late_heartbeats());
+    const auto is_member = [](const ConsumerSetup& each) { return each.membership.has_value(); };
+    if (std::ranges::any_of(setup_.consumers, is_member)) router_.add(contract_.late_heartbeats());
     router_.add(precursors_);
     router_.add(ledger_);
     router_.add(accountant_);

@@ -77,7 +77,7 @@ public:
         std::int32_t leader_epoch = -1;
         std::vector<Election> elections = {};
         std::vector<Expiry> expired = {};
-        std::vector<Load> loads = {};  // Of the states of producers: at restarts and truncations.
+        std::vector<Load> loads = {};  // Restarts and truncations: both rebuild producer states.
         std::uint64_t truncations = 0;
         std::int64_t cleaned_end = 0;  // Below, a replica has compacted its log.
         /// Each value that `cleaned_end` had, and the event that set it.

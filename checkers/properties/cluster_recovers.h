@@ -41,7 +41,7 @@ private:
         bool whole = false;
         std::string lacks = {};
         std::set<std::string> unled = {};  // The partitions without a leader at its end.
-        /// As of its end: a later election can remove the reason.
+        /// The excuse at its end: a later election can remove the reason.
         std::optional<std::string> lagging_excuse = {};
     };
     struct Unled {

@@ -52,7 +52,7 @@ private:
     /// An offset whose transaction has a marker. It is pending again in a log without that marker.
     struct Decided {
         Pending offset;
-        std::int64_t written_at;  // Of the marker.
+        std::int64_t written_at;  // The offset of the marker.
         std::int32_t coordinator_epoch;
     };
     struct Log {

@@ -24,8 +24,10 @@ bool is_of_replaced_leader(const BatchAppended& fact, const PartitionShadow& par
 }  // namespace
 
 void OpenTransactionChecker::on_event(const Events& event) {
+    if (event.as<LogCleaned>()) has_cleaned_ = true;
     if (const auto* appended = event.as<BatchAppended>()) {
-        if (!writes_in_transaction(*appended) && before_cut_.empty() && markers_.empty()) return;
+        const bool may_miss_marker = has_cleaned_ && !markers_.empty();
+        if (!writes_in_transaction(*appended) && before_cut_.empty() && !may_miss_marker) return;
     } else if (logs_.empty() && before_cut_.empty()) {
         return;
     }

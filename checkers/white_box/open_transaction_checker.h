@@ -76,6 +76,7 @@ private:
     using Markers = std::set<std::pair<std::int64_t, std::int32_t>>;  // Offsets and leader epochs.
     /// The markers of each producer, by the number of the partition and its id.
     std::map<std::pair<std::size_t, std::int64_t>, Markers> markers_;
+    bool has_cleaned_ = false;                 // True after the first compaction of any log.
     std::map<ReplicaKey, Transactions> logs_;  // Only logs with transactions.
     /// The transactions before a truncation that is not durable yet. A power failure may undo it.
     std::map<ReplicaKey, Transactions> before_cut_;

@@ -179,6 +179,8 @@ PartitionLog::Answer<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset)
                 return sim::Failure(fail(synced.error(), "flush"));
             }
         }
+        // The broker may have a new log of the partition by now.
+        if (const auto error = refusal()) return sim::Failure(*error);
         // Records that were truncated and written again in the meantime were not synced.
         if (cuts != cuts_) continue;
         last_flushed_ = fiber.now();

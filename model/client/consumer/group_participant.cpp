@@ -45,7 +45,10 @@ GroupParticipant::GroupParticipant(sim::Fiber& owner, const config::ConsumerConf
                                .tasks = tasks_,
                                .variant = variant};
     if (config.group_protocol == config::GroupProtocol::kConsumer) {
-        membership_ = std::make_unique<ModernMembership>(owner, context, random.split("member"));
+        // A process that starts again is a new member, with another id (KIP-1082).
+        const auto life = owner.life().incarnation().value();
+        membership_ =
+            std::make_unique<ModernMembership>(owner, context, random.split("member", life));
     } else {
         membership_ = std::make_unique<ClassicMembership>(owner, context, random.split("member"));
     }

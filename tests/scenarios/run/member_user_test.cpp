@@ -68,6 +68,18 @@ std::size_t committed_when_processed(const Recorded& run) {
     return count;
 }
 
+TEST(MemberUser, OfTheNewProtocolHasAnotherIdAfterARestart) {
+    Plan plan = plan_with_group(Commits::kAfter);
+    plan.consumers.resize(1);
+    plan.consumers.front().config = {{"group.protocol", "consumer"}};
+    plan.faults = {fault_at(500_ms, fault::Crash{plan.consumers.front().name}, 100_ms)};
+
+    const auto added = record(plan).texts("group_member_added", "member");
+
+    ASSERT_EQ(added.size(), 2u);
+    EXPECT_NE(added[0], added[1]);
+}
+
 TEST(MemberUser, CommitsWhenThePlanSays) {
     const Recorded before = record(plan_with_group(Commits::kBefore));
     EXPECT_EQ(committed_when_processed(before), before.count("record_processed"));

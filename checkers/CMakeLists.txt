@@ -10,10 +10,8 @@ assize_library(
   history.h
   judge.h
   loss_oracle.h
-  metadata_answers.h
   precursors.h
   processes.h
-  refused_producers.h
   properties/acked_survives.h
   properties/at_least_once.h
   properties/at_most_once.h
@@ -39,7 +37,6 @@ assize_library(
   properties/sends_end.h
   properties/single_owner.h
   properties/story.h
-  properties/stuck_nodes.h
   properties/transactions_close.h
   properties/white_box_property.h
   properties/witness.h
@@ -79,7 +76,6 @@ assize_library(
   SOURCES
   contract.cpp
   contract_faults.cpp
-  contract_liveness.cpp
   damaged_messages.cpp
   down_reasons.cpp
   eligible_replicas.cpp
@@ -112,7 +108,6 @@ assize_library(
   properties/sends_end.cpp
   properties/single_owner.cpp
   properties/story.cpp
-  properties/stuck_nodes.cpp
   properties/transactions_close.cpp
   properties/white_box_property.cpp
   properties/witness.cpp
@@ -161,5 +156,6 @@ add_subdirectory(advice)
 add_subdirectory(groups)
 add_subdirectory(history)
 add_subdirectory(ledger)
+add_subdirectory(liveness)
 add_subdirectory(transactions)
 add_subdirectory(jepsen)

@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "checkers/liveness/stuck_consumers.h"
 #include "checkers/properties/witness.h"
 #include "checkers/property.h"
 #include "checkers/white_box/white_box.h"
@@ -102,37 +103,35 @@ Contract::Contract(const TrialSetup& setup, const sim::Trace& trace, const White
       retention_(white_box.retention()),
       forgotten_(white_box.transactions().forgotten()),
       differences_(white_box.differences()),
-      processes_(trace) {}
+      processes_(trace),
+      stuck_partitions_(std::make_unique<StuckPartitions>(*this, trace, white_box)),
+      stuck_producers_(std::make_unique<StuckProducers>(*this, trace, *stuck_partitions_)),
+      stuck_consumers_(
+          std::make_unique<StuckConsumers>(*this, trace, *stuck_partitions_, *stuck_producers_)) {}
+
+Contract::~Contract() = default;
+
+void Contract::add_to(Router& router) {
+    router.add(*this);
+    router.add(stale_ends_);
+    router.add(*stuck_partitions_);
+    router.add(*stuck_producers_);
+    stuck_consumers_->add_to(router);
+}
 
 void Contract::on_event(const Events& event) {
     processes_.on_event(event);
     down_reasons_.on_event(event);
     offsets_topic_.on_event(event);
-    assignments_.on_event(event);
-    refused_.on_event(event);
     damaged_messages_.on_event(event);
-    if (is_healed_) on_event_after_healing(event);
     if (event.as<model::ProducerBatchSplit>() && event.emitter) {
         has_split_.emplace(trace_.name(event.emitter->process));
     }
-    if (event.as<model::ProducersExpired>()) {
-        if (const auto name = partition_of(event)) {
-            has_expired_producers_.emplace(trace_.name(*name));
-        }
-    }
-    if (const auto* stopped = event.as<model::FetcherStopped>()) {
-        const auto name = partition_of(event);
-        if (name && stopped->reason == "OFFSET_OUT_OF_RANGE") {
-            failed_followers_[std::string(trace_.name(*name))] = stopped->leader_epoch.value();
-        }
-    }
     if (const auto* phase = event.as<model::PhaseBegan>()) {
         if (phase->phase == model::Phase::kFinalCheck) final_check_began_ = event.id;
-        phase_began_ = event.at;
         is_healed_ = is_healed_ || phase->phase == model::Phase::kFinalCheck ||
                      phase->phase == model::Phase::kHealing;
     }
-    if (event.as<model::ConsumersAwaited>()) consumers_awaited_for_ = event.at - phase_began_;
     if (const auto* config = event.as<model::ConfigChanged>()) {
         const bool is_on =
             config->key == "unclean.leader.election.enable" && config->value == "true";
@@ -141,26 +140,6 @@ void Contract::on_event(const Events& event) {
         const bool compacts = config->key.ends_with("cleanup.policy") &&
                               config->value.value_or("").find("compact") != std::string::npos;
         if (compacts) compacted_topics_.emplace(topic);
-    }
-}
-
-void Contract::on_event_after_healing(const Events& event) {
-    if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
-        if (!event.emitter) return;
-        const std::string producer(trace_.name(event.emitter->process));
-        if (failed->error == "INVALID_TIMESTAMP") has_invalid_timestamps_.insert(producer);
-        if (failed->error == "OUT_OF_ORDER_SEQUENCE_NUMBER" && final_check_began_) {
-            out_of_order_in_[producer] = failed->partition;
-        }
-    } else if (const auto* began = event.as<model::ConsumerRebalanceBegan>()) {
-        if (!final_check_began_ || began->reason.find("poll()") == std::string_view::npos) return;
-        slow_groups_.emplace(began->group);
-    } else if (const auto* served = event.as<model::FollowerReadServed>()) {
-        const auto partition = partition_of(event);
-        if (!partition) return;
-        std::int64_t& end =
-            served_by_followers_[std::string(trace_.name(*partition))][served->broker.value()];
-        end = std::max(end, served->end.value());
     }
 }
 
@@ -235,19 +214,7 @@ std::optional<std::string> Contract::excuse_for_loss(
     for (const Loss& loss : losses_.losses()) {
         if (!loss.is_legal()) continue;
         if (!loss.takes(partition, offset, leader_epoch.value_or(loss.leader_epoch - 1))) continue;
-        const std::string elected = fmt::format("broker {} was elected in epoch {} of {}",
-                                                loss.leader, loss.leader_epoch, partition);
-        switch (loss.excuse) {
-            case Loss::Excuse::kNone: break;
-            case Loss::Excuse::kUncleanElection:
-                return elected + ", although it was neither in the ISR nor in the ELR";
-            case Loss::Excuse::kAllLost:
-                return elected + " after faults had taken records from all members of ISR and ELR";
-            case Loss::Excuse::kSilentDifference:
-                return fmt::format("{}; {}", elected, to_string(loss.difference->cause));
-            case Loss::Excuse::kMetadataLost:
-                return fmt::format("the controllers had lost committed metadata of {}", partition);
-        }
+        return loss.excuse_in_words();
     }
     const Deletion* const deletion = deletion_of(partition, offset);
     if (deletion && !deletion->early_because.empty()) {

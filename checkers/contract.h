@@ -1,7 +1,7 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -10,14 +10,10 @@
 #include "checkers/damaged_messages.h"
 #include "checkers/down_reasons.h"
 #include "checkers/event_of.h"
-#include "checkers/groups/late_heartbeats.h"
 #include "checkers/groups/offsets_topic.h"
-#include "checkers/groups/stale_assignments.h"
 #include "checkers/groups/stale_end_offsets.h"
 #include "checkers/loss_oracle.h"
-#include "checkers/metadata_answers.h"
 #include "checkers/processes.h"
-#include "checkers/refused_producers.h"
 #include "checkers/setup.h"
 #include "checkers/verdict.h"
 #include "checkers/white_box/retention_checker.h"
@@ -28,7 +24,11 @@ namespace assize::checkers {
 
 class ForgottenPartitions;
 class KraftChecker;
+class Router;
 class SilentDifferences;
+class StuckConsumers;
+class StuckPartitions;
+class StuckProducers;
 class WhiteBox;
 struct Violation;
 
@@ -39,20 +39,21 @@ struct Clause {
 };
 
 /// The guarantees that a run has to keep. They follow from its configuration and from the faults
-/// that happened; contract_faults.cpp and contract_liveness.cpp have the clauses for faults.
+/// that happened; contract_faults.cpp has the clauses for faults, and liveness/ those for progress.
 /// Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for producers.
 class Contract {
 public:
-    using Events = EventOfAll<
-        Processes::Events, DownReasons::Events, OffsetsTopic::Events, DamagedMessages::Events,
-        StaleAssignments::Events, RefusedProducers::Events,
-        EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged,
-                model::ConsumersAwaited, model::ProducerBatchFailed, model::FollowerReadServed,
-                model::ProducersExpired, model::ConsumerRebalanceBegan, model::FetcherStopped>>;
+    using Events =
+        EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
+                   DamagedMessages::Events,
+                   EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged>>;
 
     /// Requires: all outlive this.
     Contract(const TrialSetup& setup, const sim::Trace& trace, const WhiteBox& white_box);
+    ~Contract();
 
+    /// Adds this object and its parts, which get their events by themselves.
+    void add_to(Router& router);
     void on_event(const Events& event);
 
     const TrialSetup& setup() const { return setup_; }
@@ -60,11 +61,13 @@ public:
     const Processes& processes() const { return processes_; }
     const DownReasons& down_reasons() const { return down_reasons_; }
     const ForgottenPartitions& forgotten() const { return forgotten_; }
-    /// Return the parts that have to get events by themselves, since they need each message.
-    StaleEndOffsets& stale_end_offsets() { return stale_ends_; }
-    MetadataAnswers& metadata_answers() { return metadata_answers_; }
-    LateHeartbeats& late_heartbeats() { return late_heartbeats_; }
+    const StuckPartitions& stuck_partitions() const { return *stuck_partitions_; }
+    const StuckProducers& stuck_producers() const { return *stuck_producers_; }
+    const StuckConsumers& stuck_consumers() const { return *stuck_consumers_; }
 
+    /// Returns true from the time on at which the faults are taken back.
+    bool is_healed() const { return is_healed_; }
+    std::optional<sim::EventId> final_check_began() const { return final_check_began_; }
     /// Returns true if an event came after the begin of the final check, which need not see its
     /// effects. Only pipelines that are stuck still write then.
     bool is_too_late_to_check(sim::EventId event) const {
@@ -97,18 +100,14 @@ public:
     /// Returns the same for the states of groups and transactions: of one transactional id, or by
     /// default of any.
     std::optional<std::string> excuse_for_coordinators(std::string_view id = {}) const;
+    /// Returns why the controllers may have lost committed metadata up to an event.
+    std::optional<std::string> excuse_by_lost_metadata(sim::EventId until) const;
     /// Returns why clients may have changed between two logs of one name before an event.
     std::optional<std::string> excuse_for_second_topic(std::string_view partition,
                                                        sim::EventId event) const;
-    /// Returns why a transaction that writes to the topic may never end: an allowed loss there or
-    /// at the coordinators, or too few running replicas to write a decision or a marker.
-    std::optional<std::string> excuse_for_open_transaction(std::string_view topic) const;
-    /// Returns why a coordinator may abort a transaction so much later than at its timeout.
-    std::optional<std::string> excuse_for_late_timeout(sim::Duration late_by) const;
-    /// Returns why a transactional producer never got an id, if Kafka has to refuse it.
-    std::optional<std::string> excuse_for_refused_producer(const std::string& producer) const;
-    /// Returns why a group may neither become stable nor catch up.
-    std::optional<std::string> excuse_for_stuck_group(std::string_view group) const;
+    /// Returns why a transaction may not end in a partition: of one transactional id, or if that is
+    /// empty, of any.
+    std::optional<std::string> excuse_by_forgotten_partition(std::string_view id) const;
     /// Returns why a worker may have restored its state from only a part of the results, before
     /// the event `transformed`.
     std::optional<std::string> excuse_for_stale_state(const std::string& worker,
@@ -118,27 +117,6 @@ public:
     std::optional<std::string> excuse_for_stale_reset(const std::string& consumer,
                                                       std::string_view partition,
                                                       sim::EventId reset) const;
-    /// Returns why a node may stay down after it failed to read its files in its latest life.
-    std::optional<std::string> excuse_for_failing_node(const std::string& node) const;
-    /// Returns why a consumer may not get from the offset `next` to the end of a partition.
-    std::optional<std::string> excuse_for_stuck_reader(std::string_view consumer,
-                                                       std::string_view partition,
-                                                       std::int64_t next) const;
-    /// Returns why a consumer may find no broker although the cluster has recovered.
-    std::optional<std::string> excuse_for_lost_consumer(std::string_view consumer) const;
-    /// Describes the first damaged record on the disk of a partition's leader, if there is one.
-    std::optional<std::string> damage_at_leader(std::string_view partition) const;
-    /// Returns why writes with acks=all to a topic may fail for ever: too few replicas run, or can
-    /// copy the records.
-    std::optional<std::string> excuse_for_refused_writes(std::string_view topic) const;
-    /// Returns why a partition may have no leader although members of its ISR run. `waited` is the
-    /// time since all faults ended.
-    std::optional<std::string> excuse_for_missing_leader(std::string_view partition,
-                                                         sim::Duration waited) const;
-    /// Returns why replicas of a partition that run may stay out of the ISR for ever.
-    std::optional<std::string> excuse_for_lagging_replicas(std::string_view partition) const;
-    /// Returns why a reassignment may not end although all replicas are in sync.
-    std::optional<std::string> excuse_for_endless_reassignment(std::string_view partition) const;
     /// The partition of __consumer_offsets that has the state of a group.
     std::string offsets_partition_of(std::string_view group) const {
         return offsets_topic_.partition_of(group);
@@ -156,19 +134,10 @@ public:
     const Deletion* deletion_of(std::string_view partition, std::int64_t offset) const;
 
 private:
-    std::optional<std::string> excuse_by_timestamps(const std::string& producer) const;
-    std::optional<std::string> excuse_for_missing_topic(std::string_view topic) const;
-    std::optional<std::string> excuse_by_forgotten_partition(std::string_view id) const;
-    std::optional<std::string> excuse_by_expired_sequences(const std::string& producer) const;
-    std::optional<std::string> excuse_for_stuck_member(const ConsumerSetup& member) const;
-    std::optional<std::string> excuse_by_clock_jump(std::string_view log, std::string_view setting,
-                                                    sim::Duration late_by) const;
-    void on_event_after_healing(const Events& event);
     Clause of_control(std::string_view property) const;
     Clause of_transactions(std::string_view invariant, std::string_view property) const;
     Clause unless_void(std::string_view property, Clause clause) const;
     std::optional<std::string> excuse_by_silent_difference(const Violation& violation) const;
-    std::optional<std::string> excuse_by_lost_metadata(sim::EventId until) const;
     /// The messages that a property depends on: those between nodes, or those of clients, too.
     enum class Reach : std::uint8_t { kCluster, kClients };
     std::optional<std::string> excuse_by_damaged_message(Reach reach, sim::EventId until) const;
@@ -185,29 +154,15 @@ private:
     DamagedMessages damaged_messages_{trace_};
     DownReasons down_reasons_{trace_};
     OffsetsTopic offsets_topic_;
-    StaleAssignments assignments_;
     StaleEndOffsets stale_ends_{trace_};
-    MetadataAnswers metadata_answers_;
-    LateHeartbeats late_heartbeats_;
-    RefusedProducers refused_{trace_};
-    std::set<std::string, std::less<>> unclean_topics_;          // By dynamic settings; "" for all.
-    std::set<std::string, std::less<>> compacted_topics_;        // The same.
-    std::set<std::string, std::less<>> has_split_;               // Producers that split a batch.
-    std::set<std::string, std::less<>> has_invalid_timestamps_;  // Producers, after healing.
-    std::set<std::string, std::less<>> has_expired_producers_;   // Partitions.
-    /// The partitions of which a follower refused a batch that began below its log end,
-    /// with the leader epoch.
-    std::map<std::string, std::int32_t, std::less<>> failed_followers_;
-    /// The groups with a member that exceeded max.poll.interval.ms during the final check.
-    std::set<std::string, std::less<>> slow_groups_;
-    /// By producer, the last partition that refused its sequence numbers during the final check.
-    std::map<std::string, std::string> out_of_order_in_;
-    /// The ends of the records that followers served after healing, by partition and broker.
-    std::map<std::string, std::map<std::int32_t, std::int64_t>, std::less<>> served_by_followers_;
+    std::unique_ptr<StuckPartitions> stuck_partitions_;
+    std::unique_ptr<StuckProducers> stuck_producers_;
+    std::unique_ptr<StuckConsumers> stuck_consumers_;
+    std::set<std::string, std::less<>> unclean_topics_;    // By dynamic settings; "" for all.
+    std::set<std::string, std::less<>> compacted_topics_;  // The same.
+    std::set<std::string, std::less<>> has_split_;         // Producers that split a batch.
     bool is_healed_ = false;
     std::optional<sim::EventId> final_check_began_;
-    sim::Instant phase_began_ = sim::Instant::origin();
-    sim::Duration consumers_awaited_for_ = sim::Duration::zero();
 };
 
 }  // namespace assize::checkers

@@ -99,12 +99,13 @@ std::optional<std::string> Contract::excuse_by_lost_metadata(sim::EventId until)
 
 std::optional<std::string> Contract::excuse_for_second_topic(std::string_view partition,
                                                              sim::EventId event) const {
-    const bool is_lost = std::ranges::any_of(losses_.losses(), [&](const Loss& loss) {
-        return loss.partition == partition && loss.excuse == Loss::Excuse::kMetadataLost &&
-               loss.elected_at < event;
-    });
-    if (!is_lost) return std::nullopt;
-    return fmt::format("the controllers had lost committed metadata of {}", partition);
+    for (const Loss& loss : losses_.losses()) {
+        if (loss.partition == partition && loss.excuse == Loss::Excuse::kMetadataLost &&
+            loss.elected_at < event) {
+            return loss.excuse_in_words();
+        }
+    }
+    return std::nullopt;
 }
 
 /// Kafka checks the record batches in a message and believes the rest: high watermarks, offsets,

@@ -1,5 +1,6 @@
 #include "checkers/field.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace assize::checkers {
@@ -36,6 +37,16 @@ std::optional<std::int64_t> number_in(const sim::Event& event, std::string_view 
 
 std::optional<std::string> text_in(const sim::Event& event, std::string_view field) {
     return OneField(event, field).text_found;
+}
+
+std::set<std::string, std::less<>> names_in(std::string_view text) {
+    std::set<std::string, std::less<>> all;
+    for (std::size_t begin = 0; begin < text.size();) {
+        const std::size_t end = std::min(text.find(' ', begin), text.size());
+        if (end > begin) all.emplace(text.substr(begin, end - begin));
+        begin = end + 1;
+    }
+    return all;
 }
 
 }  // namespace assize::checkers

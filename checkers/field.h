@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -16,5 +17,8 @@ namespace assize::checkers {
 std::optional<std::int64_t> number_in(const sim::Event& event, std::string_view field);
 /// None when the fact has no such text.
 std::optional<std::string> text_in(const sim::Event& event, std::string_view field);
+
+/// Returns the words of a field that lists names: "orders-0 orders-1".
+std::set<std::string, std::less<>> names_in(std::string_view text);
 
 }  // namespace assize::checkers

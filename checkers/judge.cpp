@@ -62,11 +62,7 @@ void Judge::add(std::unique_ptr<Checker> checker) {
 void Judge::add_checkers() {
     router_.add(clock_);
     router_.add(retention_);
-    router_.add(contract_);
-    router_.add(contract_.stale_end_offsets());
-    router_.add(contract_.metadata_answers());
-    const auto is_member = [](const ConsumerSetup& each) { return each.membership.has_value(); };
-    if (std::ranges::any_of(setup_.consumers, is_member)) router_.add(contract_.late_heartbeats());
+    contract_.add_to(router_);
     router_.add(precursors_);
     router_.add(ledger_);
     router_.add(accountant_);

@@ -1,5 +1,7 @@
 #include "checkers/loss_oracle.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -7,6 +9,23 @@
 #include "model/facts.h"
 
 namespace assize::checkers {
+
+std::string Loss::excuse_in_words() const {
+    const std::string elected =
+        fmt::format("broker {} was elected in epoch {} of {}", leader, leader_epoch, partition);
+    switch (excuse) {
+        case Excuse::kNone: break;
+        case Excuse::kUncleanElection:
+            return elected + ", although it was neither in the ISR nor in the ELR";
+        case Excuse::kAllLost:
+            return elected + " after faults had taken records from all members of ISR and ELR";
+        case Excuse::kSilentDifference:
+            return fmt::format("{}; {}", elected, to_string(difference->cause));
+        case Excuse::kMetadataLost:
+            return fmt::format("the controllers had lost committed metadata of {}", partition);
+    }
+    return "";
+}
 
 LossOracle::Ghost& LossOracle::ghost_of(const PartitionShadow& partition) {
     if (partition.number >= ghosts_.size()) ghosts_.resize(partition.number + 1);
@@ -27,6 +46,12 @@ const LossOracle::Ghost* LossOracle::latest_ghost(std::string_view partition) co
 // --- Taint ---------------------------------------------------------------------------------
 
 void LossOracle::on_event(const Events& event) {
+    if (metadata_lost_) {
+        with_partition<model::BecameLeader>(
+            shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
+                add_loss_by_old_metadata(partition, fact, event.id);
+            });
+    }
     for (const LogDamage::Hit& hit : damage_.hits()) {
         Ghost& ghost = ghost_of(*hit.partition);
         const Taint taint{.from = hit.from, .since = event.id};
@@ -170,6 +195,25 @@ void LossOracle::add_loss_by_metadata(const PartitionShadow& partition, const In
          .because = {*metadata_lost_}});
 }
 
+/// Called for each new leader after metadata was lost. A broker that starts may apply its own old
+/// copy of the metadata, and lead in an epoch that is over.
+void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
+                                          const model::BecameLeader& fact, sim::EventId at) {
+    const Ghost& ghost = ghost_of(partition);
+    const ReplicaShadow* log = partition.find(fact.broker.value());
+    if (!ghost.in_force || fact.leader_epoch.value() >= ghost.in_force->leader_epoch || !log ||
+        log->end >= ghost.committed_end)
+        return;
+    losses_.push_back({.partition = partition.label,
+                       .begin = log->end,
+                       .end = ghost.committed_end,
+                       .leader = fact.broker.value(),
+                       .leader_epoch = ghost.in_force->leader_epoch + 1,
+                       .elected_at = at,
+                       .excuse = Loss::Excuse::kMetadataLost,
+                       .because = {*metadata_lost_}});
+}
+
 void LossOracle::on_in_force(PartitionShadow& partition, InForce state) {
     Ghost& ghost = ghost_of(partition);
     if (metadata_lost_) add_loss_by_metadata(partition, state);
@@ -270,6 +314,11 @@ std::optional<std::int64_t> LossOracle::may_be_gone_from(std::string_view partit
     std::int64_t from = ghost->committed_end;
     for (const auto& [broker, taint] : *ghost->all_lost) from = std::min(from, taint.from);
     return from;
+}
+
+const PartitionShadow* LossOracle::logs_of(std::string_view partition) const {
+    const Ghost* ghost = latest_ghost(partition);
+    return ghost ? ghost->partition : nullptr;
 }
 
 std::optional<std::int64_t> LossOracle::damaged_at(std::string_view partition,

@@ -42,6 +42,8 @@ struct Loss {
     std::optional<SilentDifference> difference = std::nullopt;
 
     bool is_legal() const { return excuse != Excuse::kNone; }
+    /// Returns why it is allowed. Empty if it is not.
+    std::string excuse_in_words() const;
     /// Returns true if the loss takes a record that a leader of that epoch acknowledged.
     bool takes(std::string_view from, std::int64_t offset, std::int32_t epoch) const {
         return partition == from && offset >= begin && epoch < leader_epoch &&
@@ -66,8 +68,8 @@ struct Loss {
 /// Source: docs/kafka/rules.md#loss-of-records.
 class LossOracle {
 public:
-    using Events =
-        EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved, model::TopicDeleted>;
+    using Events = EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved,
+                           model::TopicDeleted, model::BecameLeader>;
 
     using Brokers = std::set<std::int32_t>;
 
@@ -139,6 +141,8 @@ public:
     const InForce* in_force(const PartitionShadow& partition);
     /// The same by name, "orders-0": of the latest topic of that name.
     const InForce* in_force(std::string_view partition) const;
+    /// Returns the logs of that partition. Null if in_force() is.
+    const PartitionShadow* logs_of(std::string_view partition) const;
     /// Returns the members of ISR and ELR.
     Brokers eligible(const PartitionShadow& partition);
     /// Returns true if a fault may have taken records from the broker's log, and it has not got all
@@ -186,6 +190,8 @@ private:
     };
     Ghost& ghost_of(const PartitionShadow& partition);
     void add_loss_by_metadata(const PartitionShadow& partition, const InForce& state);
+    void add_loss_by_old_metadata(const PartitionShadow& partition, const model::BecameLeader& fact,
+                                  sim::EventId at);
     void add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,
                                 std::int32_t leader_epoch, sim::EventId at);
     const Ghost* latest_ghost(std::string_view partition) const;

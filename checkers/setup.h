@@ -69,6 +69,8 @@ struct MembershipSetup {
     bool processes_before_poll = true;
     sim::Duration session_timeout = sim::Duration::seconds(45);
     sim::Duration max_poll_interval = sim::Duration::seconds(300);
+    /// The time that the application needs for max.poll.records records, without faults.
+    sim::Duration longest_processing = sim::Duration::zero();
     sim::Duration metadata_max_age = sim::Duration::seconds(300);  // metadata.max.age.ms
     bool is_session_timeout_valid = true;  // Within the limits of the brokers.
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "checkers/liveness/stuck_partitions.h"
 #include "checkers/properties/witness.h"
 
 namespace assize::checkers {
@@ -60,7 +61,8 @@ std::string why_unread(std::string_view partition, const Contract& contract) {
     if (!has_quorum(contract)) return "most of the controllers are down";
     if (!state) return fmt::format("{} could not be read to its end in time", partition);
     if (!state->leader) return fmt::format("{} has no leader", partition);
-    if (auto damage = contract.damage_at_leader(partition)) return std::move(*damage);
+    if (auto damage = contract.stuck_partitions().damage_at_leader(partition))
+        return std::move(*damage);
     if (std::ssize(state->isr) < state->min_isr) {
         return fmt::format(
             "{} has fewer in-sync replicas ({}) than min.insync.replicas={}, so that its high "

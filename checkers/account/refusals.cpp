@@ -1,4 +1,5 @@
 #include "checkers/account/refusals.h"
+#include "checkers/liveness/stuck_producers.h"
 
 #include <fmt/format.h>
 
@@ -96,7 +97,7 @@ std::optional<HarmAccount> find_refused_producers(const Contract& contract) {
                      .property = {},
                      .sentence = {}};
     for (const ProducerSetup& producer : contract.setup().producers) {
-        auto why = contract.excuse_for_refused_producer(producer.name);
+        auto why = contract.stuck_producers().excuse_for_refused_producer(producer.name);
         if (why && ++harm.records == 1) harm.sentence = std::move(*why);
     }
     return harm.records > 0 ? std::optional(harm) : std::nullopt;

@@ -5,7 +5,6 @@ assize_sources(
   delivery.h
   group_states.h
   incident.h
-  late_heartbeats.h
   offsets_topic.h
   partition_history.h
   pipeline_causes.h

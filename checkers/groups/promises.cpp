@@ -90,6 +90,21 @@ std::optional<std::string> excuse_for_offset(const Incident& incident, const Con
                                                 written->coordinator_epoch);
 }
 
+/// Returns why the offset that was acknowledged last may be gone. Later ones may never have been
+/// committed.
+std::optional<std::string> excuse_for_acknowledged_offset(const Incident& incident,
+                                                          const Contract& contract,
+                                                          const ledger::Ledger& ledger) {
+    const ledger::CommittedOffset* last = nullptr;
+    for (const auto& each : ledger.commits().find(incident.group, incident.partition).written) {
+        if (each.acknowledged != ledger::kNoEvent && each.acknowledged < incident.began)
+            last = &each;
+    }
+    if (!last) return std::nullopt;
+    return contract.excuse_for_committed_offset(ledger.group_name(incident.group), last->written_at,
+                                                last->coordinator_epoch);
+}
+
 /// Returns why a commit behind the records may be gone, although a lower one was the last.
 std::optional<std::string> excuse_for_higher_offset(const Incident& incident,
                                                     const Contract& contract,
@@ -98,8 +113,11 @@ std::optional<std::string> excuse_for_higher_offset(const Incident& incident,
     if (incident.written && commits.is_overtaken(*incident.written, incident.request)) {
         return std::string(kLateCommit);
     }
+    // A former owner comes back only after the next one has committed.
+    const sim::EventId until =
+        incident.kind == CauseKind::kZombie ? incident.again : incident.began;
     for (const ledger::CommittedOffset& each : commits.written) {
-        if (each.offset <= incident.last || each.written > incident.began) continue;
+        if (each.offset <= incident.last || each.written > until) continue;
         if (each.removed != ledger::kNoEvent && each.removed < incident.began) {
             return removal_of(each);
         }
@@ -125,6 +143,17 @@ std::optional<std::string> excuse_for_setback(const ledger::Reading* reading, si
                                            partition, reset);
 }
 
+/// Returns true if a leader had deleted the records of an incident, which was due, before the next
+/// position was set.
+bool was_deleted_before(const Incident& incident, const Contract& contract,
+                        const ledger::Ledger& ledger) {
+    if (incident.last >= contract.deleted_below(ledger.partition_name(incident.partition)))
+        return false;
+    const auto* deletion =
+        ledger.logs().partitions()[incident.partition].deletion_of(incident.last);
+    return deletion && deletion->event < incident.began;
+}
+
 /// Returns why a member may have committed a lower offset: its position was reset before.
 std::optional<std::string> excuse_for_lower_commit(const Incident& incident,
                                                    const Contract& contract,
@@ -144,6 +173,21 @@ std::optional<std::string> excuse_for_lower_commit(const Incident& incident,
     return std::nullopt;
 }
 
+/// A consumer (KIP-848) that has left its group repeats a commit without a member epoch, and an
+/// empty group accepts that. Source: Kafka, ConsumerGroup.validateOffsetCommit.
+std::optional<std::string> excuse_for_commit_after_leaving(const Incident& incident,
+                                                           const ledger::Ledger& ledger) {
+    for (const auto& each : ledger.commits().find(incident.group, incident.partition).written) {
+        const bool was_told =
+            each.acknowledged != ledger::kNoEvent && each.acknowledged < incident.again;
+        if (each.generation >= 0 || !was_told || each.offset <= incident.last) continue;
+        return fmt::format(
+            "a former member committed offset {} from outside of the group, which was empty",
+            each.offset);
+    }
+    return std::nullopt;
+}
+
 /// Returns what allowed the next consumer to begin elsewhere than promised; none if nothing did.
 std::optional<std::string> excuse_for(const Incident& incident, const Contract& contract,
                                       const ledger::Ledger& ledger, const std::string& group) {
@@ -155,10 +199,12 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
     }
     const bool outside = incident.written && incident.written->generation < 0;
     switch (incident.kind) {
+        case CauseKind::kZombie:
+            if (auto why = excuse_for_commit_after_leaving(incident, ledger)) return why;
+            [[fallthrough]];
         case CauseKind::kPositionSetBack:
-        case CauseKind::kZombie: return excuse_for_higher_offset(incident, contract, ledger);
+            return excuse_for_higher_offset(incident, contract, ledger);
         case CauseKind::kOffsetWentBack:
-            if (auto why = excuse_for_lower_commit(incident, contract, ledger)) return why;
             if (!outside) return excuse_for_higher_offset(incident, contract, ledger);
             [[fallthrough]];
         case CauseKind::kCommittedFromOutside:
@@ -166,6 +212,8 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
             return fmt::format("offset {} was committed from outside of the group",
                                incident.written->offset);
         case CauseKind::kOffsetLost:
+            if (auto why = excuse_for_acknowledged_offset(incident, contract, ledger)) return why;
+            [[fallthrough]];
         case CauseKind::kOffsetExpired:
         case CauseKind::kOffsetDeleted: return excuse_for_offset(incident, contract, group);
         case CauseKind::kNoCommittedOffset:
@@ -188,16 +236,21 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
 
 std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
                                             const ledger::Ledger& ledger) {
+    if (incident.kind == CauseKind::kOffsetWentBack) {
+        if (auto why = excuse_for_lower_commit(incident, contract, ledger)) return why;
+    }
     if (incident.position_by != model::PositionReason::kReset) return std::nullopt;
     const std::string& partition = ledger.partition_name(incident.partition);
+    const bool is_deleted = was_deleted_before(incident, contract, ledger);
     if (incident.anomaly == GroupAnomaly::kSkipped) {
-        if (incident.last >= contract.deleted_below(partition)) return std::nullopt;
-        const auto* deletion =
-            ledger.logs().partitions()[incident.partition].deletion_of(incident.last);
-        if (!deletion || deletion->event > incident.began) return std::nullopt;
+        if (!is_deleted) return std::nullopt;
         return "the records were deleted before the next member came to them";
     }
     if (incident.kind != CauseKind::kPositionSetBack) return std::nullopt;
+    if (is_deleted) {
+        return "the position was below the log start of one leader, and the next leader had not "
+               "deleted these records yet";
+    }
     return excuse_for_setback(incident.other, incident.began, partition, contract, ledger);
 }
 

@@ -27,7 +27,8 @@ std::vector<std::string> groups_of(const TrialSetup& setup);
 Clause promise_to_group(const TrialSetup& setup, std::string_view property, std::string_view group);
 
 /// Returns the cause of a reset by auto.offset.reset: a deletion that was due, or an allowed
-/// loss or a replaced leader that left the position behind the end of the log.
+/// loss or a replaced leader that left the position behind the end of the log. The reset may be
+/// that of an earlier owner, which then committed a lower offset.
 std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
                                             const ledger::Ledger& ledger);
 

@@ -1,5 +1,9 @@
 #include "checkers/groups/stale_assignments.h"
 
+#include <algorithm>
+
+#include "checkers/field.h"
+
 namespace assize::checkers {
 
 void StaleAssignments::on_event(const Events& event) {
@@ -20,7 +24,10 @@ void StaleAssignments::on_event(const Events& event) {
         if (removed->reason != model::MemberRemoval::kReplaced) return;
         Group& group = groups_[std::string(removed->group)];
         group.has_skipped_assignment = group.is_classic && group.has_new_partitions;
+        group.has_skipped_round = group.is_classic && group.assigned.size() < group.most_assigned;
         group.is_returning = group.is_classic;
+    } else if (const auto* assigned = event.as<model::MemberAssigned>()) {
+        on(*assigned);
     } else if (const auto* ended = event.as<model::ConsumerRebalanceEnded>()) {
         groups_[std::string(ended->group)].is_returning = false;
     } else if (const auto* partition = event.as<model::PartitionChanged>()) {
@@ -31,6 +38,18 @@ void StaleAssignments::on_event(const Events& event) {
             if (group.is_returning) group.has_skipped_assignment = true;
         }
     }
+}
+
+void StaleAssignments::on(const model::MemberAssigned& fact) {
+    Group& group = groups_[std::string(fact.group)];
+    if (!group.is_classic || fact.coordinator_epoch < group.coordinator_epoch) return;
+    if (fact.generation != group.assigned_in) {
+        group.assigned_in = fact.generation;
+        group.assigned.clear();
+        group.has_skipped_round = false;
+    }
+    group.assigned.merge(names_in(fact.partitions));
+    group.most_assigned = std::max(group.most_assigned, group.assigned.size());
 }
 
 StaleAssignments::Group StaleAssignments::of(std::string_view group) const {

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -14,8 +15,9 @@ namespace assize::checkers {
 /// Source: docs/kafka/rules.md#promises-after-faults.
 class StaleAssignments {
 public:
-    using Events = EventOf<model::GroupStateChanged, model::GroupMemberRemoved,
-                           model::PartitionChanged, model::ConsumerRebalanceEnded>;
+    using Events =
+        EventOf<model::GroupStateChanged, model::GroupMemberRemoved, model::MemberAssigned,
+                model::PartitionChanged, model::ConsumerRebalanceEnded>;
 
     struct Group {
         std::int32_t coordinator_epoch = -1;
@@ -30,12 +32,21 @@ public:
         bool has_skipped_assignment = false;
         /// A static member is returning, and waits for the answers to its requests.
         bool is_returning = false;
+        /// The partitions that have an owner in the latest generation with an assignment, and the
+        /// most that ever had. The first round of a cooperative rebalance assigns fewer (KIP-429).
+        std::int32_t assigned_in = -1;
+        std::set<std::string, std::less<>> assigned = {};
+        std::size_t most_assigned = 0;
+        /// A static member returned after such a round, and has nothing to revoke.
+        bool has_skipped_round = false;
     };
 
     void on_event(const Events& event);
     Group of(std::string_view group) const;
 
 private:
+    void on(const model::MemberAssigned& fact);
+
     std::map<std::string, Group, std::less<>> groups_;
 };
 

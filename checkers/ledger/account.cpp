@@ -274,7 +274,7 @@ void Account::settle_compacted_before_loss(std::uint32_t partition) {
             OffsetRow& row = offsets_[partition].at(batch.base + index);
             if (!batch.survives || !may_be_gone) return;
             if (row.fate == OffsetFate::kRead) row.compacted_elsewhere = true;
-            if (row.fate != OffsetFate::kUnread) return;
+            if (row.fate != OffsetFate::kUnread && row.fate != OffsetFate::kDeleted) return;
             row.fate = OffsetFate::kDeleted;
             row.compacted_before_loss = true;
         });

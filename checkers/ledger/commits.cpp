@@ -9,7 +9,10 @@ const CommitRequest* Commits::OfPartition::request_of(const CommittedOffset& off
     const CommitRequest* found = nullptr;
     for (const CommitRequest& request : requests) {
         if (request.began > offset.written) break;
-        if (request.offset == offset.offset && !request.refused()) found = &request;
+        if (request.offset != offset.offset || request.refused()) continue;
+        // A former owner may commit the same offset, in vain.
+        const bool is_surer = found && found->generation == offset.generation;
+        if (!is_surer || request.generation == offset.generation) found = &request;
     }
     return found;
 }
@@ -28,6 +31,7 @@ void Commits::on(const model::OffsetCommitBegan& fact, const sim::Event& event) 
                              .life = event.emitter->incarnation.value(),
                              .number = fact.commit,
                              .offset = fact.offset,
+                             .generation = fact.generation,
                              .began = event.id});
 }
 
@@ -144,7 +148,7 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
     std::erase_if(found->second, [&](const Pending& each) {
         return is_truncated(fact.group, each.offset.coordinator_epoch, each.offset.written_at);
     });
-    // A coordinator that loads its log states all decisions again, also earlier ones.
+    // A marker decides only the offsets below it.
     const auto is_later = [&](const Pending& each) {
         return each.offset.written_at > fact.written_at;
     };

@@ -75,6 +75,9 @@ struct SentBatch {
     sim::EventId last_sent = kNoEvent;
     sim::EventId retried = kNoEvent;  // The first time.
     sim::EventId ended = kNoEvent;    // Acknowledged, failed or split.
+    std::optional<sim::Instant> in_flight_since = std::nullopt;
+    sim::Duration waited =
+        sim::Duration::zero();  // For the answer to its last request, if it failed.
 };
 
 /// An attempt that failed with OUT_OF_ORDER_SEQUENCE_NUMBER, and was repeated.
@@ -202,6 +205,7 @@ struct CommitRequest {
     std::uint32_t life;
     std::int64_t number;  // Which of the commits in that life.
     std::int64_t offset;
+    std::int32_t generation = -1;  // That its consumer knew; -1 in a transaction.
     sim::EventId began;
     sim::EventId ended = kNoEvent;
     std::optional<model::CommitOutcome> outcome = std::nullopt;

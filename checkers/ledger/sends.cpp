@@ -74,6 +74,7 @@ void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
     SentBatch& batch = batches_[known];
     batch.attempts = fact.attempt;
     batch.last_sent = event.id;
+    batch.in_flight_since = event.at;
     batch.last_broker = fact.broker.value();
     if (by_crc_.find(batches_, batch.partition, fact.crc) != kNoNumber) return;
     // The producer has raised its epoch: the same records have another checksum. A second entry
@@ -128,6 +129,7 @@ void Sends::on(const model::ProducerBatchAcknowledged& fact, const sim::Event& e
 void Sends::on(const model::ProducerBatchRetried& fact, const sim::Event& event) {
     SentBatch* batch = batch_of(event, fact.batch);
     if (!batch) return;
+    batch->in_flight_since.reset();
     if (fact.error == "OUT_OF_ORDER_SEQUENCE_NUMBER") {
         const auto number = static_cast<std::uint32_t>(batch - batches_.data());
         out_of_order_.push_back({number, batch->last_broker, event.id});
@@ -138,7 +140,10 @@ void Sends::on(const model::ProducerBatchRetried& fact, const sim::Event& event)
 }
 
 void Sends::on(const model::ProducerBatchFailed& fact, const sim::Event& event) {
-    if (SentBatch* batch = batch_of(event, fact.batch)) batch->ended = event.id;
+    SentBatch* batch = batch_of(event, fact.batch);
+    if (!batch) return;
+    batch->ended = event.id;
+    batch->waited = event.at - batch->in_flight_since.value_or(event.at);
 }
 
 void Sends::on(const model::ProducerBatchSplit& fact, const sim::Event& event) {

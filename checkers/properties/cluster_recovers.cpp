@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checkers/liveness/stuck_partitions.h"
 #include "checkers/properties/loss_witness.h"
 #include "checkers/properties/witness.h"
 
@@ -82,7 +83,8 @@ std::optional<std::string> ClusterRecovers::excuse(const std::vector<Unled>& unl
     const sim::Duration waited = healing_->ended - healing_->began;
     for (const Unled& each : unled) {
         auto excuse = excuse_of(each.partition, *each.state, contract);
-        if (!excuse) excuse = contract.excuse_for_missing_leader(each.partition, waited);
+        if (!excuse)
+            excuse = contract.stuck_partitions().excuse_for_missing_leader(each.partition, waited);
         if (!excuse) return stuck_.excuse(contract);
         if (!first) first = excuse;
     }
@@ -102,8 +104,9 @@ std::optional<std::string> ClusterRecovers::lagging_excuse(const Contract& contr
                 !state || std::ranges::all_of(state->replicas, [&](std::int32_t replica) {
                     return state->isr.contains(replica) || is_down(replica, contract);
                 });
-            auto excuse = is_whole ? contract.excuse_for_endless_reassignment(name)
-                                   : contract.excuse_for_lagging_replicas(name);
+            auto excuse = is_whole
+                              ? contract.stuck_partitions().excuse_for_endless_reassignment(name)
+                              : contract.stuck_partitions().excuse_for_lagging_replicas(name);
             if (!excuse && !is_whole) return std::nullopt;
             if (!first) first = std::move(excuse);
         }

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "checkers/event_of.h"
-#include "checkers/properties/stuck_nodes.h"
+#include "checkers/liveness/stuck_nodes.h"
 #include "checkers/property.h"
 #include "model/facts.h"
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "checkers/liveness/stuck_consumers.h"
 #include "checkers/properties/witness.h"
 
 namespace assize::checkers {
@@ -20,23 +21,35 @@ bool is_member(std::string_view consumer, const Contract& contract) {
     return setup && setup->membership;
 }
 
+std::optional<std::string> excuse_for_group(const GroupDelivery::Part& part,
+                                            const Contract& contract) {
+    const StuckConsumers& consumers = contract.stuck_consumers();
+    if (auto why = consumers.excuse_for_stuck_group(part.group)) return why;
+    const std::int64_t from = part.skips.behind_from;
+    for (const Loss& loss : contract.losses().losses()) {
+        // The group may have passed these offsets when they had other records.
+        const bool has_all = loss.begin <= from && from + part.skips.behind <= loss.end;
+        if (loss.partition == part.partition && loss.is_legal() && has_all)
+            return loss.excuse_in_words();
+    }
+    // The position can be at any record that compaction has removed at the leader.
+    const std::int64_t next = contract.may_compact(part.partition) ? 0 : from;
+    return consumers.excuse_for_stuck_reader(part.owner, part.partition, next);
+}
+
 /// Returns why consumers and groups may be behind, if each has a reason.
 std::optional<std::string> excuse_for_all(const auto& consumers,
                                           const std::vector<const GroupDelivery::Part*>& groups,
                                           const Contract& contract) {
     std::optional<std::string> excuse;
     for (const GroupDelivery::Part* part : groups) {
-        excuse = contract.excuse_for_stuck_group(part->group);
-        if (!excuse) {
-            excuse = contract.excuse_for_stuck_reader(part->owner, part->partition,
-                                                      part->skips.behind_from);
-        }
+        excuse = excuse_for_group(*part, contract);
         if (!excuse) return std::nullopt;
     }
     for (const auto& [key, position] : consumers) {
-        excuse =
-            contract.excuse_for_stuck_reader(key->first, key->second, position->next.value_or(0));
-        if (!excuse) excuse = contract.excuse_for_lost_consumer(key->first);
+        excuse = contract.stuck_consumers().excuse_for_stuck_reader(key->first, key->second,
+                                                                    position->next.value_or(0));
+        if (!excuse) excuse = contract.stuck_consumers().excuse_for_lost_consumer(key->first);
         if (!excuse) return std::nullopt;
     }
     return excuse;

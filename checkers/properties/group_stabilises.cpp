@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "checkers/liveness/stuck_consumers.h"
 #include "checkers/properties/witness.h"
 
 namespace assize::checkers {
@@ -155,7 +156,7 @@ PropertyVerdict GroupStabilises::finish(const Contract& contract) {
         verdict.cases += 1;
         // The verdict describes the first group without an excuse, if there is one.
         if (verdict.cases > 1 && !excuse) continue;
-        excuse = contract.excuse_for_stuck_group(id);
+        excuse = contract.stuck_consumers().excuse_for_stuck_group(id);
         explain(id, group, verdict);
     }
     verdict.exposure = {{"groups", judged},

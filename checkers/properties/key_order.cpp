@@ -27,7 +27,7 @@ struct Straying {
 /// The partitions to which one incarnation of a producer sent a key.
 struct Home {
     SendRef first;
-    std::set<std::uint32_t> partitions = {};
+    std::set<std::string_view> partitions = {};  // By name: a topic can be created again.
 };
 
 /// `allowed` returns the number of partitions that a key of a topic may have had.
@@ -45,9 +45,10 @@ Cases<Straying> find_strayings(const Ledger& ledger, const Contract& contract, A
             const SendRef ref{producer, number};
             Home& home =
                 homes.try_emplace({send.key, send.topic, send.life}, Home{ref}).first->second;
-            if (home.partitions.contains(send.partition)) continue;
+            const std::string& partition = ledger.partition_name(send.partition);
+            if (home.partitions.contains(partition)) continue;
             if (home.partitions.size() < allowed(ledger.word(send.topic))) {
-                home.partitions.insert(send.partition);
+                home.partitions.insert(partition);
                 continue;
             }
             found.add(clause_for(contract, property::kOrderKey, ledger, ref), {home.first, ref});

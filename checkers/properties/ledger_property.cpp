@@ -88,6 +88,13 @@ bool has_epoch_of_earlier_producer(const Ledger& ledger, std::uint32_t transacti
                        });
 }
 
+/// Returns true if a record was written at the offset that was reported for another send.
+bool is_at_offset_of(const Ledger& ledger, SendRef ref, const ledger::Send& other) {
+    return std::ranges::any_of(ledger.account().places_of(ref), [&](const ledger::Place& at) {
+        return at.partition == other.partition && at.offset == other.offset;
+    });
+}
+
 /// Returns true if a send got the offset of one that failed in an earlier transaction of the same
 /// producer epoch, which happens only during a commit. A producer asks for no new epoch then, but
 /// uses the sequence numbers again. Source: Kafka, TransactionManager.maybeTransitionToErrorState
@@ -104,24 +111,38 @@ bool has_numbers_of_failed_commit(const Ledger& ledger, SendRef ref) {
         const bool is_same_epoch =
             failed.producer_id == own.producer_id && failed.producer_epoch == own.producer_epoch;
         if (!is_same_epoch || before.transaction == send.transaction) continue;
-        const auto is_there = [&](const ledger::Place& at) {
-            return at.partition == send.partition && at.offset == send.offset;
-        };
-        if (std::ranges::any_of(ledger.account().places_of({ref.producer, i}), is_there))
-            return true;
+        if (is_at_offset_of(ledger, {ref.producer, i}, send)) return true;
     }
     return false;
 }
 
-/// Returns why a send of a transaction may have been taken for a duplicate of an earlier one.
+/// Returns true if a send failed by delivery.timeout.ms, and not because its last request timed
+/// out. Only then do later batches keep their sequence numbers. Source: Kafka, Sender.failBatch.
+bool has_expired(const Contract& contract, const Ledger& ledger, SendRef ref) {
+    const ledger::Send& send = ledger.sends().at(ref);
+    if (ledger.word(send.error) != "REQUEST_TIMED_OUT") return false;
+    const ProducerSetup* producer =
+        contract.setup().producer(ledger.sends().producer_name(ref.producer));
+    return !producer || send.batch == ledger::kNoNumber ||
+           ledger.sends().batches()[send.batch].waited < producer->request_timeout;
+}
+
+/// Returns why a send may have been taken for a duplicate of an earlier one.
 std::optional<std::string> excuse_for_taken_numbers(const Contract& contract, const Ledger& ledger,
                                                     SendRef ref) {
+    const ledger::Send& send = ledger.sends().of(ref.producer)[ref.number];
+    const ProducerSetup* producer =
+        contract.setup().producer(ledger.sends().producer_name(ref.producer));
+    if (auto loss = contract.excuse_by_lost_metadata(send.ended);
+        loss && producer && producer->enable_idempotence) {
+        return "its producer may have got the id of another one, since " + *loss;
+    }
+    if (send.transaction == ledger::kNoNumber) return std::nullopt;
     if (contract.setup().transaction_version < 2 && has_numbers_of_failed_commit(ledger, ref)) {
         return "it got the sequence numbers of a batch that was written, but had failed during an "
                "earlier commit: with transaction.version below 2 the epoch stays";
     }
-    const std::uint32_t transaction = ledger.sends().of(ref.producer)[ref.number].transaction;
-    if (!has_epoch_of_earlier_producer(ledger, transaction)) return std::nullopt;
+    if (!has_epoch_of_earlier_producer(ledger, send.transaction)) return std::nullopt;
     const auto loss = contract.excuse_for_topic("__transaction_state");
     if (!loss) return std::nullopt;
     return "its producer got the epoch of an earlier one, since " + *loss;
@@ -134,19 +155,19 @@ Clause unless_renumbered(Clause clause, const Contract& contract, const Ledger& 
     if (clause.promise == Promise::kNone || !ref.known()) return clause;
     const auto& sends = ledger.sends().of(ref.producer);
     const ledger::Send& send = sends[ref.number];
-    if (send.transaction == ledger::kNoNumber) return clause;
     const auto is_written = [](const ledger::Place& at) { return at.written != ledger::kNoNumber; };
     if (std::ranges::none_of(ledger.account().places_of(ref), is_written)) {
         if (auto why = excuse_for_taken_numbers(contract, ledger, ref)) {
             return {.promise = Promise::kNone, .reason = std::move(*why)};
         }
     }
+    if (send.transaction == ledger::kNoNumber) return clause;
     for (std::uint32_t i = ref.number; i-- > 0 && sends[i].transaction == send.transaction;) {
         const ledger::Send& before = sends[i];
         const bool has_failed = before.partition == send.partition &&
                                 before.error != ledger::kNoNumber && before.ended < send.ended;
-        if (!has_failed || ledger.word(before.error) == "REQUEST_TIMED_OUT") continue;
-        if (ledger.account().places_of({ref.producer, i}).empty()) continue;
+        if (!has_failed || ledger.account().places_of({ref.producer, i}).empty()) continue;
+        if (has_expired(contract, ledger, {ref.producer, i})) continue;
         return {.promise = Promise::kNone,
                 .reason =
                     "an earlier batch of its transaction had failed, and it took over its sequence "

@@ -129,7 +129,11 @@ private:
             std::optional<std::int32_t> written;
             ledger_.account().for_each_place(send, [&](const Place& place) {
                 if (place.partition != partition || place.offset != offset) return;
-                written = epoch_of(ledger_, place.written);
+                // A record can be written at the same offset again, after it was read and lost.
+                const bool is_older =
+                    place.written != kNoNumber && place.delivered != kNoEvent &&
+                    place.delivered < ledger_.logs().written()[place.written].written;
+                if (!is_older) written = epoch_of(ledger_, place.written);
             });
             all_known = all_known && written;
             if (written && (!epoch || *written < *epoch)) epoch = written;

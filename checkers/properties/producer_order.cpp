@@ -122,7 +122,7 @@ private:
                         "with acks=1 the acknowledged copy was lost, and an attempt that had timed "
                         "out was written later"};
         }
-        if (had_no_batch_before(earlier)) {
+        if (had_no_batch_before(found)) {
             return {.promise = Promise::kNone,
                     .reason =
                         "the log had no batch of the producer when it took the later one: it "
@@ -163,14 +163,11 @@ private:
         const ledger::WrittenBatch& later = written[found.later_at.written];
         const auto& log = ledger_.logs().partitions()[later.partition];
         if (log.expired.empty()) return false;
-        sim::EventId in_order = kNoEvent;
-        ledger_.account()
-            .offsets(later.partition)
-            .for_each_in(0, later.base, [&](std::int64_t, const OffsetRow& row) {
-                const bool is_before =
-                    row.send.producer == found.earlier.producer && row.send < found.earlier;
-                if (is_before && row.written != kNoNumber) in_order = written[row.written].written;
-            });
+        const auto before = last_in_order(found);
+        const sim::EventId in_order =
+            before
+                ? written[ledger_.account().offsets(later.partition).find(*before)->written].written
+                : kNoEvent;
         const std::uint32_t earlier = found.earlier_at.written;
         // A batch of an old epoch needs no gap in the sequence numbers, only a late expiry.
         const bool is_of_old_epoch =
@@ -192,18 +189,39 @@ private:
                process.has_connected_between(first.first_sent, second.last_sent);
     }
 
-    /// Returns true if the log has no record that the producer sent before this one. Such a log
-    /// accepts any first sequence number, although earlier batches may still be in flight to
-    /// another broker. The log knows transactional producers before their first batch.
-    /// Source: Kafka, ProducerAppendInfo.checkSequence.
-    bool had_no_batch_before(SendRef earlier) const {
+    /// Returns true if the log had no record that the producer sent before the earlier one, or had
+    /// deleted it. Such a log accepts any first sequence number, although earlier batches may still
+    /// be in flight to another broker. The log knows transactional producers before their first
+    /// batch. Source: Kafka, ProducerAppendInfo.checkSequence.
+    bool had_no_batch_before(const Overtaking& found) const {
+        const SendRef earlier = found.earlier;
         const std::string& name = ledger_.sends().producer_name(earlier.producer);
         const ProducerSetup* producer = contract_.setup().producer(name);
         if (!producer || !producer->enable_idempotence || !producer->transactional_id.empty()) {
             return false;
         }
         const auto first = first_.find({earlier.producer, ledger_.sends().at(earlier).life});
-        return first != first_.end() && first->second > earlier.number;
+        if (first != first_.end() && first->second > earlier.number) return true;
+        if (found.later_at.written == kNoNumber) return false;
+        const ledger::WrittenBatch& later = ledger_.logs().written()[found.later_at.written];
+        const std::optional<std::int64_t> before = last_in_order(found);
+        const auto* deletion =
+            before ? ledger_.logs().partitions()[later.partition].deletion_of(*before) : nullptr;
+        return deletion && deletion->event < later.written;
+    }
+
+    /// Returns the offset of the last record that the log took in order, before the one that
+    /// overtook. Requires: that one was written.
+    std::optional<std::int64_t> last_in_order(const Overtaking& found) const {
+        const ledger::WrittenBatch& later = ledger_.logs().written()[found.later_at.written];
+        std::optional<std::int64_t> last;
+        const auto look_at_row = [&](std::int64_t offset, const OffsetRow& row) {
+            const bool is_before =
+                row.send.producer == found.earlier.producer && row.send < found.earlier;
+            if (is_before && row.written != kNoNumber) last = offset;
+        };
+        ledger_.account().offsets(later.partition).for_each_in(0, later.base, look_at_row);
+        return last;
     }
 
     /// Returns the first request with the record, or if that is unknown the call to send().

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <sstream>
 
+#include "checkers/liveness/stuck_partitions.h"
+#include "checkers/liveness/stuck_producers.h"
 #include "checkers/properties/witness.h"
 #include "checkers/white_box/forgotten_partitions.h"
 
@@ -120,13 +122,17 @@ PropertyVerdict TransactionsClose::finish(const Contract& contract) {
                   .reason = "the cluster did not recover: " + not_whole_};
     }
     if (first && clause.promise == Promise::kPromised) {
-        auto excuse = contract.excuse_for_open_transaction(topic_of(first->partition));
+        auto excuse =
+            contract.stuck_producers().excuse_for_open_transaction(topic_of(first->partition));
         if (first->known) {
             if (!excuse && first->known->is_under_way() && is_overdue(*first->known)) {
-                excuse = contract.excuse_for_late_timeout(overdue_by(*first->known));
+                excuse =
+                    contract.stuck_producers().excuse_for_late_timeout(overdue_by(*first->known));
             }
             for (const std::string& partition : first->known->partitions) {
-                if (!excuse) excuse = contract.excuse_for_refused_writes(topic_of(partition));
+                if (!excuse)
+                    excuse =
+                        contract.stuck_partitions().excuse_for_refused_writes(topic_of(partition));
             }
         }
         if (excuse) clause = {.promise = Promise::kNone, .reason = std::move(*excuse)};

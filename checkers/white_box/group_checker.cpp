@@ -4,7 +4,8 @@
 
 #include <algorithm>
 #include <array>
-#include <sstream>
+
+#include "checkers/field.h"
 
 namespace assize::checkers {
 
@@ -24,13 +25,6 @@ constexpr auto kClassicSteps = std::to_array<Step>({
     {"PreparingRebalance", "Empty"},
     {"CompletingRebalance", "Stable"},
 });
-
-std::set<std::string, std::less<>> words_of(std::string_view text) {
-    std::istringstream words{std::string(text)};
-    std::set<std::string, std::less<>> all;
-    for (std::string word; words >> word;) all.insert(word);
-    return all;
-}
 
 }  // namespace
 
@@ -112,11 +106,12 @@ void GroupChecker::check_stable(const Group& group) {
 // --- Members.
 
 void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
+    std::vector<std::string>& ids = group.replaced[std::string(fact.instance)];
+    if (!group.just_replaced.empty()) ids.push_back(std::exchange(group.just_replaced, {}));
     const auto removed = group.removed.find(fact.member);
     if (removed != group.removed.end()) {
         // Consumers of the new protocol choose their ids themselves, and keep them.
         // A static member gets its old id back if the record with the new one is not committed.
-        const std::vector<std::string>& ids = group.replaced[std::string(fact.instance)];
         const bool is_reverted = ids.size() >= 2 && ids[ids.size() - 2] == fact.member;
         if (group.is_classic() && !is_reverted) {
             violate("G4", group, "a new id for a member that joins again",
@@ -135,13 +130,9 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
 }
 
 void GroupChecker::on(const GroupMemberRemoved& fact, Group& group) {
-    const auto member = group.members.find(fact.member);
-    if (member != group.members.end()) {
-        if (fact.reason == MemberRemoval::kReplaced) {
-            group.replaced[member->second.instance].push_back(member->first);
-        }
-        group.members.erase(member);
-    }
+    // The instance id of a member that was loaded is not known until its successor is added.
+    if (fact.reason == MemberRemoval::kReplaced) group.just_replaced = fact.member;
+    group.members.erase(std::string(fact.member));
     group.removed.insert_or_assign(std::string(fact.member), violations_.event());
 }
 
@@ -153,7 +144,7 @@ void GroupChecker::on(const MemberAssigned& fact, Group& group) {
                 fmt::format("epoch {}", fact.generation), member.assigned_at);
     }
     member.epoch = fact.generation;
-    member.partitions = words_of(fact.partitions);
+    member.partitions = names_in(fact.partitions);
     member.assigned_at = violations_.event();
     check_owners(group, std::string(fact.member), member);
 }

@@ -47,8 +47,9 @@ void LogChecker::on(const BatchAppended& fact, Place place) {
         violate("L1", place, fmt::format("a batch that begins at {}", replica.end),
                 fmt::format("one of [{}, {})", fact.base, fact.end));
     }
-    if (!replica.runs.empty() && fact.leader_epoch < replica.runs.last_epoch()) {
-        violate("L3", place, fmt::format("an epoch of at least {}", replica.runs.last_epoch()),
+    if (const auto last = replica.last_epoch(place.partition.removed);
+        last && fact.leader_epoch < *last) {
+        violate("L3", place, fmt::format("an epoch of at least {}", *last),
                 fmt::format("a batch at {} of epoch {}", fact.base, fact.leader_epoch));
     }
     if (fact.origin == AppendedBy::kReplication) {
@@ -157,9 +158,9 @@ void LogChecker::on(const LeaderEpochAssigned& fact, Place place) {
         starts.erase(std::prev(starts.end()));
     }
     starts[fact.leader_epoch] = fact.start;
-    if (!place.replica.runs.empty() && fact.leader_epoch < place.replica.runs.last_epoch()) {
-        violate("L3", place,
-                fmt::format("an epoch of at least {}", place.replica.runs.last_epoch()),
+    if (const auto last = place.replica.last_epoch(place.partition.removed);
+        last && fact.leader_epoch < *last) {
+        violate("L3", place, fmt::format("an epoch of at least {}", *last),
                 fmt::format("epoch {} noted at {}", fact.leader_epoch, fact.start));
     }
 }

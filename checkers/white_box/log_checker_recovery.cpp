@@ -77,7 +77,9 @@ void LogChecker::check_recovered(const LogLoaded& fact, const Place& place) {
     if (place.partition.label == kMetadataLabel && !replica.gaps.empty()) {
         left = std::min(left, replica.gaps.front().begin);
     }
-    const std::int64_t end_min = replica.is_restarting ? 0 : replica.end_of_records_below(left);
+    // Damage can be in deleted records, which are back if the log start was not durable.
+    const bool may_be_empty = replica.is_restarting || (is_damaged && left <= replica.log_start);
+    const std::int64_t end_min = may_be_empty ? 0 : replica.end_of_records_below(left);
     if (fact.log_end < end_min) {
         violate("L5", place, fmt::format("the records up to {}, which no fault has hit", end_min),
                 fmt::format("a log end of {}", fact.log_end));

@@ -77,11 +77,11 @@ void OffsetsChecker::remove_pending(const model::CommittedOffsetRemoved& fact) {
                   [&](const Pending& each) { return each.partition == fact.partition; });
 }
 
-/// Also called for old decisions: a coordinator reports them again when it loads its log.
 void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
     const auto found = pending_.find(fact.group);
     if (found == pending_.end()) return;
-    if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch) return;
+    if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch)
+        return decide_in_old_log(fact);
     const auto is_decided = [&](const Pending& each) {
         return each.producer_id == fact.producer_id && each.written_at < fact.written_at;
     };
@@ -105,9 +105,33 @@ void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
     std::erase_if(found->second.present, is_decided);
 }
 
+/// The marker of a replaced coordinator counts if its replica leads again.
+void OffsetsChecker::decide_in_old_log(const model::PendingOffsetsDecided& fact) {
+    const std::string group(fact.group);
+    std::vector<Pending> open = pending_[group].present;
+    open.insert(open.end(), pending_[group].absent.begin(), pending_[group].absent.end());
+    for (const Decided& each : decided_[group].present) {
+        if (each.coordinator_epoch > fact.coordinator_epoch) open.push_back(each.offset);
+    }
+    for (const Pending& each : open) {
+        const bool is_before =
+            each.coordinator_epoch <= fact.coordinator_epoch && each.written_at < fact.written_at;
+        if (each.producer_id != fact.producer_id || !is_before) continue;
+        decided_[group].absent.push_back({each, fact.written_at, fact.coordinator_epoch});
+        if (!fact.commit) continue;
+        log_of(group).records[{group, each.partition}].absent.push_back(
+            {.written_at = fact.written_at,
+             .event = violations_.event(),
+             .coordinator_epoch = fact.coordinator_epoch,
+             .is_tombstone = false});
+    }
+}
+
 void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
     const auto found = pending_.find(fact.group);
     if (!fact.require_stable || found == pending_.end()) return;
+    // The pending offsets are those in the log of the latest coordinator.
+    if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch) return;
     for (const Pending& each : found->second.present) {
         const bool is_known = fact.coordinator_epoch >= each.coordinator_epoch;
         if (each.partition != fact.partition || !is_known) continue;

@@ -69,6 +69,7 @@ private:
     void add(const model::OffsetPending& fact);
     void remove_pending(const model::CommittedOffsetRemoved& fact);
     void decide(const model::PendingOffsetsDecided& fact);
+    void decide_in_old_log(const model::PendingOffsetsDecided& fact);
     void check(const model::CommittedOffsetFetched& fact);
     void check(const model::CoordinatorLoaded& fact);
 

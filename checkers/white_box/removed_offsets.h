@@ -19,6 +19,8 @@ public:
     /// Forgets the offsets at or above `end`: after a loss, a leader uses them again.
     void cut_end(std::int64_t end);
 
+    /// Returns the first offset at or above this one that is not removed.
+    std::int64_t next_kept(std::int64_t offset) const;
     bool contains(std::int64_t offset) const { return next_kept(offset) != offset; }
 
     /// Returns the first offset of [begin, end) that is not removed, and whose record is in
@@ -27,9 +29,6 @@ public:
                                               std::int64_t begin, std::int64_t end) const;
 
 private:
-    /// Returns the first offset at or above this one that is not removed.
-    std::int64_t next_kept(std::int64_t offset) const;
-
     std::map<std::int64_t, std::int64_t> begins_;  // By the end of the range.
 };
 

@@ -466,7 +466,7 @@ void ReplicationChecker::check_maximal(const Place& place, const Replica& leader
 /// sync and others have them.
 void ReplicationChecker::check_dropped(const Place& place, std::int64_t from, std::int64_t to) {
     const ReplicaShadow& shadow = place.partition.replicas[place.broker];
-    const std::int64_t first = std::max(to, shadow.log_start);
+    const std::int64_t first = place.partition.removed.next_kept(std::max(to, shadow.log_start));
     if (first >= std::min(from, losses_.committed_end(place.partition))) return;
     const auto epoch = losses_.committed(place.partition).epoch_at(first);
     if (!epoch || shadow.runs.epoch_at(first) != epoch) return;

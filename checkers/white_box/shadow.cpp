@@ -37,6 +37,12 @@ std::int64_t ReplicaShadow::end_of_records_below(std::int64_t limit) const {
     return limit;
 }
 
+std::optional<std::int32_t> ReplicaShadow::last_epoch(const RemovedOffsets& removed) const {
+    if (runs.empty()) return std::nullopt;
+    if (!removed.contains(runs.end() - 1)) return runs.last_epoch();
+    return runs.epoch_at(end_of_records_below(runs.end()) - 1);
+}
+
 const EpochRuns* PartitionShadow::runs_before_cleaning(std::int64_t begin, std::int64_t end) const {
     for (const auto& [broker, replica] : replicas) {
         if (replica.cleaned_end >= end && replica.log_start <= begin) return &replica.runs;

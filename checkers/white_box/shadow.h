@@ -85,6 +85,9 @@ struct ReplicaShadow {
     void move_log_start(std::int64_t to);
     /// Returns the log end offset after a restart that finds only the records below `limit`.
     std::int64_t end_of_records_below(std::int64_t limit) const;
+    /// Returns the epoch of the last record, if any, but not of one that a follower skipped because
+    /// it was `removed`: `runs` has these, too.
+    std::optional<std::int32_t> last_epoch(const RemovedOffsets& removed) const;
 };
 
 /// One partition of one topic. A topic that is created again with the same name has new partitions.

@@ -18,20 +18,48 @@ std::string_view to_string(SilentDifference::Cause cause) {
         case SilentDifference::Cause::kEmptyEnd:
             return "its log was truncated where compaction had left no record, so it ended earlier "
                    "after a restart";
+        case SilentDifference::Cause::kDeletedEpoch:
+            return "it had kept divergent records where its leader had deleted all, and has the "
+                   "producer states of these";
     }
     return "";
 }
 
 void SilentDifferences::on_event(const Events& event) {
-    if (of_replicas_.empty()) return;
-    with_partition<model::LogTruncated, model::LogCreated, model::LogRestarted>(
+    with_partition<model::LogTruncated, model::LogCreated, model::LogRestarted,
+                   model::LogStartMoved>(
         shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
-            if constexpr (std::is_same_v<F, model::LogTruncated>) {
+            const ReplicaKey key(partition.number, fact.broker);
+            if constexpr (std::is_same_v<F, model::LogStartMoved>) {
+                if (fact.reason != model::LogStartReason::kLeader) return;
+                compare_deleted(partition, fact.broker, fact.to, event.id);
+            } else if constexpr (std::is_same_v<F, model::LogTruncated>) {
                 const SilentDifference* known = find(partition, fact.broker);
-                if (known && known->from < fact.to) return;
+                if (known && known->from >= fact.to) of_replicas_.erase(key);
+                compare_deleted(partition, fact.broker, fact.to, event.id);
+            } else {
+                of_replicas_.erase(key);
             }
-            of_replicas_.erase({partition.number, fact.broker});
         });
+}
+
+/// A leader knows no epochs below its log start, so a follower truncates only down to there. No
+/// invariant compares deleted records, so first_in() need not know of it.
+void SilentDifferences::compare_deleted(const PartitionShadow& partition, std::int32_t broker,
+                                        std::int64_t below, sim::EventId now) {
+    if (partition.leaders.empty()) return;
+    const ReplicaShadow* leader = partition.find(partition.leaders.rbegin()->second);
+    const ReplicaShadow* follower = partition.find(broker);
+    if (!leader || !follower || leader->deleted.empty()) return;
+    const std::int64_t end = std::min(below, leader->deleted.end());
+    const auto from =
+        follower->runs.first_missing_in(leader->deleted, leader->deleted.begin(), end);
+    if (!from) return;
+    of_replicas_.try_emplace({partition.number, broker},
+                             SilentDifference{.cause = SilentDifference::Cause::kDeletedEpoch,
+                                              .from = *from,
+                                              .end = end,
+                                              .since = now});
 }
 
 void SilentDifferences::add(const PartitionShadow& partition, std::int32_t broker,

@@ -19,6 +19,7 @@ struct SilentDifference {
         kMissedMarker,  // Compaction removed a marker before the replica had copied it.
         kSecondLog,     // It has another log in a directory that had failed.
         kEmptyEnd,      // It was truncated where compaction had left no record, and then restarted.
+        kDeletedEpoch,  // It kept divergent records, since the leader had deleted those offsets.
     };
     Cause cause;
     std::int64_t from;  // The offsets [from, end) may differ.
@@ -32,12 +33,14 @@ std::string_view to_string(SilentDifference::Cause cause);
 /// The replicas with a SilentDifference. Source: docs/kafka/rules.md#promises-after-faults.
 class SilentDifferences {
 public:
-    using Events = EventOf<model::LogTruncated, model::LogCreated, model::LogRestarted>;
+    using Events =
+        EventOf<model::LogTruncated, model::LogCreated, model::LogRestarted, model::LogStartMoved>;
 
     /// Requires: `shadows` outlives this object.
     explicit SilentDifferences(Shadows& shadows) : shadows_(shadows) {}
 
-    /// Removes the differences that a replica has deleted.
+    /// Removes the differences that a replica has deleted. Requires: the shadows do not show the
+    /// event yet.
     void on_event(const Events& event);
     /// Adds a difference of all offsets from `from` on that any replica has now.
     void add(const PartitionShadow& partition, std::int32_t broker, SilentDifference::Cause cause,
@@ -50,6 +53,9 @@ public:
     const SilentDifference* first_in(std::string_view partition) const;
 
 private:
+    void compare_deleted(const PartitionShadow& partition, std::int32_t broker, std::int64_t below,
+                         sim::EventId now);
+
     Shadows& shadows_;
     std::map<ReplicaKey, SilentDifference> of_replicas_;
     std::map<std::string, SilentDifference, std::less<>> first_;  // By partition.

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <sstream>
 
+#include "checkers/field.h"
 #include "checkers/properties/witness.h"
 
 namespace assize::checkers {
@@ -41,11 +41,9 @@ constexpr auto kTransactionSteps = std::to_array<StateStep>({
 
 constexpr std::size_t kStepsKept = 8;
 
-std::set<std::string, std::less<>> partitions_in(std::string_view text) {
-    std::istringstream words{std::string(text)};
-    std::set<std::string, std::less<>> all;
-    for (std::string word; words >> word;) all.insert(word);
-    return all;
+/// Returns the written state from which a coordinator takes a step.
+std::string_view state_before(std::string_view from) {
+    return from == "PrepareEpochFence" ? "Ongoing" : from;
 }
 
 std::string decision_in_words(bool commit) {
@@ -165,7 +163,7 @@ void TransactionChecker::on(const TransactionStateChanged& fact) {
              .producer_epoch = fact.producer_epoch,
              .coordinator_epoch = epoch,
              .written_at = fact.written_at,
-             .partitions = partitions_in(fact.partitions),
+             .partitions = names_in(fact.partitions),
              .event = violations_.event()};
     const auto loaded = loaded_epochs_.find(known.log);
     const bool is_replaced = loaded != loaded_epochs_.end() && epoch < loaded->second;
@@ -173,11 +171,13 @@ void TransactionChecker::on(const TransactionStateChanged& fact) {
     if (!is_replaced) check_step(known, now, fact.from);
     std::vector<Step>& steps = is_replaced ? known.steps.absent : known.steps.present;
     if (steps.size() >= kStepsKept) {
-        // A coordinator that cannot commit repeats one step from the same state.
-        const bool is_repeated =
-            std::ranges::all_of(steps.begin() + 1, steps.end(),
-                                [&](const Step& each) { return each.state == now.state; });
-        steps.erase(steps.begin() + (is_repeated ? 1 : 0));
+        // A coordinator that cannot commit takes all steps from the same state.
+        const auto is_origin = [&](const Step& each) {
+            return each.state == state_before(fact.from);
+        };
+        const bool is_needed =
+            is_origin(steps.front()) && std::ranges::count_if(steps, is_origin) == 1;
+        steps.erase(steps.begin() + (is_needed ? 1 : 0));
     }
     steps.push_back(std::move(now));
 }
@@ -202,7 +202,7 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
     }
     if (known.steps.present.empty()) return;
     // The coordinator ignores a record that was not committed in time.
-    const std::string_view former = from == "PrepareEpochFence" ? "Ongoing" : from;
+    const std::string_view former = state_before(from);
     const auto last = std::ranges::find(known.steps.present.rbegin(), known.steps.present.rend(),
                                         former, &Step::state);
     const bool is_legal = std::ranges::find(kTransactionSteps, StateStep{former, now.state}) !=

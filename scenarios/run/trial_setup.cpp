@@ -164,12 +164,13 @@ checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std:
         .rack = config.client_rack};
 }
 
-checkers::MembershipSetup membership_setup(const std::string& group,
+checkers::MembershipSetup membership_setup(const std::string& group, sim::Duration processing,
                                            const model::config::ConsumerConfig& config,
                                            const model::config::BrokerConfig& broker) {
     return {.group = group,
             .session_timeout = session_timeout(config, broker),
             .max_poll_interval = config.max_poll_interval,
+            .longest_processing = processing * config.max_poll_records,
             .metadata_max_age = config.metadata_max_age,
             .is_session_timeout_valid = is_session_timeout_valid(config, broker)};
 }
@@ -180,7 +181,8 @@ checkers::ConsumerSetup consumer_setup(const Plan& plan, const ConsumerPlan& con
     checkers::ConsumerSetup setup =
         consumer_setup(consumer.name, subscribed_topics(plan, consumer), config);
     if (!consumer.membership) return setup;
-    setup.membership = membership_setup(consumer.membership->group, config, broker);
+    setup.membership = membership_setup(consumer.membership->group, consumer.membership->processing,
+                                        config, broker);
     setup.membership->commits = commit_time(consumer.membership->commits);
     setup.membership->processes_before_poll = !consumer.membership->concurrent;
     return setup;
@@ -199,7 +201,7 @@ void add_pipeline(checkers::TrialSetup& setup, const PipelinePlan& plan,
     for (const WorkerPlan& worker : workers_of(plan)) {
         const auto config = config_or_default<model::config::ConsumerConfig>(worker.consumer);
         checkers::ConsumerSetup consumer = consumer_setup(worker.name, plan.from, config);
-        consumer.membership = membership_setup(plan.group, config, broker);
+        consumer.membership = membership_setup(plan.group, plan.processing, config, broker);
         setup.consumers.push_back(std::move(consumer));
         setup.producers.push_back(producer_setup(worker.name, worker.producer));
         pipeline.workers.push_back(worker.name);

@@ -27,6 +27,8 @@ assize_test(
   contract_faults_test.cpp
   account/outages_test.cpp
   contract_test.cpp
+  liveness/stuck_clients_test.cpp
+  liveness/stuck_cluster_test.cpp
   judge_test.cpp
   loss_oracle_test.cpp
   properties/acked_survives_test.cpp

@@ -159,7 +159,8 @@ TEST(ErrorAccounts, tell_whether_requests_took_effect) {
 }
 
 /// Record 0 is written, but fails with the error. Then record 1 is acknowledged at its offset.
-std::string survival_after_failure(std::string_view error) {
+std::string survival_after_failure(std::string_view error,
+                                   sim::Duration waited = sim::Duration::zero()) {
     TransactionScript script;
     script.lead(1, 0, 0);
     script.begin(1);
@@ -168,6 +169,7 @@ std::string survival_after_failure(std::string_view error) {
     script.batch(1, {0});
     script.batch(2, {1});
     script.write(1, 0);
+    script.wait(waited);
     script.give_up(1, model::SendOutcome::kInfo, error);
     script.ack(2, 0);
     script.marker(1, false);
@@ -177,7 +179,8 @@ std::string survival_after_failure(std::string_view error) {
 
 TEST(AcknowledgementsInTransactions, may_be_wrong_only_after_batches_were_renumbered) {
     EXPECT_EQ(survival_after_failure("OUT_OF_ORDER_SEQUENCE_NUMBER"), "violated");
-    EXPECT_EQ(survival_after_failure("REQUEST_TIMED_OUT"), "violated*");
+    EXPECT_EQ(survival_after_failure("REQUEST_TIMED_OUT"), "violated*") << "it expired";
+    EXPECT_EQ(survival_after_failure("REQUEST_TIMED_OUT", sim::Duration::seconds(30)), "violated");
 }
 
 }  // namespace

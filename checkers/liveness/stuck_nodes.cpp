@@ -1,4 +1,4 @@
-#include "checkers/properties/stuck_nodes.h"
+#include "checkers/liveness/stuck_nodes.h"
 
 #include <fmt/format.h>
 
@@ -42,8 +42,13 @@ bool StuckNodes::is_replaced(const model::BrokerRegistered& own) const {
 
 std::optional<std::string> StuckNodes::excuse(const Contract& contract) const {
     for (const auto& [process, life] : lives_) {
-        if (life.failed_directory || life.has_metadata_failed) {
-            if (auto why = contract.excuse_for_failing_node(process)) return why;
+        // Source: Kafka, FileQuorumStateStore.readStateFromFile.
+        const Processes::Process& known = contract.processes().find(process);
+        if ((life.failed_directory || life.has_metadata_failed) && !known.alive &&
+            known.has_lost_synced_data) {
+            return fmt::format(
+                "{} cannot read its files: its disk lost data that it had reported as synced",
+                process);
         }
         if ((life.has_log_twice || life.is_loading_again) &&
             had_failed_directory_.contains(process)) {

@@ -1,0 +1,69 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "checkers/contract.h"
+#include "checkers/event_of.h"
+#include "checkers/groups/stale_assignments.h"
+#include "checkers/liveness/late_heartbeats.h"
+#include "checkers/liveness/metadata_answers.h"
+#include "checkers/liveness/stuck_partitions.h"
+#include "checkers/liveness/stuck_producers.h"
+#include "checkers/router.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// The reasons why consumers and their groups may stay stuck after all faults have ended. Each
+/// function returns none if Kafka has to go on.
+/// Source: docs/kafka/rules.md#promises-after-faults.
+class StuckConsumers {
+public:
+    using Events = EventOfAll<StaleAssignments::Events,
+                              EventOf<model::PhaseBegan, model::ConsumersAwaited,
+                                      model::ConsumerRebalanceBegan, model::FollowerReadServed>>;
+
+    /// Requires: all outlive this.
+    StuckConsumers(const Contract& contract, const sim::Trace& trace,
+                   const StuckPartitions& partitions, const StuckProducers& producers)
+        : contract_(contract), trace_(trace), partitions_(partitions), producers_(producers) {}
+
+    /// Adds this object, and its parts that need each message.
+    void add_to(Router& router);
+    void on_event(const Events& event);
+
+    /// Returns why a group may neither become stable nor catch up.
+    std::optional<std::string> excuse_for_stuck_group(std::string_view group) const;
+    /// Returns why a consumer may find no broker although the cluster has recovered.
+    std::optional<std::string> excuse_for_lost_consumer(std::string_view consumer) const;
+    /// Returns why a consumer may not get from the offset `next` to the end of a partition.
+    std::optional<std::string> excuse_for_stuck_reader(std::string_view consumer,
+                                                       std::string_view partition,
+                                                       std::int64_t next) const;
+
+private:
+    std::optional<std::string> excuse_for_coordinator(std::string_view group) const;
+    std::optional<std::string> excuse_for_pipeline(const PipelineSetup& pipeline) const;
+    std::optional<std::string> excuse_for_stuck_member(const ConsumerSetup& member) const;
+
+    const Contract& contract_;
+    const sim::Trace& trace_;
+    const StuckPartitions& partitions_;
+    const StuckProducers& producers_;
+    StaleAssignments assignments_;
+    MetadataAnswers metadata_answers_;
+    LateHeartbeats late_heartbeats_;
+    /// The members that exceeded max.poll.interval.ms during the final check.
+    std::set<std::string, std::less<>> missed_poll_interval_;
+    /// The ends of the records that followers served after healing, by partition and broker.
+    std::map<std::string, std::map<std::int32_t, std::int64_t>, std::less<>> served_by_followers_;
+    sim::Instant phase_began_ = sim::Instant::origin();
+    sim::Duration awaited_for_ = sim::Duration::zero();
+};
+
+}  // namespace assize::checkers

@@ -19,7 +19,7 @@ jobs:
       - run: apt-get update && apt-get install --yes ca-certificates git
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
-      - run: ./assize hunt --seed commit --runs 2000 --budget 3m --corpus corpus --new-to out/found --junit out/hunt.xml
+      - run: ./assize hunt --seed commit --set phases.faults=5s --runs 2000 --budget 3m --corpus corpus --new-to out/found --junit out/hunt.xml
       - uses: actions/upload-artifact@v4
         if: always()
         with:

@@ -16,7 +16,7 @@ merge-request:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   script:
-    - ./assize hunt --seed commit --runs 2000 --budget 3m
+    - ./assize hunt --seed commit --set phases.faults=5s --runs 2000 --budget 3m
       --corpus corpus --new-to out/found --junit out/hunt.xml
   artifacts:
     when: always

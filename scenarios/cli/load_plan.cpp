@@ -26,11 +26,11 @@ sim::Result<sim::Duration, LoadError> length_of_faults(std::string_view setting)
     constexpr sim::Duration kLongest = sim::Duration::seconds(600);
     const auto length =
         setting.starts_with(kKey) ? file::read_duration(setting.substr(kKey.size())) : std::nullopt;
-    if (length && *length > sim::Duration::zero() && *length <= kLongest) return *length;
+    if (length && *length >= kShortestFaultsOfSwarm && *length <= kLongest) return *length;
     return sim::Failure(LoadError{
         ExitCode::kUsage,
-        fmt::format("--set {}: the swarm is drawn, and takes only phases.faults, a time of at most "
-                    "600s such as 20s; other settings need a scenario",
+        fmt::format("--set {}: the swarm is drawn, and takes only phases.faults, a time from 3s "
+                    "to 600s; other settings need a scenario",
                     setting)});
 }
 
@@ -61,7 +61,7 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
         return sim::Failure(
             LoadError{ExitCode::kUsage, "--broker-config needs a scenario: the swarm is drawn"});
     }
-    sim::Duration faults = sim::Duration::zero();
+    sim::Duration faults = kFaultsOfSwarm;
     for (const std::string& setting : choice.settings) {
         const auto length = length_of_faults(setting);
         if (!length) return sim::Failure(length.error());

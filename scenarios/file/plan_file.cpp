@@ -65,6 +65,14 @@ Scenario scenario_of(const Plan& plan) {
     for (const ConsumerPlan& each : plan.consumers) {
         scenario.consumers.push_back(file::consumer_table(each));
     }
+    // A file without these keys does not mean Kafka's defaults, but a plan does: see plan_of().
+    for (ConsumerScenario& each : scenario.consumers) {
+        each.config.emplace("auto.offset.reset", "latest");
+    }
+    for (PipelinePlan& each : scenario.pipelines) {
+        each.consumer_config.emplace("auto.offset.reset", "latest");
+        each.consumer_config.emplace("isolation.level", "read_uncommitted");
+    }
     return scenario;
 }
 

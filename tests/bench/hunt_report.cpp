@@ -17,20 +17,18 @@ namespace assize::bench {
 
 namespace {
 
-constexpr std::uint64_t kRunsOfRound = 64;
+constexpr std::uint64_t kRunsOfRound = 200;
 constexpr std::size_t kHuntRounds = 5;
-constexpr sim::Duration kFaultsOfRun = sim::Duration::seconds(20);
 
 struct Pace {
     double runs_per_s;
     double virtual_s_per_wall_s;
 };
 
-/// Runs the same seeds of the default swarm, with a faults phase of 20 s, with so many workers.
+/// Runs the same seeds of the default swarm with so many workers.
 Pace pace_with(int workers) {
-    scenarios::Workers pool({.count = workers}, [](std::uint64_t seed) {
-        return scenarios::draw_plan(seed, kFaultsOfRun);
-    });
+    scenarios::Workers pool({.count = workers},
+                            [](std::uint64_t seed) { return scenarios::draw_plan(seed); });
     const scenarios::Stopwatch stopwatch;
     sim::Duration virtual_time = sim::Duration::zero();
     const auto take = [&] { virtual_time += pool.take()->outcome.stats.virtual_time; };
@@ -121,7 +119,7 @@ void print_hunt(const Figures& figures) {
         fmt::print("{:<50}{:>10.1f} {}\n", what, figures[key].get<double>(), unit);
     };
     fmt::print("Random clusters, workloads and faults: assize hunt without a scenario\n\n");
-    line("Runs in a second, on one core (faults phase: 20 s)", "runs_per_s_per_core", "");
+    line("Runs in a second, on one core", "runs_per_s_per_core", "");
     line("Virtual seconds in a second, on one core", "virtual_s_per_wall_s", "");
     line("Memory of the largest worker", "rss_mib", "MiB");
     line("Speed of two workers compared with one", "scaling_2", "x");

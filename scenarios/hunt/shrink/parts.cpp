@@ -62,14 +62,27 @@ constexpr Parts node_parts(std::string_view name) {
 
 // --- Kafka's keys, wherever the plan sets them.
 
-void each_settings(Plan& plan, const std::function<void(model::config::Settings&)>& visit) {
+using SettingsVisitor = std::function<void(model::config::Settings&)>;
+
+/// Hides the keys that each plan file has, so that they cannot be removed.
+void visit_without(model::config::Settings& settings, std::initializer_list<const char*> keys,
+                   const SettingsVisitor& visit) {
+    model::config::Settings hidden;
+    for (const char* key : keys) hidden.insert(settings.extract(key));
+    visit(settings);
+    settings.merge(hidden);
+}
+
+void each_settings(Plan& plan, const SettingsVisitor& visit) {
     visit(plan.cluster.settings);
     for (model::NodeConfig& node : plan.cluster.nodes) visit(node.settings);
     for (TopicPlan& topic : plan.topics) visit(topic.config);
     for (ProducerPlan& producer : plan.producers) visit(producer.config);
-    for (ConsumerPlan& consumer : plan.consumers) visit(consumer.config);
+    for (ConsumerPlan& consumer : plan.consumers) {
+        visit_without(consumer.config, {"auto.offset.reset"}, visit);
+    }
     for (PipelinePlan& pipeline : plan.pipelines) {
-        visit(pipeline.consumer_config);
+        visit_without(pipeline.consumer_config, {"auto.offset.reset", "isolation.level"}, visit);
         visit(pipeline.producer_config);
     }
 }

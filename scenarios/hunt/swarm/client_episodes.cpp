@@ -17,6 +17,7 @@ fault::Message delayed_requests(std::string api, sim::Duration by) {
 
 void producer_is_late(Episode& episode, Draws& draws) {
     ProducerScenario& producer = episode.scenario().producers.back();
+    producer.records.reset();  // An earlier episode may have ended it.
     std::string api = "Produce";
     if (producer.transactional_id && draws.percent(50)) {
         api = draws.one_of({"EndTxn", "EndTxn", "EndTxn", "AddPartitionsToTxn", "WriteTxnMarkers"});

@@ -54,6 +54,8 @@ void draw_timeouts(Draws& draws, Settings& config) {
     set_ms(config, "controller.quorum.fetch.timeout.ms", 1000);
     set_ms(config, "controller.quorum.election.backoff.max.ms", 200);
     set_ms(config, "controller.quorum.request.timeout.ms", 800);
+    // The records of an idle controller cause a quarter of all messages.
+    if (draws.percent(75)) set_ms(config, "metadata.max.idle.interval.ms", 5000);
 }
 
 void draw_coordinators(const Features& features, Draws& draws, Settings& config) {

@@ -113,8 +113,13 @@ void slow_member(Draws& draws, Scenario& scenario) {
 
 // --- Episodes and phases.
 
-/// Clients start, join and leave within this time: see draw_workload.cpp.
-constexpr sim::Duration kShortestFaultsPhase = 3_s;
+/// Sets the end of all faults that would last until healing.
+void end_faults(Scenario& scenario, sim::Duration end) {
+    for (FaultPlan& fault : scenario.faults) {
+        if (fault.lasts || kind_of(fault.action).lasting == model::Lasting::kAtOnce) continue;
+        fault.lasts = end - std::get<AtTime>(fault.begins).at;
+    }
+}
 
 auto draw_episode_kind(const Features& features, Draws& draws) {
     using namespace episodes;
@@ -126,18 +131,27 @@ auto draw_episode_kind(const Features& features, Draws& draws) {
     return draws.one_of({&partitions_fail_in_turn, &disk_is_behind, &producer_is_late});
 }
 
-/// Adds an episode. The faults phase ends with it.
-void add_episode(void (*kind)(Episode&, Draws&), Draws draws, Scenario& scenario) {
-    Episode episode(scenario, draws.duration(0_s, 500_ms));
-    kind(episode, draws);
-    scenario.phases.faults = std::max(episode.now() + 200_ms, kShortestFaultsPhase);
+/// Repeats one kind of episode, with new draws, as often as it fits into the faults phase.
+void add_episodes(void (*kind)(Episode&, Draws&), Draws draws, Scenario& scenario) {
+    constexpr sim::Duration kAfterLast = 200_ms;
+    Episode first(scenario, draws.duration(0_s, 500_ms));
+    kind(first, draws);
+    scenario.phases.faults = std::max(scenario.phases.faults, first.now() + kAfterLast);
+    for (sim::Duration end = first.now();;) {
+        Scenario longer = scenario;
+        end_faults(longer, end + kAfterLast);
+        Episode next(longer, end + draws.duration(1_s, 3_s));
+        kind(next, draws);
+        end = next.now();
+        if (end + kAfterLast > scenario.phases.faults) return;
+        scenario = std::move(longer);
+    }
 }
 
-void draw_phases(const Features& features, Draws draws, Scenario& scenario) {
+void draw_phases(const Features& features, sim::Duration length, Draws draws, Scenario& scenario) {
     const bool needs_coordinators = features.has_groups() || features.has_transactions();
-    scenario.phases = {.warm_up = needs_coordinators ? 1500_ms : 500_ms,
-                       .faults = draws.duration(kShortestFaultsPhase, 8_s),
-                       .within = 60_s};
+    scenario.phases = {
+        .warm_up = needs_coordinators ? 1500_ms : 500_ms, .faults = length, .within = 60_s};
     if (draws.percent(10)) scenario.phases.heal.what = HealingScenario::What::kRandomCore;
 }
 
@@ -160,16 +174,17 @@ void add_streams(const Features& features, const sim::Random& random, Scenario& 
 
 }  // namespace
 
-void draw_faults(const Features& features, const sim::Random& random, Scenario& scenario) {
-    draw_phases(features, Draws(random.split("phases")), scenario);
+void draw_faults(const Features& features, sim::Duration length, const sim::Random& random,
+                 Scenario& scenario) {
+    draw_phases(features, length, Draws(random.split("phases")), scenario);
     Draws draws(random.split("shape"));
     const Draws of_episode(random.split("episode"));
     // Rare and without other faults, because it takes more than a minute.
     if (features.groups && draws.percent(1)) {
-        return add_episode(episodes::absence_is_long, of_episode, scenario);
+        return add_episodes(episodes::absence_is_long, of_episode, scenario);
     }
     const bool has_episode = draws.percent(65);
-    if (has_episode) add_episode(draw_episode_kind(features, draws), of_episode, scenario);
+    if (has_episode) add_episodes(draw_episode_kind(features, draws), of_episode, scenario);
     // Other faults often break the sequence of an episode, so most episodes are alone.
     const bool needs_streams = !has_episode || features.bad_disks || features.bad_clocks;
     if (needs_streams || draws.percent(10)) add_streams(features, random, scenario);

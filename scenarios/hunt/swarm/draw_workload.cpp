@@ -13,7 +13,7 @@ namespace {
 constexpr std::string_view kInput = "orders";
 constexpr std::string_view kOutput = "totals";
 /// Clients find new partitions after this time. Kafka's default is five minutes.
-constexpr std::string_view kMetadataAge = "500";
+constexpr std::string_view kMetadataAge = "1000";
 
 std::string text_of(std::int32_t number) {
     return std::to_string(number);
@@ -81,7 +81,7 @@ void add_producers(const Features& features, Draws draws, Scenario& scenario) {
     for (std::int32_t i = 0; i < tables; ++i) {
         ProducerScenario producer{.count = draws.one_of({1, 1, 2}),
                                   .topic = std::string(kInput),
-                                  .rate = draws.one_of<std::int64_t>({4, 8, 15}),
+                                  .rate = draws.one_of<std::int64_t>({3, 5, 10}),
                                   .keys = features.compaction ? 4 : draws.one_of({0, 3, 20}),
                                   .config = producer_config(features, draws)};
         if (features.unsafe_clients) draw_acks(draws, producer.config);
@@ -93,7 +93,7 @@ void add_producers(const Features& features, Draws draws, Scenario& scenario) {
 void add_transactional_producers(const Features& features, Draws draws, Scenario& scenario) {
     ProducerScenario producer{.count = draws.one_of({1, 1, 2}),
                               .topic = std::string(kInput),
-                              .rate = draws.one_of<std::int64_t>({8, 15}),
+                              .rate = draws.one_of<std::int64_t>({5, 10}),
                               .keys = draws.one_of({4, 20}),
                               .config = producer_config(features, draws),
                               .transactional_id = "payments",
@@ -158,7 +158,7 @@ void add_group(const Features& features, Draws draws, Scenario& scenario) {
     scenario.consumers.push_back(members);
     if (!draws.percent(30)) return;
     members.count = 1;
-    // Within the shortest phase of faults: see kShortestFaultsPhase.
+    // Within the shortest phase of faults: see kShortestFaultsOfSwarm.
     members.joins = {draws.duration(500_ms, 1500_ms)};
     members.config.erase("group.instance.id");
     if (draws.percent(50))

@@ -34,7 +34,8 @@ void draw_cluster(const Features& features, Draws draws, ClusterScenario& cluste
 /// Draws topics, producers, consumers and pipelines.
 void draw_workload(const Features& features, const sim::Random& random, Scenario& scenario);
 /// Draws the phases, an episode or random faults, and the times at which members are slow.
-void draw_faults(const Features& features, const sim::Random& random, Scenario& scenario);
+void draw_faults(const Features& features, sim::Duration length, const sim::Random& random,
+                 Scenario& scenario);
 
 /// Makes nodes write snapshots of the metadata often, and delete the log before them.
 void keep_little_metadata(model::config::Settings& config);

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <algorithm>
 #include <string_view>
 #include <vector>
 
@@ -49,7 +48,7 @@ std::string to_words(const Features& features) {
     return fmt::format("{}", fmt::join(words, ", "));
 }
 
-Scenario draw_swarm(std::uint64_t seed, sim::Duration least_faults) {
+Scenario draw_swarm(std::uint64_t seed, sim::Duration faults) {
     const sim::Random random = sim::Random(seed).split("swarm");
     const Features features = draw_features(Draws(random.split("features")));
     const std::string words = to_words(features);
@@ -60,14 +59,13 @@ Scenario draw_swarm(std::uint64_t seed, sim::Duration least_faults) {
     };
     draw_cluster(features, Draws(random.split("cluster")), scenario.cluster);
     draw_workload(features, random.split("workload"), scenario);
-    draw_faults(features, random.split("faults"), scenario);
-    scenario.phases.faults = std::max(scenario.phases.faults, least_faults);
+    draw_faults(features, faults, random.split("faults"), scenario);
     scenario.schedule = draw_schedule(Draws(random.split("schedule")));
     return scenario;
 }
 
-Plan draw_plan(std::uint64_t seed, sim::Duration least_faults) {
-    return plan_of(draw_swarm(seed, least_faults), seed);
+Plan draw_plan(std::uint64_t seed, sim::Duration faults) {
+    return plan_of(draw_swarm(seed, faults), seed);
 }
 
 }  // namespace assize::scenarios

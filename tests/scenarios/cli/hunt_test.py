@@ -148,6 +148,26 @@ class Hunt(Hunts):
         other = json.loads(self.hunt("--runs", "5", "--json", "--seed", "2").stdout)
         self.assertNotEqual(first["trace_hash"], other["trace_hash"])
 
+    def test_of_the_swarm_takes_the_length_of_the_faults(self):
+        def hunt(length):
+            return self.assize("hunt", "--seed", "1", "--runs", "2", "--json", "--set", length)
+        usual = self.assize("hunt", "--seed", "1", "--runs", "2", "--json")
+        hashes = [json.loads(each.stdout)["trace_hash"]
+                  for each in (usual, hunt("phases.faults=20s"), hunt("phases.faults=5s"))]
+        self.assertEqual(hashes[0], hashes[1])
+        self.assertNotEqual(hashes[0], hashes[2])
+        for wrong in ("phases.faults=1s", "phases.faults=long", "cluster.brokers=5"):
+            self.assertEqual(hunt(wrong).returncode, USAGE)
+
+    def test_has_plans_that_are_shrunk_in_place(self):
+        self.hunt("--runs", "6", "--max-fail", "1", "--corpus", "corpus", *BUG)
+        plan = self.folder / self.kept()["kinds"][0]["plan"]
+        files, size = set(self.folder.glob("corpus/*/*")), plan.stat().st_size
+        self.assertEqual(self.assize("shrink", plan).returncode, HELD)
+        self.assertEqual(set(self.folder.glob("corpus/*/*")), files)
+        self.assertLess(plan.stat().st_size, size)
+        self.assertIn("still fails", self.assize("corpus", "verify").stdout)
+
     def test_in_parts_is_merged(self):
         whole = json.loads(self.hunt("--runs", "6", "--json", *BUG).stdout)
         for part in ("1/2", "2/2"):

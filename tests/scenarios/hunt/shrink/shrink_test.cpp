@@ -2,7 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/file/plan_file.h"
 #include "scenarios/hunt/attempt.h"
+#include "scenarios/hunt/shrink/parts.h"
+#include "scenarios/hunt/swarm/swarm.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {
@@ -50,6 +53,27 @@ TEST(Shrink, LeavesWhatTheFailureNeeds) {
     const Shrunk alone = shrink_losing_plan(1);
     EXPECT_EQ(alone.plan, shrunk.plan);
     EXPECT_EQ(alone.tries, shrunk.tries);
+}
+
+TEST(Shrink, TriesOnlyPlansThatAreTheSameInAFile) {
+    for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+        const Plan plan = draw_plan(seed, kShortestFaultsOfSwarm);
+        for (const Parts& parts : all_parts()) {
+            const Plan smaller = without(plan, parts, 0, parts.count(plan));
+            auto back = read_plan(to_toml(smaller), "plan.toml");
+            if (!back) continue;
+            for (FaultPlan& fault : back->faults) fault.line = 0;
+            EXPECT_TRUE(*back == smaller) << "seed " << seed << " without " << parts.name;
+        }
+    }
+}
+
+TEST(Shrink, APlanWithTheDefaultsOfKafkaKeepsThemInAFile) {
+    Plan plan = small_plan();
+    plan.consumers.front().config.erase("auto.offset.reset");
+    const auto back = read_plan(to_toml(plan), "plan.toml");
+    ASSERT_TRUE(back);
+    EXPECT_EQ(back->consumers.front().config.at("auto.offset.reset"), "latest");
 }
 
 TEST(Shrink, ReturnsTheOriginalPlanIfItIsInterruptedAtOnce) {

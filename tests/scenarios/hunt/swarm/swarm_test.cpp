@@ -9,6 +9,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <set>
@@ -44,6 +45,20 @@ RC_GTEST_PROP(Swarm, PlansCanBeWrittenAndReadAgain, (const Plan& plan)) {
 TEST(Swarm, DrawsAnotherPlanForEachSeed) {
     EXPECT_EQ(draw_plan(1), draw_plan(1));
     EXPECT_NE(to_toml(draw_plan(1)), to_toml(draw_plan(2)));
+}
+
+TEST(Swarm, HasFaultsInTheSecondHalfOfItsTwentySeconds) {
+    int late = 0;
+    for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        const Plan plan = draw_plan(seed);
+        EXPECT_GE(plan.phases.faults, sim::Duration::seconds(20));
+        late += std::ranges::any_of(plan.faults, [](const FaultPlan& fault) {
+            const auto* time = std::get_if<AtTime>(&fault.begins);
+            const sim::Duration at = time ? time->at : std::get<AtEvent>(fault.begins).since;
+            return at + fault.lasts.value_or(sim::Duration::zero()) > sim::Duration::seconds(10);
+        });
+    }
+    EXPECT_GE(late, 90);
 }
 
 Scenario read(const std::string& text, const std::vector<std::string>& settings = {}) {
@@ -133,6 +148,7 @@ std::string_view cause_of(model::Variant bug) {
         case kShrinkBeforeConfirmed: return "not confirmed";
         case kNoEligibleLeaderReplicas: return "elected with that log";
         case kProduceNotVerified: return "has to refuse the batch";
+        case kEndTxnNotFenced: return "it arrives late";
         case kOwnedPartitionsWithoutGeneration: return "earlier claim";
         case kMetadataNotFlushed: return "has lost metadata";
         default: return "violated here";

@@ -196,19 +196,22 @@ void LossOracle::add_loss_by_metadata(const PartitionShadow& partition, const In
 }
 
 /// Called for each new leader after metadata was lost. A broker that starts may apply its own old
-/// copy of the metadata, and lead in an epoch that is over.
+/// copy of the metadata, and lead in an epoch that is over, or in a topic that was created again.
 void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
                                           const model::BecameLeader& fact, sim::EventId at) {
-    const Ghost& ghost = ghost_of(partition);
+    const Ghost* latest = latest_ghost(partition.label);
     const ReplicaShadow* log = partition.find(fact.broker.value());
-    if (!ghost.in_force || fact.leader_epoch.value() >= ghost.in_force->leader_epoch || !log ||
-        log->end >= ghost.committed_end)
+    if (!latest || !log) return;
+    const std::int32_t epoch = latest->in_force->leader_epoch;
+    const bool is_old_topic = latest->partition != &partition;
+    const std::int64_t begin = is_old_topic ? 0 : log->end;
+    if (!is_old_topic && (fact.leader_epoch.value() >= epoch || begin >= latest->committed_end))
         return;
     losses_.push_back({.partition = partition.label,
-                       .begin = log->end,
-                       .end = ghost.committed_end,
+                       .begin = begin,
+                       .end = latest->committed_end,
                        .leader = fact.broker.value(),
-                       .leader_epoch = ghost.in_force->leader_epoch + 1,
+                       .leader_epoch = epoch + 1,
                        .elected_at = at,
                        .excuse = Loss::Excuse::kMetadataLost,
                        .because = {*metadata_lost_}});

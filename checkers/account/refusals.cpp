@@ -1,5 +1,4 @@
 #include "checkers/account/refusals.h"
-#include "checkers/liveness/stuck_producers.h"
 
 #include <fmt/format.h>
 
@@ -9,6 +8,8 @@
 #include <string>
 #include <string_view>
 #include <utility>
+
+#include "checkers/liveness/stuck_producers.h"
 
 namespace assize::checkers {
 

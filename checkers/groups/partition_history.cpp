@@ -21,6 +21,8 @@ void add_stretches(const Reading& reading, std::uint32_t index, std::vector<Stre
             return;
         sim::EventId began = turn ? turn->event : reading.assigned;
         if (began == kNoEvent && delivery < until) began = reading.deliveries[delivery].event;
+        const sim::EventId delivered =
+            delivery < until ? reading.deliveries[delivery].event : began;
         std::int64_t end = begin;
         for (; delivery < until; ++delivery) {
             end = std::max(end, reading.deliveries[delivery].offset + 1);
@@ -30,6 +32,7 @@ void add_stretches(const Reading& reading, std::uint32_t index, std::vector<Stre
                        .turn = turn,
                        .replaces_turn = replaces,
                        .began = began,
+                       .first_delivered = delivered,
                        .begin = std::max<std::int64_t>(begin, 0),
                        .end = end});
     };
@@ -61,7 +64,8 @@ const Stretch* PartitionHistory::stretch_with(std::size_t reading, std::int64_t 
     const Stretch* found = nullptr;
     for (const std::uint32_t number : stretches_of[reading]) {
         const Stretch& each = stretches[number];
-        if (each.began > before && found) break;
+        // An application may process a record after the position was set back behind it.
+        if (each.first_delivered > before && found) break;
         if (!found || (offset >= each.begin && offset < each.end)) found = &each;
     }
     return found;

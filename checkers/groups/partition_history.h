@@ -17,10 +17,11 @@ struct Stretch {
     const ledger::Reading* reading;
     std::uint32_t reading_index;                  // In PartitionHistory::readings.
     const ledger::Reading::Turn* turn = nullptr;  // Set its position. Null: that is not known.
-    bool replaces_turn = false;  // Another position was set just before, and was out of range.
-    sim::EventId began;          // When it got its position.
-    std::int64_t begin;          // That position.
-    std::int64_t end;            // After the last record that was delivered.
+    bool replaces_turn = false;    // Another position was set just before, and was out of range.
+    sim::EventId began;            // When it got its position.
+    sim::EventId first_delivered;  // `began` if no record was.
+    std::int64_t begin;            // That position.
+    std::int64_t end;              // After the last record that was delivered.
 
     std::optional<model::PositionReason> set_by() const {
         return turn ? std::optional(turn->reason) : std::nullopt;

@@ -76,8 +76,8 @@ struct SentBatch {
     sim::EventId retried = kNoEvent;  // The first time.
     sim::EventId ended = kNoEvent;    // Acknowledged, failed or split.
     std::optional<sim::Instant> in_flight_since = std::nullopt;
-    sim::Duration waited =
-        sim::Duration::zero();  // For the answer to its last request, if it failed.
+    /// The time for which its last request had no answer, if it has failed.
+    sim::Duration waited = sim::Duration::zero();
 };
 
 /// An attempt that failed with OUT_OF_ORDER_SEQUENCE_NUMBER, and was repeated.

@@ -137,6 +137,10 @@ std::optional<std::string> StuckPartitions::excuse_for_low_high_watermark(
     const PartitionShadow& logs = *losses_.logs_of(partition);
     const ReplicaShadow* leader = logs.find(*state->leader);
     if (!leader || leader->high_watermark >= leader->end) return std::nullopt;
+    const auto has_all = [&](std::int32_t broker) {
+        return logs.find(broker) && logs.find(broker)->end == leader->end;
+    };
+    if (!std::ranges::all_of(state->isr, has_all)) return std::nullopt;
     for (const std::int32_t broker : state->replicas) {
         const ReplicaShadow* follower = logs.find(broker);
         const std::string name = setup_.node_name(broker);

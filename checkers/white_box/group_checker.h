@@ -53,7 +53,7 @@ private:
         std::map<std::string, sim::EventId, std::less<>> removed = {};  // Members, and when.
         /// The ids that static members had before their current ones, by instance id.
         std::map<std::string, std::vector<std::string>, std::less<>> replaced = {};
-        std::string just_replaced = {};
+        std::string just_replaced = {};  // A member whose successor is not added yet.
 
         bool is_classic() const { return protocol != "consumer"; }
     };

@@ -140,7 +140,8 @@ void LogChecker::copy(const BatchAppended& fact, const Place& place) {
 void LogChecker::on(const DuplicateRecognized& fact, Place place) {
     const ReplicaShadow& replica = place.replica;
     if (fact.end <= replica.log_start) return;
-    const auto epoch = replica.runs.epoch_at(fact.base);
+    // DeleteRecords can move the log start into the batch.
+    const auto epoch = replica.runs.epoch_at(std::max(fact.base, replica.log_start));
     const WrittenInEpoch* written = epoch ? &place.partition.epochs[*epoch] : nullptr;
     if (written && written->forked_from) return;
     const BatchMark* batch = written ? written->find(fact.base) : nullptr;

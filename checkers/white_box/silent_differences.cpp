@@ -50,16 +50,19 @@ void SilentDifferences::compare_deleted(const PartitionShadow& partition, std::i
     if (partition.leaders.empty()) return;
     const ReplicaShadow* leader = partition.find(partition.leaders.rbegin()->second);
     const ReplicaShadow* follower = partition.find(broker);
-    if (!leader || !follower || leader->deleted.empty()) return;
-    const std::int64_t end = std::min(below, leader->deleted.end());
-    const auto from =
-        follower->runs.first_missing_in(leader->deleted, leader->deleted.begin(), end);
-    if (!from) return;
-    of_replicas_.try_emplace({partition.number, broker},
-                             SilentDifference{.cause = SilentDifference::Cause::kDeletedEpoch,
-                                              .from = *from,
-                                              .end = end,
-                                              .since = now});
+    if (!leader || !follower) return;
+    for (const EpochRuns::Run& run : leader->deleted.runs()) {
+        if (run.begin >= below) return;
+        const auto from =
+            follower->runs.first_missing_in(leader->deleted, run.begin, std::min(below, run.end));
+        if (!from) continue;
+        const SilentDifference found{.cause = SilentDifference::Cause::kDeletedEpoch,
+                                     .from = *from,
+                                     .end = std::min(below, leader->deleted.end()),
+                                     .since = now};
+        of_replicas_.try_emplace({partition.number, broker}, found);
+        return;
+    }
 }
 
 void SilentDifferences::add(const PartitionShadow& partition, std::int32_t broker,

@@ -39,8 +39,8 @@ public:
     /// Requires: `shadows` outlives this object.
     explicit SilentDifferences(Shadows& shadows) : shadows_(shadows) {}
 
-    /// Removes the differences that a replica has deleted. Requires: the shadows do not show the
-    /// event yet.
+    /// Adds the differences of kDeletedEpoch, and removes all that a replica has truncated.
+    /// Requires: the shadows do not show the event yet.
     void on_event(const Events& event);
     /// Adds a difference of all offsets from `from` on that any replica has now.
     void add(const PartitionShadow& partition, std::int32_t broker, SilentDifference::Cause cause,

@@ -157,7 +157,10 @@ void nodes_fail_together(Episode& episode, Draws& draws) {
 
 void partitions_fail_in_turn(Episode& episode, Draws& draws) {
     TopicPlan& topic = episode.scenario().topics.front();
-    const ReplicaIds brokers = draws.in_any_order<std::int32_t>({1, 2, 3});
+    ReplicaIds brokers = draws.in_any_order<std::int32_t>({1, 2, 3});
+    if (const auto& known = topic.assignment; !known.empty()) {  // The episode is repeated.
+        brokers = {known[0][0], known[0][1], known[1][1]};
+    }
     topic.partitions = 2;
     topic.replication_factor = 2;
     topic.assignment = {{brokers[0], brokers[1]}, {brokers[0], brokers[2]}};

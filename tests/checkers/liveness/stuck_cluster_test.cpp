@@ -118,6 +118,7 @@ TEST_F(RecoveryAfterFaults, only_a_stopped_follower_outside_of_the_isr_holds_the
     trial.decide({.isr = {1, 2}});
     EXPECT_FALSE(is_held()) << "all is committed";
     trial.append(1, 1, 0);
+    EXPECT_FALSE(is_held()) << "a member of the ISR lacks the record";
     trial.copy(2, 1, 0);
     EXPECT_TRUE(is_held());
     trial.start("broker-3");

@@ -46,12 +46,12 @@ const LossOracle::Ghost* LossOracle::latest_ghost(std::string_view partition) co
 // --- Taint ---------------------------------------------------------------------------------
 
 void LossOracle::on_event(const Events& event) {
-    if (metadata_lost_) {
-        with_partition<model::BecameLeader>(
-            shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
-                add_loss_by_old_metadata(partition, fact, event.id);
-            });
-    }
+    with_partition<model::BecameLeader>(shadows_, event,
+                                        [&](const auto& fact, const PartitionShadow& partition) {
+                                            add_loss_of_late_leader(partition, fact);
+                                            if (metadata_lost_)
+                                                add_loss_by_old_metadata(partition, fact, event.id);
+                                        });
     for (const LogDamage::Hit& hit : damage_.hits()) {
         Ghost& ghost = ghost_of(*hit.partition);
         const Taint taint{.from = hit.from, .since = event.id};
@@ -215,6 +215,21 @@ void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
                        .elected_at = at,
                        .excuse = Loss::Excuse::kMetadataLost,
                        .because = {*metadata_lost_}});
+}
+
+/// A broker may begin to lead when the leader of a later, unclean election already does. That loss
+/// also takes the records that it acknowledges.
+void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
+                                         const model::BecameLeader& fact) {
+    for (Loss& loss : losses_) {
+        if (loss.excuse != Loss::Excuse::kUncleanElection || loss.partition != partition.label ||
+            loss.leader_epoch <= fact.leader_epoch.value())
+            continue;
+        // A broker that starts may still have the metadata of an epoch that it has led before.
+        if (partition.leaders.contains(fact.leader_epoch.value())) return;
+        loss.begin = std::min(loss.begin, parting_of(partition, fact.broker.value(), loss.leader));
+        return;
+    }
 }
 
 void LossOracle::on_in_force(PartitionShadow& partition, InForce state) {

@@ -190,6 +190,7 @@ private:
     };
     Ghost& ghost_of(const PartitionShadow& partition);
     void add_loss_by_metadata(const PartitionShadow& partition, const InForce& state);
+    void add_loss_of_late_leader(const PartitionShadow& partition, const model::BecameLeader& fact);
     void add_loss_by_old_metadata(const PartitionShadow& partition, const model::BecameLeader& fact,
                                   sim::EventId at);
     void add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,

@@ -131,7 +131,13 @@ bool ConsumersCatchUp::is_behind(const Key& key, const Position& position,
     if (setup != setups.end() && setup->reads_committed) last = last_committed(partition, *last);
     if (!last) return false;
     if (!position.next) return setup == setups.end() || setup->from_earliest;
-    return *position.next <= *last;
+    // It may have passed the last offsets before an allowed loss, when they had no records for it.
+    const auto has_passed = [&](const Loss& loss) {
+        return loss.partition == partition && loss.is_legal() &&
+               position.delivered_at < loss.elected_at && loss.begin < *position.next &&
+               *last < loss.end;
+    };
+    return *position.next <= *last && std::ranges::none_of(contract.losses().losses(), has_passed);
 }
 
 std::optional<std::int64_t> ConsumersCatchUp::last_committed(std::string_view partition,

@@ -127,6 +127,24 @@ bool has_expired(const Contract& contract, const Ledger& ledger, SendRef ref) {
            ledger.sends().batches()[send.batch].waited < producer->request_timeout;
 }
 
+/// Returns true if a failure in the transaction and partition of a send gave it lower sequence
+/// numbers, and a send that has failed there was written. These need not be the same one.
+bool follows_failed_batches(const Contract& contract, const Ledger& ledger, SendRef ref) {
+    const auto& sends = ledger.sends().of(ref.producer);
+    const ledger::Send& send = sends[ref.number];
+    if (send.transaction == ledger::kNoNumber) return false;
+    bool is_renumbered = false, is_written = false;
+    for (std::uint32_t i = ref.number; i-- > 0 && sends[i].transaction == send.transaction;) {
+        const ledger::Send& before = sends[i];
+        const bool has_failed = before.partition == send.partition &&
+                                before.error != ledger::kNoNumber && before.ended < send.ended;
+        if (!has_failed) continue;
+        is_renumbered = is_renumbered || !has_expired(contract, ledger, {ref.producer, i});
+        is_written = is_written || !ledger.account().places_of({ref.producer, i}).empty();
+    }
+    return is_renumbered && is_written;
+}
+
 /// Returns why a send may have been taken for a duplicate of an earlier one.
 std::optional<std::string> excuse_for_taken_numbers(const Contract& contract, const Ledger& ledger,
                                                     SendRef ref) {
@@ -153,27 +171,17 @@ std::optional<std::string> excuse_for_taken_numbers(const Contract& contract, co
 Clause unless_renumbered(Clause clause, const Contract& contract, const Ledger& ledger,
                          SendRef ref) {
     if (clause.promise == Promise::kNone || !ref.known()) return clause;
-    const auto& sends = ledger.sends().of(ref.producer);
-    const ledger::Send& send = sends[ref.number];
     const auto is_written = [](const ledger::Place& at) { return at.written != ledger::kNoNumber; };
     if (std::ranges::none_of(ledger.account().places_of(ref), is_written)) {
         if (auto why = excuse_for_taken_numbers(contract, ledger, ref)) {
             return {.promise = Promise::kNone, .reason = std::move(*why)};
         }
     }
-    if (send.transaction == ledger::kNoNumber) return clause;
-    for (std::uint32_t i = ref.number; i-- > 0 && sends[i].transaction == send.transaction;) {
-        const ledger::Send& before = sends[i];
-        const bool has_failed = before.partition == send.partition &&
-                                before.error != ledger::kNoNumber && before.ended < send.ended;
-        if (!has_failed || ledger.account().places_of({ref.producer, i}).empty()) continue;
-        if (has_expired(contract, ledger, {ref.producer, i})) continue;
-        return {.promise = Promise::kNone,
-                .reason =
-                    "an earlier batch of its transaction had failed, and it took over its sequence "
-                    "numbers: the transaction cannot be committed"};
-    }
-    return clause;
+    if (!follows_failed_batches(contract, ledger, ref)) return clause;
+    return {.promise = Promise::kNone,
+            .reason =
+                "an earlier batch of its transaction had failed, and it took over its sequence "
+                "numbers: the transaction cannot be committed"};
 }
 
 std::optional<std::int32_t> epoch_of(const Ledger& ledger, std::uint32_t written) {

@@ -106,7 +106,9 @@ bool has_numbers_of_failed_commit(const Ledger& ledger, SendRef ref) {
     const ledger::Transaction& own = transactions[send.transaction];
     for (std::uint32_t i = 0; i < ref.number; ++i) {
         const ledger::Send& before = sends[i];
-        if (before.error == ledger::kNoNumber || before.transaction == ledger::kNoNumber) continue;
+        // A send behind the failed one may itself have been acknowledged at a wrong offset.
+        const bool is_sound = before.error == ledger::kNoNumber && before.offset == send.offset;
+        if (is_sound || before.transaction == ledger::kNoNumber) continue;
         const ledger::Transaction& failed = transactions[before.transaction];
         const bool is_same_epoch =
             failed.producer_id == own.producer_id && failed.producer_epoch == own.producer_epoch;

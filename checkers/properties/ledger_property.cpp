@@ -150,7 +150,7 @@ bool follows_failed_batches(const Contract& contract, const Ledger& ledger, Send
 /// Returns why a send may have been taken for a duplicate of an earlier one.
 std::optional<std::string> excuse_for_taken_numbers(const Contract& contract, const Ledger& ledger,
                                                     SendRef ref) {
-    const ledger::Send& send = ledger.sends().of(ref.producer)[ref.number];
+    const ledger::Send& send = ledger.sends().at(ref);
     const ProducerSetup* producer =
         contract.setup().producer(ledger.sends().producer_name(ref.producer));
     if (auto loss = contract.excuse_by_lost_metadata(send.ended);

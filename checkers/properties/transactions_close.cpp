@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <sstream>
 
+#include "checkers/field.h"
 #include "checkers/liveness/stuck_partitions.h"
 #include "checkers/liveness/stuck_producers.h"
 #include "checkers/properties/witness.h"
@@ -54,9 +54,7 @@ void TransactionsClose::on(const model::TransactionStateChanged& fact, const sim
     known.timeout = sim::Duration::milliseconds(fact.timeout_ms);
     known.changed_at = event.id;
     if (!was_under_way) known.since = event.at;
-    known.partitions.clear();
-    std::istringstream words{std::string(fact.partitions)};
-    for (std::string word; words >> word;) known.partitions.insert(word);
+    known.partitions = names_in(fact.partitions);
 }
 
 /// Undoes the changes of a replaced coordinator that are not in the log of its successor.

@@ -2,6 +2,7 @@ assize_sources(
   scenarios
   HEADERS
   cast.h
+  consumer_defaults.h
   draw.h
   fault_tables.h
   features_form.h

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "scenarios/file/consumer_defaults.h"
 #include "scenarios/file/membership.h"
 #include "scenarios/file/plan_of.h"
 #include "scenarios/file/read_file.h"
@@ -65,13 +66,15 @@ Scenario scenario_of(const Plan& plan) {
     for (const ConsumerPlan& each : plan.consumers) {
         scenario.consumers.push_back(file::consumer_table(each));
     }
-    // A file without these keys does not mean Kafka's defaults, but a plan does: see plan_of().
     for (ConsumerScenario& each : scenario.consumers) {
-        each.config.emplace("auto.offset.reset", "latest");
+        for (const auto& own : file::kDefaultsOfConsumers) {
+            each.config.emplace(own.key, own.in_kafka);
+        }
     }
     for (PipelinePlan& each : scenario.pipelines) {
-        each.consumer_config.emplace("auto.offset.reset", "latest");
-        each.consumer_config.emplace("isolation.level", "read_uncommitted");
+        for (const auto& own : file::kDefaultsOfPipelines) {
+            each.consumer_config.emplace(own.key, own.in_kafka);
+        }
     }
     return scenario;
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "scenarios/file/cast.h"
+#include "scenarios/file/consumer_defaults.h"
 #include "scenarios/file/draw.h"
 #include "scenarios/file/membership.h"
 #include "scenarios/file/random_faults.h"
@@ -56,9 +57,9 @@ std::vector<ConsumerPlan> consumers_of(const Scenario& scenario) {
                 .host = each.host,
                 .topics = each.topics,
                 .membership = file::membership_of(each, index)};
-            // Kafka's default is latest, which would skip records written before the consumer
-            // starts.
-            consumer.config.emplace("auto.offset.reset", "earliest");
+            for (const auto& own : file::kDefaultsOfConsumers) {
+                consumer.config.emplace(own.key, own.in_file);
+            }
             consumers.push_back(std::move(consumer));
         }
     }
@@ -70,9 +71,9 @@ std::vector<PipelinePlan> pipelines_of(const Scenario& scenario) {
     for (PipelinePlan& each : pipelines) {
         each.consumer_config = client_config(scenario, Scope::kConsumer, each.consumer_config);
         each.producer_config = client_config(scenario, Scope::kProducer, each.producer_config);
-        // Kafka's defaults would skip records, and read those of aborted transactions.
-        each.consumer_config.emplace("auto.offset.reset", "earliest");
-        each.consumer_config.emplace("isolation.level", "read_committed");
+        for (const auto& own : file::kDefaultsOfPipelines) {
+            each.consumer_config.emplace(own.key, own.in_file);
+        }
     }
     return pipelines;
 }

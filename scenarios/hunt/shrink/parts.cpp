@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <span>
 #include <vector>
 
+#include "scenarios/file/consumer_defaults.h"
 #include "scenarios/hunt/shrink/dangling.h"
 
 namespace assize::scenarios {
@@ -65,10 +67,10 @@ constexpr Parts node_parts(std::string_view name) {
 using SettingsVisitor = std::function<void(model::config::Settings&)>;
 
 /// Hides the keys that each plan file has, so that they cannot be removed.
-void visit_without(model::config::Settings& settings, std::initializer_list<const char*> keys,
-                   const SettingsVisitor& visit) {
+void visit_without(model::config::Settings& settings,
+                   std::span<const file::ConsumerDefault> defaults, const SettingsVisitor& visit) {
     model::config::Settings hidden;
-    for (const char* key : keys) hidden.insert(settings.extract(key));
+    for (const auto& each : defaults) hidden.insert(settings.extract(each.key));
     visit(settings);
     settings.merge(hidden);
 }
@@ -79,10 +81,10 @@ void each_settings(Plan& plan, const SettingsVisitor& visit) {
     for (TopicPlan& topic : plan.topics) visit(topic.config);
     for (ProducerPlan& producer : plan.producers) visit(producer.config);
     for (ConsumerPlan& consumer : plan.consumers) {
-        visit_without(consumer.config, {"auto.offset.reset"}, visit);
+        visit_without(consumer.config, file::kDefaultsOfConsumers, visit);
     }
     for (PipelinePlan& pipeline : plan.pipelines) {
-        visit_without(pipeline.consumer_config, {"auto.offset.reset", "isolation.level"}, visit);
+        visit_without(pipeline.consumer_config, file::kDefaultsOfPipelines, visit);
         visit(pipeline.producer_config);
     }
 }

@@ -34,6 +34,7 @@ assize_library(
   properties/producer_sequence.h
   properties/read_committed.h
   properties/segments.h
+  properties/reused_sequences.h
   properties/sends_end.h
   properties/single_owner.h
   properties/story.h
@@ -45,7 +46,9 @@ assize_library(
   router.h
   run_clock.h
   setup.h
+  stale_min_isr.h
   unread.h
+  unread_markers.h
   verdict.h
   white_box/broker_number.h
   white_box/controller_checker.h
@@ -105,6 +108,7 @@ assize_library(
   properties/producer_order.cpp
   properties/producer_sequence.cpp
   properties/read_committed.cpp
+  properties/reused_sequences.cpp
   properties/sends_end.cpp
   properties/single_owner.cpp
   properties/story.cpp
@@ -114,7 +118,9 @@ assize_library(
   retention_settings.cpp
   router.cpp
   setup.cpp
+  stale_min_isr.cpp
   unread.cpp
+  unread_markers.cpp
   verdict.cpp
   white_box/controller_checker.cpp
   white_box/directory_checker.cpp

@@ -15,6 +15,7 @@
 #include "checkers/loss_oracle.h"
 #include "checkers/processes.h"
 #include "checkers/setup.h"
+#include "checkers/unread_markers.h"
 #include "checkers/verdict.h"
 #include "checkers/white_box/retention_checker.h"
 #include "model/facts.h"
@@ -108,6 +109,9 @@ public:
     /// Returns why a transaction may not end in a partition: of one transactional id, or if that is
     /// empty, of any.
     std::optional<std::string> excuse_by_forgotten_partition(std::string_view id) const;
+    /// Returns why a leader may not have known a marker at an event.
+    std::optional<std::string> excuse_by_unread_marker(const UnreadMarkers::Marker& marker,
+                                                       sim::EventId event) const;
     /// Returns why a worker may have restored its state from only a part of the results, before
     /// the event `transformed`.
     std::optional<std::string> excuse_for_stale_state(const std::string& worker,
@@ -155,6 +159,7 @@ private:
     DownReasons down_reasons_{trace_};
     OffsetsTopic offsets_topic_;
     StaleEndOffsets stale_ends_{trace_};
+    UnreadMarkers unread_markers_{trace_, losses_};
     std::unique_ptr<StuckPartitions> stuck_partitions_;
     std::unique_ptr<StuckProducers> stuck_producers_;
     std::unique_ptr<StuckConsumers> stuck_consumers_;

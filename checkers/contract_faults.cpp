@@ -146,6 +146,15 @@ std::optional<std::string> Contract::excuse_by_forgotten_partition(std::string_v
         lost->partition, lost->id);
 }
 
+std::optional<std::string> Contract::excuse_by_unread_marker(const UnreadMarkers::Marker& marker,
+                                                             sim::EventId event) const {
+    const UnreadMarkers::Leader* leader = unread_markers_.find(marker, event);
+    if (!leader) return std::nullopt;
+    return fmt::format(
+        "{} led {} without the marker at {}: the record at {} is damaged on its disk",
+        setup_.node_name(leader->broker), marker.partition, marker.offset, leader->damaged_at);
+}
+
 std::optional<std::string> Contract::excuse_for_stale_state(const std::string& worker,
                                                             const PipelineSetup& pipeline,
                                                             sim::EventId transformed) const {

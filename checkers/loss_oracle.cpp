@@ -3,12 +3,24 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <type_traits>
 #include <utility>
 
 #include "checkers/properties/witness.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
+
+namespace {
+
+std::int32_t min_isr_in(const model::BecameLeader& fact) {
+    return fact.min_isr;
+}
+std::int32_t min_isr_in(const model::MinIsrChanged& fact) {
+    return fact.to;
+}
+
+}  // namespace
 
 std::string Loss::excuse_in_words() const {
     const std::string elected =
@@ -17,6 +29,10 @@ std::string Loss::excuse_in_words() const {
         case Excuse::kNone: break;
         case Excuse::kUncleanElection:
             return elected + ", although it was neither in the ISR nor in the ELR";
+        case Excuse::kStaleMinIsr:
+            return elected +
+                   " from the ELR, but the last leader had not learnt that min.insync.replicas was "
+                   "raised: a bug of Kafka 4.4 (docs/kafka/stale-min-isr.md)";
         case Excuse::kAllLost:
             return elected + " after faults had taken records from all members of ISR and ELR";
         case Excuse::kSilentDifference:
@@ -46,12 +62,17 @@ const LossOracle::Ghost* LossOracle::latest_ghost(std::string_view partition) co
 // --- Taint ---------------------------------------------------------------------------------
 
 void LossOracle::on_event(const Events& event) {
-    with_partition<model::BecameLeader>(shadows_, event,
-                                        [&](const auto& fact, const PartitionShadow& partition) {
-                                            add_loss_of_late_leader(partition, fact);
-                                            if (metadata_lost_)
-                                                add_loss_by_old_metadata(partition, fact, event.id);
-                                        });
+    with_partition<model::BecameLeader, model::MinIsrChanged>(
+        shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
+            Ghost& ghost = ghost_of(partition);
+            if constexpr (std::is_same_v<F, model::BecameLeader>) {
+                add_loss_of_late_leader(partition, fact);
+                if (metadata_lost_) add_loss_by_old_metadata(partition, fact, event.id);
+            }
+            if (!ghost.in_force || ghost.in_force->leader != fact.broker.value()) return;
+            ghost.stale_min_isr.on_leader(fact.broker.value(), min_isr_in(fact));
+            update_stale_min_isr(ghost);
+        });
     for (const LogDamage::Hit& hit : damage_.hits()) {
         Ghost& ghost = ghost_of(*hit.partition);
         const Taint taint{.from = hit.from, .since = event.id};
@@ -232,24 +253,41 @@ void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
     }
 }
 
+void LossOracle::update_stale_min_isr(Ghost& ghost) const {
+    if (min_isr_changed_at_ < ghost.created_at) return;
+    const InForce& state = *ghost.in_force;
+    ghost.stale_min_isr.update(
+        {.leader = state.leader, .isr = state.isr, .elr = state.elr, .min_isr = state.min_isr});
+}
+
+/// Notes what the leader in the next state may lack. Requires: there is a state before it.
+void LossOracle::note_election(const PartitionShadow& partition, const InForce& state) {
+    Ghost& ghost = ghost_of(partition);
+    const auto note_unclean = [&](Loss::Excuse excuse) {
+        ghost.unclean = Unclean{.at = state.decided_at, .excuse = excuse};
+        ghost.last_unclean_epoch = state.leader_epoch;
+    };
+    if (state.leader && ghost.stale_min_isr.may_lack_records(*state.leader)) {
+        return note_unclean(Loss::Excuse::kStaleMinIsr);
+    }
+    if (!is_from_outside(ghost, state)) return;
+    ghost.is_led_from_outside = true;
+    if (!elects_last_known_leader(*ghost.in_force, state)) {
+        if (is_permitted(ghost, state)) note_unclean(Loss::Excuse::kUncleanElection);
+    } else if (is_tainted(partition, *state.leader)) {
+        if (!ghost.all_lost) ghost.all_lost.emplace();
+        ghost.all_lost->insert_or_assign(*state.leader, ghost.tainted.at(*state.leader));
+    }
+}
+
 void LossOracle::on_in_force(PartitionShadow& partition, InForce state) {
     Ghost& ghost = ghost_of(partition);
     if (metadata_lost_) add_loss_by_metadata(partition, state);
     if (ghost.in_force) {
         note_whether_all_lost(partition, ghost);
-        if (is_from_outside(ghost, state)) {
-            ghost.is_led_from_outside = true;
-            if (elects_last_known_leader(*ghost.in_force, state)) {
-                if (is_tainted(partition, *state.leader)) {
-                    if (!ghost.all_lost) ghost.all_lost.emplace();
-                    ghost.all_lost->insert_or_assign(*state.leader,
-                                                     ghost.tainted.at(*state.leader));
-                }
-            } else if (is_permitted(ghost, state)) {
-                ghost.unclean = state.decided_at;
-                ghost.last_unclean_epoch = state.leader_epoch;
-            }
-        }
+        note_election(partition, state);
+    } else {
+        ghost.created_at = state.decided_at;
     }
     ghost.elr.on_change({.replicas = state.replicas,
                          .isr = state.isr,
@@ -258,6 +296,7 @@ void LossOracle::on_in_force(PartitionShadow& partition, InForce state) {
                          .decided_at = state.decided_at});
     ghost.proposed.erase(ghost.proposed.begin(), ghost.proposed.lower_bound(state.partition_epoch));
     ghost.in_force = std::move(state);
+    update_stale_min_isr(ghost);
     Brokers now = all_eligible_in(ghost);
     now.insert(ghost.in_force->last_known_elr.begin(), ghost.in_force->last_known_elr.end());
     // A damaged record stays on the disk while its replica leaves the ISR and returns.
@@ -396,9 +435,9 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     const ReplicaShadow* log = partition.find(leader);
     const std::int64_t log_end = log ? log->end : 0;
     if (log) ghost.committed.cut_begin(end_of_empty_beginning(*log));
-    if (!ghost.in_force && !eligible_in(ghost).contains(leader)) ghost.unclean = at;
+    if (!ghost.in_force && !eligible_in(ghost).contains(leader)) ghost.unclean = Unclean{.at = at};
     note_whether_all_lost(partition, ghost);
-    const std::optional<sim::EventId> unclean = ghost.unclean;
+    const std::optional<Unclean> unclean = ghost.unclean;
     // A broker may begin to lead after a later election has replaced it.
     if (leader_epoch >= ghost.last_unclean_epoch) ghost.unclean.reset();
     const std::optional<Taints> all_lost = std::exchange(ghost.all_lost, std::nullopt);
@@ -434,8 +473,8 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     const std::int64_t parting = parting_of(partition, old_leader, leader);
     loss.begin = std::min({missing.value_or(parting), parting, log_end});
     if (!missing) loss.end = loss.begin;
-    loss.excuse = Loss::Excuse::kUncleanElection;
-    loss.because = {*unclean};
+    loss.excuse = unclean->excuse;
+    loss.because = {unclean->at};
     losses_.push_back(std::move(loss));
     return missing ? std::optional(losses_.back()) : std::nullopt;
 }

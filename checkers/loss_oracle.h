@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "checkers/eligible_replicas.h"
+#include "checkers/stale_min_isr.h"
 #include "checkers/white_box/lives.h"
 #include "checkers/white_box/log_damage.h"
 #include "checkers/white_box/shadow.h"
@@ -25,10 +26,11 @@ namespace assize::checkers {
 /// earlier epoch that has not heard of it may still acknowledge records, which are lost then.
 struct Loss {
     enum class Excuse : std::uint8_t {
-        kNone,              // The records had to be there.
-        kUncleanElection,   // The new leader was neither in the ISR nor in the ELR.
-        kAllLost,           // Faults took records from the logs of all members of ISR and ELR.
-        kMetadataLost,      // The quorum had lost committed metadata, so the ISR may be wrong.
+        kNone,             // The records had to be there.
+        kUncleanElection,  // The new leader was neither in the ISR nor in the ELR.
+        kStaleMinIsr,   // The new leader was in the ELR, but its predecessor did not wait for it.
+        kAllLost,       // Faults took records from the logs of all members of ISR and ELR.
+        kMetadataLost,  // The quorum had lost committed metadata, so the ISR may be wrong.
         kSilentDifference,  // The log of the new leader may differ, and it does not know that.
     };
     std::string partition;  // "orders-0"
@@ -63,13 +65,13 @@ struct Loss {
 /// O1: each member of E that is not tainted has all committed records.
 /// O2: a loss is allowed after an unclean election that was permitted; or, from the offset on where
 ///     the new leader is tainted, after all of E were tainted; or from the SilentDifference of the
-///     new leader on.
+///     new leader on; or after an election from the ELR that a StaleMinIsr has made unclean.
 /// O3: what the next leader lacks is gone, and no longer committed.
 /// Source: docs/kafka/rules.md#loss-of-records.
 class LossOracle {
 public:
     using Events = EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved,
-                           model::TopicDeleted, model::BecameLeader>;
+                           model::TopicDeleted, model::BecameLeader, model::MinIsrChanged>;
 
     using Brokers = std::set<std::int32_t>;
 
@@ -168,18 +170,25 @@ private:
         sim::EventId since;
     };
     using Taints = std::map<std::int32_t, Taint>;  // By broker.
+    /// An election of a replica that need not have the committed records.
+    struct Unclean {
+        sim::EventId at;
+        Loss::Excuse excuse = Loss::Excuse::kUncleanElection;
+    };
     struct Ghost {
         const PartitionShadow* partition = nullptr;
         EpochRuns committed;
         std::int64_t committed_end = 0;
         std::optional<InForce> in_force;
+        sim::EventId created_at{0};
         EligibleReplicas elr;
+        StaleMinIsr stale_min_isr;
         Brokers leader_isr;
         Taints tainted;
         std::map<std::int32_t, Brokers> proposed;  // ISRs that the leader asked for, by the
                                                    // partition epoch that they build on.
         std::optional<std::int32_t> latest_leader;
-        std::optional<sim::EventId> unclean;
+        std::optional<Unclean> unclean;
         std::int32_t last_unclean_epoch = -1;
         bool is_led_from_outside = false;  // A broker outside of E was elected, and does not lead
                                            // yet.
@@ -201,6 +210,8 @@ private:
     Brokers all_eligible_in(const Ghost& ghost) const;
     static bool is_from_outside(const Ghost& ghost, const InForce& state);
     bool is_permitted(const Ghost& ghost, const InForce& state) const;
+    void note_election(const PartitionShadow& partition, const InForce& state);
+    void update_stale_min_isr(Ghost& ghost) const;
     void on_log_start(const PartitionShadow& partition, const model::LogStartMoved& fact);
     void note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost);
     static std::int64_t parting_of(const PartitionShadow& partition,

@@ -73,6 +73,7 @@ struct MembershipSetup {
     sim::Duration longest_processing = sim::Duration::zero();
     sim::Duration metadata_max_age = sim::Duration::seconds(300);  // metadata.max.age.ms
     bool is_session_timeout_valid = true;  // Within the limits of the brokers.
+    bool is_cooperative = false;           // All of its assignors are (KIP-429).
 
     bool operator==(const MembershipSetup&) const = default;
 };

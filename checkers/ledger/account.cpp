@@ -189,9 +189,7 @@ void Account::enter_written(std::uint32_t number, std::int64_t offset, SendRef s
     if (!whose.known() || batch.control) return;
     Place* at = place(whose, batch.partition, offset);
     if (!at) return;
-    // A record that was read before the batch was written came from an earlier one, which was lost.
-    const bool is_older = at->delivered != kNoEvent && at->delivered < batch.written;
-    if (send.known() || !is_older) at->written = number;
+    if (send.known() || !at->was_read_before(batch)) at->written = number;
 }
 
 void Account::enter_told() {

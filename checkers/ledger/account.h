@@ -23,6 +23,11 @@ struct Place {
     bool survives = false;               // The final read has it, or else the last leader's log.
     bool deleted = false;  // By retention, compaction, DeleteRecords or deletion of the topic.
     std::uint32_t next = kNoNumber;  // The next place of the same send, in places_.
+
+    /// Returns true if the record that was read here came from an earlier batch, which was lost.
+    bool was_read_before(const WrittenBatch& batch) const {
+        return delivered != kNoEvent && delivered < batch.written;
+    }
 };
 
 /// What became of an offset.

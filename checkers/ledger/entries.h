@@ -71,6 +71,9 @@ struct SentBatch {
     std::int32_t broker = -1;               // The receiver of the first attempt.
     std::int32_t last_broker = -1;          // The receiver of the last one.
     std::int64_t base_offset = kNoOffset;
+    std::int64_t producer_id = -1;  // These three as in the last attempt; -1 without idempotence.
+    std::int64_t producer_epoch = -1;
+    std::int64_t base_sequence = -1;
     sim::EventId first_sent = kNoEvent;
     sim::EventId last_sent = kNoEvent;
     sim::EventId retried = kNoEvent;  // The first time.

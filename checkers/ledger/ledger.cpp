@@ -51,10 +51,6 @@ TransactionFate Ledger::fate_of(const OffsetRow& row) const {
     return logs_.fate_of(logs_.written()[row.written]);
 }
 
-std::int64_t Ledger::marker_of(const OffsetRow& row) const {
-    return logs_.written()[logs_.written()[row.written].closed_by].base;
-}
-
 bool Ledger::is_for_committed_readers(std::uint32_t partition, std::int64_t offset,
                                       const OffsetRow& row) const {
     const TransactionFate fate = fate_of(row);

@@ -83,8 +83,6 @@ public:
 
     /// Returns the outcome of the transaction that a record was in. Requires: as account().
     TransactionFate fate_of(const OffsetRow& row) const;
-    /// Returns the offset of the marker of its transaction. Requires: that is committed or aborted.
-    std::int64_t marker_of(const OffsetRow& row) const;
     /// Whether a consumer that reads only committed transactions gets the record of an offset, now
     /// or later. Requires: as account().
     bool is_for_committed_readers(std::uint32_t partition, std::int64_t offset,

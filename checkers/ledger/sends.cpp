@@ -76,6 +76,9 @@ void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
     batch.last_sent = event.id;
     batch.in_flight_since = event.at;
     batch.last_broker = fact.broker.value();
+    batch.producer_id = fact.producer_id.value_or(-1);
+    batch.producer_epoch = fact.producer_epoch.value_or(-1);
+    batch.base_sequence = fact.base_sequence.value_or(-1);
     if (by_crc_.find(batches_, batch.partition, fact.crc) != kNoNumber) return;
     // The producer has raised its epoch: the same records have another checksum. A second entry
     // finds them by it; their sends keep the first one.

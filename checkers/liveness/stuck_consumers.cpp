@@ -39,10 +39,6 @@ std::optional<std::string> StuckConsumers::excuse_for_stuck_group(std::string_vi
         return "a static member returned without a rebalance: as the leader of its group it does "
                "not assign partitions that were added while it was away (KIP-814)";
     }
-    if (assignments_.of(group).has_skipped_round) {
-        return "a static member returned without a rebalance, and without the partitions that it "
-               "had to revoke: nobody starts the second round of the cooperative rebalance";
-    }
     for (const ConsumerSetup& each : contract_.setup().consumers) {
         if (!each.membership || each.membership->group != group) continue;
         if (auto why = excuse_for_stuck_member(each)) return why;
@@ -88,6 +84,11 @@ std::optional<std::string> StuckConsumers::excuse_for_stuck_member(
             "sent again",
             member.name);
     }
+    if (member.membership->is_cooperative &&
+        assignments_.of(member.membership->group).has_skipped_round) {
+        return "a static member returned without a rebalance, and without the partitions that it "
+               "had to revoke: nobody starts the second round of the cooperative rebalance";
+    }
     if (missed_poll_interval_.contains(member.name) &&
         member.membership->longest_processing >= member.membership->max_poll_interval) {
         return fmt::format(
@@ -129,7 +130,7 @@ std::optional<std::string> StuckConsumers::excuse_for_stuck_reader(std::string_v
                                                                    std::int64_t next) const {
     const ConsumerSetup* setup = contract_.setup().consumer(consumer);
     if (setup && setup->reads_committed) {
-        if (auto why = partitions_.excuse_for_low_stable_offset(partition)) return why;
+        if (auto why = partitions_.excuse_for_low_stable_offset(partition, next)) return why;
     }
     const auto served = served_by_followers_.find(partition);
     if (!setup || served == served_by_followers_.end()) return std::nullopt;

@@ -156,12 +156,15 @@ std::optional<std::string> StuckPartitions::excuse_for_low_high_watermark(
     return std::nullopt;
 }
 
-std::optional<std::string> StuckPartitions::excuse_for_low_stable_offset(
-    std::string_view partition) const {
+std::optional<std::string> StuckPartitions::excuse_for_low_stable_offset(std::string_view partition,
+                                                                         std::int64_t next) const {
     const LossOracle::InForce* state = losses_.in_force(partition);
     if (!state || !state->leader) return std::nullopt;
     const auto* difference = differences_.find(*losses_.logs_of(partition), *state->leader);
     if (!difference) return std::nullopt;
+    // The last stable offset is the begin of that transaction, or the log start if that is higher.
+    const ReplicaShadow* log = losses_.logs_of(partition)->find(*state->leader);
+    if (next > std::max(difference->end, log ? log->log_start : 0)) return std::nullopt;
     return fmt::format("{}, the leader of {}, may lack a marker: {}",
                        setup_.node_name(*state->leader), partition, to_string(difference->cause));
 }
@@ -182,12 +185,11 @@ std::optional<std::string> StuckPartitions::excuse_for_late_coordinator(
     return std::nullopt;
 }
 
-std::optional<std::string> StuckPartitions::damage_at_leader(std::string_view partition,
-                                                             std::int64_t until) const {
+std::optional<std::string> StuckPartitions::damage_at_leader(std::string_view partition) const {
     const LossOracle::InForce* state = losses_.in_force(partition);
     if (!state || !state->leader) return std::nullopt;
     const auto damaged = losses_.damaged_at(partition, *state->leader);
-    if (!damaged || *damaged > until) return std::nullopt;
+    if (!damaged) return std::nullopt;
     const std::string leader = setup_.node_name(*state->leader);
     return fmt::format("the record at {}@{} is damaged on the disk of its leader, {}", partition,
                        *damaged, leader);

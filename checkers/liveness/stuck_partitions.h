@@ -39,16 +39,16 @@ public:
     std::optional<std::string> excuse_for_lagging_replicas(std::string_view partition) const;
     /// Returns why the last records may stay uncommitted although the whole ISR has them.
     std::optional<std::string> excuse_for_low_high_watermark(std::string_view partition) const;
-    /// Returns why the leader may take a transaction for open that has ended in the other replicas.
-    std::optional<std::string> excuse_for_low_stable_offset(std::string_view partition) const;
+    /// Returns why the leader may take a transaction for open that has ended in the other replicas,
+    /// so that a consumer stays at or after the offset `next`.
+    std::optional<std::string> excuse_for_low_stable_offset(std::string_view partition,
+                                                            std::int64_t next) const;
     /// Returns why the coordinator of an internal log may act so much later than a setting says.
     std::optional<std::string> excuse_for_late_coordinator(std::string_view log,
                                                            std::string_view setting,
                                                            sim::Duration late_by) const;
-    /// Describes the first damaged record on the disk of a partition's leader, if there is one
-    /// at or below the offset `until`.
-    std::optional<std::string> damage_at_leader(std::string_view partition,
-                                                std::int64_t until = INT64_MAX) const;
+    /// Describes the first damaged record on the disk of a partition's leader, if there is one.
+    std::optional<std::string> damage_at_leader(std::string_view partition) const;
 
 private:
     const sim::Trace& trace_;

@@ -8,6 +8,7 @@
 
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/loss_witness.h"
+#include "checkers/properties/reused_sequences.h"
 #include "checkers/properties/witness.h"
 #include "checkers/unread.h"
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checkers/groups/delivery.h"
+#include "checkers/properties/reused_sequences.h"
 #include "checkers/properties/segments.h"
 #include "checkers/properties/story.h"
 #include "checkers/unread.h"

@@ -21,16 +21,26 @@ bool is_member(std::string_view consumer, const Contract& contract) {
     return setup && setup->membership;
 }
 
+/// Returns why a reader may have passed all of [from, end) before an allowed loss, when these
+/// offsets had no records for it. `moved`: its last progress, if that is known.
+std::optional<std::string> excuse_for_passed_offsets(std::string_view partition, std::int64_t from,
+                                                     std::int64_t end, sim::EventId moved,
+                                                     const Contract& contract) {
+    for (const Loss& loss : contract.losses().losses()) {
+        const bool has_all = loss.partition == partition && loss.begin <= from && end <= loss.end;
+        if (has_all && loss.is_legal() && moved < loss.elected_at) return loss.excuse_in_words();
+    }
+    return std::nullopt;
+}
+
 std::optional<std::string> excuse_for_group(const GroupDelivery::Part& part,
                                             const Contract& contract) {
     const StuckConsumers& consumers = contract.stuck_consumers();
     if (auto why = consumers.excuse_for_stuck_group(part.group)) return why;
     const std::int64_t from = part.skips.behind_from;
-    for (const Loss& loss : contract.losses().losses()) {
-        // The group may have passed these offsets when they had other records.
-        const bool has_all = loss.begin <= from && from + part.skips.behind <= loss.end;
-        if (loss.partition == part.partition && loss.is_legal() && has_all)
-            return loss.excuse_in_words();
+    if (auto why = excuse_for_passed_offsets(part.partition, from, from + part.skips.behind,
+                                             ledger::kNoEvent, contract)) {
+        return why;
     }
     // The position can be at any record that compaction has removed at the leader.
     const std::int64_t next = contract.may_compact(part.partition) ? 0 : from;
@@ -46,9 +56,14 @@ std::optional<std::string> excuse_for_all(const auto& consumers,
         excuse = excuse_for_group(*part, contract);
         if (!excuse) return std::nullopt;
     }
-    for (const auto& [key, position] : consumers) {
+    for (const auto& [key, position, last] : consumers) {
         excuse = contract.stuck_consumers().excuse_for_stuck_reader(key->first, key->second,
                                                                     position->next.value_or(0));
+        if (!excuse && position->next) {
+            // Its last record must be among the lost ones.
+            excuse = excuse_for_passed_offsets(key->second, *position->next - 1, last + 1,
+                                               position->delivered_at, contract);
+        }
         if (!excuse) excuse = contract.stuck_consumers().excuse_for_lost_consumer(key->first);
         if (!excuse) return std::nullopt;
     }
@@ -120,24 +135,19 @@ bool ConsumersCatchUp::is_pending(const Contract& contract) const {
     return false;
 }
 
-bool ConsumersCatchUp::is_behind(const Key& key, const Position& position,
-                                 const Contract& contract) const {
+std::optional<std::int64_t> ConsumersCatchUp::last_missed(const Key& key, const Position& position,
+                                                          const Contract& contract) const {
     const auto& [consumer, partition] = key;
     const auto read = final_reads_.find(partition);
-    if (read == final_reads_.end() || !read->second.ended_at || !read->second.last) return false;
+    if (read == final_reads_.end() || !read->second.ended_at || !read->second.last)
+        return std::nullopt;
     const auto& setups = contract.setup().consumers;
     const auto setup = std::ranges::find(setups, consumer, &ConsumerSetup::name);
     std::optional<std::int64_t> last = std::min(*read->second.last, read->second.end - 1);
     if (setup != setups.end() && setup->reads_committed) last = last_committed(partition, *last);
-    if (!last) return false;
-    if (!position.next) return setup == setups.end() || setup->from_earliest;
-    // It may have passed the last offsets before an allowed loss, when they had no records for it.
-    const auto has_passed = [&](const Loss& loss) {
-        return loss.partition == partition && loss.is_legal() &&
-               position.delivered_at < loss.elected_at && loss.begin < *position.next &&
-               *last < loss.end;
-    };
-    return *position.next <= *last && std::ranges::none_of(contract.losses().losses(), has_passed);
+    const bool is_behind =
+        position.next ? position.next <= last : setup == setups.end() || setup->from_earliest;
+    return is_behind ? last : std::nullopt;
 }
 
 std::optional<std::int64_t> ConsumersCatchUp::last_committed(std::string_view partition,
@@ -158,7 +168,7 @@ PropertyVerdict ConsumersCatchUp::finish(const Contract& contract) {
     PropertyVerdict verdict{.name = std::string(property::kConsumersCatchUp),
                             .promise = clause.promise,
                             .reason = clause.reason};
-    std::vector<std::pair<const Key*, const Position*>> behind;
+    std::vector<Behind> behind;
     std::string unread;
     std::int64_t judged = 0;
     for (const auto& [key, position] : positions_) {
@@ -171,14 +181,16 @@ PropertyVerdict ConsumersCatchUp::finish(const Contract& contract) {
         if (!is_read && position.topic_deleted) continue;
         if (!is_read) unread = key.second;
         judged += 1;
-        if (is_behind(key, position, contract)) behind.emplace_back(&key, &position);
+        if (const auto last = last_missed(key, position, contract)) {
+            behind.push_back({&key, &position, *last});
+        }
     }
     const auto groups = groups_behind(contract, judged);
     verdict.cases = std::ssize(behind) + std::ssize(groups);
     verdict.exposure = {{"positions", judged}, {"behind", verdict.cases}};
     verdict.status = judged > 0 ? Status::kHeld : Status::kVacuous;
     if (!groups.empty()) explain(*groups.front(), verdict);
-    if (!behind.empty()) explain(*behind.front().first, *behind.front().second, verdict);
+    if (!behind.empty()) explain(*behind.front().key, *behind.front().position, verdict);
     const bool is_behind = verdict.cases > 0;
     if (judged == 0 || (!is_behind && unread.empty())) return verdict;
 

@@ -55,8 +55,15 @@ private:
         std::int64_t end = 0;
     };
     using Key = std::pair<std::string, std::string>;  // Consumer and partition.
+    struct Behind {
+        const Key* key;
+        const Position* position;
+        std::int64_t last;  // The last record that the consumer has to get.
+    };
 
-    bool is_behind(const Key& key, const Position& position, const Contract& contract) const;
+    /// Returns the last record that a consumer has to get, unless it has.
+    std::optional<std::int64_t> last_missed(const Key& key, const Position& position,
+                                            const Contract& contract) const;
     /// Returns the last record up to `last` that read_committed consumers get, or nothing if there
     /// is none.
     std::optional<std::int64_t> last_committed(std::string_view partition, std::int64_t last) const;

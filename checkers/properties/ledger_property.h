@@ -92,13 +92,12 @@ Clause clause_for_offset(const Contract& contract, std::string_view property,
                          const ledger::Ledger& ledger, std::uint32_t partition, std::int64_t offset,
                          std::optional<std::int32_t> leader_epoch);
 
-/// Returns the clause, unless the acknowledgement of the send may be that of another batch. After
-/// a final error from a broker a transactional producer gives the numbers of that batch to the
-/// next ones, even if an earlier attempt was written. Such a transaction can only be aborted.
-/// A producer also repeats the numbers of an earlier one if its coordinator has lost that epoch.
-/// Source: Kafka, TxnPartitionEntry.adjustSequencesDueToFailedBatch.
-Clause unless_renumbered(Clause clause, const Contract& contract, const ledger::Ledger& ledger,
-                         ledger::SendRef send);
+/// Returns why the leader may not have known, at an event, that the transaction of a record is
+/// committed. None if it is not.
+std::optional<std::string> excuse_by_unread_commit(const Contract& contract,
+                                                   const ledger::Ledger& ledger,
+                                                   const ledger::OffsetRow& row,
+                                                   sim::EventId event);
 /// Returns the leader epoch of a written batch, or nothing for kNoNumber.
 std::optional<std::int32_t> epoch_of(const ledger::Ledger& ledger, std::uint32_t written);
 

@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <string>
 
-#include "checkers/liveness/stuck_partitions.h"
 #include "checkers/properties/segments.h"
 #include "checkers/properties/story.h"
 
@@ -72,20 +71,19 @@ private:
                       .offset = offset,
                       .send = row.send};
             if (before) skip.before = *before;
-            found_.add(clause(reading.partition, offset, row), skip);
+            found_.add(clause(skip, row), skip);
         });
     }
 
     /// A leader that cannot read a commit marker when it rebuilds its state lists the transaction
     /// as aborted if the next marker is an abort.
-    Clause clause(std::uint32_t partition, std::int64_t offset, const OffsetRow& row) const {
-        if (hides_aborted_ && ledger_.fate_of(row) == ledger::TransactionFate::kCommitted) {
-            auto why = contract_.stuck_partitions().damage_at_leader(
-                ledger_.partition_name(partition), ledger_.marker_of(row));
+    Clause clause(const Skip& skip, const OffsetRow& row) const {
+        if (hides_aborted_) {
+            auto why = excuse_by_unread_commit(contract_, ledger_, row, skip.after.event);
             if (why) return {.promise = Promise::kNone, .reason = std::move(*why)};
         }
-        return clause_for_offset(contract_, property::kNoSkip, ledger_, partition, offset,
-                                 epoch_of(ledger_, row.written));
+        return clause_for_offset(contract_, property::kNoSkip, ledger_, skip.reading->partition,
+                                 skip.offset, epoch_of(ledger_, row.written));
     }
 
     /// Returns true if a reader that passes the offset at that event should get a record there.

@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/properties/reused_sequences.h"
 #include "checkers/properties/story.h"
 
 namespace assize::checkers {
@@ -130,10 +131,9 @@ private:
             ledger_.account().for_each_place(send, [&](const Place& place) {
                 if (place.partition != partition || place.offset != offset) return;
                 // A record can be written at the same offset again, after it was read and lost.
-                const bool is_older =
-                    place.written != kNoNumber && place.delivered != kNoEvent &&
-                    place.delivered < ledger_.logs().written()[place.written].written;
-                if (!is_older) written = epoch_of(ledger_, place.written);
+                if (place.written == kNoNumber) return;
+                const ledger::WrittenBatch& batch = ledger_.logs().written()[place.written];
+                if (!place.was_read_before(batch)) written = batch.leader_epoch;
             });
             all_known = all_known && written;
             if (written && (!epoch || *written < *epoch)) epoch = written;

@@ -8,7 +8,6 @@
 #include <string>
 #include <vector>
 
-#include "checkers/liveness/stuck_partitions.h"
 #include "checkers/properties/story.h"
 #include "checkers/properties/witness.h"
 
@@ -109,7 +108,7 @@ private:
             found.opened_by = open->opened_by;
         }
         aborted_ += fate == TransactionFate::kAborted ? 1 : 0;
-        found_.add(clause(reading, *row), found);
+        found_.add(clause(reading, *row, delivery.event), found);
     }
 
     /// A replica that begins behind the records of an open transaction does not know it, and serves
@@ -123,7 +122,7 @@ private:
                    logs.written()[open.opened_by].producer_id;
     }
 
-    Clause clause(const Reading& reading, const OffsetRow& row) const {
+    Clause clause(const Reading& reading, const OffsetRow& row, sim::EventId read) const {
         if (!reads_committed(contract_, ledger_, reading)) {
             return {.promise = Promise::kNone,
                     .reason =
@@ -133,10 +132,7 @@ private:
         const std::string& partition = ledger_.partition_name(reading.partition);
         auto excuse = contract_.excuse_for_topic(topic_of(partition));
         // A leader that cannot read a marker after a restart does not wait for its replication.
-        if (!excuse && ledger_.fate_of(row) == TransactionFate::kCommitted) {
-            excuse =
-                contract_.stuck_partitions().damage_at_leader(partition, ledger_.marker_of(row));
-        }
+        if (!excuse) excuse = excuse_by_unread_commit(contract_, ledger_, row, read);
         if (!excuse) excuse = contract_.excuse_for_coordinators();
         if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
         return contract_.of(property::kReadCommitted);

@@ -19,6 +19,10 @@ struct CoordinatorRecords {
     std::vector<Record> present = {};  // By offset.
     std::vector<Record> absent = {};
 
+    /// Called when a coordinator writes a record. `is_replaced`: a later one has loaded its log.
+    void add(Record record, bool is_replaced) {
+        (is_replaced ? absent : present).push_back(std::move(record));
+    }
     /// Called when a coordinator has loaded its log up to `end`. `log` may be unknown: empty.
     void on_loaded(const EpochRuns& log, std::int64_t end) {
         const auto sort_in = [&](Record& record, std::optional<std::int32_t> epoch_in_log) {

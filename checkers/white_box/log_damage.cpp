@@ -168,8 +168,10 @@ void LogDamage::on_disaster(const sim::Event& event) {
 }
 
 void LogDamage::lose_power(const Place& place) {
-    const bool undoes_truncation =
+    const bool is_unsynced =
         std::exchange(place.log.has_unsynced_truncation, false) && !place.log.unsynced.empty();
+    const bool undoes_truncation =
+        std::exchange(place.log.has_lost_truncation, false) || is_unsynced;
     const std::int64_t durable_end = durable_end_of(place.shadow);
     std::int64_t from = durable_end;
     bool has_records = place.log.lost_pages_from.has_value();
@@ -210,6 +212,7 @@ void LogDamage::on_fault(const sim::Event& event) {
                                   : is_own_directory ? shadow.segments.back()
                                                      : shadow.log_start;
         if (!lies) {
+            if (segment && shadow.before_cut) place.log.has_lost_truncation = true;
             // The pages of earlier syncs without effect are lost, too.
             const auto earlier = place.log.unsynced.find(path);
             if (earlier != place.log.unsynced.end())

@@ -83,6 +83,7 @@ private:
         std::optional<std::int64_t> undone_from = std::nullopt;
         std::uint64_t struck_at = 0;
         bool has_unsynced_truncation = false;
+        bool has_lost_truncation = false;  // Its sync lost the pages.
     };
     struct Place {
         const PartitionShadow& partition;

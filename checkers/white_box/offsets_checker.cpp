@@ -61,13 +61,12 @@ void OffsetsChecker::reload_pending(const std::string& group, const EpochRuns& l
 
 void OffsetsChecker::add(const model::OffsetPending& fact) {
     const bool is_replaced = fact.coordinator_epoch < log_of(fact.group).coordinator_epoch;
-    auto& pending = pending_[std::string(fact.group)];
-    (is_replaced ? pending.absent : pending.present)
-        .push_back({.partition = std::string(fact.partition),
-                    .producer_id = fact.producer_id,
-                    .written_at = fact.written_at,
-                    .coordinator_epoch = fact.coordinator_epoch,
-                    .event = violations_.event()});
+    pending_[std::string(fact.group)].add({.partition = std::string(fact.partition),
+                                           .producer_id = fact.producer_id,
+                                           .written_at = fact.written_at,
+                                           .coordinator_epoch = fact.coordinator_epoch,
+                                           .event = violations_.event()},
+                                          is_replaced);
 }
 
 void OffsetsChecker::remove_pending(const model::CommittedOffsetRemoved& fact) {
@@ -88,19 +87,9 @@ void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
     // The marker may be of an earlier epoch than the coordinator that reports it.
     const EpochRuns& log =
         shadows_.log_of_leader(topic_.partition_of(fact.group), fact.coordinator_epoch);
-    const Record marker{
-        .written_at = fact.written_at,
-        .event = violations_.event(),
-        .coordinator_epoch = log.epoch_at(fact.written_at).value_or(fact.coordinator_epoch),
-        .is_tombstone = false};
+    const std::int32_t epoch = log.epoch_at(fact.written_at).value_or(fact.coordinator_epoch);
     for (const Pending& each : found->second.present) {
-        if (!is_decided(each)) continue;
-        decided_[found->first].present.push_back(
-            {each, marker.written_at, marker.coordinator_epoch});
-        if (!fact.commit) continue;
-        log_of(fact.group)
-            .records[{std::string(fact.group), each.partition}]
-            .present.push_back(marker);
+        if (is_decided(each)) add_decision(each, fact, epoch);
     }
     std::erase_if(found->second.present, is_decided);
 }
@@ -116,15 +105,24 @@ void OffsetsChecker::decide_in_old_log(const model::PendingOffsetsDecided& fact)
     for (const Pending& each : open) {
         const bool is_before =
             each.coordinator_epoch <= fact.coordinator_epoch && each.written_at < fact.written_at;
-        if (each.producer_id != fact.producer_id || !is_before) continue;
-        decided_[group].absent.push_back({each, fact.written_at, fact.coordinator_epoch});
-        if (!fact.commit) continue;
-        log_of(group).records[{group, each.partition}].absent.push_back(
-            {.written_at = fact.written_at,
-             .event = violations_.event(),
-             .coordinator_epoch = fact.coordinator_epoch,
-             .is_tombstone = false});
+        if (each.producer_id == fact.producer_id && is_before) {
+            add_decision(each, fact, fact.coordinator_epoch);
+        }
     }
+}
+
+void OffsetsChecker::add_decision(const Pending& offset, const model::PendingOffsetsDecided& fact,
+                                  std::int32_t marker_epoch) {
+    const std::string group(fact.group);
+    Log& log = log_of(group);
+    const bool is_replaced = fact.coordinator_epoch < log.coordinator_epoch;
+    decided_[group].add({offset, fact.written_at, marker_epoch}, is_replaced);
+    if (!fact.commit) return;
+    log.records[{group, offset.partition}].add({.written_at = fact.written_at,
+                                                .event = violations_.event(),
+                                                .coordinator_epoch = marker_epoch,
+                                                .is_tombstone = false},
+                                               is_replaced);
 }
 
 void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
@@ -153,11 +151,11 @@ void OffsetsChecker::add(const F& fact, bool is_tombstone) {
     Log& log = log_of(fact.group);
     const bool is_replaced = fact.coordinator_epoch < log.coordinator_epoch;
     auto& records = log.records[{std::string(fact.group), std::string(fact.partition)}];
-    (is_replaced ? records.absent : records.present)
-        .push_back({.written_at = fact.written_at,
-                    .event = violations_.event(),
-                    .coordinator_epoch = fact.coordinator_epoch,
-                    .is_tombstone = is_tombstone});
+    records.add({.written_at = fact.written_at,
+                 .event = violations_.event(),
+                 .coordinator_epoch = fact.coordinator_epoch,
+                 .is_tombstone = is_tombstone},
+                is_replaced);
 }
 
 void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {

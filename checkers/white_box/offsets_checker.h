@@ -70,6 +70,8 @@ private:
     void remove_pending(const model::CommittedOffsetRemoved& fact);
     void decide(const model::PendingOffsetsDecided& fact);
     void decide_in_old_log(const model::PendingOffsetsDecided& fact);
+    void add_decision(const Pending& offset, const model::PendingOffsetsDecided& fact,
+                      std::int32_t marker_epoch);
     void check(const model::CommittedOffsetFetched& fact);
     void check(const model::CoordinatorLoaded& fact);
 

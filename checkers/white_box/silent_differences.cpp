@@ -8,7 +8,8 @@ namespace assize::checkers {
 std::string_view to_string(SilentDifference::Cause cause) {
     switch (cause) {
         case SilentDifference::Cause::kFalseSync:
-            return "its disk had ignored syncs and lost power, so records may be missing in the "
+            return "its disk had ignored or failed syncs and lost power, so records may be missing "
+                   "in the "
                    "middle of its log, or be back after a truncation";
         case SilentDifference::Cause::kMissedMarker:
             return "compaction had removed a marker before this replica copied it "

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <iterator>
 
 #include "checkers/field.h"
 #include "checkers/properties/witness.h"
@@ -177,7 +178,9 @@ void TransactionChecker::on(const TransactionStateChanged& fact) {
         };
         const bool is_needed =
             is_origin(steps.front()) && std::ranges::count_if(steps, is_origin) == 1;
-        steps.erase(steps.begin() + (is_needed ? 1 : 0));
+        const auto oldest = steps.begin() + (is_needed ? 1 : 0);
+        // The next coordinator may go on from any step whose successor is not committed.
+        if (std::next(oldest)->written_at < committed_end(known.log)) steps.erase(oldest);
     }
     steps.push_back(std::move(now));
 }

@@ -167,12 +167,17 @@ checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std:
 checkers::MembershipSetup membership_setup(const std::string& group, sim::Duration processing,
                                            const model::config::ConsumerConfig& config,
                                            const model::config::BrokerConfig& broker) {
+    const auto is_cooperative = [](model::config::Assignor assignor) {
+        return assignor == model::config::Assignor::kCooperativeSticky;
+    };
     return {.group = group,
             .session_timeout = session_timeout(config, broker),
             .max_poll_interval = config.max_poll_interval,
             .longest_processing = processing * config.max_poll_records,
             .metadata_max_age = config.metadata_max_age,
-            .is_session_timeout_valid = is_session_timeout_valid(config, broker)};
+            .is_session_timeout_valid = is_session_timeout_valid(config, broker),
+            .is_cooperative =
+                std::ranges::all_of(config.partition_assignment_strategy, is_cooperative)};
 }
 
 checkers::ConsumerSetup consumer_setup(const Plan& plan, const ConsumerPlan& consumer,

@@ -94,6 +94,7 @@ assize_test(
   LABEL checkers
   SOURCES
   ledger/script.cpp
+  properties/reused_sequences_test.cpp
   transactions/atomicity_test.cpp
   transactions/pipeline_script.cpp
   transactions/pipeline_test.cpp

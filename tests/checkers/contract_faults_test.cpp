@@ -47,6 +47,27 @@ TEST(ContractFaults, what_broke_before_the_message_was_damaged_was_promised) {
     EXPECT_EQ(trial.about(property::kLeaderCompleteness).promise, Promise::kPromised);
 }
 
+// --- Bits that flip on a disk.
+
+TEST(ContractFaults, a_leader_may_miss_only_the_markers_that_it_has_to_read_behind_the_damage) {
+    ToldTrial trial;
+    trial.begin();
+    const sim::EventId written = trial.write(0);
+    const auto may_miss = [&](std::int64_t offset, sim::EventId marker, sim::EventId at) {
+        const Contract& contract = trial.judge().contract();
+        return contract.excuse_by_unread_marker({"orders-0", offset, marker}, at).has_value();
+    };
+    trial.rot("broker-2");
+    EXPECT_FALSE(may_miss(0, written, trial.write(1))) << "another replica leads";
+    const sim::EventId elected = trial.elect(2, 1);
+    const sim::EventId later = trial.write(2, 2, 1);
+    const sim::EventId end = trial.elect(3, 2);
+    EXPECT_TRUE(may_miss(0, written, later));
+    EXPECT_FALSE(may_miss(-1, written, later)) << "before the damage";
+    EXPECT_FALSE(may_miss(0, written, elected)) << "before it led";
+    EXPECT_FALSE(may_miss(2, later, end)) << "it wrote that marker itself";
+}
+
 // --- Batches that are split.
 
 TEST(ContractFaults, a_batch_that_is_split_may_come_after_later_ones_without_any_retry) {

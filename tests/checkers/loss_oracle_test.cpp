@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkers/liveness/stuck_partitions.h"
 #include "sim/disk/facts.h"
 #include "tests/checkers/properties/told_trial.h"
 
@@ -368,6 +369,47 @@ TEST_F(EligibleLossTest, a_change_of_min_isr_makes_them_ineligible) {
     EXPECT_EQ(elect_after_loss(), Excuse::kAllLost);
 }
 
+/// The controllers have min.insync.replicas=2, and broker 1 leads with 1.
+class StaleMinIsrTest : public EligibleLossTest {
+protected:
+    void raise_min_isr() {
+        model::ConfigChanged changed{};
+        changed.key = "min.insync.replicas";
+        trial.tell("broker-3", changed);
+    }
+    /// The ISR shrinks, broker 1 commits a record with it, and broker 2 is elected.
+    Excuse elect_after_commit_with(const ToldTrial::Brokers& isr, const ToldTrial::Brokers& elr) {
+        trial.decide({.isr = isr, .elr = elr});
+        trial.write(3, 1, 0, {1});
+        trial.elect(2, 1, {2});
+        return trial.judge().white_box().losses().losses().at(0).excuse;
+    }
+};
+
+TEST_F(StaleMinIsrTest, a_member_of_the_elr_may_lack_what_the_leader_committed_by_the_old_minimum) {
+    raise_min_isr();
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kStaleMinIsr);
+}
+
+TEST_F(StaleMinIsrTest, not_if_the_minimum_was_never_changed) {
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+}
+
+TEST_F(StaleMinIsrTest, not_if_the_leader_has_learnt_the_new_one) {
+    raise_min_isr();
+    trial.tell("broker-1", model::MinIsrChanged{.broker = model::BrokerId(1),
+                                                .topic_id = ToldTrial::kTopicId,
+                                                .leader_epoch = model::LeaderEpoch(0),
+                                                .from = 1,
+                                                .to = 2});
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+}
+
+TEST_F(StaleMinIsrTest, a_member_of_the_isr_has_to_have_all) {
+    raise_min_isr();
+    EXPECT_EQ(elect_after_commit_with({1, 2}, {}), Excuse::kNone);
+}
+
 class UncleanLossTest : public testing::Test {
 protected:
     UncleanLossTest() {
@@ -464,6 +506,11 @@ class FalseSync : public LossOracleTest {
 protected:
     /// Broker 2 syncs all records, while its disk has that fault. Then it loses power.
     void sync_and_restart(std::string_view effect, std::int64_t log_end) {
+        strike(effect);
+        trial.flush(2, 3);
+        lose(2, log_end);
+    }
+    void strike(std::string_view effect) {
         const auto host = trial.judge().contract().processes().find("broker-2").host;
         trial.tell("broker-2",
                    sim::DiskFaultStruck{.host = sim::HostId(static_cast<std::uint32_t>(host)),
@@ -471,8 +518,6 @@ protected:
                                         .path = "orders-0/00000000000000000000.log",
                                         .operation = sim::DiskOperation::kSync,
                                         .effect = effect});
-        trial.flush(2, 3);
-        lose(2, log_end);
     }
 };
 
@@ -496,6 +541,15 @@ TEST_F(FalseSync, allows_no_loss_if_the_replica_has_copied_the_records_again) {
     for (std::int64_t n = 0; n < 3; ++n) trial.copy(2, n, 0);
     trial.elect(2, 1);
     EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(FalseSync, may_stop_committed_readers_only_up_to_the_records_that_it_hit) {
+    const StuckPartitions& partitions = trial.judge().contract().stuck_partitions();
+    sync_and_restart("lies", 3);
+    EXPECT_FALSE(partitions.excuse_for_low_stable_offset("orders-0", 2)) << "it does not lead";
+    trial.elect(2, 1);
+    EXPECT_TRUE(partitions.excuse_for_low_stable_offset("orders-0", 2));
+    EXPECT_FALSE(partitions.excuse_for_low_stable_offset("orders-0", 4));
 }
 
 TEST_F(FalseSync, is_not_a_slow_one) {

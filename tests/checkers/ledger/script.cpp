@@ -105,15 +105,19 @@ sim::EventId Script::again(std::uint64_t batch, std::string_view error) {
 sim::EventId Script::state_sent(std::uint64_t batch) {
     Batch& of = batch_at(batch);
     of.attempts += 1;
-    return tell(producer_,
-                model::ProducerBatchSent{.partition = partition_,
-                                         .batch = batch,
-                                         .broker = model::BrokerId(1),
-                                         .records = static_cast<std::int32_t>(of.sends.size()),
-                                         .crc = crc_of(batch),
-                                         .attempt = of.attempts,
-                                         .acks = -1},
-                sends_in(batch));
+    model::ProducerBatchSent fact{.partition = partition_,
+                                  .batch = batch,
+                                  .broker = model::BrokerId(1),
+                                  .records = static_cast<std::int32_t>(of.sends.size()),
+                                  .crc = crc_of(batch),
+                                  .attempt = of.attempts,
+                                  .acks = -1,
+                                  .base_sequence = of.sequence};
+    if (of.sequence) {
+        fact.producer_id = transaction_->producer_id;
+        fact.producer_epoch = transaction_->producer_epoch;
+    }
+    return tell(producer_, fact, sends_in(batch));
 }
 
 sim::EventId Script::ack(std::uint64_t batch, std::optional<std::int64_t> base) {
@@ -212,7 +216,7 @@ sim::EventId Script::append(std::int32_t broker, std::uint64_t batch, std::int64
                               .origin = model::AppendedBy::kClient,
                               .producer_id = std::nullopt,
                               .producer_epoch = std::nullopt,
-                              .base_sequence = std::nullopt,
+                              .base_sequence = batch_at(batch).sequence,
                               .transactional = false,
                               .control = false};
     if (altered == Altered::kAsTold) fact.sent_crc = crc_of(batch);

@@ -56,6 +56,10 @@ public:
     sim::EventId send(std::int64_t number, const Sending& sending);
     /// A batch goes out, for the first time or again.
     sim::EventId batch(std::uint64_t batch, std::vector<std::int64_t> sends);
+    /// The batch has that first sequence number from now on. Requires: in a transaction.
+    void set_sequence(std::uint64_t batch, std::int64_t sequence) {
+        batch_at(batch).sequence = sequence;
+    }
     sim::EventId again(std::uint64_t batch, std::string_view error = "NETWORK_EXCEPTION");
     /// Its records are at these offsets from `base` on, say producer and user.
     sim::EventId ack(std::uint64_t batch, std::optional<std::int64_t> base);
@@ -162,6 +166,7 @@ private:
     struct Batch {
         std::vector<std::int64_t> sends;
         std::uint32_t attempts = 0;
+        std::optional<std::int64_t> sequence = std::nullopt;
     };
 
     template <class F>

@@ -131,8 +131,13 @@ TEST(StuckClients, a_member_with_an_invalid_session_timeout_cannot_join) {
 }
 
 /// Returns true if a group may be stuck whose static member is replaced after these generations.
-bool may_skip_round(std::initializer_list<std::string_view> generations) {
-    ToldTrial trial;
+bool may_skip_round(std::initializer_list<std::string_view> generations,
+                    bool is_cooperative = true) {
+    TrialSetup setup = ToldTrial::usual();
+    setup.consumers = {
+        {.name = "consumer-1",
+         .membership = MembershipSetup{.group = "billing", .is_cooperative = is_cooperative}}};
+    ToldTrial trial(setup);
     trial.begin();
     std::int32_t generation = 0;
     for (const std::string_view partitions : generations) {
@@ -156,6 +161,7 @@ bool may_skip_round(std::initializer_list<std::string_view> generations) {
 
 TEST(StuckClients, a_static_member_stops_a_cooperative_rebalance_only_between_its_rounds) {
     EXPECT_TRUE(may_skip_round({"orders-0 orders-1", "orders-0"}));
+    EXPECT_FALSE(may_skip_round({"orders-0 orders-1", "orders-0"}, false)) << "it is eager";
     EXPECT_FALSE(may_skip_round({"orders-0 orders-1", "orders-0", "orders-0 orders-1"}));
 }
 

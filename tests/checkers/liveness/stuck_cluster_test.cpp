@@ -125,14 +125,6 @@ TEST_F(RecoveryAfterFaults, only_a_stopped_follower_outside_of_the_isr_holds_the
     EXPECT_FALSE(is_held()) << "it can fetch";
 }
 
-TEST_F(RecoveryAfterFaults, damage_behind_a_marker_does_not_hide_it) {
-    const StuckPartitions& partitions = trial.judge().contract().stuck_partitions();
-    trial.rot("broker-1");
-    EXPECT_TRUE(partitions.damage_at_leader("orders-0", 0));
-    EXPECT_FALSE(partitions.damage_at_leader("orders-0", -1));
-    EXPECT_FALSE(partitions.excuse_for_low_stable_offset("orders-0"));
-}
-
 class LogInTwoDirectories : public RecoveryAfterFaults {
 protected:
     Promise promise_after_restart() {

@@ -164,6 +164,39 @@ TEST_F(ConsumersCatchUpTest, who_died_and_was_restarted) {
     EXPECT_EQ(verdict().status, Status::kViolated);
 }
 
+/// Faults take the records from 1 on from all replicas, which write other ones there.
+class CatchUpAfterLoss : public ConsumersCatchUpTest {
+protected:
+    void lose_and_write_again() {
+        for (const std::int32_t broker : {1, 2, 3}) {
+            trial.lose_power("broker-" + std::to_string(broker));
+            trial.start("broker-" + std::to_string(broker));
+            trial.load(broker, 1);
+        }
+        trial.elect(1, 1);
+        for (const std::int64_t n : {1, 2}) trial.write(n, 1, 1);
+    }
+    CatchUpAfterLoss() {
+        for (const std::int64_t n : {0, 1, 2}) trial.write(n);
+    }
+};
+
+TEST_F(CatchUpAfterLoss, who_may_have_passed_the_lost_offsets_is_behind_without_a_promise) {
+    deliver(1);
+    lose_and_write_again();
+    end();
+    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(verdict().promise, Promise::kNone);
+}
+
+TEST_F(CatchUpAfterLoss, who_stopped_after_the_loss_had_to_go_on) {
+    lose_and_write_again();
+    deliver(1);
+    end();
+    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(verdict().promise, Promise::kPromised);
+}
+
 // --- What cannot be told.
 
 TEST_F(ConsumersCatchUpTest, a_partition_that_was_not_read) {

@@ -15,16 +15,16 @@ std::int64_t TransactionScript::producer_id() const {
     return producer_name() == "producer-1" ? 1000 : 1000 + std::int64_t{producer_name().back()};
 }
 
-sim::EventId TransactionScript::begin(std::int64_t number) {
+sim::EventId TransactionScript::begin(std::int64_t number, std::int64_t epoch) {
     number_ = number;
     set_transaction(
-        InTransaction{.number = number, .producer_id = producer_id(), .producer_epoch = number});
+        InTransaction{.number = number, .producer_id = producer_id(), .producer_epoch = epoch});
     const std::string id = transactional_id();
     return tell(producer_name(),
                 TransactionBegan{.transactional_id = id,
                                  .transaction = number,
                                  .producer_id = producer_id(),
-                                 .producer_epoch = number},
+                                 .producer_epoch = epoch},
                 {});
 }
 

@@ -28,7 +28,8 @@ public:
     }
 
     /// The producer begins the transaction of that number; sends are in it from now on.
-    sim::EventId begin(std::int64_t number);
+    sim::EventId begin(std::int64_t number) { return begin(number, number); }
+    sim::EventId begin(std::int64_t number, std::int64_t epoch);
     /// The producer asks for the end, and is told the outcome.
     void end(bool commit, model::TransactionOutcome outcome = model::TransactionOutcome::kDone,
              std::string_view error = "");

@@ -166,6 +166,7 @@ constexpr std::string_view kKnownScenarios[]{
     "retries_duplicate",
     "rolling_restart",
     "slow_disk",
+    "stale_min_isr",
     "static_member_restart",
     "torn_write",
     "transaction_timeout",

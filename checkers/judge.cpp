@@ -73,7 +73,7 @@ void Judge::add_checkers() {
     add(std::make_unique<TransactionsClose>(white_box_.transactions(), ledger_, clock_));
     add(std::make_unique<ConsumersCatchUp>(trace_, ledger_, groups_));
     add(std::make_unique<GroupStabilises>(trace_, setup_, clock_, white_box_.losses()));
-    add(std::make_unique<SingleOwner>(trace_, white_box_));
+    add(std::make_unique<SingleOwner>(trace_, white_box_, contract_));
     add(std::make_unique<OffsetsSurvive>(trace_, ledger_, white_box_));
     add(std::make_unique<KeyOrder>(ledger_));
     router_.add(exposure_);

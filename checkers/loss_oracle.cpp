@@ -110,7 +110,7 @@ bool LossOracle::is_tainted(const PartitionShadow& partition, std::int32_t broke
     const ReplicaShadow* shadow = partition.find(broker);
     const bool was_read = shadow && shadow->exists &&
                           shadow->loaded_at.value() > damage_.struck_at(partition, broker);
-    if (!was_read || shadow->end < ghost.committed_end ||
+    if (!was_read || shadow->end < std::max(ghost.committed_end, ghost.late_end) ||
         first_committed_missing(partition, broker))
         return true;
     ghost.tainted.erase(broker);
@@ -443,6 +443,7 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     const std::optional<Taints> all_lost = std::exchange(ghost.all_lost, std::nullopt);
     const auto old_leader = std::exchange(ghost.latest_leader, leader);
     ghost.is_led_from_outside = false;
+    ghost.late_end = std::min(ghost.late_end, log_end);
     // A fault took only deleted records: their offsets will be used again all the same.
     if (!missing && all_lost && all_lost->contains(leader)) {
         const std::int64_t from = std::max(log_end, all_lost->at(leader).from);
@@ -481,7 +482,9 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
 
 void LossOracle::on_late_high_watermark(const PartitionShadow& partition, std::int64_t to,
                                         std::int32_t leader_epoch) {
-    ghost_of(partition).late_high_watermarks[leader_epoch] = to;
+    Ghost& ghost = ghost_of(partition);
+    ghost.late_high_watermarks[leader_epoch] = to;
+    ghost.late_end = std::max(ghost.late_end, to);
     on_late_commit(partition, to - 1, leader_epoch);
 }
 

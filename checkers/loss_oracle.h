@@ -196,6 +196,7 @@ private:
         std::vector<Loss> uncommitted_losses;  // Allowed, but of no committed record so far.
         /// The high watermarks that leaders reached after they were replaced, by their epochs.
         std::map<std::int32_t, std::int64_t> late_high_watermarks = {};
+        std::int64_t late_end = 0;  // The highest of them, up to the log end of any later leader.
     };
     Ghost& ghost_of(const PartitionShadow& partition);
     void add_loss_by_metadata(const PartitionShadow& partition, const InForce& state);

@@ -23,23 +23,23 @@ public:
             if (received->api != "ConsumerGroupHeartbeat") return;
             Host& host = hosts_[received->peer.value()];
             std::int64_t& highest = host.highest_ids[event.emitter->process];
-            host.has_late = host.has_late || received->correlation_id < highest;
+            if (received->correlation_id < highest) host.last_late = event.id;
             highest = std::max<std::int64_t>(highest, received->correlation_id);
         } else if (event.name() == "process_started") {
             hosts_.erase(number_in(event, "host").value_or(-1));
         }
     }
 
-    /// Returns true if that happened since the process on the host started.
-    bool has(std::int64_t host) const {
+    /// Returns the last such heartbeat since the process on the host started, or 0.
+    sim::EventId last_of(std::int64_t host) const {
         const auto found = hosts_.find(host);
-        return found != hosts_.end() && found->second.has_late;
+        return found == hosts_.end() ? sim::EventId(0) : found->second.last_late;
     }
 
 private:
     struct Host {
         std::map<sim::ProcessId, std::int64_t> highest_ids;  // Correlation ids, by broker.
-        bool has_late = false;
+        sim::EventId last_late{0};
     };
 
     std::map<std::int64_t, Host> hosts_;

@@ -78,7 +78,7 @@ std::optional<std::string> StuckConsumers::excuse_for_pipeline(
 std::optional<std::string> StuckConsumers::excuse_for_stuck_member(
     const ConsumerSetup& member) const {
     if (auto why = excuse_for_lost_consumer(member.name)) return why;
-    if (late_heartbeats_.has(contract_.processes().find(member.name).host)) {
+    if (last_late_heartbeat(member.name).value() > 0) {
         return fmt::format(
             "a heartbeat of {} arrived after its next one: the assignment in that response is not "
             "sent again",

@@ -45,6 +45,10 @@ public:
     std::optional<std::string> excuse_for_stuck_reader(std::string_view consumer,
                                                        std::string_view partition,
                                                        std::int64_t next) const;
+    /// Returns the last heartbeat of a running member that arrived after its next one, or 0.
+    sim::EventId last_late_heartbeat(std::string_view member) const {
+        return late_heartbeats_.last_of(contract_.processes().find(member).host);
+    }
 
 private:
     std::optional<std::string> excuse_for_coordinator(std::string_view group) const;

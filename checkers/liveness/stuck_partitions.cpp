@@ -112,6 +112,7 @@ std::optional<std::string> StuckPartitions::excuse_for_lagging_replicas(
     if (auto damage = damage_at_leader(partition)) {
         return *damage + ": Kafka lets no follower copy it";
     }
+    if (auto why = excuse_by_empty_end(partition)) return why;
     const auto& deletions = retention_.of(partition);
     const bool by_request =
         std::ranges::count(deletions, Deletion::Limit::kRequest, &Deletion::limit) > 0;
@@ -125,6 +126,27 @@ std::optional<std::string> StuckPartitions::excuse_for_lagging_replicas(
         "DeleteRecords moved the log start of {} into a batch, and a follower whose log ends there "
         "refuses that batch until the next election",
         partition);
+}
+
+/// Source: Kafka, LocalLog.truncateTo, which sets the end offset to the target.
+std::optional<std::string> StuckPartitions::excuse_by_empty_end(std::string_view partition) const {
+    const LossOracle::InForce* state = losses_.in_force(partition);
+    if (!state || !state->leader) return std::nullopt;
+    const PartitionShadow& logs = *losses_.logs_of(partition);
+    const ReplicaShadow* leader = logs.find(*state->leader);
+    if (!leader) return std::nullopt;
+    const std::int64_t last = leader->end_of_records_below(leader->end);
+    const auto is_stuck = [&](std::int32_t broker) {
+        const ReplicaShadow* follower = logs.find(broker);
+        return !state->isr.contains(broker) && follower && last <= follower->end &&
+               follower->end < leader->end;
+    };
+    if (std::ranges::none_of(state->replicas, is_stuck)) return std::nullopt;
+    return fmt::format(
+        "the leader of {} was truncated where compaction had left no record: a follower gets to "
+        "{}, "
+        "and not to its end {} before the next write",
+        partition, last, leader->end);
 }
 
 /// A leader also waits for a follower outside of the ISR that has caught up recently. It computes
@@ -160,6 +182,7 @@ std::optional<std::string> StuckPartitions::excuse_for_low_stable_offset(std::st
                                                                          std::int64_t next) const {
     const LossOracle::InForce* state = losses_.in_force(partition);
     if (!state || !state->leader) return std::nullopt;
+    if (auto damage = damage_at_leader(partition)) return *damage + ", which may lack a marker";
     const auto* difference = differences_.find(*losses_.logs_of(partition), *state->leader);
     if (!difference) return std::nullopt;
     // The last stable offset is the begin of that transaction, or the log start if that is higher.

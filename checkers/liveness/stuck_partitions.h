@@ -51,6 +51,8 @@ public:
     std::optional<std::string> damage_at_leader(std::string_view partition) const;
 
 private:
+    std::optional<std::string> excuse_by_empty_end(std::string_view partition) const;
+
     const sim::Trace& trace_;
     const TrialSetup& setup_;
     const LossOracle& losses_;

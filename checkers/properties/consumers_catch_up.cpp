@@ -60,8 +60,7 @@ std::optional<std::string> excuse_for_all(const auto& consumers,
         excuse = contract.stuck_consumers().excuse_for_stuck_reader(key->first, key->second,
                                                                     position->next.value_or(0));
         if (!excuse && position->next) {
-            // Its last record must be among the lost ones.
-            excuse = excuse_for_passed_offsets(key->second, *position->next - 1, last + 1,
+            excuse = excuse_for_passed_offsets(key->second, *position->next, last + 1,
                                                position->delivered_at, contract);
         }
         if (!excuse) excuse = contract.stuck_consumers().excuse_for_lost_consumer(key->first);
@@ -143,22 +142,27 @@ std::optional<std::int64_t> ConsumersCatchUp::last_missed(const Key& key, const 
         return std::nullopt;
     const auto& setups = contract.setup().consumers;
     const auto setup = std::ranges::find(setups, consumer, &ConsumerSetup::name);
-    std::optional<std::int64_t> last = std::min(*read->second.last, read->second.end - 1);
-    if (setup != setups.end() && setup->reads_committed) last = last_committed(partition, *last);
-    const bool is_behind =
-        position.next ? position.next <= last : setup == setups.end() || setup->from_earliest;
-    return is_behind ? last : std::nullopt;
+    const bool is_known = setup != setups.end();
+    if (!position.next && is_known && !setup->from_earliest) return std::nullopt;
+    return last_due(partition, position.next.value_or(0),
+                    std::min(*read->second.last + 1, read->second.end),
+                    is_known && setup->reads_committed);
 }
 
-std::optional<std::int64_t> ConsumersCatchUp::last_committed(std::string_view partition,
-                                                             std::int64_t last) const {
+std::optional<std::int64_t> ConsumersCatchUp::last_due(std::string_view partition,
+                                                       std::int64_t from, std::int64_t end,
+                                                       bool reads_committed) const {
     const std::uint32_t number = ledger_.find_partition(partition);
-    std::optional<std::int64_t> found;
-    if (number == ledger::kNoNumber) return found;
+    if (from >= end) return std::nullopt;
+    if (number == ledger::kNoNumber) return end - 1;
     const auto& rows = ledger_.account().offsets(number);
-    rows.for_each_in(0, last + 1, [&](std::int64_t offset, const ledger::OffsetRow& row) {
-        const bool is_read = row.fate == ledger::OffsetFate::kRead && !row.aborted_before_loss;
-        if (is_read && ledger_.is_for_committed_readers(number, offset, row)) found = offset;
+    const ledger::OffsetRow* last = rows.find(end - 1);
+    if (!reads_committed && !(last && last->compacted_elsewhere)) return end - 1;
+    std::optional<std::int64_t> found;
+    rows.for_each_in(from, end, [&](std::int64_t offset, const ledger::OffsetRow& row) {
+        if (row.fate != ledger::OffsetFate::kRead || row.may_be_left_out(reads_committed)) return;
+        if (!reads_committed || ledger_.is_for_committed_readers(number, offset, row))
+            found = offset;
     });
     return found;
 }

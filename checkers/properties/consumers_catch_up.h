@@ -64,9 +64,9 @@ private:
     /// Returns the last record that a consumer has to get, unless it has.
     std::optional<std::int64_t> last_missed(const Key& key, const Position& position,
                                             const Contract& contract) const;
-    /// Returns the last record up to `last` that read_committed consumers get, or nothing if there
-    /// is none.
-    std::optional<std::int64_t> last_committed(std::string_view partition, std::int64_t last) const;
+    /// Returns the last record of [from, end) that each consumer with that isolation level gets.
+    std::optional<std::int64_t> last_due(std::string_view partition, std::int64_t from,
+                                         std::int64_t end, bool reads_committed) const;
     void explain(const Key& key, const Position& position, PropertyVerdict& verdict) const;
 
     void forget(std::string_view topic);

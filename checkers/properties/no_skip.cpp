@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
+#include <limits>
 #include <string>
 
 #include "checkers/properties/segments.h"
@@ -83,7 +85,21 @@ private:
             if (why) return {.promise = Promise::kNone, .reason = std::move(*why)};
         }
         return clause_for_offset(contract_, property::kNoSkip, ledger_, skip.reading->partition,
-                                 skip.offset, epoch_of(ledger_, row.written));
+                                 skip.offset,
+                                 std::min(epoch_of(ledger_, row.written), epoch_read(skip)));
+    }
+
+    /// Returns the leader epoch of the record after the gap. If it is older than the record in the
+    /// gap, it came from the log of a replaced leader.
+    std::optional<std::int32_t> epoch_read(const Skip& skip) const {
+        std::int32_t epoch = std::numeric_limits<std::int32_t>::max();
+        if (!skip.after.send.known()) return epoch;
+        ledger_.account().for_each_place(skip.after.send, [&](const Place& place) {
+            if (place.partition != skip.reading->partition || place.offset != skip.after.offset)
+                return;
+            epoch = epoch_of(ledger_, place.written).value_or(epoch);
+        });
+        return epoch;
     }
 
     /// Returns true if a reader that passes the offset at that event should get a record there.

@@ -6,6 +6,7 @@
 #include <limits>
 #include <utility>
 
+#include "checkers/liveness/stuck_consumers.h"
 #include "checkers/properties/white_box_property.h"
 #include "checkers/properties/witness.h"
 
@@ -29,7 +30,7 @@ void SingleOwner::on_event(const Events& event) {
         if (group.late_coordinators.contains(process_of(event))) return;
         group.removed.erase(std::string(added->member));
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
-        groups_[std::string(changed->group)].is_classic = changed->protocol != "consumer";
+        on(*changed);
     } else if (const auto* stored = event.as<model::MemberAssigned>()) {
         on(*stored);
     } else if (event.name() == "process_died") {
@@ -70,6 +71,7 @@ void SingleOwner::on(const model::ConsumerRebalanceEnded& fact, const sim::Event
         if (owner == owners.end() || owner->second.generation == fact.generation) continue;
         owner->second.member = fact.member;
         owner->second.generation = fact.generation;
+        owner->second.has_missed_downgrade = false;
     }
 }
 
@@ -100,6 +102,27 @@ void SingleOwner::on(const model::MemberAssigned& fact) {
     }
 }
 
+/// A downgrade stores the target assignment, and forgets the partitions that members have yet to
+/// revoke. An upgrade before they join again takes these for free.
+/// Source: Kafka, ClassicGroup.fromConsumerGroup.
+void SingleOwner::on(const model::GroupStateChanged& fact) {
+    Group& group = groups_[std::string(fact.group)];
+    const bool was_classic = std::exchange(group.is_classic, fact.protocol != "consumer");
+    if (was_classic || !group.is_classic) return;
+    for (auto& [partition, owners] : group.partitions) {
+        for (auto& [consumer, owner] : owners) {
+            if (owner.generation < fact.generation) owner.has_missed_downgrade = true;
+        }
+    }
+}
+
+bool SingleOwner::is_current(const Group& group, const std::string& consumer,
+                             const Owner& owner) const {
+    return !group.removed.contains(owner.member) && !owner.has_left &&
+           !owner.has_missed_downgrade &&
+           contract_.stuck_consumers().last_late_heartbeat(consumer) < owner.assigned_at;
+}
+
 void SingleOwner::on_process_died(const sim::Event& event) {
     const std::string consumer = process_of(event);
     for (auto& [id, group] : groups_) {
@@ -114,9 +137,7 @@ void SingleOwner::check(const std::string& group_id, const std::string& partitio
     const Owner& newest = owners.at(consumer);
     for (const auto& [other, owner] : owners) {
         if (other == consumer) continue;
-        const bool is_removed =
-            group.removed.contains(owner.member) || group.removed.contains(newest.member);
-        if (is_removed || owner.has_left ||
+        if (!is_current(group, other, owner) || group.removed.contains(newest.member) ||
             (group.is_classic && owner.generation != newest.generation)) {
             zombies_ += 1;
             continue;

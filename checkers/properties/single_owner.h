@@ -19,7 +19,8 @@ namespace assize::checkers {
 /// assignment to its revocation.
 ///
 /// A consumer is no longer a current member after its coordinator has removed it or it has left as
-/// a static member, and in a classic group after it missed a generation. It may not have noticed
+/// a static member, in a classic group after it missed a generation, and after a late heartbeat,
+/// with which it may have joined again without partitions (KIP-848). It may not have noticed
 /// yet, but its commits are rejected. Such zombies are counted, and are no violation. Nothing is
 /// promised after an allowed loss of the group's state. Source: G2 and G6.
 class SingleOwner final : public PropertyChecker {
@@ -30,7 +31,8 @@ public:
                 model::GroupStateChanged, model::CoordinatorLoaded, model::MemberAssigned>;
 
     /// Requires: the arguments outlive this object; `box` handles each event before it does.
-    SingleOwner(const sim::Trace& trace, const WhiteBox& box) : trace_(trace), box_(box) {}
+    SingleOwner(const sim::Trace& trace, const WhiteBox& box, const Contract& contract)
+        : trace_(trace), box_(box), contract_(contract) {}
 
     void on_event(const Events& event);
     PropertyVerdict finish(const Contract& contract) override;
@@ -43,6 +45,7 @@ private:
         sim::EventId assigned_at{0};
         sim::EventId assigned_before{0};  // The previous assignment to the same consumer.
         bool has_left = false;
+        bool has_missed_downgrade = false;  // To the classic protocol, in a later generation.
     };
     using Owners = std::map<std::string, Owner>;  // By consumer.
     struct Group {
@@ -68,6 +71,8 @@ private:
     void on(const model::ConsumerRebalanceEnded& fact, const sim::Event& event);
     void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
     void on(const model::MemberAssigned& fact);
+    void on(const model::GroupStateChanged& fact);
+    bool is_current(const Group& group, const std::string& consumer, const Owner& owner) const;
     void on_process_died(const sim::Event& event);
     void check(const std::string& group, const std::string& partition, const std::string& consumer,
                sim::EventId event);
@@ -75,6 +80,7 @@ private:
 
     const sim::Trace& trace_;
     const WhiteBox& box_;
+    const Contract& contract_;
     std::map<std::string, Group, std::less<>> groups_;
     std::optional<Case> first_;
     std::int64_t cases_ = 0;

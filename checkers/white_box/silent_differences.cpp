@@ -22,11 +22,18 @@ std::string_view to_string(SilentDifference::Cause cause) {
         case SilentDifference::Cause::kDeletedEpoch:
             return "it had kept divergent records where its leader had deleted all, and has the "
                    "producer states of these";
+        case SilentDifference::Cause::kDeletedDivergence:
+            return "it had deleted divergent records, so it did not truncate, and never copied the "
+                   "records at these offsets";
     }
     return "";
 }
 
 void SilentDifferences::on_event(const Events& event) {
+    with_partition<model::BecameLeader>(
+        shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
+            compare_own_deleted(partition, fact.broker.value(), event.id);
+        });
     with_partition<model::LogTruncated, model::LogCreated, model::LogRestarted,
                    model::LogStartMoved>(
         shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
@@ -52,16 +59,41 @@ void SilentDifferences::compare_deleted(const PartitionShadow& partition, std::i
     const ReplicaShadow* leader = partition.find(partition.leaders.rbegin()->second);
     const ReplicaShadow* follower = partition.find(broker);
     if (!leader || !follower) return;
-    for (const EpochRuns::Run& run : leader->deleted.runs()) {
-        if (run.begin >= below) return;
+    add_first_conflict(
+        {partition.number, broker}, follower->runs, leader->deleted,
+        {.cause = SilentDifference::Cause::kDeletedEpoch, .from = 0, .end = below, .since = now});
+}
+
+/// A follower whose records are all deleted has no epoch for its fetch, and goes on from its end if
+/// the leader's log has grown that far. Called before it leads.
+void SilentDifferences::compare_own_deleted(const PartitionShadow& partition, std::int32_t broker,
+                                            sim::EventId now) {
+    if (partition.leaders.empty()) return;
+    const ReplicaShadow* leader = partition.find(partition.leaders.rbegin()->second);
+    const ReplicaShadow* own = partition.find(broker);
+    if (!leader || !own) return;
+    EpochRuns led = leader->deleted;
+    led.append_from(leader->runs, leader->log_start, leader->end);
+    add_first_conflict({partition.number, broker}, own->deleted, led,
+                       {.cause = SilentDifference::Cause::kDeletedDivergence,
+                        .from = 0,
+                        .end = own->log_start,
+                        .since = now});
+}
+
+/// Adds a difference from the first offset below its end at which both have a record, but of
+/// different epochs.
+void SilentDifferences::add_first_conflict(ReplicaKey replica, const EpochRuns& own,
+                                           const EpochRuns& of_leader,
+                                           SilentDifference difference) {
+    for (const EpochRuns::Run& run : of_leader.runs()) {
+        if (run.begin >= difference.end) return;
         const auto from =
-            follower->runs.first_missing_in(leader->deleted, run.begin, std::min(below, run.end));
+            own.first_missing_in(of_leader, run.begin, std::min(difference.end, run.end));
         if (!from) continue;
-        const SilentDifference found{.cause = SilentDifference::Cause::kDeletedEpoch,
-                                     .from = *from,
-                                     .end = std::min(below, leader->deleted.end()),
-                                     .since = now};
-        of_replicas_.try_emplace({partition.number, broker}, found);
+        difference.from = *from;
+        difference.end = std::min(difference.end, of_leader.end());
+        of_replicas_.try_emplace(replica, difference);
         return;
     }
 }

@@ -20,6 +20,7 @@ struct SilentDifference {
         kSecondLog,     // It has another log in a directory that had failed.
         kEmptyEnd,      // It was truncated where compaction had left no record, and then restarted.
         kDeletedEpoch,  // It kept divergent records, since the leader had deleted those offsets.
+        kDeletedDivergence,  // It deleted divergent records, so no epoch made it truncate.
     };
     Cause cause;
     std::int64_t from;  // The offsets [from, end) may differ.
@@ -33,13 +34,13 @@ std::string_view to_string(SilentDifference::Cause cause);
 /// The replicas with a SilentDifference. Source: docs/kafka/rules.md#promises-after-faults.
 class SilentDifferences {
 public:
-    using Events =
-        EventOf<model::LogTruncated, model::LogCreated, model::LogRestarted, model::LogStartMoved>;
+    using Events = EventOf<model::LogTruncated, model::LogCreated, model::LogRestarted,
+                           model::LogStartMoved, model::BecameLeader>;
 
     /// Requires: `shadows` outlives this object.
     explicit SilentDifferences(Shadows& shadows) : shadows_(shadows) {}
 
-    /// Adds the differences of kDeletedEpoch, and removes all that a replica has truncated.
+    /// Adds the differences among deleted records, and removes all that a replica has truncated.
     /// Requires: the shadows do not show the event yet.
     void on_event(const Events& event);
     /// Adds a difference of all offsets from `from` on that any replica has now.
@@ -55,6 +56,10 @@ public:
 private:
     void compare_deleted(const PartitionShadow& partition, std::int32_t broker, std::int64_t below,
                          sim::EventId now);
+    void compare_own_deleted(const PartitionShadow& partition, std::int32_t broker,
+                             sim::EventId now);
+    void add_first_conflict(ReplicaKey replica, const EpochRuns& own, const EpochRuns& of_leader,
+                            SilentDifference difference);
 
     Shadows& shadows_;
     std::map<ReplicaKey, SilentDifference> of_replicas_;

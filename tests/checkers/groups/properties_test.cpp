@@ -119,6 +119,56 @@ TEST_F(GroupPropertiesTest, a_static_member_that_has_left_may_still_believe_to_h
     EXPECT_EQ(status(property::kSingleOwner), "held*");
 }
 
+TEST_F(GroupPropertiesTest,
+       a_member_that_missed_a_downgrade_may_still_believe_to_have_a_partition) {
+    enter("", "Stable", 1, "consumer");
+    own("consumer-1", 1);
+    enter("", "Stable", 2);
+    enter("", "Stable", 3, "consumer");
+    own("consumer-2", 3);
+    EXPECT_EQ(status(property::kSingleOwner), "held*");
+}
+
+TEST_F(GroupPropertiesTest, a_downgrade_in_its_own_generation_leaves_a_member_current) {
+    enter("", "Stable", 1, "consumer");
+    own("consumer-1", 1);
+    enter("", "Stable", 1);
+    enter("", "Stable", 2, "consumer");
+    own("consumer-2", 2);
+    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+}
+
+class LateHeartbeatTest : public GroupPropertiesTest {
+protected:
+    void receive_late_heartbeat() {
+        for (const std::int32_t id : {8, 7}) {
+            tell("broker-1",
+                 model::MessageReceived{.api = "ConsumerGroupHeartbeat",
+                                        .side = model::MessageSide::kRequest,
+                                        .peer = sim::HostId(0),
+                                        .correlation_id = id,
+                                        .bytes = 50},
+                 {});
+        }
+    }
+};
+
+TEST_F(LateHeartbeatTest, may_release_the_partitions_of_its_member) {
+    enter("", "Stable", 1, "consumer");
+    own("consumer-1", 1);
+    receive_late_heartbeat();
+    own("consumer-2", 2);
+    EXPECT_EQ(status(property::kSingleOwner), "held*");
+}
+
+TEST_F(LateHeartbeatTest, does_not_release_those_that_it_gets_later) {
+    enter("", "Stable", 1, "consumer");
+    receive_late_heartbeat();
+    own("consumer-1", 1);
+    own("consumer-2", 2);
+    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+}
+
 TEST_F(GroupPropertiesTest, two_current_members_must_not_have_one_partition) {
     enter("", "Stable", 1, "consumer");
     own("consumer-1", 1);

@@ -243,6 +243,8 @@ bool Run::heal() {
         faults_->tend(living_);
         return wholeness.is_whole();
     });
+    // A wait that was cut short says nothing about the cluster or its clients.
+    if (has_to_stop()) return false;
     const std::string lacks = whole ? wholeness.stuck_moves() : wholeness.lacks();
     if (whole && !lacks.empty()) result_.notes.push_back(lacks);
     state(model::HealingEnded{
@@ -250,6 +252,7 @@ bool Run::heal() {
     await(kOperatorLimit, [&] { return operator_->jobs() == 0; });
     const bool ended =
         await(workload_->longest_send(), [&] { return workload_->sends_have_ended(); });
+    if (has_to_stop()) return false;
     state(model::SendsAwaited{.ended = ended});
     if (!plan_.pipelines.empty() && !options_.outside) drain_pipelines();
     if (!go_on(kSettling)) return false;
@@ -285,6 +288,7 @@ bool Run::final_check() {
     });
     // A commit is answered before its markers are written.
     if (has_late_input && caught_up) go_on(kSettling);
+    if (has_to_stop()) return false;
     state(model::ConsumersAwaited{.caught_up = caught_up});
     return true;
 }

@@ -106,6 +106,16 @@ TEST(Run, CanStopWhileClientsAreAtWork) {
     }
 }
 
+TEST(Run, BlamesNobodyForAWaitThatItsLimitCutShort) {
+    Plan plan = small_plan();
+    plan.faults = {fault_at(500_ms, fault::Crash{"broker-1"})};
+    for (sim::Duration limit = 5_s; limit < 9_s; limit = limit + 200_ms) {
+        for (const auto& property : run(plan, {.max_time = limit}).verdict.properties) {
+            EXPECT_NE(property.status, checkers::Status::kViolated) << property.summary;
+        }
+    }
+}
+
 TEST(Run, GivesRecordsTheTimestampsOfThePlan) {
     using Origin = RecordTimestamp::Origin;
     Plan plan = small_plan();

@@ -91,6 +91,9 @@ bool MemberLife::commit_first(sim::Fiber& fiber, const Records& records) {
         if (committed) return true;
         if (committed.error().code == model::wire::ErrorCode::kRequestTimedOut) continue;
         read_again(records);
+        // A rebalance can refuse commits for minutes.
+        if (committed.error().code == model::wire::ErrorCode::kRebalanceInProgress)
+            fiber.sleep(kPauseAfterError);
         return false;
     }
 }

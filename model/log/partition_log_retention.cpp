@@ -47,6 +47,9 @@ PartitionLog::Answer<std::size_t> PartitionLog::delete_old_segments(sim::Fiber& 
             if (auto rolled = roll_to(fiber, log_end_offset_); !rolled) {
                 return sim::Failure(fail(rolled.error(), "roll"));
             }
+            // A fetcher may have lowered the high watermark meanwhile. In Kafka it waits for the
+            // lock.
+            if (!reason_to_delete(first, end, now_ms)) return deleted;
         }
         const auto largest = first.largest_timestamp();
         directory_.life().emit(

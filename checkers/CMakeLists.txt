@@ -33,8 +33,8 @@ assize_library(
   properties/producer_order.h
   properties/producer_sequence.h
   properties/read_committed.h
-  properties/segments.h
   properties/reused_sequences.h
+  properties/segments.h
   properties/sends_end.h
   properties/single_owner.h
   properties/story.h

@@ -62,6 +62,7 @@ public:
     const Processes& processes() const { return processes_; }
     const DownReasons& down_reasons() const { return down_reasons_; }
     const ForgottenPartitions& forgotten() const { return forgotten_; }
+    const UnreadMarkers& unread_markers() const { return unread_markers_; }
     const StuckPartitions& stuck_partitions() const { return *stuck_partitions_; }
     const StuckProducers& stuck_producers() const { return *stuck_producers_; }
     const StuckConsumers& stuck_consumers() const { return *stuck_consumers_; }

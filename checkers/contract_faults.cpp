@@ -164,7 +164,8 @@ std::optional<std::string> Contract::excuse_for_stale_state(const std::string& w
         return fmt::format("{} restores its state from {}, of which {} deleted records", worker,
                            partition, to_string(deletion->limit));
     }
-    if (!stale_ends_.has_reached(processes_.find(worker).host, pipeline.output, transformed)) {
+    if (!stale_ends_.has_reached(processes_.find(worker).host, StaleEndOffsets::Answer::kEndOffset,
+                                 pipeline.output, transformed)) {
         return std::nullopt;
     }
     return fmt::format(
@@ -178,7 +179,13 @@ std::optional<std::string> Contract::excuse_for_stale_reset(const std::string& c
                                                             std::string_view partition,
                                                             sim::EventId reset) const {
     const std::string topic(topic_of(partition));
-    if (!stale_ends_.has_reached(processes_.find(consumer).host, topic, reset)) return std::nullopt;
+    // A response has one error: that of another partition may hide OFFSET_OUT_OF_RANGE.
+    const auto has_got = [&](StaleEndOffsets::Answer answer) {
+        return stale_ends_.has_reached(processes_.find(consumer).host, answer, topic, reset);
+    };
+    if (!has_got(StaleEndOffsets::Answer::kOutOfRange) &&
+        !has_got(StaleEndOffsets::Answer::kEndOffset))
+        return std::nullopt;
     return fmt::format(
         "{} asked a leader that had been replaced, for which its offset was out of range",
         consumer);

@@ -88,7 +88,11 @@ void LossOracle::on_event(const Events& event) {
         const PartitionShadow* partition = shadows_.find(event, moved->topic_id);
         if (partition) on_log_start(*partition, *moved);
     } else if (const auto* config = event.as<model::ConfigChanged>()) {
-        if (config->key == "min.insync.replicas") min_isr_changed_at_ = event.id;
+        if (config->key != "min.insync.replicas") return;
+        min_isr_changed_at_ = event.id;
+        min_isr_offset_ = config->offset;
+    } else if (const auto* applied = event.as<model::MetadataApplied>()) {
+        metadata_begins_[applied->node] = applied->from;
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
         // The losses of a deleted topic allow nothing in a later topic of the same name.
         std::erase_if(losses_,
@@ -243,7 +247,9 @@ void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
 void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
                                          const model::BecameLeader& fact) {
     for (Loss& loss : losses_) {
-        if (loss.excuse != Loss::Excuse::kUncleanElection || loss.partition != partition.label ||
+        const bool is_unclean = loss.excuse == Loss::Excuse::kUncleanElection ||
+                                loss.excuse == Loss::Excuse::kStaleMinIsr;
+        if (!is_unclean || loss.partition != partition.label ||
             loss.leader_epoch <= fact.leader_epoch.value())
             continue;
         // A broker that starts may still have the metadata of an epoch that it has led before.
@@ -254,26 +260,31 @@ void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
 }
 
 void LossOracle::update_stale_min_isr(Ghost& ghost) const {
-    if (min_isr_changed_at_ < ghost.created_at) return;
     const InForce& state = *ghost.in_force;
+    const auto applied = metadata_begins_.find(state.leader.value_or(-1));
     ghost.stale_min_isr.update(
-        {.leader = state.leader, .isr = state.isr, .elr = state.elr, .min_isr = state.min_isr});
+        {.leader = state.leader,
+         .isr = state.isr,
+         .elr = state.elr,
+         .min_isr = state.min_isr,
+         .committed_end = ghost.committed_end,
+         .leader_lags = applied != metadata_begins_.end() && applied->second <= min_isr_offset_});
 }
 
 /// Notes what the leader in the next state may lack. Requires: there is a state before it.
 void LossOracle::note_election(const PartitionShadow& partition, const InForce& state) {
     Ghost& ghost = ghost_of(partition);
-    const auto note_unclean = [&](Loss::Excuse excuse) {
-        ghost.unclean = Unclean{.at = state.decided_at, .excuse = excuse};
+    const auto note_unclean = [&](Loss::Excuse excuse, std::int64_t from) {
+        ghost.unclean = Unclean{.at = state.decided_at, .excuse = excuse, .from = from};
         ghost.last_unclean_epoch = state.leader_epoch;
     };
-    if (state.leader && ghost.stale_min_isr.may_lack_records(*state.leader)) {
-        return note_unclean(Loss::Excuse::kStaleMinIsr);
+    if (const auto from = ghost.stale_min_isr.may_lack_from(state.leader.value_or(-1))) {
+        return note_unclean(Loss::Excuse::kStaleMinIsr, *from);
     }
     if (!is_from_outside(ghost, state)) return;
     ghost.is_led_from_outside = true;
     if (!elects_last_known_leader(*ghost.in_force, state)) {
-        if (is_permitted(ghost, state)) note_unclean(Loss::Excuse::kUncleanElection);
+        if (is_permitted(ghost, state)) note_unclean(Loss::Excuse::kUncleanElection, 0);
     } else if (is_tainted(partition, *state.leader)) {
         if (!ghost.all_lost) ghost.all_lost.emplace();
         ghost.all_lost->insert_or_assign(*state.leader, ghost.tainted.at(*state.leader));
@@ -286,8 +297,6 @@ void LossOracle::on_in_force(PartitionShadow& partition, InForce state) {
     if (ghost.in_force) {
         note_whether_all_lost(partition, ghost);
         note_election(partition, state);
-    } else {
-        ghost.created_at = state.decided_at;
     }
     ghost.elr.on_change({.replicas = state.replicas,
                          .isr = state.isr,
@@ -468,11 +477,17 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
         }
         return std::nullopt;
     }
+    // Compaction may have removed the first records that differ, which are not missing then.
+    const auto differs =
+        log ? log->runs.first_conflict_with(ghost.committed, log_end) : std::nullopt;
     ghost.committed_end = std::min(missing.value_or(ghost.committed_end), log_end);
     ghost.committed.cut_end(ghost.committed_end);
-    if (!unclean) return add_loss_by_faults(std::move(loss), log_end, all_lost);
+    if (!unclean || missing.value_or(unclean->from) < unclean->from) {
+        return add_loss_by_faults(std::move(loss), log_end, all_lost);
+    }
     const std::int64_t parting = parting_of(partition, old_leader, leader);
-    loss.begin = std::min({missing.value_or(parting), parting, log_end});
+    loss.begin = std::min({missing.value_or(parting), differs.value_or(parting), parting, log_end});
+    loss.begin = std::max(loss.begin, std::min(unclean->from, log_end));
     if (!missing) loss.end = loss.begin;
     loss.excuse = unclean->excuse;
     loss.because = {unclean->at};

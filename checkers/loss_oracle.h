@@ -70,8 +70,9 @@ struct Loss {
 /// Source: docs/kafka/rules.md#loss-of-records.
 class LossOracle {
 public:
-    using Events = EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved,
-                           model::TopicDeleted, model::BecameLeader, model::MinIsrChanged>;
+    using Events =
+        EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved, model::TopicDeleted,
+                model::BecameLeader, model::MinIsrChanged, model::MetadataApplied>;
 
     using Brokers = std::set<std::int32_t>;
 
@@ -174,13 +175,13 @@ private:
     struct Unclean {
         sim::EventId at;
         Loss::Excuse excuse = Loss::Excuse::kUncleanElection;
+        std::int64_t from = 0;  // The new leader has to have the records below.
     };
     struct Ghost {
         const PartitionShadow* partition = nullptr;
         EpochRuns committed;
         std::int64_t committed_end = 0;
         std::optional<InForce> in_force;
-        sim::EventId created_at{0};
         EligibleReplicas elr;
         StaleMinIsr stale_min_isr;
         Brokers leader_isr;
@@ -227,6 +228,9 @@ private:
     UncleanRule may_elect_uncleanly_;
     bool has_elr_ = false;
     sim::EventId min_isr_changed_at_{0};
+    std::int64_t min_isr_offset_ = -1;  // Of that change in the metadata log.
+    /// By node: the begin of the metadata that it applied last. Its logs follow all before that.
+    std::map<std::int32_t, std::int64_t> metadata_begins_;
     std::vector<Ghost> ghosts_;  // By the partition's number.
     std::vector<Loss> losses_;
     std::optional<sim::EventId> metadata_lost_;

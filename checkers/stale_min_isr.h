@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 
@@ -22,20 +23,22 @@ public:
         const Brokers& isr;
         const Brokers& elr;
         std::int32_t min_isr;
+        std::int64_t committed_end;
+        bool leader_lags;  // It has not applied the last change of min.insync.replicas.
     };
 
     /// Called when a broker begins to lead with a minimum, or changes it.
     void on_leader(std::int32_t broker, std::int32_t min_isr);
     /// Called after each change of the state or of the leader's minimum.
-    /// Requires: min.insync.replicas was changed since the partition was created.
     void update(const State& state);
 
-    bool may_lack_records(std::int32_t broker) const { return behind_.contains(broker); }
+    /// Returns the first offset that a replica may lack.
+    std::optional<std::int64_t> may_lack_from(std::int32_t broker) const;
 
 private:
     std::optional<std::int32_t> leader_;
     std::int32_t min_isr_of_leader_ = 0;
-    Brokers behind_;
+    std::map<std::int32_t, std::int64_t> behind_;  // By broker.
 };
 
 }  // namespace assize::checkers

@@ -49,7 +49,9 @@ void settle_in_pipeline(Incident& incident, const PartitionHistory& history,
                         const Ledger& ledger) {
     const bool was_passed = incident.anomaly == GroupAnomaly::kSkipped && incident.written &&
                             incident.written->offset > incident.first;
-    if (auto why = was_passed ? std::nullopt : excuse_for_reset(incident, contract, ledger)) {
+    auto why = excuse_by_removed_offset(incident);
+    if (!why && !was_passed) why = excuse_for_reset(incident, contract, ledger);
+    if (why) {
         incident.clause = {.promise = Promise::kNone, .reason = std::move(*why)};
         return;
     }

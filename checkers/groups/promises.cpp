@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 #include <set>
 #include <utility>
@@ -154,18 +155,24 @@ bool was_deleted_before(const Incident& incident, const Contract& contract,
     return deletion && deletion->event < incident.began;
 }
 
-/// Returns why a member may have committed a lower offset: its position was reset before.
-std::optional<std::string> excuse_for_lower_commit(const Incident& incident,
-                                                   const Contract& contract,
-                                                   const ledger::Ledger& ledger) {
-    if (!incident.request) return std::nullopt;
+/// Returns why a member may have gone back before the records, and then committed a lower offset
+/// or sought one: its position was reset.
+std::optional<std::string> excuse_for_earlier_reset(const Incident& incident,
+                                                    const Contract& contract,
+                                                    const ledger::Ledger& ledger) {
+    const sim::EventId since = incident.request
+                                   ? std::min(incident.request->began, incident.processed)
+                                   : incident.processed;
     const std::string& partition = ledger.partition_name(incident.partition);
     for (const ledger::Reading& reading : ledger.readings().all()) {
         if (reading.group != incident.group || reading.partition != incident.partition) continue;
+        const bool is_same = incident.other && incident.other->reader == reading.reader;
+        if (!is_same && incident.kind != CauseKind::kOffsetWentBack) continue;
         for (const ledger::Reading::Turn& turn : reading.turns) {
-            const bool is_meanwhile =
-                incident.request->began < turn.event && turn.event < incident.began;
-            if (turn.reason != model::PositionReason::kReset || !is_meanwhile) continue;
+            const bool is_meanwhile = since < turn.event && turn.event < incident.began;
+            const bool is_before = turn.position <= incident.began_at;
+            if (turn.reason != model::PositionReason::kReset || !is_meanwhile || !is_before)
+                continue;
             auto why = excuse_for_setback(&reading, turn.event, partition, contract, ledger);
             if (why) return why;
         }
@@ -236,8 +243,8 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
 
 std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
                                             const ledger::Ledger& ledger) {
-    if (incident.kind == CauseKind::kOffsetWentBack) {
-        if (auto why = excuse_for_lower_commit(incident, contract, ledger)) return why;
+    if (incident.anomaly == GroupAnomaly::kRepeated) {
+        if (auto why = excuse_for_earlier_reset(incident, contract, ledger)) return why;
     }
     if (incident.position_by != model::PositionReason::kReset) return std::nullopt;
     const std::string& partition = ledger.partition_name(incident.partition);
@@ -252,6 +259,14 @@ std::optional<std::string> excuse_for_reset(const Incident& incident, const Cont
                "deleted these records yet";
     }
     return excuse_for_setback(incident.other, incident.began, partition, contract, ledger);
+}
+
+std::optional<std::string> excuse_by_removed_offset(const Incident& incident) {
+    const bool is_cause =
+        incident.kind == CauseKind::kOffsetExpired || incident.kind == CauseKind::kOffsetDeleted;
+    if (!is_cause || !incident.written || incident.written->removed == ledger::kNoEvent)
+        return std::nullopt;
+    return removal_of(*incident.written);
 }
 
 std::vector<std::string> groups_of(const TrialSetup& setup) {

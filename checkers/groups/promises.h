@@ -32,6 +32,10 @@ Clause promise_to_group(const TrialSetup& setup, std::string_view property, std:
 std::optional<std::string> excuse_for_reset(const Incident& incident, const Contract& contract,
                                             const ledger::Ledger& ledger);
 
+/// Returns the cause if the next consumer found no committed offset since it had expired, or was
+/// deleted.
+std::optional<std::string> excuse_by_removed_offset(const Incident& incident);
+
 /// Returns whether an incident was promised not to happen, and why: the promise to its group,
 /// unless what happened allows it (allowed losses of the log and of committed offsets, expiry,
 /// deletion, auto.offset.reset, a position or an offset that somebody set).

@@ -17,7 +17,7 @@ class StaleAssignments {
 public:
     using Events =
         EventOf<model::GroupStateChanged, model::GroupMemberRemoved, model::MemberAssigned,
-                model::PartitionChanged, model::ConsumerRebalanceEnded>;
+                model::PartitionChanged, model::TopicDeleted, model::ConsumerRebalanceEnded>;
 
     struct Group {
         std::int32_t coordinator_epoch = -1;
@@ -26,8 +26,8 @@ public:
         bool is_assigning = false;
         /// Partitions were added since its last rebalance.
         bool has_new_partitions = false;
-        /// The first generation that has the partitions that were added.
-        std::int32_t complete_from = -1;
+        /// All partitions that were added. A later assignment may still lack them.
+        std::set<std::string, std::less<>> added = {};
         /// A static member returned after that, without a rebalance (KIP-814).
         bool has_skipped_assignment = false;
         /// A static member is returning, and waits for the answers to its requests.
@@ -35,6 +35,7 @@ public:
         /// The partitions that have an owner in the latest generation with an assignment, and the
         /// most that ever had. The first round of a cooperative rebalance assigns fewer (KIP-429).
         std::int32_t assigned_in = -1;
+        std::int32_t assigned_by = -1;  // The coordinator epoch. A loss can repeat a generation.
         std::set<std::string, std::less<>> assigned = {};
         std::size_t most_assigned = 0;
         /// A static member returned after such a round, and has nothing to revoke.
@@ -46,6 +47,7 @@ public:
 
 private:
     void on(const model::MemberAssigned& fact);
+    static bool lacks_added_partition(const Group& group);
 
     std::map<std::string, Group, std::less<>> groups_;
 };

@@ -10,11 +10,14 @@ void StaleEndOffsets::on_event(const Events& event) {
     if (!event.emitter) return;
     const Life life(event.emitter->process.value(), event.emitter->incarnation.value());
     if (const auto* sent = event.as<model::MessageSent>()) {
-        if (sent->api != "ListOffsets" || sent->error) return;
+        const bool tells_end =
+            sent->error ? *sent->error == "OFFSET_OUT_OF_RANGE" : sent->api == "ListOffsets";
+        if (!tells_end) return;
+        const Answer answer = sent->error ? Answer::kOutOfRange : Answer::kEndOffset;
         for (const auto& [partition, led] : led_[life]) {
             if (led.epoch == latest_epochs_.at({partition, led.topic_id})) continue;
             const std::string topic(topic_of(trace_.name(partition)));
-            reached_.try_emplace({sent->peer.value(), topic}, event.id);
+            reached_.try_emplace({sent->peer.value(), answer, topic}, event.id);
         }
     } else if (const auto* leader = event.as<model::BecameLeader>()) {
         const auto partition = partition_of(event);

@@ -168,8 +168,10 @@ void Logs::on(const model::BecameLeader& fact, const sim::Event& event) {
                                     .leader_epoch = fact.leader_epoch.value(),
                                     .log_end = fact.start_offset.value(),
                                     .event = event.id});
-    if (fact.leader_epoch.value() < partition->leader_epoch) return;
-    partition->leader_epoch = fact.leader_epoch.value();
+    // After lost metadata the last leader may lead again in an earlier epoch.
+    const bool is_last = fact.broker.value() == partition->leader;
+    if (fact.leader_epoch.value() < partition->leader_epoch && !is_last) return;
+    partition->leader_epoch = std::max(partition->leader_epoch, fact.leader_epoch.value());
     partition->leader = fact.broker.value();
     partition->replicas[partition->leader].has_led = true;
 }

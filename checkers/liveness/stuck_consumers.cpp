@@ -110,7 +110,8 @@ std::optional<std::string> StuckConsumers::excuse_for_lost_consumer(
     if (!setup || setup->rebootstraps) return std::nullopt;
     const std::int64_t host = contract_.processes().find(consumer).host;
     const auto final_check = contract_.final_check_began();
-    if (final_check && metadata_answers_.has_answered_since(host, *final_check)) {
+    const bool is_worker = contract_.setup().producer(consumer) != nullptr;
+    if (final_check && metadata_answers_.has_answered_since(host, is_worker, *final_check)) {
         return std::nullopt;
     }
     for (const NodeSetup& node : contract_.setup().nodes) {

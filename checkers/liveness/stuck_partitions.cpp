@@ -18,6 +18,7 @@ StuckPartitions::StuckPartitions(const Contract& contract, const sim::Trace& tra
       losses_(contract.losses()),
       processes_(contract.processes()),
       down_reasons_(contract.down_reasons()),
+      unread_markers_(contract.unread_markers()),
       retention_(white_box.retention()),
       differences_(white_box.differences()) {}
 
@@ -83,7 +84,9 @@ std::optional<std::string> StuckPartitions::excuse_for_refused_writes(
             return processes_.is_running(name) && !is_offline;
         });
         // Followers that cannot copy a record may leave and join the ISR for ever.
-        if (auto why = excuse_for_lagging_replicas(partition); why && state->min_isr > 1)
+        if (auto why = excuse_by_refused_record(partition); why && state->min_isr > 1) return why;
+        if (auto why = excuse_by_empty_end(partition);
+            why && std::ssize(state->isr) < state->min_isr)
             return why;
         if (running >= state->min_isr) continue;
         return fmt::format("{} takes no writes: {} of its replicas run, and min.insync.replicas={}",
@@ -104,15 +107,20 @@ std::optional<std::string> StuckPartitions::excuse_for_endless_reassignment(
         partition);
 }
 
+std::optional<std::string> StuckPartitions::excuse_for_lagging_replicas(
+    std::string_view partition) const {
+    if (auto why = excuse_by_refused_record(partition)) return why;
+    return excuse_by_empty_end(partition);
+}
+
 /// A leader whose disk damaged a record refuses it to followers with CORRUPT_MESSAGE. They ask
 /// again for ever: Kafka neither repairs the record nor gives up the leadership.
 /// Source: Kafka, AbstractFetcherThread.processFetchRequest.
-std::optional<std::string> StuckPartitions::excuse_for_lagging_replicas(
+std::optional<std::string> StuckPartitions::excuse_by_refused_record(
     std::string_view partition) const {
     if (auto damage = damage_at_leader(partition)) {
         return *damage + ": Kafka lets no follower copy it";
     }
-    if (auto why = excuse_by_empty_end(partition)) return why;
     const auto& deletions = retention_.of(partition);
     const bool by_request =
         std::ranges::count(deletions, Deletion::Limit::kRequest, &Deletion::limit) > 0;
@@ -136,16 +144,17 @@ std::optional<std::string> StuckPartitions::excuse_by_empty_end(std::string_view
     const ReplicaShadow* leader = logs.find(*state->leader);
     if (!leader) return std::nullopt;
     const std::int64_t last = leader->end_of_records_below(leader->end);
-    const auto is_stuck = [&](std::int32_t broker) {
+    const auto has_all_records = [&](std::int32_t broker) {
+        if (state->isr.contains(broker) || !processes_.is_running(setup_.node_name(broker)))
+            return true;
         const ReplicaShadow* follower = logs.find(broker);
-        return !state->isr.contains(broker) && follower && last <= follower->end &&
-               follower->end < leader->end;
+        return follower && last <= follower->end && follower->end < leader->end;
     };
-    if (std::ranges::none_of(state->replicas, is_stuck)) return std::nullopt;
+    if (last == leader->end || !std::ranges::all_of(state->replicas, has_all_records))
+        return std::nullopt;
     return fmt::format(
-        "the leader of {} was truncated where compaction had left no record: a follower gets to "
-        "{}, "
-        "and not to its end {} before the next write",
+        "the leader of {} was truncated where compaction had left no record: followers get to "
+        "{}, and not to its end {} before the next write",
         partition, last, leader->end);
 }
 
@@ -182,7 +191,10 @@ std::optional<std::string> StuckPartitions::excuse_for_low_stable_offset(std::st
                                                                          std::int64_t next) const {
     const LossOracle::InForce* state = losses_.in_force(partition);
     if (!state || !state->leader) return std::nullopt;
-    if (auto damage = damage_at_leader(partition)) return *damage + ", which may lack a marker";
+    const auto damage = damage_at_leader(partition);
+    if (damage && unread_markers_.has_led(partition, *state->leader)) {
+        return *damage + ", which has read its log since, and may lack a marker";
+    }
     const auto* difference = differences_.find(*losses_.logs_of(partition), *state->leader);
     if (!difference) return std::nullopt;
     // The last stable offset is the begin of that transaction, or the log start if that is higher.

@@ -51,6 +51,7 @@ public:
     std::optional<std::string> damage_at_leader(std::string_view partition) const;
 
 private:
+    std::optional<std::string> excuse_by_refused_record(std::string_view partition) const;
     std::optional<std::string> excuse_by_empty_end(std::string_view partition) const;
 
     const sim::Trace& trace_;
@@ -58,6 +59,7 @@ private:
     const LossOracle& losses_;
     const Processes& processes_;
     const DownReasons& down_reasons_;
+    const UnreadMarkers& unread_markers_;
     const RetentionChecker& retention_;
     const SilentDifferences& differences_;
     /// The partitions of which a follower refused a batch that began below its log end,

@@ -134,11 +134,16 @@ private:
                         "the log had forgotten the producer after producer.id.expiration.ms, and "
                         "took a batch with any epoch and sequence number"};
         }
-        // After a loss, later records get the offsets below those of lost ones.
+        // After a loss the two may be of different logs: later records get the offsets of lost
+        // ones.
         const bool is_written_in_order = found.earlier_at.written < found.later_at.written;
-        Clause clause = is_written_in_order ? clause_for_place(contract_, property_, ledger_,
-                                                               earlier, found.earlier_at)
-                                            : clause_for(contract_, property_, ledger_, earlier);
+        Clause clause =
+            is_written_in_order || is_lost(found.earlier_at)
+                ? clause_for_place(contract_, property_, ledger_, earlier, found.earlier_at)
+                : clause_for(contract_, property_, ledger_, earlier);
+        if (clause.promise == Promise::kPromised && is_lost(found.later_at)) {
+            clause = clause_for_place(contract_, property_, ledger_, later, found.later_at);
+        }
         if (clause.promise == Promise::kPromised && given_up.acks == 0 &&
             used_two_connections(earlier, later)) {
             return {.promise = Promise::kNone,
@@ -147,6 +152,10 @@ private:
                         "may overtake one that is still under way"};
         }
         return clause;
+    }
+
+    bool is_lost(const Place& place) const {
+        return place.written != kNoNumber && !ledger_.logs().written()[place.written].survives;
     }
 
     bool is_late_attempt(const Overtaking& found) const {

@@ -69,10 +69,30 @@ bool follows_failed_batches(const Contract& contract, const Ledger& ledger, Send
         const bool has_failed = before.partition == send.partition && before.error != kNoNumber &&
                                 before.ended < send.ended;
         if (!has_failed || !counts(before.transaction)) continue;
-        is_renumbered = is_renumbered || !has_expired(contract, ledger, {ref.producer, i});
+        // Otherwise the producer asks for a new epoch before its next transaction.
+        const sim::EventId ending = transactions[before.transaction].end_began;
+        const bool keeps_epoch = before.transaction == send.transaction ||
+                                 (ending != ledger::kNoEvent && ending < before.ended);
+        is_renumbered =
+            is_renumbered || (keeps_epoch && !has_expired(contract, ledger, {ref.producer, i}));
         is_written = is_written || !ledger.account().places_of({ref.producer, i}).empty();
     }
     return is_renumbered && is_written;
+}
+
+/// An application creates a new producer after a fatal error. Each counts its transactions from 1.
+bool are_of_two_producers(const Ledger& ledger, SendRef earlier, SendRef later) {
+    const ledger::Send& one = ledger.sends().at(earlier);
+    const ledger::Send& other = ledger.sends().at(later);
+    if (earlier.producer != later.producer || one.life != other.life) return true;
+    if (one.transaction == kNoNumber || other.transaction == kNoNumber) return false;
+    const auto& all = ledger.transactions().all();
+    for (std::uint32_t i = one.transaction + 1; i <= other.transaction; ++i) {
+        if (all[i].producer == all[one.transaction].producer &&
+            all[i].number <= all[one.transaction].number)
+            return true;
+    }
+    return false;
 }
 
 /// Returns why a send may have got the numbers of the batch of `original`.
@@ -86,10 +106,11 @@ std::optional<std::string> excuse_for_numbers_of(SendRef original, const Contrac
         return "it got the sequence numbers of a written batch, since one had failed during an "
                "earlier commit: with transaction.version below 2 the epoch stays";
     }
+    if (!are_of_two_producers(ledger, original, ref)) return std::nullopt;
     if (const auto loss = contract.excuse_by_lost_metadata(send.ended)) {
         return "its producer got the id of another one, since " + *loss;
     }
-    if (send.transaction == ledger.sends().at(original).transaction) return std::nullopt;
+    if (send.transaction == kNoNumber) return std::nullopt;
     const auto loss = contract.excuse_for_topic("__transaction_state");
     if (!loss) return std::nullopt;
     return "its producer got the epoch of an earlier one, since " + *loss;

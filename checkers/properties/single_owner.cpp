@@ -6,6 +6,7 @@
 #include <limits>
 #include <utility>
 
+#include "checkers/field.h"
 #include "checkers/liveness/stuck_consumers.h"
 #include "checkers/properties/white_box_property.h"
 #include "checkers/properties/witness.h"
@@ -33,6 +34,7 @@ void SingleOwner::on_event(const Events& event) {
         on(*changed);
     } else if (const auto* stored = event.as<model::MemberAssigned>()) {
         on(*stored);
+        note_withdrawn(*stored, event.id);
     } else if (event.name() == "process_died") {
         on_process_died(event);
     }
@@ -49,11 +51,15 @@ void SingleOwner::on(const model::PartitionAssigned& fact, const sim::Event& eve
     const std::string partition(fact.partition);
     sim::EventId& last =
         groups_[group].assignments.try_emplace({partition, consumer}, 0).first->second;
+    const bool is_withdrawn =
+        groups_[group].withdrawn[std::string(fact.member)].erase(partition) > 0;
     groups_[group].partitions[partition].insert_or_assign(
         consumer, Owner{.member = std::string(fact.member),
                         .generation = fact.generation,
                         .assigned_at = event.id,
-                        .assigned_before = std::exchange(last, event.id)});
+                        .assigned_before = std::exchange(last, event.id),
+                        .is_withdrawn = is_withdrawn,
+                        .stored_at = event.id});
     check(group, partition, consumer, event.id);
 }
 
@@ -102,9 +108,32 @@ void SingleOwner::on(const model::MemberAssigned& fact) {
     }
 }
 
-/// A downgrade stores the target assignment, and forgets the partitions that members have yet to
-/// revoke. An upgrade before they join again takes these for free.
-/// Source: Kafka, ClassicGroup.fromConsumerGroup.
+/// A coordinator (KIP-848) does not wait for the revocation of a partition in three cases:
+/// - The member has not reported it yet. It may still take it, and revokes it right after that.
+/// - A late heartbeat, with which the member had joined, reports no partitions.
+/// - A downgrade has stored the target assignment, and the group is upgraded again.
+/// Source: Kafka, CurrentAssignmentBuilder.ownsRevokedPartitions, ClassicGroup.fromConsumerGroup.
+void SingleOwner::note_withdrawn(const model::MemberAssigned& fact, sim::EventId event) {
+    Group& group = groups_[std::string(fact.group)];
+    if (fact.coordinator_epoch < group.coordinator_epoch) return;
+    const std::string member(fact.member);
+    const auto now = names_in(fact.partitions);
+    auto& withdrawn = group.withdrawn[member];
+    auto before = std::exchange(group.stored[member], now);
+    for (auto& [partition, owners] : group.partitions) {
+        for (auto& [consumer, owner] : owners) {
+            if (owner.member != member) continue;
+            before.erase(partition);
+            const bool is_late = contract_.stuck_consumers().last_late_heartbeat(consumer) >
+                                 std::exchange(owner.stored_at, event);
+            owner.is_withdrawn = !now.contains(partition) &&
+                                 (owner.is_withdrawn || is_late || owner.has_missed_downgrade);
+        }
+    }
+    if (!group.is_classic) withdrawn.merge(before);
+    for (const std::string& partition : now) withdrawn.erase(partition);
+}
+
 void SingleOwner::on(const model::GroupStateChanged& fact) {
     Group& group = groups_[std::string(fact.group)];
     const bool was_classic = std::exchange(group.is_classic, fact.protocol != "consumer");
@@ -116,11 +145,8 @@ void SingleOwner::on(const model::GroupStateChanged& fact) {
     }
 }
 
-bool SingleOwner::is_current(const Group& group, const std::string& consumer,
-                             const Owner& owner) const {
-    return !group.removed.contains(owner.member) && !owner.has_left &&
-           !owner.has_missed_downgrade &&
-           contract_.stuck_consumers().last_late_heartbeat(consumer) < owner.assigned_at;
+bool SingleOwner::is_current(const Group& group, const Owner& owner) {
+    return !group.removed.contains(owner.member) && !owner.is_withdrawn && !owner.has_left;
 }
 
 void SingleOwner::on_process_died(const sim::Event& event) {
@@ -137,7 +163,7 @@ void SingleOwner::check(const std::string& group_id, const std::string& partitio
     const Owner& newest = owners.at(consumer);
     for (const auto& [other, owner] : owners) {
         if (other == consumer) continue;
-        if (!is_current(group, other, owner) || group.removed.contains(newest.member) ||
+        if (!is_current(group, owner) || !is_current(group, newest) ||
             (group.is_classic && owner.generation != newest.generation)) {
             zombies_ += 1;
             continue;

@@ -19,9 +19,9 @@ namespace assize::checkers {
 /// assignment to its revocation.
 ///
 /// A consumer is no longer a current member after its coordinator has removed it or it has left as
-/// a static member, in a classic group after it missed a generation, and after a late heartbeat,
-/// with which it may have joined again without partitions (KIP-848). It may not have noticed
-/// yet, but its commits are rejected. Such zombies are counted, and are no violation. Nothing is
+/// a static member, and in a classic group after it missed a generation. It may not have noticed
+/// yet, but its commits are rejected. Such zombies are counted, and are no violation; nor is a
+/// partition that Kafka withdraws without waiting for its revocation (note_withdrawn). Nothing is
 /// promised after an allowed loss of the group's state. Source: G2 and G6.
 class SingleOwner final : public PropertyChecker {
 public:
@@ -44,6 +44,8 @@ private:
         std::int32_t generation = 0;
         sim::EventId assigned_at{0};
         sim::EventId assigned_before{0};  // The previous assignment to the same consumer.
+        bool is_withdrawn = false;        // The coordinator does not wait for its revocation.
+        sim::EventId stored_at{0};        // The last assignment that the coordinator stored for it.
         bool has_left = false;
         bool has_missed_downgrade = false;  // To the classic protocol, in a later generation.
     };
@@ -55,6 +57,9 @@ private:
         std::map<std::string, Owners> partitions = {};
         std::set<std::string, std::less<>> removed = {};  // Member ids.
         std::set<std::string, std::less<>> ever_removed = {};
+        /// By member id: the partitions that its coordinator has assigned last, and those that it
+        /// has withdrawn before the member took them.
+        std::map<std::string, std::set<std::string, std::less<>>> stored = {}, withdrawn = {};
         /// The last assignment of a partition to a consumer.
         std::map<std::pair<std::string, std::string>, sim::EventId> assignments = {};
     };
@@ -71,8 +76,9 @@ private:
     void on(const model::ConsumerRebalanceEnded& fact, const sim::Event& event);
     void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
     void on(const model::MemberAssigned& fact);
+    void note_withdrawn(const model::MemberAssigned& fact, sim::EventId event);
     void on(const model::GroupStateChanged& fact);
-    bool is_current(const Group& group, const std::string& consumer, const Owner& owner) const;
+    static bool is_current(const Group& group, const Owner& owner);
     void on_process_died(const sim::Event& event);
     void check(const std::string& group, const std::string& partition, const std::string& consumer,
                sim::EventId event);

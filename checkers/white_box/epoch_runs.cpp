@@ -45,6 +45,16 @@ void EpochRuns::append_from(const EpochRuns& other, std::int64_t begin, std::int
     }
 }
 
+std::optional<std::int64_t> EpochRuns::first_conflict_with(const EpochRuns& other,
+                                                           std::int64_t end) const {
+    for (const Run& run : other.runs_) {
+        if (run.begin >= end) break;
+        if (const auto found = first_missing_in(other, run.begin, std::min(end, run.end)))
+            return found;
+    }
+    return std::nullopt;
+}
+
 std::optional<std::int64_t> EpochRuns::first_missing_in(const EpochRuns& other, std::int64_t begin,
                                                         std::int64_t end) const {
     for (auto run = run_at_or_after(begin); run != runs_.end() && run->begin < end; ++run) {

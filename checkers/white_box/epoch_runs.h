@@ -39,6 +39,8 @@ public:
     /// Appends the records that `other` has in [begin, end).
     void append_from(const EpochRuns& other, std::int64_t begin, std::int64_t end);
 
+    /// Returns the first offset below `end` at which both have a record, but of different epochs.
+    std::optional<std::int64_t> first_conflict_with(const EpochRuns& other, std::int64_t end) const;
     /// Returns the first offset of [begin, end) whose record is here, but not in `other`.
     std::optional<std::int64_t> first_missing_in(const EpochRuns& other, std::int64_t begin,
                                                  std::int64_t end) const;

@@ -414,6 +414,12 @@ void ReplicationChecker::check_joined(const Place& place, const Replica& leader,
         if (!shadow || !shadow->exists) continue;
         // The controller is responsible for faults after the proposal.
         if (damage_.struck_at(place.partition, broker) > leader.proposed_at) continue;
+        // The same holds if a slow link delivers the fetch after the fault.
+        if (was_struck_since_fetch(place, leader, broker)) continue;
+        // An earlier fault may have left a damaged record, which a later restart has cut off.
+        if (shadow->lost_at.value() > leader.proposed_at &&
+            losses_.is_tainted(place.partition, broker))
+            continue;
         if (const auto missing = losses_.first_committed_missing(place.partition, broker)) {
             violate("R7", place,
                     fmt::format("{} to have offset {} when it is in sync", broker, *missing),

@@ -9,8 +9,7 @@ std::string_view to_string(SilentDifference::Cause cause) {
     switch (cause) {
         case SilentDifference::Cause::kFalseSync:
             return "its disk had ignored or failed syncs and lost power, so records may be missing "
-                   "in the "
-                   "middle of its log, or be back after a truncation";
+                   "in the middle of its log, or be back after a truncation";
         case SilentDifference::Cause::kMissedMarker:
             return "compaction had removed a marker before this replica copied it "
                    "(delete.retention.ms), so the next marker ends that transaction";
@@ -65,7 +64,7 @@ void SilentDifferences::compare_deleted(const PartitionShadow& partition, std::i
 }
 
 /// A follower whose records are all deleted has no epoch for its fetch, and goes on from its end if
-/// the leader's log has grown that far. Called before it leads.
+/// the leader's log has grown that far. Called before it leads, when it may have later records.
 void SilentDifferences::compare_own_deleted(const PartitionShadow& partition, std::int32_t broker,
                                             sim::EventId now) {
     if (partition.leaders.empty()) return;
@@ -81,21 +80,15 @@ void SilentDifferences::compare_own_deleted(const PartitionShadow& partition, st
                         .since = now});
 }
 
-/// Adds a difference from the first offset below its end at which both have a record, but of
-/// different epochs.
+/// Adds a difference that begins at the first conflict below its end.
 void SilentDifferences::add_first_conflict(ReplicaKey replica, const EpochRuns& own,
                                            const EpochRuns& of_leader,
                                            SilentDifference difference) {
-    for (const EpochRuns::Run& run : of_leader.runs()) {
-        if (run.begin >= difference.end) return;
-        const auto from =
-            own.first_missing_in(of_leader, run.begin, std::min(difference.end, run.end));
-        if (!from) continue;
-        difference.from = *from;
-        difference.end = std::min(difference.end, of_leader.end());
-        of_replicas_.try_emplace(replica, difference);
-        return;
-    }
+    const auto from = own.first_conflict_with(of_leader, difference.end);
+    if (!from) return;
+    difference.from = *from;
+    difference.end = std::min(difference.end, of_leader.end());
+    of_replicas_.try_emplace(replica, difference);
 }
 
 void SilentDifferences::add(const PartitionShadow& partition, std::int32_t broker,

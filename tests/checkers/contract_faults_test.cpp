@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/contract.h"
+#include "checkers/liveness/stuck_partitions.h"
 #include "checkers/property.h"
 #include "tests/checkers/properties/told_trial.h"
 
@@ -59,13 +60,19 @@ TEST(ContractFaults, a_leader_may_miss_only_the_markers_that_it_has_to_read_behi
     };
     trial.rot("broker-2");
     EXPECT_FALSE(may_miss(0, written, trial.write(1))) << "another replica leads";
-    const sim::EventId elected = trial.elect(2, 1);
-    const sim::EventId later = trial.write(2, 2, 1);
-    const sim::EventId end = trial.elect(3, 2);
+    trial.elect(2, 1);
+    const StuckPartitions& partitions = trial.judge().contract().stuck_partitions();
+    EXPECT_FALSE(partitions.excuse_for_low_stable_offset("orders-0", 0));
+    EXPECT_FALSE(may_miss(0, written, trial.elect(1, 2))) << "it has not read its log";
+    trial.truncate(2, 1);
+    const sim::EventId elected = trial.elect(2, 3);
+    EXPECT_TRUE(partitions.excuse_for_low_stable_offset("orders-0", 0));
+    const sim::EventId later = trial.write(1, 2, 3);
+    const sim::EventId end = trial.elect(3, 4);
     EXPECT_TRUE(may_miss(0, written, later));
     EXPECT_FALSE(may_miss(-1, written, later)) << "before the damage";
     EXPECT_FALSE(may_miss(0, written, elected)) << "before it led";
-    EXPECT_FALSE(may_miss(2, later, end)) << "it wrote that marker itself";
+    EXPECT_FALSE(may_miss(1, later, end)) << "it wrote that marker itself";
 }
 
 // --- Batches that are split.

@@ -372,10 +372,18 @@ TEST_F(EligibleLossTest, a_change_of_min_isr_makes_them_ineligible) {
 /// The controllers have min.insync.replicas=2, and broker 1 leads with 1.
 class StaleMinIsrTest : public EligibleLossTest {
 protected:
+    StaleMinIsrTest() { apply_metadata_from(0); }
     void raise_min_isr() {
         model::ConfigChanged changed{};
         changed.key = "min.insync.replicas";
+        changed.offset = 50;
         trial.tell("broker-3", changed);
+    }
+    void apply_metadata_from(std::int64_t offset) {
+        model::MetadataApplied applied{};
+        applied.node = 1;
+        applied.from = applied.end = offset;
+        trial.tell("broker-1", applied);
     }
     /// The ISR shrinks, broker 1 commits a record with it, and broker 2 is elected.
     Excuse elect_after_commit_with(const ToldTrial::Brokers& isr, const ToldTrial::Brokers& elr) {
@@ -402,6 +410,18 @@ TEST_F(StaleMinIsrTest, not_if_the_leader_has_learnt_the_new_one) {
                                                 .leader_epoch = model::LeaderEpoch(0),
                                                 .from = 1,
                                                 .to = 2});
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+}
+
+TEST_F(StaleMinIsrTest, not_if_the_leader_has_applied_the_change_and_ignores_it) {
+    raise_min_isr();
+    apply_metadata_from(51);
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+}
+
+TEST_F(StaleMinIsrTest, it_has_to_have_what_was_committed_while_it_was_in_sync) {
+    raise_min_isr();
+    trial.truncate(2, 2);
     EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
 }
 

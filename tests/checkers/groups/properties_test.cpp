@@ -119,26 +119,59 @@ TEST_F(GroupPropertiesTest, a_static_member_that_has_left_may_still_believe_to_h
     EXPECT_EQ(status(property::kSingleOwner), "held*");
 }
 
-TEST_F(GroupPropertiesTest,
-       a_member_that_missed_a_downgrade_may_still_believe_to_have_a_partition) {
-    enter("", "Stable", 1, "consumer");
-    own("consumer-1", 1);
-    enter("", "Stable", 2);
-    enter("", "Stable", 3, "consumer");
-    own("consumer-2", 3);
+class WithdrawnPartitionTest : public GroupPropertiesTest {
+protected:
+    WithdrawnPartitionTest() {
+        enter("", "Stable", 1, "consumer");
+        store(1, "orders-0");
+    }
+    void store(std::int32_t generation, std::string_view partitions) {
+        tell("broker-1", model::MemberAssigned{"billing", "consumer-1", 0, generation, partitions},
+             {});
+    }
+};
+
+TEST_F(WithdrawnPartitionTest, may_still_be_taken_by_a_slow_member) {
+    store(2, "");
+    own("consumer-2", 2);
+    own("consumer-1", 2);
     EXPECT_EQ(status(property::kSingleOwner), "held*");
 }
 
-TEST_F(GroupPropertiesTest, a_downgrade_in_its_own_generation_leaves_a_member_current) {
-    enter("", "Stable", 1, "consumer");
+TEST_F(WithdrawnPartitionTest, has_to_be_revoked_first_if_the_member_had_taken_it) {
     own("consumer-1", 1);
-    enter("", "Stable", 1);
-    enter("", "Stable", 2, "consumer");
+    store(2, "");
     own("consumer-2", 2);
     EXPECT_EQ(status(property::kSingleOwner), "violated*");
 }
 
-class LateHeartbeatTest : public GroupPropertiesTest {
+TEST_F(WithdrawnPartitionTest, counts_again_when_it_is_assigned_again) {
+    store(2, "");
+    store(3, "orders-0");
+    own("consumer-2", 3);
+    own("consumer-1", 3);
+    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+}
+
+TEST_F(WithdrawnPartitionTest, is_not_waited_for_after_a_downgrade_that_the_member_missed) {
+    own("consumer-1", 1);
+    enter("", "Stable", 2);
+    enter("", "Stable", 3, "consumer");
+    store(2, "");
+    own("consumer-2", 3);
+    EXPECT_EQ(status(property::kSingleOwner), "held*");
+}
+
+TEST_F(WithdrawnPartitionTest, is_waited_for_after_a_downgrade_in_the_generation_of_the_member) {
+    own("consumer-1", 1);
+    enter("", "Stable", 1);
+    enter("", "Stable", 2, "consumer");
+    store(1, "");
+    own("consumer-2", 2);
+    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+}
+
+class LateHeartbeatTest : public WithdrawnPartitionTest {
 protected:
     void receive_late_heartbeat() {
         for (const std::int32_t id : {8, 7}) {
@@ -154,17 +187,26 @@ protected:
 };
 
 TEST_F(LateHeartbeatTest, may_release_the_partitions_of_its_member) {
-    enter("", "Stable", 1, "consumer");
     own("consumer-1", 1);
     receive_late_heartbeat();
+    store(2, "");
     own("consumer-2", 2);
     EXPECT_EQ(status(property::kSingleOwner), "held*");
 }
 
-TEST_F(LateHeartbeatTest, does_not_release_those_that_it_gets_later) {
-    enter("", "Stable", 1, "consumer");
+TEST_F(LateHeartbeatTest, does_not_release_those_that_the_next_assignment_has) {
+    own("consumer-1", 1);
+    receive_late_heartbeat();
+    store(2, "orders-0");
+    store(3, "");
+    own("consumer-2", 3);
+    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+}
+
+TEST_F(LateHeartbeatTest, does_not_release_those_that_the_member_takes_later) {
     receive_late_heartbeat();
     own("consumer-1", 1);
+    store(2, "");
     own("consumer-2", 2);
     EXPECT_EQ(status(property::kSingleOwner), "violated*");
 }

@@ -75,6 +75,20 @@ TEST(StuckClients, a_consumer_finds_the_cluster_unless_it_never_bootstraps_again
         << "it has found a broker";
 }
 
+TEST(StuckClients, the_metadata_that_a_worker_gets_may_be_for_its_producer) {
+    TrialSetup setup = ToldTrial::usual();
+    setup.consumers = {{.name = "producer-1", .rebootstraps = false}};
+    ToldTrial trial(setup);
+    const sim::HostId host = start_client(trial, "producer-1");
+    const StuckConsumers& consumers = trial.judge().contract().stuck_consumers();
+    trial.crash("broker-1");
+    trial.phase(Phase::kFinalCheck);
+    respond(trial, "broker-2", "Metadata", host);
+    EXPECT_TRUE(consumers.excuse_for_lost_consumer("producer-1"));
+    respond(trial, "broker-2", "JoinGroup", host);
+    EXPECT_FALSE(consumers.excuse_for_lost_consumer("producer-1"));
+}
+
 TEST(StuckClients, a_group_has_no_coordinator_if_too_few_brokers_run_to_create_its_topic) {
     TrialSetup setup = ToldTrial::usual();
     setup.topics.push_back({.name = "__consumer_offsets", .replication_factor = 3});

@@ -8,38 +8,40 @@ namespace assize::checkers {
 namespace {
 
 /// A first batch is written, and a second one is acknowledged at its offset without being written.
-struct History {
+struct TwoBatches {
     std::int32_t transaction_version = 1;
     std::string_view first_fails_with = "NOT_ENOUGH_REPLICAS_AFTER_APPEND";  // Empty: it does not.
+    bool fails_during_commit = true;
     bool is_same_transaction = false;
     std::int64_t second_epoch = 1;
     std::int64_t second_sequence = 0;
 };
 
-std::string survival_after(const History& history) {
+std::string survival_after(const TwoBatches& batches) {
     TrialSetup setup = TransactionScript::transactional();
-    setup.transaction_version = history.transaction_version;
+    setup.transaction_version = batches.transaction_version;
     TransactionScript script(setup);
     script.begin(1);
     script.send(0);
     script.set_sequence(1, 0);
     script.batch(1, {0});
     script.write(1, 0);
-    if (history.first_fails_with.empty()) {
+    if (batches.fails_during_commit && !batches.is_same_transaction) script.ask_for_end(true);
+    if (batches.first_fails_with.empty()) {
         script.ack(1, 0);
     } else {
-        script.give_up(1, model::SendOutcome::kInfo, history.first_fails_with);
+        script.give_up(1, model::SendOutcome::kInfo, batches.first_fails_with);
     }
-    if (!history.is_same_transaction) {
+    if (!batches.is_same_transaction) {
         script.end(false);
         script.marker(1, false);
-        script.begin(2, history.second_epoch);
+        script.begin(2, batches.second_epoch);
     }
     script.send(1);
-    script.set_sequence(2, history.second_sequence);
+    script.set_sequence(2, batches.second_sequence);
     script.batch(2, {1});
     script.ack(2, 0);
-    script.final_read(0, history.is_same_transaction ? 1 : 2, {{0, 0}});
+    script.final_read(0, batches.is_same_transaction ? 1 : 2, {{0, 0}});
     return script.status(property::kAckedSurvives);
 }
 
@@ -51,6 +53,7 @@ TEST(ReusedSequences, in_the_next_transaction_only_if_the_epoch_stays) {
     EXPECT_EQ(survival_after({}), "violated");
     EXPECT_EQ(survival_after({.transaction_version = 2}), "violated*");
     EXPECT_EQ(survival_after({.second_epoch = 2}), "violated*");
+    EXPECT_EQ(survival_after({.fails_during_commit = false}), "violated*");
 }
 
 TEST(ReusedSequences, a_batch_with_other_numbers_has_to_be_written) {

@@ -81,12 +81,18 @@ std::string removal_of(const ledger::CommittedOffset& written) {
         written.removal == model::OffsetRemoval::kExpired ? "had expired" : "was deleted");
 }
 
+/// Returns how the offset that the group committed last was removed; none if it was not.
+std::optional<std::string> removal_of_last(const Incident& incident) {
+    if (!incident.written || incident.written->removed == ledger::kNoEvent) return std::nullopt;
+    return removal_of(*incident.written);
+}
+
 /// Returns why a group may lose the offset that it committed last; none if it may not.
 std::optional<std::string> excuse_for_offset(const Incident& incident, const Contract& contract,
                                              const std::string& group) {
     const ledger::CommittedOffset* written = incident.written;
     if (!written) return std::nullopt;
-    if (written->removed != ledger::kNoEvent) return removal_of(*written);
+    if (auto removal = removal_of_last(incident)) return removal;
     return contract.excuse_for_committed_offset(group, written->written_at,
                                                 written->coordinator_epoch);
 }
@@ -264,9 +270,7 @@ std::optional<std::string> excuse_for_reset(const Incident& incident, const Cont
 std::optional<std::string> excuse_by_removed_offset(const Incident& incident) {
     const bool is_cause =
         incident.kind == CauseKind::kOffsetExpired || incident.kind == CauseKind::kOffsetDeleted;
-    if (!is_cause || !incident.written || incident.written->removed == ledger::kNoEvent)
-        return std::nullopt;
-    return removal_of(*incident.written);
+    return is_cause ? removal_of_last(incident) : std::nullopt;
 }
 
 std::vector<std::string> groups_of(const TrialSetup& setup) {

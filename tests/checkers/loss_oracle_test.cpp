@@ -20,13 +20,6 @@ protected:
         trial.begin();
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     }
-    /// Loses its power, and all of its log beyond `end`.
-    void lose(std::int32_t broker, std::int64_t end) {
-        const std::string name = "broker-" + std::to_string(broker);
-        trial.lose_power(name);
-        trial.start(name);
-        trial.load(broker, end);
-    }
     const std::vector<Loss>& losses() { return trial.judge().white_box().losses().losses(); }
     std::vector<Excuse> excuses() {
         std::vector<Excuse> all;
@@ -73,20 +66,20 @@ TEST_F(LossOracleTest, what_is_gone_is_committed_no_more) {
 // --- O2: all who may be elected have lost something.
 
 TEST_F(LossOracleTest, when_all_in_sync_lost_power_the_loss_is_legal) {
-    for (const std::int32_t broker : {1, 2, 3}) lose(broker, 1);
+    for (const std::int32_t broker : {1, 2, 3}) trial.lose_from(broker, 1);
     trial.elect(2, 1);
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
     EXPECT_EQ(losses()[0].because.size(), 3u);
 }
 
 TEST_F(LossOracleTest, when_one_in_sync_did_not_it_is_not) {
-    for (const std::int32_t broker : {1, 2}) lose(broker, 1);
+    for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.elect(2, 1);
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
 }
 
 TEST_F(LossOracleTest, who_only_crashed_lost_nothing) {
-    for (const std::int32_t broker : {1, 2}) lose(broker, 1);
+    for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.crash("broker-3");
     trial.start("broker-3");
     trial.load(3, 3);
@@ -96,21 +89,21 @@ TEST_F(LossOracleTest, who_only_crashed_lost_nothing) {
 
 TEST_F(LossOracleTest, who_was_fenced_before_does_not_count) {
     trial.decide({.isr = {1, 2}});
-    for (const std::int32_t broker : {1, 2}) lose(broker, 1);
+    for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.elect(2, 1, {1, 2});
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
 }
 
 TEST_F(LossOracleTest, who_is_eligible_does) {
     trial.decide({.isr = {1}, .elr = {3}});
-    for (const std::int32_t broker : {1, 2}) lose(broker, 1);
+    for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.decide({.leader = 1, .leader_epoch = 1, .isr = {1}, .elr = {3}});
     trial.lead(1, 1, {1});
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
 }
 
 TEST_F(LossOracleTest, the_last_one_that_is_whole_may_be_fenced) {
-    for (const std::int32_t broker : {1, 2}) lose(broker, 1);
+    for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.crash("broker-3");
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1, 2}});
     trial.elect(2, 2, {1, 2});
@@ -154,7 +147,7 @@ TEST_F(LossOracleTest, a_log_that_is_made_anew_without_a_fault_allows_nothing) {
 TEST_F(LossOracleTest, a_power_failure_takes_only_what_was_not_synced) {
     trial.decide({.isr = {1}});
     trial.flush(1, 2);
-    lose(1, 1);
+    trial.lose_from(1, 1);
     trial.elect(1, 1, {1});
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost, Excuse::kNone));
     EXPECT_EQ(losses()[0].begin, 2);
@@ -205,7 +198,7 @@ TEST_F(LossOracleTest, those_behind_them_are) {
 }
 
 TEST_F(LossOracleTest, who_has_got_it_again_counts_as_whole) {
-    lose(1, 1);
+    trial.lose_from(1, 1);
     trial.copy(1, 1, 0);
     trial.copy(1, 2, 0);
     trial.decide({.isr = {1}});
@@ -269,7 +262,7 @@ TEST_F(LossOracleTest, an_election_from_outside_is_no_excuse_whatever_it_says_of
 
 TEST_F(LossOracleTest, not_even_if_who_is_elected_lost_its_power) {
     trial.elect(2, 1, {2, 3});
-    lose(1, 1);
+    trial.lose_from(1, 1);
     trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}});
     trial.lead(1, 2, {1});
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
@@ -278,7 +271,7 @@ TEST_F(LossOracleTest, not_even_if_who_is_elected_lost_its_power) {
 /// KIP-966: when the last member of the ELR comes back from a crash, it counts as having lost data,
 /// and who led last may lead.
 TEST_F(LossOracleTest, the_last_known_leader_is_elected_by_right_when_nobody_is_left) {
-    lose(1, 1);
+    trial.lose_from(1, 1);
     trial.decide(
         {.leader = std::nullopt, .leader_epoch = 1, .isr = {}, .elr = {3}, .last_known_elr = {1}});
     trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}, .unclean = true});
@@ -334,9 +327,7 @@ protected:
     }
     /// broker-1 loses power and all its records, and is elected again.
     Excuse elect_after_loss() {
-        trial.lose_power("broker-1");
-        trial.start("broker-1");
-        trial.load(1, 0);
+        trial.lose_from(1, 0);
         trial.elect(1, 1, {1});
         const auto& losses = trial.judge().white_box().losses().losses();
         return losses.empty() ? Excuse::kMetadataLost : losses[0].excuse;
@@ -526,11 +517,6 @@ class FalseSync : public LossOracleTest {
 protected:
     /// Broker 2 syncs all records, while its disk has that fault. Then it loses power.
     void sync_and_restart(std::string_view effect, std::int64_t log_end) {
-        strike(effect);
-        trial.flush(2, 3);
-        lose(2, log_end);
-    }
-    void strike(std::string_view effect) {
         const auto host = trial.judge().contract().processes().find("broker-2").host;
         trial.tell("broker-2",
                    sim::DiskFaultStruck{.host = sim::HostId(static_cast<std::uint32_t>(host)),
@@ -538,6 +524,8 @@ protected:
                                         .path = "orders-0/00000000000000000000.log",
                                         .operation = sim::DiskOperation::kSync,
                                         .effect = effect});
+        trial.flush(2, 3);
+        trial.lose_from(2, log_end);
     }
 };
 
@@ -582,9 +570,9 @@ TEST_F(LossOracleTest, an_empty_isr_and_elr_allow_a_loss_only_after_a_fault_of_t
     trial.decide({.isr = {1}});
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {}});
     const LossOracle& oracle = trial.judge().white_box().losses();
-    lose(2, 0);
+    trial.lose_from(2, 0);
     EXPECT_EQ(oracle.may_be_gone_from("orders-0"), std::nullopt);
-    lose(1, 0);
+    trial.lose_from(1, 0);
     EXPECT_EQ(oracle.may_be_gone_from("orders-0"), 0);
 }
 

@@ -168,11 +168,7 @@ TEST_F(ConsumersCatchUpTest, who_died_and_was_restarted) {
 class CatchUpAfterLoss : public ConsumersCatchUpTest {
 protected:
     void lose_and_write_again() {
-        for (const std::int32_t broker : {1, 2, 3}) {
-            trial.lose_power("broker-" + std::to_string(broker));
-            trial.start("broker-" + std::to_string(broker));
-            trial.load(broker, 1);
-        }
+        for (const std::int32_t broker : {1, 2, 3}) trial.lose_from(broker, 1);
         trial.elect(1, 1);
         for (const std::int64_t n : {1, 2}) trial.write(n, 1, 1);
     }

@@ -234,6 +234,12 @@ sim::EventId ToldTrial::load(std::int32_t broker, std::int64_t end) {
                                                .segments_cut = 0});
 }
 
+void ToldTrial::lose_from(std::int32_t broker, std::int64_t offset) {
+    lose_power(broker_name(broker));
+    start(broker_name(broker));
+    load(broker, offset);
+}
+
 void ToldTrial::delete_below(std::int64_t offset, LogStartReason reason) {
     if (reason == LogStartReason::kRetention) {
         tell("broker-1", SegmentDeleted{.broker = 1,

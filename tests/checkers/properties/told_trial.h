@@ -70,6 +70,8 @@ public:
     sim::EventId truncate(std::int32_t broker, std::int64_t to);
     /// After a restart: its log ends there.
     sim::EventId load(std::int32_t broker, std::int64_t end);
+    /// The broker loses power, and starts again without its records from that offset on.
+    void lose_from(std::int32_t broker, std::int64_t offset);
     void delete_below(std::int64_t offset, model::LogStartReason reason);
 
     /// Bits flip in a Fetch response between two processes, and it is accepted.

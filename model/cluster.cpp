@@ -261,8 +261,9 @@ const Cluster::Node& Cluster::node(std::string_view name) const {
 }
 
 sim::Process& Cluster::process(std::string_view name) const {
-    INVARIANT(node(name).process, "the node was started");
-    return *node(name).process;
+    const Node& found = node(name);
+    INVARIANT(found.process, "the node was started");
+    return *found.process;
 }
 
 const config::BrokerConfig& Cluster::config_of(std::string_view name) const {

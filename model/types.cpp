@@ -1,6 +1,6 @@
 #include "model/types.h"
 
-#include <fmt/format.h>
+#include <string>
 
 namespace assize::model {
 
@@ -40,7 +40,7 @@ std::optional<Uuid> uuid_from_string(std::string_view text) {
 }
 
 std::string to_string(const TopicPartition& partition) {
-    return fmt::format("{}-{}", partition.topic, partition.partition);
+    return partition.topic + '-' + std::to_string(partition.partition);
 }
 
 }  // namespace assize::model

@@ -2,14 +2,19 @@
 
 #include <algorithm>
 
+#include <xxhash.h>
+
 namespace assize::sim {
 
 NameId Trace::intern(std::string_view name) {
-    const auto known = ids_of_names_.find(name);
-    if (known != ids_of_names_.end()) return known->second;
+    const std::uint64_t key = XXH3_64bits(name.data(), name.size());
+    auto known = ids_of_names_.lower_bound(key);
+    for (; known != ids_of_names_.end() && known->first == key; ++known) {
+        if (this->name(known->second) == name) return known->second;
+    }
     const NameId id(static_cast<std::uint32_t>(names_.size()));
     names_.emplace_back(name);
-    ids_of_names_.emplace(name, id);
+    ids_of_names_.emplace_hint(known, key, id);
     hash_.add(name);
     return id;
 }

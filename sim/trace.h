@@ -132,7 +132,8 @@ private:
     std::uint64_t last_ = 0;
     RunningHash hash_;
     std::vector<std::string> names_;  // By NameId.
-    std::map<std::string, NameId, std::less<>> ids_of_names_;
+    /// By the hash of the name: paths have long common prefixes, which are slow to compare.
+    std::multimap<std::uint64_t, NameId> ids_of_names_;
     std::vector<std::string> processes_;  // By ProcessId.
     std::vector<TraceSubscriber*> subscribers_;
 };

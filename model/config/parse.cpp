@@ -2,6 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <vector>
+
 #include "model/config/key.h"
 #include "model/config/key_text.h"
 #include "model/config/nearest.h"
@@ -71,11 +74,14 @@ template <class C>
 sim::Result<C, ConfigError> parse_onto(C config, const Settings& settings, UnknownKeys unknown) {
     const auto canonical = canonical_settings(kScope<C>, settings, unknown);
     if (!canonical) return sim::Failure(canonical.error());
+    // There are hundreds of keys and few settings: the keys are not compared by name.
+    std::vector<const KeyFacts*> given;
+    for (const auto& setting : *canonical) given.push_back(find_key(kScope<C>, setting.first));
     for (const Key<C>& key : keys<C>()) {  // In this order the finer unit wins.
-        const auto found = canonical->find(key.facts->name);
-        if (found == canonical->end()) continue;
-        if (!key.read(config, found->second, key.format())) {
-            return sim::Failure(bad_value(*key.facts, found->second));
+        if (std::ranges::find(given, key.facts) == given.end()) continue;
+        const std::string& text = canonical->find(key.facts->name)->second;
+        if (!key.read(config, text, key.format())) {
+            return sim::Failure(bad_value(*key.facts, text));
         }
     }
     if (auto error = settle(config, settings)) return sim::Failure(std::move(*error));

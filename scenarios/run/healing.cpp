@@ -40,6 +40,14 @@ bool Wholeness::has_a_quorum() const {
     return static_cast<std::size_t>(living) > controllers.size() / 2;
 }
 
+// Asked every few milliseconds, so it stops at the first lack.
+bool Wholeness::is_whole() const {
+    const auto* image = world_.cluster().image();
+    return has_a_quorum() && image && brokers_missing(*image).empty() &&
+           std::ranges::all_of(all_partitions(world_),
+                               [&](const auto& partition) { return lacks_of(partition).empty(); });
+}
+
 std::string Wholeness::lacks() const {
     // A controller without a majority may not have noticed yet that it cannot commit.
     if (!has_a_quorum()) return "most of the controllers are down";

@@ -16,7 +16,7 @@ public:
 
     /// Returns true if there is a controller, all brokers in `living` run, and all partitions on
     /// them have a leader and are in sync.
-    bool is_whole() const { return lacks().empty(); }
+    bool is_whole() const;
     /// Returns true if the cluster cannot recover without nodes outside `living`: a majority of the
     /// controllers, or all members of the ISR and ELR of a partition.
     bool is_excused() const;

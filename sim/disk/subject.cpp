@@ -1,13 +1,13 @@
 #include "sim/disk/subject.h"
 
-#include <fmt/format.h>
+#include <string>
 
 #include "sim/simulation.h"
 
 namespace assize::sim {
 
 NameId name_of_path(Host& host, std::string_view path) {
-    return host.simulation().trace().intern(fmt::format("{}:{}", host.name(), path));
+    return host.simulation().trace().intern(std::string(host.name()).append(1, ':').append(path));
 }
 
 Subject whole_file(Host& host, std::string_view path) {

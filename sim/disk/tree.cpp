@@ -34,7 +34,8 @@ void Tree::remove(std::string_view path) {
 }
 
 void Tree::move(std::string_view from, std::string_view to) {
-    std::vector<std::string> paths = paths_below(from);
+    std::vector<std::string> paths;
+    if (directory_in(find(from))) paths = paths_below(from);
     paths.emplace_back(from);
     if (find(to)) remove(to);
     for (const std::string& path : paths) {

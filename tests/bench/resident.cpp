@@ -1,5 +1,7 @@
 #include "tests/bench/resident.h"
 
+#include <fmt/format.h>
+
 #include <unistd.h>
 
 #include <fstream>
@@ -31,7 +33,7 @@ double resident_bytes_per_process() {
     sim::Host& host = simulation.add_host({.name = "host"});
     const double before = resident_bytes();
     for (std::uint32_t i = 0; i < kProcesses; ++i) {
-        host.start("p" + std::to_string(i),
+        host.start(fmt::format("p{}", i),
                    [&nothing](sim::Fiber& fiber) { (void)nothing.receive(fiber); });
     }
     simulation.run_until_idle();

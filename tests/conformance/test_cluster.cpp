@@ -123,7 +123,7 @@ bool TestCluster::command_node(std::string_view command) {
     cluster_->restart(node);
     // A node is up when it accepts connections.
     run([&](sim::Fiber& fiber) {
-        const sim::Address address = address_of("@" + std::to_string(id));
+        const sim::Address address = address_of(fmt::format("@{}", id));
         const sim::Deadline limit = fiber.after(kStartsWithin);
         while (fiber.now() < limit.instant()) {
             if (simulation_.network().connect(fiber, address, limit)) return;

@@ -1,5 +1,7 @@
 #include "tests/determinism/small_world.h"
 
+#include <fmt/format.h>
+
 #include <cstddef>
 #include <functional>
 #include <memory>
@@ -83,7 +85,7 @@ private:
     void add_host(std::uint32_t number) {
         const auto drift = Drift::parts_per_billion(random_.between(-200'000, 200'000));
         Host& host =
-            simulation_.add_host({.name = "h" + std::to_string(number),
+            simulation_.add_host({.name = fmt::format("h{}", number),
                                   .clock = {.wall_drift = drift, .monotonic_drift = drift}});
         processes_.push_back(&host.start("server", [this](Fiber& fiber) { serve(fiber); }));
         processes_.push_back(&host.start("client", [this](Fiber& fiber) { ask(fiber); }));

@@ -42,9 +42,10 @@ RaftNode::~RaftNode() = default;
 
 RaftNode::End RaftNode::run(sim::Fiber& fiber, Transport& transport) {
     running_ = true;
-    const auto deliver = [this](const Exchange& exchange) {
-        inbox_.emplace_back(
-            [this, exchange](sim::Fiber& by) { machine_->on_exchange(by, exchange); });
+    const auto deliver = [this](Exchange answered) {
+        inbox_.emplace_back([this, exchange = std::move(answered)](sim::Fiber& by) {
+            machine_->on_exchange(by, exchange);
+        });
         wake_.notify_all();
     };
     {

@@ -1,5 +1,7 @@
 #include "tests/checkers/ledger/legal_pipeline.h"
 
+#include <fmt/format.h>
+
 #include <array>
 #include <cstddef>
 #include <map>
@@ -138,7 +140,7 @@ private:
         for (std::int64_t i = 0; i < kAtOnce; ++i) {
             const std::int64_t send = writer.sends++;
             const std::string key =
-                keys.empty() ? "k" + std::to_string(send % 20) : keys[static_cast<std::size_t>(i)];
+                keys.empty() ? fmt::format("k{}", send % 20) : keys[static_cast<std::size_t>(i)];
             log.records.emplace_back(key, writer.value(send));
             model::SendInvoked fact{.send = send,
                                     .topic = std::string_view(log.label).substr(0, 6),

@@ -1,5 +1,7 @@
 #include "tests/checkers/ledger/legal_run.h"
 
+#include <fmt/format.h>
+
 #include <array>
 #include <string>
 #include <vector>
@@ -99,7 +101,7 @@ private:
              model::SendInvoked{.send = send,
                                 .topic = "orders",
                                 .partition = static_cast<std::int32_t>(partition),
-                                .key = "k" + std::to_string(send % 20),
+                                .key = fmt::format("k{}", send % 20),
                                 .value = text,
                                 .acks = -1},
              {{"send", name, send, send + 1}});
@@ -168,7 +170,7 @@ private:
             tell(reader,
                  model::RecordDelivered{.partition = labels_[partition],
                                         .offset = base + i,
-                                        .key = "k" + std::to_string((first + i) % 20),
+                                        .key = fmt::format("k{}", (first + i) % 20),
                                         .value = text},
                  {{"records", names_[partition], base + i, base + i + 1}});
         }

@@ -5,11 +5,9 @@ assize_library(
   damaged_messages.h
   down_reasons.h
   event_of.h
-  eligible_replicas.h
   field.h
   history.h
   judge.h
-  loss_oracle.h
   precursors.h
   processes.h
   properties/acked_survives.h
@@ -46,7 +44,6 @@ assize_library(
   router.h
   run_clock.h
   setup.h
-  stale_min_isr.h
   unread.h
   unread_markers.h
   verdict.h
@@ -81,10 +78,8 @@ assize_library(
   contract_faults.cpp
   damaged_messages.cpp
   down_reasons.cpp
-  eligible_replicas.cpp
   field.cpp
   judge.cpp
-  loss_oracle.cpp
   precursors.cpp
   processes.cpp
   properties/acked_survives.cpp
@@ -118,7 +113,6 @@ assize_library(
   retention_settings.cpp
   router.cpp
   setup.cpp
-  stale_min_isr.cpp
   unread.cpp
   unread_markers.cpp
   verdict.cpp
@@ -163,5 +157,6 @@ add_subdirectory(groups)
 add_subdirectory(history)
 add_subdirectory(ledger)
 add_subdirectory(liveness)
+add_subdirectory(losses)
 add_subdirectory(transactions)
 add_subdirectory(jepsen)

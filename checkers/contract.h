@@ -12,7 +12,7 @@
 #include "checkers/event_of.h"
 #include "checkers/groups/offsets_topic.h"
 #include "checkers/groups/stale_end_offsets.h"
-#include "checkers/loss_oracle.h"
+#include "checkers/losses/loss_oracle.h"
 #include "checkers/processes.h"
 #include "checkers/setup.h"
 #include "checkers/unread_markers.h"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "checkers/event_of.h"
-#include "checkers/loss_oracle.h"
+#include "checkers/losses/loss_oracle.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 

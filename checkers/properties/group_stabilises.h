@@ -10,7 +10,7 @@
 
 #include "checkers/event_of.h"
 #include "checkers/groups/group_states.h"
-#include "checkers/loss_oracle.h"
+#include "checkers/losses/loss_oracle.h"
 #include "checkers/property.h"
 #include "checkers/run_clock.h"
 #include "model/facts.h"

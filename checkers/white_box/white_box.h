@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "checkers/event_of.h"
-#include "checkers/loss_oracle.h"
+#include "checkers/losses/loss_oracle.h"
 #include "checkers/router.h"
 #include "checkers/white_box/controller_checker.h"
 #include "checkers/white_box/directory_checker.h"

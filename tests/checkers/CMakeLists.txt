@@ -30,7 +30,7 @@ assize_test(
   liveness/stuck_clients_test.cpp
   liveness/stuck_cluster_test.cpp
   judge_test.cpp
-  loss_oracle_test.cpp
+  losses/loss_oracle_test.cpp
   properties/acked_survives_test.cpp
   properties/cluster_recovers_test.cpp
   properties/consumers_catch_up_test.cpp

@@ -1,4 +1,4 @@
-#include "checkers/eligible_replicas.h"
+#include "checkers/losses/eligible_replicas.h"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "checkers/loss_oracle.h"
+#include "checkers/losses/loss_oracle.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "checkers/stale_min_isr.h"
+#include "checkers/losses/stale_min_isr.h"
 
 #include <iterator>
 

@@ -125,16 +125,17 @@ void ReplicaManager::shrink_isrs(sim::Fiber& fiber) {
     }
 }
 
+/// Checks the directories before the first wait: one can fail before this fiber first runs.
 void ReplicaManager::mind_failed_directories(sim::Fiber& fiber) {
+    const bool serves_on = options_.config.variant == Variant::kServesFailedDirectory;
     for (;;) {
-        options_.logs.directory_failed().wait(fiber);
-        if (options_.config.variant == Variant::kServesFailedDirectory) continue;
         for (const auto& partition : partitions()) {
             const auto& log = partition->log();
-            if (log && !log->directory().online()) {
+            if (log && !log->directory().online() && !serves_on) {
                 take_offline(*partition, ErrorCode::kKafkaStorageError);
             }
         }
+        options_.logs.directory_failed().wait(fiber);
     }
 }
 

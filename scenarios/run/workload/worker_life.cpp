@@ -16,6 +16,8 @@ namespace {
 constexpr sim::Duration kWorkerPollTimeout = 200_ms;
 /// The pause after an error of a partition. Most of them last for a while.
 constexpr sim::Duration kPauseAfterPollError = 100_ms;
+/// After so many aborts in a row each poll has that pause: a leader may refuse an output for ever.
+constexpr std::int32_t kAbortsWithoutPause = 20;
 /// The time between a transaction and a commit by the consumer, in which a fault can strike.
 constexpr sim::Duration kBeforeConsumerCommits = 1_us;
 
@@ -37,6 +39,8 @@ void WorkerLife::run(sim::Fiber& fiber) {
 }
 
 void WorkerLife::poll(sim::Fiber& fiber) {
+    if (aborted_ >= kAbortsWithoutPause && !writer_.transaction())
+        fiber.sleep(kPauseAfterPollError);
     const auto polled = consumer_.poll(fiber, kWorkerPollTimeout);
     if (!polled) {
         has_failed_ = has_failed_ || !polled.error().partition;
@@ -151,6 +155,7 @@ Ending WorkerLife::commit(sim::Fiber& fiber) {
 /// Keeps the changes of the transaction, or discards them.
 void WorkerLife::settle(sim::Fiber& fiber, Ending ending) {
     transformed_ = 0;
+    aborted_ = ending == Ending::kCommitted ? 0 : aborted_ + 1;
     has_failed_ = has_failed_ || ending == Ending::kFailed;
     if (ending != Ending::kCommitted) {
         keys_.abort();

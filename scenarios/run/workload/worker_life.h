@@ -81,6 +81,7 @@ private:
     InputPositions inputs_;
     Partitions to_restore_;         // Assigned partitions without restored states.
     std::int32_t transformed_ = 0;  // Records in the open transaction.
+    std::int32_t aborted_ = 0;      // Transactions since the last one that was committed.
     bool has_failed_ = false;
     TransactionalWriter writer_;
     model::client::Consumer consumer_;

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <span>
+#include <string_view>
 #include <utility>
 
 #include "checkers/properties/witness.h"
@@ -12,9 +14,31 @@
 namespace assize::checkers {
 namespace {
 
+constexpr std::string_view kTruncates = "truncates to its own high watermark";
+
 bool has_witness_of_breach(const PropertyVerdict& verdict) {
     return verdict.status == Status::kViolated && verdict.promise == Promise::kPromised &&
            !verdict.witness.empty();
+}
+
+/// Returns the event at which the harm is done. A record is lost before a reader misses it.
+sim::EventId harm_of(const std::vector<WitnessStep>& witness) {
+    const auto promise = std::ranges::find(witness, kThePromise, &WitnessStep::role);
+    const bool shows_loss = witness.end() - promise > 2;
+    return witness[witness.size() - (shows_loss ? 2 : 1)].event;
+}
+
+/// Returns the steps of the last two precursors. Truncations count once: all followers make one
+/// after an election, and would hide what came before.
+std::vector<WitnessStep> last_two(std::span<const std::vector<WitnessStep>> precursors) {
+    if (precursors.empty()) return {};
+    const auto is_truncation = [](const auto& steps) { return steps.back().role == kTruncates; };
+    std::vector<WitnessStep> steps = precursors.back();
+    auto earlier = precursors.rbegin() + 1;
+    if (is_truncation(steps)) earlier = std::find_if_not(earlier, precursors.rend(), is_truncation);
+    if (earlier != precursors.rend()) steps.insert(steps.begin(), earlier->begin(), earlier->end());
+    keep_few(steps);  // Two precursors can share a step.
+    return steps;
 }
 
 /// Requires: fewer than kMaxWitness causes, all before the last step of the witness.
@@ -22,7 +46,10 @@ void add_causes(std::vector<WitnessStep>& witness, const std::vector<WitnessStep
     std::erase_if(witness, [&](const WitnessStep& step) {
         return std::ranges::count(causes, step.event, &WitnessStep::event) > 0;
     });
-    while (witness.size() + causes.size() > kMaxWitness) witness.erase(witness.begin());
+    while (witness.size() + causes.size() > kMaxWitness) {
+        const bool keeps_first = witness.size() > 2 && witness.front().role == kThePromise;
+        witness.erase(witness.begin() + (keeps_first ? 1 : 0));
+    }
     witness.insert(witness.end(), causes.begin(), causes.end());
     keep_few(witness);
 }
@@ -77,7 +104,7 @@ void Precursors::on_log(const Events& event, Partition& partition) {
     const auto restart = [&](Replica& replica, std::int64_t end) {
         replica.process = event.emitter->process;
         if (end >= std::exchange(replica.log_end, end)) return;
-        replica.shortened_at = event.id;
+        replica.shortened = WitnessStep{event.id, "has lost records"};
         // The quorum can break its promise before any election.
         if (&partition == &find(kMetadataLabel)) {
             partition.precursors.push_back({{event.id, "has lost metadata"}});
@@ -86,7 +113,9 @@ void Precursors::on_log(const Events& event, Partition& partition) {
     if (const auto* appended = event.as<model::BatchAppended>()) {
         Replica& replica = partition.replicas[appended->broker];
         replica.log_end = appended->end;
-        replica.shortened_at = sim::EventId(0);
+        replica.shortened.reset();
+    } else if (const auto* decided = event.as<model::TruncationDecided>()) {
+        on(*decided, event.id, partition);
     } else if (const auto* truncated = event.as<model::LogTruncated>()) {
         partition.replicas[truncated->broker].log_end = truncated->to;
     } else if (const auto* loaded = event.as<model::LogLoaded>()) {
@@ -115,6 +144,15 @@ void Precursors::on(const model::IsrChangeProposed& fact, sim::EventId event,
     joining.proposed_in = fact.partition_epoch.value();
 }
 
+void Precursors::on(const model::TruncationDecided& fact, sim::EventId event,
+                    Partition& partition) {
+    if (fact.cause != "unknown_epoch" || fact.to != fact.high_watermark || fact.to >= fact.log_end)
+        return;
+    const WitnessStep step{event, std::string(kTruncates)};
+    partition.replicas[fact.broker.value()].shortened = step;
+    partition.precursors.push_back({step});
+}
+
 void Precursors::on(const model::PartitionChanged& fact, sim::EventId event) {
     Partition& partition = find(fmt::format("{}-{}", fact.topic, fact.partition));
     for (std::size_t i = 0; i < fact.isr_broker_epochs.size(); ++i) {
@@ -127,11 +165,8 @@ void Precursors::on(const model::PartitionChanged& fact, sim::EventId event) {
              {event, fmt::format("accepted, but broker {} has restarted", fact.isr[i])}});
     }
     if (!fact.leader_elected || !fact.leader) return;
-    const sim::EventId shortened =
-        std::exchange(partition.replicas[*fact.leader].shortened_at, sim::EventId(0));
-    if (shortened.value() == 0) return;
-    partition.precursors.push_back(
-        {{shortened, "has lost records"}, {event, "elected with that log"}});
+    const auto shortened = std::exchange(partition.replicas[*fact.leader].shortened, std::nullopt);
+    if (shortened) partition.precursors.push_back({*shortened, {event, "elected with that log"}});
 }
 
 void Precursors::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {
@@ -151,9 +186,9 @@ void Precursors::on_controller_elected(sim::ProcessId controller, sim::EventId e
     Partition& metadata = find(kMetadataLabel);
     sim::EventId shortened(0);
     for (const auto& [node, replica] : metadata.replicas) {
-        if (replica.shortened_at.value() == 0) continue;
+        if (!replica.shortened) continue;
         if (shortened.value() == 0 || replica.process == controller)
-            shortened = replica.shortened_at;
+            shortened = replica.shortened->event;
     }
     if (shortened.value() == 0) return;
     metadata.precursors.push_back(
@@ -177,13 +212,10 @@ void Precursors::add_to(PropertyVerdict& verdict) const {
     if (!partition) return;
 
     const auto& all = partition->precursors;
-    const auto end = std::ranges::find_if(
-        all, [&](const auto& steps) { return steps.back().event >= witness.back().event; });
-    std::vector<WitnessStep> steps;
-    for (auto each = end - std::min<std::ptrdiff_t>(2, end - all.begin()); each != end; ++each) {
-        steps.insert(steps.end(), each->begin(), each->end());
-    }
-    add_causes(witness, steps);
+    const sim::EventId harm = harm_of(witness);
+    const auto end =
+        std::ranges::find_if(all, [&](const auto& steps) { return steps.back().event >= harm; });
+    add_causes(witness, last_two({all.begin(), end}));
 }
 
 void add_second_owner(std::vector<PropertyVerdict>& properties) {

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,7 @@ namespace assize::checkers {
 
 /// Collects the steps of replication that often precede a broken promise, so that its witness shows
 /// the cause and not only the harm:
+/// - a follower truncates its log to its own high watermark (KIP-101);
 /// - a leader counts a fetch of an older leader epoch (KIP-320);
 /// - a follower's answer makes a consumer reset its position;
 /// - a replica joins the ISR by a request from before its restart (KIP-903);
@@ -24,10 +26,11 @@ namespace assize::checkers {
 /// They decide no verdict.
 class Precursors {
 public:
-    using Events = EventOf<model::BecameLeader, model::BecameFollower, model::FollowerStateUpdated,
-                           model::IsrChangeProposed, model::PartitionChanged, model::BatchAppended,
-                           model::LogTruncated, model::LogLoaded, model::LogCreated,
-                           model::MessageSent, model::ConsumerPositionSet, model::KraftElectionWon>;
+    using Events =
+        EventOf<model::BecameLeader, model::BecameFollower, model::FollowerStateUpdated,
+                model::IsrChangeProposed, model::PartitionChanged, model::BatchAppended,
+                model::LogTruncated, model::LogLoaded, model::LogCreated, model::MessageSent,
+                model::ConsumerPositionSet, model::KraftElectionWon, model::TruncationDecided>;
 
     /// Requires: the arguments outlive this object.
     Precursors(const sim::Trace& trace, const Processes& processes)
@@ -35,8 +38,8 @@ public:
 
     void on_event(const Events& event);
 
-    /// Adds the last two precursors in the partition of a broken promise to its witness. They
-    /// replace its first steps if there is no room.
+    /// Adds the last two precursors of the harm, in its partition, to the witness of a broken
+    /// promise. They replace its first steps, but not the acknowledgement, if there is no room.
     void add_to(PropertyVerdict& verdict) const;
 
 private:
@@ -46,10 +49,10 @@ private:
         bool follows = false;
         bool has_fetched_late = false;  // In this epoch.
         std::int64_t log_end = 0;
-        sim::EventId shortened_at{0};   // Unless it has appended since.
-        sim::EventId proposed_at{0};    // The request to let it join the ISR ...
-        std::int64_t proposed_as = -1;  // ... with this broker epoch ...
-        std::int64_t proposed_in = -1;  // ... in this partition epoch.
+        std::optional<WitnessStep> shortened;  // Unless it has appended since.
+        sim::EventId proposed_at{0};           // The request to let it join the ISR ...
+        std::int64_t proposed_as = -1;         // ... with this broker epoch ...
+        std::int64_t proposed_in = -1;         // ... in this partition epoch.
     };
     struct Partition {
         std::map<std::int32_t, Replica> replicas;
@@ -65,6 +68,7 @@ private:
     void on_log(const Events& event, Partition& partition);
     void on(const model::FollowerStateUpdated& fact, sim::EventId event, Partition& partition);
     void on(const model::IsrChangeProposed& fact, sim::EventId event, Partition& partition);
+    void on(const model::TruncationDecided& fact, sim::EventId event, Partition& partition);
     void on(const model::PartitionChanged& fact, sim::EventId event);
     void on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer);
     void on_controller_elected(sim::ProcessId controller, sim::EventId event);

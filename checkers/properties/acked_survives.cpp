@@ -300,7 +300,8 @@ void AckedSurvives::explain(const Lost& lost, const Contract& contract,
         {"send", std::string(trace_.name(acked.producer)), acked.send, acked.send + 1}};
     if (!lost.read) {
         verdict.observed = "a broker without it became the leader, before its offset was deleted";
-        verdict.witness = {{acked.event, "the promise"}, {lost.election, "violated here"}};
+        verdict.witness = {{acked.event, std::string(kThePromise)},
+                           {lost.election, "violated here"}};
         keep_few(verdict.witness);
         return;
     }

@@ -100,7 +100,7 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const Partition
              fmt::format("{} writes it at {}", contract.setup().node_name(lost.append->broker),
                          lost.offset)});
     }
-    steps.push_back({lost.acked_at, "the promise"});
+    steps.push_back({lost.acked_at, std::string(kThePromise)});
     if (lost.append) {
         // Finds the end of the leader that had the record, before the next election.
         const std::string leader = contract.setup().node_name(lost.append->broker);

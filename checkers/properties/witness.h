@@ -11,6 +11,9 @@
 
 namespace assize::checkers {
 
+/// The role of the step at which a record was acknowledged.
+inline constexpr std::string_view kThePromise = "the promise";
+
 inline constexpr std::size_t kMaxWitness = 7;
 
 /// Sorts the steps of a witness, and removes duplicates and unknown events (id 0). If there are

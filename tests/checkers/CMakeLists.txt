@@ -31,6 +31,7 @@ assize_test(
   liveness/stuck_cluster_test.cpp
   judge_test.cpp
   losses/loss_oracle_test.cpp
+  precursors_test.cpp
   properties/acked_survives_test.cpp
   properties/cluster_recovers_test.cpp
   properties/consumers_catch_up_test.cpp

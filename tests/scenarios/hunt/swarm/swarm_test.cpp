@@ -142,6 +142,7 @@ class HistoricalBug : public ::testing::TestWithParam<model::Variant> {};
 std::string_view cause_of(model::Variant bug) {
     using enum model::Variant;
     switch (bug) {
+        case kTruncateToHighWatermark: return "truncates to its own high watermark";
         case kEpochEndWithoutEpoch: return "the logs differ";
         case kFetchNotFenced: return "fetch";
         case kAlterPartitionWithoutBrokerEpoch: return "has restarted";

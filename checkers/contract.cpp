@@ -259,6 +259,18 @@ std::optional<std::string> Contract::excuse_for_committed_offset(
     return excuse_for_loss(partition, written_at, coordinator_epoch);
 }
 
+std::optional<std::string> Contract::excuse_for_lost_assignment(std::string_view group,
+                                                                sim::EventId assigned,
+                                                                sim::EventId until) const {
+    const std::string partition = offsets_topic_.partition_of(group);
+    for (const Loss& loss : losses_.losses()) {
+        const bool is_between = assigned < loss.elected_at && loss.elected_at < until;
+        if (loss.is_legal() && loss.partition == partition && is_between)
+            return loss.excuse_in_words();
+    }
+    return std::nullopt;
+}
+
 bool Contract::may_elect_uncleanly(std::string_view partition) const {
     const std::string_view topic = topic_of(partition);
     if (!setup_.topic(topic) ||

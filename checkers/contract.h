@@ -96,6 +96,11 @@ public:
     std::optional<std::string> excuse_for_committed_offset(std::string_view group,
                                                            std::int64_t written_at,
                                                            std::int32_t coordinator_epoch) const;
+    /// Returns why the coordinator of a group may not know at the event `until` of an assignment
+    /// that a member got at `assigned`: an allowed loss in __consumer_offsets in between.
+    std::optional<std::string> excuse_for_lost_assignment(std::string_view group,
+                                                          sim::EventId assigned,
+                                                          sim::EventId until) const;
     /// Returns why records of a topic may be gone that were acknowledged with acks=all: the first
     /// allowed loss in any of its partitions.
     std::optional<std::string> excuse_for_topic(std::string_view topic) const;

@@ -44,6 +44,10 @@ Judge::Judge(TrialSetup setup, sim::Trace& trace, JudgeOptions options)
             return retention_.terms(partition, broker, at);
         });
     ledger_.set_compaction_rule(may_compact);
+    ledger_.set_epoch_lookup(
+        [this](std::string_view partition, std::int32_t epoch, std::int64_t offset) {
+            return white_box_.shadows().log_of_leader(partition, epoch).epoch_at(offset);
+        });
     // The white box sees each event first: it subscribed before.
     trace_.subscribe(*this);
     add_checkers();

@@ -18,9 +18,14 @@ void Processes::on_event(const Events& event) {
         return on_host(event);
     }
     const bool has_connected = name == "connection_opened";
-    if (!event.emitter || !(has_connected || name.starts_with("process_"))) return;
+    const bool was_refused = name == "connection_refused";
+    if (!event.emitter || !(has_connected || was_refused || name.starts_with("process_"))) return;
     Process& process = processes_[std::string(trace_.name(event.emitter->process))];
     if (has_connected) return process.connected_at.push_back(event.id);
+    if (was_refused) {
+        process.refused_by.insert_or_assign(number_in(event, "to_host").value_or(-1), event.id);
+        return;
+    }
     const bool goes_on = name == "process_resumed" || name == "process_died";
     if (process.paused && goes_on) process.paused_for += event.at - process.paused_since;
     if (goes_on) process.paused = false;

@@ -33,6 +33,8 @@ public:
         sim::Instant paused_since = sim::Instant::origin();
         sim::Duration paused_for = sim::Duration::zero();  // In total, without the current pause.
         std::vector<sim::EventId> connected_at = {};       // For each connection that it opened.
+        /// The last connection that each host has refused to it.
+        std::map<std::int64_t, sim::EventId> refused_by = {};
 
         bool has_connected_between(sim::EventId from, sim::EventId to) const;
     };

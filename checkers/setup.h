@@ -86,6 +86,8 @@ struct ConsumerSetup {
     bool reads_committed = false;                              // isolation.level
     bool rebootstraps = true;                                  // metadata.recovery.strategy
     std::string rack = {};                                     // client.rack
+    /// metadata.recovery.rebootstrap.trigger.ms
+    sim::Duration rebootstrap_trigger = sim::Duration::seconds(300);
 
     bool operator==(const ConsumerSetup&) const = default;
 };

@@ -146,7 +146,8 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
     if (found == pending_.end()) return;
     if (is_truncated(fact.group, fact.coordinator_epoch, fact.written_at)) return;
     std::erase_if(found->second, [&](const Pending& each) {
-        return is_truncated(fact.group, each.offset.coordinator_epoch, each.offset.written_at);
+        return is_truncated(fact.group, each.offset.coordinator_epoch, each.offset.written_at) ||
+               is_displaced(each.offset, fact);
     });
     // A marker decides only the offsets below it.
     const auto is_later = [&](const Pending& each) {
@@ -185,6 +186,14 @@ bool Commits::is_truncated(std::string_view group, std::int32_t coordinator_epoc
     return ends != loaded_ends_.end() &&
            std::any_of(ends->second.upper_bound(coordinator_epoch), ends->second.end(),
                        [&](const auto& loaded) { return loaded.second <= written_at; });
+}
+
+bool Commits::is_displaced(const CommittedOffset& offset,
+                           const model::PendingOffsetsDecided& marker) const {
+    if (!epoch_in_log_ || offset.coordinator_epoch >= marker.coordinator_epoch) return false;
+    const auto epoch = epoch_in_log_(topic_.partition_of(marker.group), marker.coordinator_epoch,
+                                     offset.written_at);
+    return epoch && *epoch < offset.coordinator_epoch;
 }
 
 const Commits::OfPartition& Commits::find(std::uint32_t group, std::uint32_t partition) const {

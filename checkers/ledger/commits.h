@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string_view>
@@ -42,6 +43,13 @@ public:
           readers_(readers),
           transactions_(transactions) {}
 
+    /// Returns the epoch of the record at an offset, in the log of the leader of `leader_epoch` of
+    /// a partition, "__consumer_offsets-12". None if it is unknown.
+    using EpochLookup = std::function<std::optional<std::int32_t>(
+        std::string_view partition, std::int32_t leader_epoch, std::int64_t offset)>;
+    /// Without it only the ends of logs show that a record of a coordinator was truncated.
+    void set_epoch_lookup(EpochLookup lookup) { epoch_in_log_ = std::move(lookup); }
+
     void on(const model::OffsetCommitBegan& fact, const sim::Event& event);
     void on(const model::OffsetCommitEnded& fact, const sim::Event& event);
     void on(const model::OffsetCommitted& fact, const sim::Event& event);
@@ -79,6 +87,9 @@ private:
     /// Returns true if a later coordinator of the group loaded a log without this record.
     bool is_truncated(std::string_view group, std::int32_t coordinator_epoch,
                       std::int64_t written_at) const;
+    /// Returns true if the log with the marker has a record of an earlier epoch in its place.
+    bool is_displaced(const CommittedOffset& offset,
+                      const model::PendingOffsetsDecided& marker) const;
     OfPartition& of(std::string_view group, std::string_view partition);
     std::optional<RequestRef> request_of(OfPartition& commits,
                                          const model::OffsetPending& fact) const;
@@ -90,6 +101,7 @@ private:
     Names& readers_;
     const Transactions& transactions_;
     OffsetsTopic topic_;
+    EpochLookup epoch_in_log_;
     /// The ends of the logs that coordinators loaded, by partition and coordinator epoch.
     std::map<std::string, std::map<std::int32_t, std::int64_t>> loaded_ends_;
     std::map<std::pair<std::uint32_t, std::uint32_t>, OfPartition> all_;  // By group and partition.

@@ -70,6 +70,11 @@ public:
     using CompactionRule = std::function<bool(std::string_view partition)>;
     void set_compaction_rule(CompactionRule rule) { may_compact_ = std::move(rule); }
 
+    /// Calls Commits::set_epoch_lookup().
+    void set_epoch_lookup(Commits::EpochLookup lookup) {
+        commits_.set_epoch_lookup(std::move(lookup));
+    }
+
     /// It must see the run from its first fact on.
     void on_event(const Events& event);
 

@@ -21,10 +21,25 @@ void Readings::on(const model::RecordDelivered& fact, const sim::Event& event) {
     const SendRef send = sends_.find(fact.value);
     Reading* reading = reading_of(event, partition_of(fact.partition, send));
     if (!reading) return;
+    if (partitions_.has_renewed()) take_turn_of_later_topic(*reading, fact.partition);
     delivered_ += 1;
     const Delivery delivery{.offset = fact.offset, .event = event.id, .send = send};
     reading->deliveries.push_back(delivery);
     check(fact, *reading, delivery);
+}
+
+/// Copies the last change of the position from the latest topic of that name. A consumer has one
+/// position for a name, and an earlier topic can return after metadata was lost.
+void Readings::take_turn_of_later_topic(Reading& reading, std::string_view name) {
+    const std::uint32_t latest = current(reading.reader, partitions_.of(name));
+    if (latest == kNoNumber || &all_[latest] == &reading) return;
+    const Reading& later = all_[latest];
+    if (later.life != reading.life || later.turns.empty()) return;
+    auto turn = later.turns.back();
+    if (!reading.deliveries.empty() && turn.event < reading.deliveries.back().event) return;
+    if (later.deliveries.size() > turn.index) turn.position = later.deliveries.back().offset + 1;
+    turn.index = reading.deliveries.size();
+    reading.turns.push_back(turn);
 }
 
 void Readings::on(const model::ConsumerPositionSet& fact, const sim::Event& event) {

@@ -51,6 +51,7 @@ public:
     std::int64_t processed() const { return processed_; }
 
 private:
+    void take_turn_of_later_topic(Reading& reading, std::string_view name);
     Reading* reading_of(const sim::Event& event, std::uint32_t partition);
     /// Returns the partition that a record was delivered from. If several have that name, it is the
     /// one to which the send was written.

@@ -1,6 +1,7 @@
 #include "checkers/liveness/stuck_consumers.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -107,21 +108,42 @@ std::optional<std::string> StuckConsumers::excuse_for_stuck_member(
 std::optional<std::string> StuckConsumers::excuse_for_lost_consumer(
     std::string_view consumer) const {
     const ConsumerSetup* setup = contract_.setup().consumer(consumer);
-    if (!setup || setup->rebootstraps) return std::nullopt;
+    if (!setup) return std::nullopt;
     const std::int64_t host = contract_.processes().find(consumer).host;
     const auto final_check = contract_.final_check_began();
     const bool is_worker = contract_.setup().producer(consumer) != nullptr;
     if (final_check && metadata_answers_.has_answered_since(host, is_worker, *final_check)) {
         return std::nullopt;
     }
+    std::vector<std::string> down;
     for (const NodeSetup& node : contract_.setup().nodes) {
-        if (!node.is_broker || contract_.processes().is_running(node.name)) continue;
-        return fmt::format(
-            "with metadata.recovery.strategy=none {} asks only the brokers of its last metadata, "
-            "and {} stays down",
-            consumer, node.name);
+        if (node.is_broker && !contract_.processes().is_running(node.name))
+            down.push_back(node.name);
     }
-    return std::nullopt;
+    if (down.empty()) return std::nullopt;
+    if (setup->rebootstraps) return excuse_for_late_rebootstrap(*setup, down);
+    return fmt::format(
+        "with metadata.recovery.strategy=none {} asks only the brokers of its last metadata, "
+        "and {} stays down",
+        consumer, down.front());
+}
+
+/// A client bootstraps again when all brokers that it knows are in their reconnect backoff. If it
+/// tries several in turn, each may be out of it by then. Source: KIP-1102; seen with Kafka 4.4.0.
+std::optional<std::string> StuckConsumers::excuse_for_late_rebootstrap(
+    const ConsumerSetup& consumer, const std::vector<std::string>& down) const {
+    const auto final_check = contract_.final_check_began();
+    if (!final_check || awaited_for_ >= consumer.rebootstrap_trigger) return std::nullopt;
+    const auto& refused_by = contract_.processes().find(consumer.name).refused_by;
+    const auto is_tried = [&](const std::string& broker) {
+        const auto refused = refused_by.find(contract_.processes().find(broker).host);
+        return refused != refused_by.end() && refused->second > *final_check;
+    };
+    if (std::ranges::count_if(down, is_tried) < 2) return std::nullopt;
+    return fmt::format(
+        "{} tries the brokers of its last metadata in turn, and {} stay down: it may use "
+        "bootstrap.servers only after metadata.recovery.rebootstrap.trigger.ms",
+        consumer.name, fmt::join(down, " "));
 }
 
 /// A consumer keeps its preferred read replica after a checksum error, and the leader names the

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "checkers/contract.h"
 #include "checkers/event_of.h"
@@ -51,6 +52,9 @@ public:
     }
 
 private:
+    /// `down`: the brokers that do not run.
+    std::optional<std::string> excuse_for_late_rebootstrap(
+        const ConsumerSetup& consumer, const std::vector<std::string>& down) const;
     std::optional<std::string> excuse_for_coordinator(std::string_view group) const;
     std::optional<std::string> excuse_for_pipeline(const PipelineSetup& pipeline) const;
     std::optional<std::string> excuse_for_stuck_member(const ConsumerSetup& member) const;

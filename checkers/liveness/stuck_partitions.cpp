@@ -139,10 +139,9 @@ std::optional<std::string> StuckPartitions::excuse_by_refused_record(
 /// Source: Kafka, LocalLog.truncateTo, which sets the end offset to the target.
 std::optional<std::string> StuckPartitions::excuse_by_empty_end(std::string_view partition) const {
     const LossOracle::InForce* state = losses_.in_force(partition);
-    if (!state || !state->leader) return std::nullopt;
-    const PartitionShadow& logs = *losses_.logs_of(partition);
-    const ReplicaShadow* leader = logs.find(*state->leader);
+    const ReplicaShadow* leader = log_of_leader(partition);
     if (!leader) return std::nullopt;
+    const PartitionShadow& logs = *losses_.logs_of(partition);
     const std::int64_t last = leader->end_of_records_below(leader->end);
     const auto has_all_records = [&](std::int32_t broker) {
         if (state->isr.contains(broker) || !processes_.is_running(setup_.node_name(broker)))
@@ -164,10 +163,9 @@ std::optional<std::string> StuckPartitions::excuse_by_empty_end(std::string_view
 std::optional<std::string> StuckPartitions::excuse_for_low_high_watermark(
     std::string_view partition) const {
     const LossOracle::InForce* state = losses_.in_force(partition);
-    if (!state || !state->leader) return std::nullopt;
-    const PartitionShadow& logs = *losses_.logs_of(partition);
-    const ReplicaShadow* leader = logs.find(*state->leader);
+    const ReplicaShadow* leader = log_of_leader(partition);
     if (!leader || leader->high_watermark >= leader->end) return std::nullopt;
+    const PartitionShadow& logs = *losses_.logs_of(partition);
     const auto has_all = [&](std::int32_t broker) {
         return logs.find(broker) && logs.find(broker)->end == leader->end;
     };
@@ -198,7 +196,7 @@ std::optional<std::string> StuckPartitions::excuse_for_low_stable_offset(std::st
     const auto* difference = differences_.find(*losses_.logs_of(partition), *state->leader);
     if (!difference) return std::nullopt;
     // The last stable offset is the begin of that transaction, or the log start if that is higher.
-    const ReplicaShadow* log = losses_.logs_of(partition)->find(*state->leader);
+    const ReplicaShadow* log = log_of_leader(partition);
     if (next > std::max(difference->end, log ? log->log_start : 0)) return std::nullopt;
     return fmt::format("{}, the leader of {}, may lack a marker: {}",
                        setup_.node_name(*state->leader), partition, to_string(difference->cause));
@@ -218,6 +216,11 @@ std::optional<std::string> StuckPartitions::excuse_for_late_coordinator(
             setting);
     }
     return std::nullopt;
+}
+
+const ReplicaShadow* StuckPartitions::log_of_leader(std::string_view partition) const {
+    const LossOracle::InForce* state = losses_.in_force(partition);
+    return state && state->leader ? losses_.logs_of(partition)->find(*state->leader) : nullptr;
 }
 
 std::optional<std::string> StuckPartitions::damage_at_leader(std::string_view partition) const {

@@ -51,6 +51,8 @@ public:
     std::optional<std::string> damage_at_leader(std::string_view partition) const;
 
 private:
+    /// Returns null if the partition has no leader, or its log is unknown.
+    const ReplicaShadow* log_of_leader(std::string_view partition) const;
     std::optional<std::string> excuse_by_refused_record(std::string_view partition) const;
     std::optional<std::string> excuse_by_empty_end(std::string_view partition) const;
 

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -67,19 +68,52 @@ private:
             set_back_ += 1;
             return;
         }
-        const std::string& group = ledger_.group_name(found.group);
         Clause clause{.promise = Promise::kPromised,
                       .reason = "members commit offsets in the order in which they read"};
-        if (commits.is_overtaken(*found.after, commits.request_of(*found.before))) {
-            clause = {.promise = Promise::kNone, .reason = std::string(kLateCommit)};
-        } else if (auto excuse = contract_.excuse_for_committed_offset(
-                       group, found.before->written_at, found.before->coordinator_epoch)) {
-            clause = {.promise = Promise::kNone, .reason = std::move(*excuse)};
-        } else if (auto why = contract_.excuse_for_second_topic(
-                       ledger_.partition_name(found.partition), found.after->written)) {
+        if (auto why = excuse_for(found, commits)) {
             clause = {.promise = Promise::kNone, .reason = std::move(*why)};
         }
         found_.add(clause, found);
+    }
+
+    std::optional<std::string> excuse_for(const Regress& found,
+                                          const ledger::Commits::OfPartition& commits) const {
+        const std::string& group = ledger_.group_name(found.group);
+        const CommitRequest* earlier = commits.request_of(*found.before);
+        if (commits.is_overtaken(*found.after, earlier)) return std::string(kLateCommit);
+        if (auto why = contract_.excuse_for_committed_offset(group, found.before->written_at,
+                                                             found.before->coordinator_epoch)) {
+            return why;
+        }
+        if (auto why = contract_.excuse_for_second_topic(ledger_.partition_name(found.partition),
+                                                         found.after->written)) {
+            return why;
+        }
+        // A coordinator that has lost an assignment accepts the commits of two owners.
+        const Reading* one = reading_of(earlier, found.partition);
+        const Reading* other = reading_of(found.request, found.partition);
+        if (!one || !other || one->reader == other->reader) return std::nullopt;
+        if (other->assigned < one->assigned) std::swap(one, other);
+        if (one->over != kNoEvent && one->over < other->assigned) return std::nullopt;
+        return contract_.excuse_for_lost_assignment(group, one->assigned, found.after->written);
+    }
+
+    static bool is_of(const Reading& reading, const CommitRequest& request,
+                      std::uint32_t partition) {
+        return reading.reader == request.reader && reading.life == request.life &&
+               reading.partition == partition;
+    }
+
+    /// Returns the last assignment of the partition to a consumer before its request, or null.
+    const Reading* reading_of(const CommitRequest* request, std::uint32_t partition) const {
+        if (!request) return nullptr;
+        const Reading* last = nullptr;
+        for (const Reading& reading : ledger_.readings().all()) {
+            const bool is_before =
+                reading.assigned != kNoEvent && reading.assigned < request->began;
+            if (is_before && is_of(reading, *request, partition)) last = &reading;
+        }
+        return last;
     }
 
     /// Returns true if the consumer read from a lower position before it committed.
@@ -88,10 +122,7 @@ private:
         if (!found.request) return contract_.setup().has_real_clients;
         const Reading::Turn* last = nullptr;
         for (const Reading& reading : ledger_.readings().all()) {
-            const bool is_its = reading.reader == found.request->reader &&
-                                reading.life == found.request->life &&
-                                reading.partition == found.partition;
-            if (!is_its) continue;
+            if (!is_of(reading, *found.request, found.partition)) continue;
             for (const Reading::Turn& turn : reading.turns) {
                 if (turn.event < found.request->began) last = &turn;
             }

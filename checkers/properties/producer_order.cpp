@@ -117,10 +117,11 @@ private:
                         "written, behind what was sent since"};
         }
         if (is_late_attempt(found)) {
-            return {.promise = Promise::kNone,
-                    .reason =
-                        "with acks=1 the acknowledged copy was lost, and an attempt that had timed "
-                        "out was written later"};
+            return {
+                .promise = Promise::kNone,
+                .reason =
+                    "the acknowledged copy was lost, where that is allowed, and an attempt that "
+                    "had timed out was written later"};
         }
         if (had_no_batch_before(found)) {
             return {.promise = Promise::kNone,
@@ -160,8 +161,16 @@ private:
 
     bool is_late_attempt(const Overtaking& found) const {
         const Send& send = ledger_.sends().at(found.earlier);
-        if (send.acks != 1 || !send.ok() || found.earlier_at.written == kNoNumber) return false;
-        return ledger_.logs().written()[found.earlier_at.written].written > send.ended;
+        if (send.acks == 0 || !send.ok() || found.earlier_at.written == kNoNumber) return false;
+        const ledger::WrittenBatch& late = ledger_.logs().written()[found.earlier_at.written];
+        if (late.written < send.ended) return false;
+        if (send.acks == 1) return true;
+        // With idempotence the log has to refuse it.
+        if (late.producer_id >= 0) return false;
+        const auto epoch =
+            epoch_of(ledger_, place(found.earlier, send.partition, send.offset).written);
+        return epoch && contract_.excuse_for_loss(ledger_.partition_name(send.partition),
+                                                  send.offset, epoch);
     }
 
     /// Returns true if the producer expired between the last batch that the log took in order, and
@@ -227,7 +236,12 @@ private:
         const auto look_at_row = [&](std::int64_t offset, const OffsetRow& row) {
             const bool is_before =
                 row.send.producer == found.earlier.producer && row.send < found.earlier;
-            if (is_before && row.written != kNoNumber) last = offset;
+            if (!is_before || row.written == kNoNumber) return;
+            // A replaced leader may have written it to another log. Then this log has another
+            // batch at that offset.
+            const ledger::WrittenBatch& batch = ledger_.logs().written()[row.written];
+            const bool is_own = batch.producer_id == later.producer_id && !batch.is_marker();
+            if (!later.survives || (batch.survives && is_own)) last = offset;
         };
         ledger_.account().offsets(later.partition).for_each_in(0, later.base, look_at_row);
         return last;

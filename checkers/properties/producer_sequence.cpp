@@ -20,6 +20,7 @@ void ProducerSequence::on_event(const Events& event) {
     if (const auto* appended = event.as<model::BatchAppended>()) {
         const bool is_data = appended->producer_id && appended->base_sequence && !appended->control;
         if (is_data) append(*appended, event);
+        if (appended->control) follow_lower_epoch(*appended, event);
     } else if (const auto* marker = event.as<model::TxnMarkerAppended>()) {
         raise_epoch(*marker, event);
     } else if (event.as<model::DuplicateRecognized>()) {
@@ -83,6 +84,17 @@ void ProducerSequence::append(const model::BatchAppended& fact, const sim::Event
                     now, *fact.producer_id);
         }
     }
+}
+
+/// A follower takes the epoch of a marker even if it is lower: its leader may have let the producer
+/// expire. Source: Kafka, ProducerAppendInfo.checkProducerEpoch.
+void ProducerSequence::follow_lower_epoch(const model::BatchAppended& marker,
+                                          const sim::Event& event) {
+    if (marker.origin != model::AppendedBy::kReplication || !marker.producer_id) return;
+    Producers& producers = logs_[log_of(event, marker.topic_id, marker.broker)];
+    const auto last = producers.find(*marker.producer_id);
+    if (last != producers.end() && marker.producer_epoch < last->second.epoch)
+        producers.erase(last);
 }
 
 /// Handles a marker with a later epoch, which ends the sequence numbers of the previous epoch.

@@ -50,6 +50,7 @@ private:
 
     void append(const model::BatchAppended& fact, const sim::Event& event);
     void rebuild(const model::ProducerStatesRebuilt& fact, const sim::Event& event);
+    void follow_lower_epoch(const model::BatchAppended& marker, const sim::Event& event);
     void raise_epoch(const model::TxnMarkerAppended& fact, const sim::Event& event);
     Log log_of(const sim::Event& event, std::string_view topic_id, std::int32_t broker) const;
     void violate(const Log& log, std::string expected, const Batch& before, const Batch& now,

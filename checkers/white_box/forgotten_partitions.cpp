@@ -2,13 +2,19 @@
 
 namespace assize::checkers {
 
-void ForgottenPartitions::on(const model::TransactionVerified& fact, sim::EventId event) {
+void ForgottenPartitions::on(const model::TransactionVerified& fact, sim::EventId event,
+                             Latest latest) {
     if (!fact.error.empty()) return;
+    const auto is_confirmed_now = [&](const Addition& each) {
+        return !each.confirmed && each.id == fact.transactional_id &&
+               each.producer_epoch == fact.producer_epoch && each.partition == fact.partition;
+    };
+    // A partition that was added again is no longer forgotten.
+    std::erase_if(additions_, [&](const Addition& each) {
+        return is_confirmed_now(each) && each.forgotten && latest == Latest::kHasIt;
+    });
     for (Addition& each : additions_) {
-        const bool is_same = each.id == fact.transactional_id &&
-                             each.producer_epoch == fact.producer_epoch &&
-                             each.partition == fact.partition;
-        if (is_same && !each.confirmed && !each.forgotten) each.confirmed = event;
+        if (is_confirmed_now(each)) each.confirmed = event;
     }
 }
 

@@ -27,7 +27,10 @@ public:
     };
 
     void on_loaded_uncommitted(Addition addition) { additions_.push_back(std::move(addition)); }
-    void on(const model::TransactionVerified& fact, sim::EventId event);
+    /// Whether the latest coordinator has the partition in the transaction. If it lacks it, the
+    /// answer is taken for that of a replaced one.
+    enum class Latest : std::uint8_t { kHasIt, kLacksIt };
+    void on(const model::TransactionVerified& fact, sim::EventId event, Latest latest);
     /// Called when a coordinator has loaded a log in which the record of the event `written` is
     /// missing or overwritten.
     void on_absent(sim::EventId written, sim::EventId loaded);

@@ -71,6 +71,7 @@ void LogDamage::on_event(const Events& event) {
         if (landed_in.empty()) return;
         return on_damage(event, landed_in, number_in(event, "landed_at").value_or(0));
     }
+    if (name == "file_lost_power") return on_lost_pages(event);
     if (has_lied_ && name == "file_synced") return on_sync(event, path_of(event));
     if (has_lied_ && name == "directory_synced") return on_sync(event, {});
     if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
@@ -235,6 +236,25 @@ void LogDamage::on_damage(const sim::Event& event, std::string_view path, std::i
                                            place.shadow.log_start);
         lower(place.log.damaged_from, from);
         hit(place, from, true);
+    });
+}
+
+/// Recovery scans no segment below the recovery point, so it leaves the torn batches there.
+void LogDamage::on_lost_pages(const sim::Event& event) {
+    const auto number = [&](std::string_view field) { return number_in(event, field).value_or(0); };
+    const std::string_view path = path_of(event);
+    const auto segment = is_expendable(path) ? std::nullopt : segment_of(path);
+    if (!segment || number("size") == 0 || number("pages_torn") + number("pages_lost") == 0) return;
+    for_logs_with(number("host"), path, [&](const Place& place) {
+        // The segments are unknown after a restart.
+        const std::vector<std::int64_t>& bases = place.shadow.segments;
+        const std::int64_t end = *segment + 1;
+        const auto next = std::ranges::lower_bound(bases, end);
+        const bool is_last = !bases.empty() && next == bases.end();
+        const bool is_scanned =
+            is_last || (bases.empty() ? end : *next) > place.shadow.recovery_point;
+        if (is_scanned || !place.log.undone_from) return;
+        lower(place.log.damaged_from, std::max(*segment, *place.log.undone_from));
     });
 }
 

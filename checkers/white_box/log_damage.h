@@ -24,7 +24,8 @@ namespace assize::checkers {
 /// - A power failure removes unsynced records, and those synced while the disk ignored syncs or
 ///   lost pages.
 /// - A wipe removes all records.
-/// - Bit rot and misdirected writes damage the log from their offset on.
+/// - Bit rot and misdirected writes damage the log from their offset on. So do torn and lost pages
+///   in a segment that recovery does not scan.
 ///
 /// A log that is read with records beyond an undone sync has a SilentDifference.
 /// Crashes of a process, and slow, stuck or failing operations, remove no records.
@@ -97,6 +98,7 @@ private:
     void lose_power(const Place& place);
     void on_fault(const sim::Event& event);
     void on_damage(const sim::Event& event, std::string_view path, std::int64_t position);
+    void on_lost_pages(const sim::Event& event);
     void on_sync(const sim::Event& event, std::string_view path);
     void on_log(const sim::Event& event);
     bool is_in_failed_directory(const Log& log, std::int32_t broker, std::string_view path) const;

@@ -235,9 +235,10 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, Place place) {
 /// Checks R10 and R7: all replicas that the leader waits for, and the ISR of the controller, have
 /// the leader's records in [from, to).
 void ReplicationChecker::check_covered(const Place& place, const Replica& leader, std::int64_t from,
-                                       std::int64_t to) {
+                                       std::int64_t to, const Brokers& except) {
     const EpochRuns& runs = place.partition.replicas[place.broker].runs;
     const auto check = [&](std::int32_t broker) {
+        if (except.contains(broker)) return;
         if (broker == place.broker || losses_.is_tainted(place.partition, broker)) return;
         const ReplicaShadow* shadow = place.partition.find(broker);
         if (!shadow || !shadow->exists) return;
@@ -259,6 +260,16 @@ void ReplicationChecker::check_covered(const Place& place, const Replica& leader
     for (const std::int32_t broker : in_force->isr) {
         if (!leader.maximal.contains(broker)) check(broker);
     }
+}
+
+/// Returns the replicas from which a fault may have taken records after the event.
+ReplicationChecker::Brokers ReplicationChecker::struck_since(const Place& place,
+                                                             std::uint64_t event) const {
+    Brokers struck;
+    for (const auto& [broker, shadow] : place.partition.replicas) {
+        if (damage_.struck_at(place.partition, broker) > event) struck.insert(broker);
+    }
+    return struck;
 }
 
 /// A leader that is cut off from the controller counts records that a follower has lost since: by a
@@ -311,7 +322,10 @@ void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
     if (replica.role != Role::kLeader) return;
     const EpochRuns& runs = place.partition.replicas[place.broker].runs;
     if (replica.epoch == ghost.latest_epoch) {
-        check_covered(place, replica, begin, end);
+        // A retry of committed records is acknowledged, whatever faults have taken since.
+        const bool was_committed = end <= losses_.committed_end(place.partition);
+        check_covered(place, replica, begin, end,
+                      was_committed ? struck_since(place, replica.since) : Brokers());
         losses_.commit(place.partition, place.broker, end);
         return;
     }

@@ -112,7 +112,8 @@ private:
     void check_epoch_goes_up(const Place& place, const Replica& replica, std::int32_t epoch);
     void check_new_leader(const Place& place, std::int32_t epoch);
     void check_covered(const Place& place, const Replica& leader, std::int64_t from,
-                       std::int64_t to);
+                       std::int64_t to, const Brokers& except = {});
+    Brokers struck_since(const Place& place, std::uint64_t event) const;
     bool was_struck_since_fetch(const Place& place, const Replica& leader,
                                 std::int32_t follower) const;
     bool is_sent_after(const model::FollowerStateUpdated& fact, std::uint64_t event) const;

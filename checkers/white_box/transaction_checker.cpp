@@ -67,7 +67,10 @@ void TransactionChecker::on_event(const Events& event) {
     } else if (const auto* loaded = event.as<TransactionCoordinatorLoaded>()) {
         on(*loaded, event);
     } else if (const auto* verified = event.as<TransactionVerified>()) {
-        forgotten_.on(*verified, event.id);
+        const Step* last = last_step(verified->producer_id);
+        const bool lacks_it = last && !last->partitions.contains(verified->partition);
+        using enum ForgottenPartitions::Latest;
+        forgotten_.on(*verified, event.id, lacks_it ? kLacksIt : kHasIt);
     } else {
         topic_.on_event(event);
     }

@@ -66,6 +66,8 @@ public:
     }
     /// Returns the committed and the lost records, as of the last event.
     const LossOracle& losses() const { return losses_; }
+    /// Returns the logs of all replicas, as of the last event.
+    const Shadows& shadows() const { return shadows_; }
     const KraftChecker& quorum() const { return quorum_; }
     const TransactionChecker& transactions() const { return transactions_; }
     /// Returns the records that faults may have removed from logs, as of the last event.

@@ -161,7 +161,8 @@ checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std:
         .reads_committed = config.isolation_level == model::config::IsolationLevel::kReadCommitted,
         .rebootstraps = config.metadata_recovery_strategy ==
                         model::config::MetadataRecoveryStrategy::kRebootstrap,
-        .rack = config.client_rack};
+        .rack = config.client_rack,
+        .rebootstrap_trigger = config.metadata_recovery_rebootstrap_trigger};
 }
 
 checkers::MembershipSetup membership_setup(const std::string& group, sim::Duration processing,

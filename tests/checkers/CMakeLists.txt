@@ -6,6 +6,7 @@ assize_test(
   white_box/coordinator_records_test.cpp
   white_box/directory_checker_test.cpp
   white_box/epoch_runs_test.cpp
+  white_box/forgotten_partitions_test.cpp
   white_box/group_checker_test.cpp
   white_box/index_checker_test.cpp
   white_box/kraft_checker_test.cpp
@@ -73,6 +74,7 @@ assize_test(
   groups/delivery_test.cpp
   groups/group_script.cpp
   groups/properties_test.cpp
+  ledger/commits_test.cpp
   ledger/ledger_test.cpp
   ledger/planted_test.cpp
   ledger/script.cpp

@@ -6,6 +6,7 @@
 
 #include "checkers/liveness/stuck_consumers.h"
 #include "sim/facts.h"
+#include "sim/network/facts.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {
@@ -73,6 +74,31 @@ TEST(StuckClients, a_consumer_finds_the_cluster_unless_it_never_bootstraps_again
     respond(trial, "broker-2", "Metadata", host);
     EXPECT_FALSE(contract.stuck_consumers().excuse_for_lost_consumer("consumer-2"))
         << "it has found a broker";
+}
+
+TEST(StuckClients, a_consumer_may_bootstrap_late_only_while_it_tries_several_dead_brokers) {
+    TrialSetup setup = ToldTrial::usual();
+    setup.consumers = {{.name = "consumer-1"}};
+    ToldTrial trial(setup);
+    start_client(trial, "consumer-1");
+    const StuckConsumers& consumers = trial.judge().contract().stuck_consumers();
+    const auto refuse = [&](std::string_view broker) {
+        const auto to =
+            static_cast<std::uint32_t>(trial.judge().contract().processes().find(broker).host);
+        trial.tell("consumer-1", sim::ConnectionRefused{.connection = sim::ConnectionId(1),
+                                                        .to_host = sim::HostId(to),
+                                                        .to_port = sim::Port(9092)});
+    };
+    trial.crash("broker-1");
+    trial.crash("broker-2");
+    trial.phase(Phase::kFinalCheck);
+    refuse("broker-1");
+    EXPECT_FALSE(consumers.excuse_for_lost_consumer("consumer-1"));
+    refuse("broker-2");
+    EXPECT_TRUE(consumers.excuse_for_lost_consumer("consumer-1"));
+    trial.wait(setup.consumers.front().rebootstrap_trigger);
+    trial.awaited(false);
+    EXPECT_FALSE(consumers.excuse_for_lost_consumer("consumer-1")) << "it has had the time";
 }
 
 TEST(StuckClients, the_metadata_that_a_worker_gets_may_be_for_its_producer) {

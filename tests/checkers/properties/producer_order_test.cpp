@@ -178,6 +178,17 @@ TEST(ProducerOrder, so_it_is_when_the_later_one_was_asked_for_before_but_went_ou
     EXPECT_EQ(script.status(property::kOrderProducer), "violated");
 }
 
+TEST(ProducerOrder, a_late_attempt_breaks_a_promise_if_the_first_copy_had_to_survive) {
+    Script script(Script::with(kOneInFlight));
+    script.send(0);
+    script.batch(1, {0});
+    script.ack(1, 0);
+    script.whole(1, 0);
+    script.write(1, 1);
+    script.final_read(0, 2, {{0, 1}, {1, 0}});
+    EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
+}
+
 TEST(ProducerOrder, one_that_is_given_up_only_after_the_later_one_went_out_breaks_a_promise) {
     Script script(Script::with({.name = "producer-1", .retries = 0}));
     script.send(0);

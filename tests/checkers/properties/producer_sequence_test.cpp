@@ -35,6 +35,21 @@ protected:
                                  .transactional = false,
                                  .control = false});
     }
+    void append_marker(std::int64_t offset, std::int64_t epoch, model::AppendedBy origin) {
+        trial.tell("broker-1", model::BatchAppended{.broker = 1,
+                                                    .topic_id = ToldTrial::kTopicId,
+                                                    .base = offset,
+                                                    .end = offset + 1,
+                                                    .leader_epoch = 0,
+                                                    .crc = static_cast<std::uint32_t>(offset),
+                                                    .bytes = 78,
+                                                    .origin = origin,
+                                                    .producer_id = 7,
+                                                    .producer_epoch = epoch,
+                                                    .base_sequence = std::nullopt,
+                                                    .transactional = true,
+                                                    .control = true});
+    }
     void truncate(std::int64_t from, std::int64_t to) {
         trial.tell("broker-1", model::LogTruncated{.broker = 1,
                                                    .topic_id = ToldTrial::kTopicId,
@@ -111,6 +126,13 @@ TEST_F(ProducerSequenceTest, a_producer_that_was_forgotten_may_begin_anywhere) {
     EXPECT_EQ(status(), Status::kHeld);
 }
 
+TEST_F(ProducerSequenceTest, an_older_epoch_after_a_marker_with_it_was_copied) {
+    append({.base = 0, .count = 2, .sequence = 0, .epoch = 3});
+    append_marker(2, 1, model::AppendedBy::kReplication);
+    append({.base = 3, .count = 1, .sequence = 0, .epoch = 1});
+    EXPECT_EQ(status(), Status::kHeld);
+}
+
 TEST_F(ProducerSequenceTest, each_log_has_them_once) {
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 0, .count = 2, .sequence = 0}, 2);
@@ -146,6 +168,13 @@ TEST_F(ProducerSequenceTest, a_batch_that_is_there_twice) {
 TEST_F(ProducerSequenceTest, an_older_epoch) {
     append({.base = 0, .count = 2, .sequence = 0, .epoch = 1});
     append({.base = 2, .count = 2, .sequence = 2, .epoch = 0});
+    EXPECT_EQ(status(), Status::kViolated);
+}
+
+TEST_F(ProducerSequenceTest, an_older_epoch_after_a_marker_with_the_current_one_was_copied) {
+    append({.base = 0, .count = 2, .sequence = 0, .epoch = 3});
+    append_marker(2, 3, model::AppendedBy::kReplication);
+    append({.base = 3, .count = 1, .sequence = 0, .epoch = 1});
     EXPECT_EQ(status(), Status::kViolated);
 }
 

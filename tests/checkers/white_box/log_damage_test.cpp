@@ -127,6 +127,29 @@ TEST_F(LogDamageTest, a_rotten_byte_damages_its_batch_and_those_behind_it) {
     EXPECT_EQ(lost(), 2);
 }
 
+TEST_F(LogDamageTest, a_torn_page_stays_only_in_a_segment_that_recovery_does_not_scan) {
+    const auto tear = [&](const std::string& path) {
+        const sim::NameId file = told.trace().intern("broker-1:" + path);
+        told.world(sim::FileLostPower{.host = Told::host(1),
+                                      .size_before = 100,
+                                      .size = 100,
+                                      .pages_kept = 0,
+                                      .pages_torn = 1,
+                                      .pages_lost = 0},
+                   sim::Subject{"file", file, 0, 100});
+    };
+    strike(kSegment, "lies");
+    told.tell(1, model::SegmentRolled{.broker = 1, .topic_id = Told::kTopicId, .base = 10});
+    told.flushed(1, 4, 10);
+    told.append(1, {.base = 10, .end = 11, .epoch = 0});
+    lose_power();
+    const PartitionShadow& partition = *told.box().damage().hits().front().partition;
+    tear("/data/orders-0/00000000000000000010.log");
+    EXPECT_EQ(told.box().damage().damaged_at(partition, 1), std::nullopt);
+    tear(kSegment);
+    EXPECT_EQ(told.box().damage().damaged_at(partition, 1), 4);
+}
+
 TEST_F(LogDamageTest, a_rotten_index_is_made_anew) {
     rot("/data/orders-0/00000000000000000000.index", 8);
     EXPECT_EQ(lost(), std::nullopt);

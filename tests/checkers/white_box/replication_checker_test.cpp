@@ -267,6 +267,12 @@ TEST_F(ReplicationCheckerTest, R10TheHighWatermarkCoversWhatAllInSyncHave) {
     EXPECT_EQ(told.violated(), "R10");
 }
 
+TEST_F(ReplicationCheckerTest, R10ARetryIsNotAcknowledgedIfAReplicaLostItWithoutAFault) {
+    told.truncate(2, {.from = 10, .to = 5});
+    acknowledge(1, {.first = 0, .last = 9, .high_watermark = 10});
+    EXPECT_EQ(told.violated(), "R12 R10");
+}
+
 TEST_F(ReplicationCheckerTest, R10ALeadersHighWatermarkNeverGoesDown) {
     told.high_watermark(1, 10, 9);
     EXPECT_EQ(told.violated(), "R10");

@@ -131,11 +131,13 @@ private:
             }
             return found;
         }
-        if (was_moved(stretch)) {
-            found.kind = CauseKind::kPositionSetBack;
-            return found;
-        }
-        blame_commit(found, former, stretch);
+        Incident by_commit = found;
+        blame_commit(by_commit, former, stretch);
+        // An offset that went back may be out of range. Then the reset only follows from that.
+        const bool went_back = by_commit.kind == CauseKind::kOffsetWentBack &&
+                               stretch.set_by() == PositionReason::kReset && stretch.replaces_turn;
+        if (went_back || !was_moved(stretch)) return by_commit;
+        found.kind = CauseKind::kPositionSetBack;
         return found;
     }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -280,16 +281,19 @@ void Account::settle_compacted_before_loss(std::uint32_t partition) {
 }
 
 void Account::settle_aborted_before_loss() {
-    std::set<std::pair<std::uint32_t, std::int64_t>> aborted;  // Partitions and producer ids.
-    for (std::size_t number = logs_.written().size(); number-- > 0;) {
-        const WrittenBatch& batch = logs_.written()[number];
-        const std::pair key(batch.partition, batch.producer_id);
+    // The offsets of lost abort markers, by partition and producer id.
+    std::map<std::pair<std::uint32_t, std::int64_t>, std::set<std::int64_t>> aborts;
+    for (const WrittenBatch& batch : logs_.written() | std::views::reverse) {
+        if (batch.part == TransactionPart::kNone) continue;
+        std::set<std::int64_t>& lost = aborts[{batch.partition, batch.producer_id}];
+        // The log with such a marker had only the batches below it.
+        const auto above = lost.upper_bound(batch.base);
         if (!batch.survives) {
             const bool is_abort = batch.part == TransactionPart::kAbortMarker;
-            if (is_abort && batch.committed != kNoEvent) aborted.insert(key);
+            if (is_abort && batch.committed != kNoEvent) lost.insert(batch.base);
         } else if (batch.is_marker()) {
-            aborted.erase(key);
-        } else if (aborted.contains(key)) {
+            lost.erase(above, lost.end());
+        } else if (above != lost.end()) {
             for (std::int64_t offset = batch.base; offset < batch.end(); ++offset) {
                 offsets_[batch.partition].at(offset).aborted_before_loss = true;
             }

@@ -37,7 +37,7 @@ void Logs::on(const model::LogCreated& fact, const sim::Event& event) {
     Partition* partition = partition_of(event, fact.topic_id);
     if (!partition) return;
     Replica& replica = partition->replicas[fact.broker];
-    replica = Replica{.log_start = fact.log_start};
+    replica = Replica{.log_start = fact.log_start, .created = event.id};
 }
 
 void Logs::on(const model::LogLoaded& fact, const sim::Event& event) {
@@ -105,7 +105,7 @@ void Logs::on(const model::LogRestarted& fact, const sim::Event& event) {
     if (!partition) return;
     Replica& replica = partition->replicas[fact.broker];
     cut(replica, 0, event.id);
-    replica = Replica{.log_start = fact.at};
+    replica = Replica{.log_start = fact.at, .created = event.id};
     inherit_removed(*partition, replica, fact.at);
 }
 

@@ -58,6 +58,7 @@ public:
         std::vector<std::uint32_t> cut = {};   // What a truncation dropped, from the end on.
         std::size_t committed = 0;             // How many of `held` are known to be committed.
         std::int64_t log_start = 0;
+        sim::EventId created = kNoEvent;                // Or begun anew.
         DeletedBy retention = DeletedBy::kRetentionMs;  // That deleted its last segment.
         bool has_led = false;  // True if it became the leader since its log was loaded or created.
     };

@@ -202,6 +202,19 @@ std::optional<std::string> StuckPartitions::excuse_for_low_stable_offset(std::st
                        setup_.node_name(*state->leader), partition, to_string(difference->cause));
 }
 
+/// A leader takes the marker of its current epoch again only if the transaction is closed there.
+/// Source: KIP-1228; KAFKA-19999.
+std::optional<std::string> StuckPartitions::excuse_for_refused_marker(
+    std::string_view partition) const {
+    const auto* difference = differences_.first_in(partition);
+    if (setup_.transaction_version < 2 || !difference ||
+        difference->cause != SilentDifference::Cause::kMissedMarker) {
+        return std::nullopt;
+    }
+    return fmt::format("a replica of {} may refuse a repeated marker: {}", partition,
+                       to_string(difference->cause));
+}
+
 /// A coordinator stores the times of assignments and of transactions by its wall clock, and acts
 /// only after that time. Source: KAFKA-20266.
 std::optional<std::string> StuckPartitions::excuse_for_late_coordinator(

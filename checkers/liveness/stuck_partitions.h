@@ -43,6 +43,9 @@ public:
     /// so that a consumer stays at or after the offset `next`.
     std::optional<std::string> excuse_for_low_stable_offset(std::string_view partition,
                                                             std::int64_t next) const;
+    /// Returns why a leader may have refused a repeated marker, which its coordinator then gives
+    /// up.
+    std::optional<std::string> excuse_for_refused_marker(std::string_view partition) const;
     /// Returns why the coordinator of an internal log may act so much later than a setting says.
     std::optional<std::string> excuse_for_late_coordinator(std::string_view log,
                                                            std::string_view setting,

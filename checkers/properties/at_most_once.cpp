@@ -211,10 +211,12 @@ private:
     /// of several unacknowledged batches.
     bool may_be_copied_without(const ledger::WrittenBatch& first,
                                const ledger::WrittenBatch& again) const {
-        const bool is_cleaned =
-            first.base < ledger_.logs().partitions()[first.partition].cleaned_end;
+        const auto& partition = ledger_.logs().partitions()[first.partition];
+        // The same broker has another log after a reassignment, or with a new disk.
+        const bool is_copy = first.broker != again.broker ||
+                             first.written < partition.replicas.at(first.broker).created;
         const sim::EventId before(again.written.value() - 1);
-        return is_cleaned && first.broker != again.broker && unanswered(first, before) > 1;
+        return first.base < partition.cleaned_end && is_copy && unanswered(first, before) > 1;
     }
 
     /// Returns true if the log did not know the producer when it took this batch or one before: it

@@ -91,6 +91,24 @@ std::optional<TransactionsClose::Hanging> TransactionsClose::judge(
                    .written = batch.written};
 }
 
+std::optional<std::string> TransactionsClose::excuse_for(const Hanging& hanging,
+                                                         const Contract& contract) const {
+    const StuckProducers& producers = contract.stuck_producers();
+    if (auto why = producers.excuse_for_open_transaction(topic_of(hanging.partition))) return why;
+    const Known* known = hanging.known;
+    if (!known) return std::nullopt;
+    if (known->is_under_way() && is_overdue(*known)) {
+        if (auto why = producers.excuse_for_late_timeout(overdue_by(*known))) return why;
+    }
+    const StuckPartitions& partitions = contract.stuck_partitions();
+    for (const std::string& partition : known->partitions) {
+        if (auto why = partitions.excuse_for_refused_writes(topic_of(partition))) return why;
+        if (!known->state.starts_with("Prepare")) continue;
+        if (auto why = partitions.excuse_for_refused_marker(partition)) return why;
+    }
+    return std::nullopt;
+}
+
 PropertyVerdict TransactionsClose::finish(const Contract& contract) {
     static_cast<void>(ledger_.account());
     forget_truncated();
@@ -120,19 +138,7 @@ PropertyVerdict TransactionsClose::finish(const Contract& contract) {
                   .reason = "the cluster did not recover: " + not_whole_};
     }
     if (first && clause.promise == Promise::kPromised) {
-        auto excuse =
-            contract.stuck_producers().excuse_for_open_transaction(topic_of(first->partition));
-        if (first->known) {
-            if (!excuse && first->known->is_under_way() && is_overdue(*first->known)) {
-                excuse =
-                    contract.stuck_producers().excuse_for_late_timeout(overdue_by(*first->known));
-            }
-            for (const std::string& partition : first->known->partitions) {
-                if (!excuse)
-                    excuse =
-                        contract.stuck_partitions().excuse_for_refused_writes(topic_of(partition));
-            }
-        }
+        auto excuse = excuse_for(*first, contract);
         if (excuse) clause = {.promise = Promise::kNone, .reason = std::move(*excuse)};
     }
     PropertyVerdict verdict{.name = std::string(property::kTransactionsClose),

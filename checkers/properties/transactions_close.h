@@ -66,6 +66,7 @@ private:
     bool is_overdue(const Known& known) const;
     std::optional<Hanging> judge(std::uint32_t partition,
                                  const ledger::Logs::OpenedTransaction& open) const;
+    std::optional<std::string> excuse_for(const Hanging& hanging, const Contract& contract) const;
     void tell(PropertyVerdict& verdict, const Hanging& hanging) const;
 
     const TransactionChecker& coordinators_;

@@ -95,6 +95,37 @@ TEST(GroupDelivery, so_were_records_that_the_final_read_still_found) {
 
 // --- Repeated records, and their causes.
 
+/// The committed offset goes back from 6 to 1, which retention has deleted. `late`: consumer-1 had
+/// asked for 1 first.
+void go_back_out_of_range(GroupScript& script, bool late) {
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    if (late) script.begin_commit("consumer-1", 1);
+    script.commit("consumer-1", 6);
+    script.work("consumer-1", 0, 6);
+    if (!late) script.begin_commit("consumer-1", 1);
+    script.write_offset(1, 1);
+    script.die("consumer-1");
+    script.delete_below(4);
+    script.take("consumer-2", 1);
+    script.move_to("consumer-2", 4);
+    script.work("consumer-2", 4, 6);
+    script.final_read(4, 6, {{4, 4}, {5, 5}});
+}
+
+TEST(GroupDelivery, a_late_commit_is_the_cause_also_if_its_offset_is_out_of_range) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    go_back_out_of_range(script, true);
+    EXPECT_THAT(cause_of(script.groups().at(0)), testing::StartsWith("2 offset_went_back"));
+    EXPECT_EQ(script.status(kAtMostOnce), "violated");
+}
+
+TEST(GroupDelivery, a_reset_does_not_excuse_an_offset_that_went_back_without_a_reason) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    go_back_out_of_range(script, false);
+    EXPECT_EQ(script.status(kAtMostOnce), "violated*");
+}
+
 TEST(GroupDelivery, a_crash_between_processing_and_commit_repeats_records) {
     GroupScript script;
     script.write(6);

@@ -282,6 +282,12 @@ sim::EventId Script::truncate(std::int32_t broker, std::int64_t from, std::int64
                                                 .recovery_point = 0});
 }
 
+sim::EventId Script::create_log(std::int32_t broker) {
+    return tell_log(
+        broker, model::LogCreated{
+                    .broker = broker, .topic_id = topic_id_, .log_start = 0, .path = partition_});
+}
+
 sim::EventId Script::load(std::int32_t broker, std::int64_t end) {
     return tell_log(broker, model::LogLoaded{.broker = broker,
                                              .topic_id = topic_id_,

@@ -90,6 +90,7 @@ public:
     sim::EventId control(std::int32_t broker, std::int64_t offset);
     sim::EventId high_watermark(std::int32_t broker, std::int64_t to);
     sim::EventId truncate(std::int32_t broker, std::int64_t from, std::int64_t to);
+    sim::EventId create_log(std::int32_t broker);
     sim::EventId load(std::int32_t broker, std::int64_t end);
     sim::EventId delete_below(std::int64_t offset,
                               model::LogStartReason reason = model::LogStartReason::kRetention);

@@ -558,6 +558,7 @@ TEST_F(FalseSync, may_stop_committed_readers_only_up_to_the_records_that_it_hit)
     trial.elect(2, 1);
     EXPECT_TRUE(partitions.excuse_for_low_stable_offset("orders-0", 2));
     EXPECT_FALSE(partitions.excuse_for_low_stable_offset("orders-0", 4));
+    EXPECT_FALSE(partitions.excuse_for_refused_marker("orders-0")) << "it has missed no marker";
 }
 
 TEST_F(FalseSync, is_not_a_slow_one) {

@@ -143,7 +143,41 @@ TEST(AtMostOnce, a_log_that_was_loaded_knows_only_the_last_batch_of_a_producer) 
     EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
 }
 
+/// Sends 0 and 1 are written and not answered, a follower compacts them, and their leader writes
+/// the second one again in the next epoch of the producer. `anew`: it has copied the log meanwhile.
+void write_around_a_compaction(Script& script, bool anew) {
+    script.identity(7, 0);
+    for (const std::int64_t number : {0, 1}) {
+        script.send(number);
+        script.batch(static_cast<std::uint64_t>(number) + 1, {number});
+        script.write(static_cast<std::uint64_t>(number) + 1, number);
+    }
+    script.compact_follower(2);
+    if (anew) {
+        script.create_log(1);
+        script.copy(1, 1, 0);
+        script.copy(1, 2, 1);
+    }
+    script.identity(7, 1);
+    script.again(2, "OUT_OF_ORDER_SEQUENCE_NUMBER");
+    script.write(2, 2);
+    script.ack(2, 2);
+    script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 1}});
+}
+
+TEST(AtMostOnce, a_leader_that_copied_a_compacted_log_anew_knows_only_the_last_batch) {
+    Script script(Script::idempotent());
+    write_around_a_compaction(script, true);
+    EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
+}
+
 // --- Histories that it rejects.
+
+TEST(AtMostOnce, a_leader_that_has_kept_its_log_knows_the_batches_that_were_compacted) {
+    Script script(Script::idempotent());
+    write_around_a_compaction(script, false);
+    EXPECT_EQ(script.status(property::kAtMostOnce), "violated*");
+}
 
 TEST(AtMostOnce, a_log_that_was_loaded_knows_the_last_batch_of_a_producer) {
     Script script(Script::idempotent());

@@ -120,6 +120,25 @@ TEST(GroupDelivery, a_late_commit_is_the_cause_also_if_its_offset_is_out_of_rang
     EXPECT_EQ(script.status(kAtMostOnce), "violated");
 }
 
+TEST(GroupDelivery, a_zombie_may_repeat_committed_records_only_after_a_late_commit) {
+    for (const bool late : {true, false}) {
+        GroupScript script(CommitTime::kBeforeProcessing);
+        script.write(6);
+        script.take("consumer-1", 0, PositionReason::kReset);
+        if (late) script.begin_commit("consumer-1", 1);
+        script.poll("consumer-1", 0, 6);
+        script.commit("consumer-1", 6);
+        script.process("consumer-1", 0, 1);
+        if (!late) script.begin_commit("consumer-1", 1);
+        script.write_offset(1, 1);
+        script.take("consumer-2", 1);
+        script.work("consumer-2", 1, 6);
+        script.process("consumer-1", 1, 6);
+        EXPECT_THAT(cause_of(script.end(6)), testing::StartsWith("5 zombie"));
+        EXPECT_EQ(script.status(kAtMostOnce), late ? "violated" : "violated*");
+    }
+}
+
 TEST(GroupDelivery, a_reset_does_not_excuse_an_offset_that_went_back_without_a_reason) {
     GroupScript script(CommitTime::kBeforeProcessing);
     go_back_out_of_range(script, false);

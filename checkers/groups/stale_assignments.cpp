@@ -16,6 +16,7 @@ void StaleAssignments::on_event(const Events& event) {
         if (changed->coordinator_epoch < group.coordinator_epoch) return;
         group.coordinator_epoch = changed->coordinator_epoch;
         group.is_classic = changed->protocol == "classic";
+        if (group.is_assigning) group.assigning_until = event.at;
         group.is_assigning = changed->to == "Assigning";
         // The next coordinator knows nothing of a rebalance that has only begun.
         if (changed->to != "Stable" && changed->to != "PreparingRebalance") {

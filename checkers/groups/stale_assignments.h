@@ -24,6 +24,7 @@ public:
         bool is_classic = false;
         /// Its coordinator has yet to compute the next assignment (KIP-848).
         bool is_assigning = false;
+        sim::Instant assigning_until = sim::Instant::origin();  // The last time before.
         /// Partitions were added since its last rebalance.
         bool has_new_partitions = false;
         /// All partitions that were added. A later assignment may still lack them.

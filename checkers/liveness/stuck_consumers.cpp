@@ -52,9 +52,14 @@ std::optional<std::string> StuckConsumers::excuse_for_stuck_group(std::string_vi
 /// A coordinator answers only when all its records are committed.
 std::optional<std::string> StuckConsumers::excuse_for_coordinator(std::string_view group) const {
     const std::string log = contract_.offsets_partition_of(group);
-    if (assignments_.of(group).is_assigning) {
+    // An assignment just before the end of the wait leaves no time to read.
+    constexpr sim::Duration kTimeToRead = sim::Duration::seconds(10);
+    const StaleAssignments::Group state = assignments_.of(group);
+    const sim::Duration late_by =
+        state.is_assigning ? awaited_for_ : state.assigning_until - phase_began_;
+    if (state.is_assigning || (late_by > kTimeToRead && awaited_for_ - late_by < kTimeToRead)) {
         constexpr std::string_view kInterval = "group.consumer.assignment.interval.ms";
-        if (auto why = partitions_.excuse_for_late_coordinator(log, kInterval, awaited_for_)) {
+        if (auto why = partitions_.excuse_for_late_coordinator(log, kInterval, late_by)) {
             return why;
         }
     }

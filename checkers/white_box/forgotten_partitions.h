@@ -21,7 +21,7 @@ public:
         std::int64_t producer_epoch;
         std::string partition;
         sim::EventId written;
-        sim::EventId loaded;  // By the next coordinator, before it was committed.
+        sim::EventId loaded;  // By the next coordinator, while it could still be replaced.
         std::optional<sim::EventId> confirmed = std::nullopt;
         std::optional<sim::EventId> forgotten = std::nullopt;
     };

@@ -129,8 +129,10 @@ void TransactionChecker::note_uncommitted(const Known& known, sim::EventId loade
     }
     const Step* safe = nullptr;
     for (const Step& step : known.steps.present) {
-        if (step.written_at < committed) safe = &step;
-        if (step.written_at < committed || step.state != "Ongoing") continue;
+        // The last one may be committed, and yet be overwritten in the log of another replica.
+        const bool is_safe = step.written_at < committed && &step != &known.steps.present.back();
+        if (is_safe) safe = &step;
+        if (is_safe || step.state != "Ongoing") continue;
         for (const std::string& partition : step.partitions) {
             if (safe && safe->state == "Ongoing" && safe->partitions.contains(partition)) continue;
             forgotten_.on_loaded_uncommitted({.id = known.id,

@@ -223,9 +223,22 @@ private:
         if (found.later_at.written == kNoNumber) return false;
         const ledger::WrittenBatch& later = ledger_.logs().written()[found.later_at.written];
         const std::optional<std::int64_t> before = last_in_order(found);
-        const auto* deletion =
-            before ? ledger_.logs().partitions()[later.partition].deletion_of(*before) : nullptr;
-        return deletion && deletion->event < later.written;
+        if (!before) return false;
+        const auto* deletion = ledger_.logs().partitions()[later.partition].deletion_of(*before);
+        return (deletion && deletion->event < later.written) ||
+               was_compacted_and_cut(later, *before);
+    }
+
+    /// Returns true if compaction passed the offset while the producer had a later batch, the only
+    /// one that it has to keep, and that batch was truncated before `later` was written.
+    bool was_compacted_and_cut(const ledger::WrittenBatch& later, std::int64_t offset) const {
+        return std::ranges::any_of(ledger_.logs().written(), [&](const ledger::WrittenBatch& each) {
+            const bool is_own =
+                each.partition == later.partition && each.producer_id == later.producer_id;
+            const bool was_cut = !each.survives && each.cut != kNoEvent && each.cut < later.written;
+            return is_own && was_cut && each.base > offset &&
+                   ledger_.logs().was_cleaned(later.partition, offset, each.cut);
+        });
     }
 
     /// Returns the offset of the last record that the log took in order, before the one that

@@ -28,15 +28,18 @@ sim::EventId harm_of(const std::vector<WitnessStep>& witness) {
     return witness[witness.size() - (shows_loss ? 2 : 1)].event;
 }
 
-/// Returns the steps of the last two precursors. Truncations count once: all followers make one
-/// after an election, and would hide what came before.
+/// Returns the steps of the last two precursors. A truncation counts only if there is nothing else:
+/// all followers make one after an election, which would hide the cause.
 std::vector<WitnessStep> last_two(std::span<const std::vector<WitnessStep>> precursors) {
-    if (precursors.empty()) return {};
-    const auto is_truncation = [](const auto& steps) { return steps.back().role == kTruncates; };
-    std::vector<WitnessStep> steps = precursors.back();
-    auto earlier = precursors.rbegin() + 1;
-    if (is_truncation(steps)) earlier = std::find_if_not(earlier, precursors.rend(), is_truncation);
-    if (earlier != precursors.rend()) steps.insert(steps.begin(), earlier->begin(), earlier->end());
+    std::vector<WitnessStep> steps;
+    int taken = 0;
+    for (auto each = precursors.rbegin(); each != precursors.rend() && taken < 2; ++each) {
+        if (each->back().role == kTruncates) continue;
+        steps.insert(steps.begin(), each->begin(), each->end());
+        taken += 1;
+        if (each->front().role == kTruncates) break;  // With its election it is the whole cause.
+    }
+    if (steps.empty() && !precursors.empty()) return precursors.back();
     keep_few(steps);  // Two precursors can share a step.
     return steps;
 }

@@ -119,22 +119,30 @@ TEST(AtMostOnce, a_producer_that_has_lost_a_record_may_write_the_next_one_again)
     EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
 }
 
-/// Sends 0 and 1 are written, their leader loads its log, and the producer writes both again in its
-/// next epoch. `answered`: the first one was acknowledged before.
-void write_around_a_load(Script& script, bool answered) {
+void write_two_batches(Script& script) {
     script.identity(7, 0);
     for (const std::int64_t number : {0, 1}) {
         script.send(number);
         script.batch(static_cast<std::uint64_t>(number) + 1, {number});
         script.write(static_cast<std::uint64_t>(number) + 1, number);
     }
-    if (answered) script.ack(1, 0);
-    script.load(1, 2);
+}
+
+void write_the_second_in_the_next_epoch(Script& script) {
     script.identity(7, 1);
     script.again(2, "OUT_OF_ORDER_SEQUENCE_NUMBER");
     script.write(2, 2);
     script.ack(2, 2);
     script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 1}});
+}
+
+/// Sends 0 and 1 are written, their leader loads its log, and the producer writes both again in its
+/// next epoch. `answered`: the first one was acknowledged before.
+void write_around_a_load(Script& script, bool answered) {
+    write_two_batches(script);
+    if (answered) script.ack(1, 0);
+    script.load(1, 2);
+    write_the_second_in_the_next_epoch(script);
 }
 
 TEST(AtMostOnce, a_log_that_was_loaded_knows_only_the_last_batch_of_a_producer) {
@@ -146,23 +154,14 @@ TEST(AtMostOnce, a_log_that_was_loaded_knows_only_the_last_batch_of_a_producer) 
 /// Sends 0 and 1 are written and not answered, a follower compacts them, and their leader writes
 /// the second one again in the next epoch of the producer. `anew`: it has copied the log meanwhile.
 void write_around_a_compaction(Script& script, bool anew) {
-    script.identity(7, 0);
-    for (const std::int64_t number : {0, 1}) {
-        script.send(number);
-        script.batch(static_cast<std::uint64_t>(number) + 1, {number});
-        script.write(static_cast<std::uint64_t>(number) + 1, number);
-    }
+    write_two_batches(script);
     script.compact_follower(2);
     if (anew) {
         script.create_log(1);
         script.copy(1, 1, 0);
         script.copy(1, 2, 1);
     }
-    script.identity(7, 1);
-    script.again(2, "OUT_OF_ORDER_SEQUENCE_NUMBER");
-    script.write(2, 2);
-    script.ack(2, 2);
-    script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 1}});
+    write_the_second_in_the_next_epoch(script);
 }
 
 TEST(AtMostOnce, a_leader_that_copied_a_compacted_log_anew_knows_only_the_last_batch) {

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <span>
 #include <string_view>
 #include <utility>
 
@@ -13,8 +12,6 @@
 
 namespace assize::checkers {
 namespace {
-
-constexpr std::string_view kTruncates = "truncates to its own high watermark";
 
 bool has_witness_of_breach(const PropertyVerdict& verdict) {
     return verdict.status == Status::kViolated && verdict.promise == Promise::kPromised &&
@@ -26,22 +23,6 @@ sim::EventId harm_of(const std::vector<WitnessStep>& witness) {
     const auto promise = std::ranges::find(witness, kThePromise, &WitnessStep::role);
     const bool shows_loss = witness.end() - promise > 2;
     return witness[witness.size() - (shows_loss ? 2 : 1)].event;
-}
-
-/// Returns the steps of the last two precursors. A truncation counts only if there is nothing else:
-/// all followers make one after an election, which would hide the cause.
-std::vector<WitnessStep> last_two(std::span<const std::vector<WitnessStep>> precursors) {
-    std::vector<WitnessStep> steps;
-    int taken = 0;
-    for (auto each = precursors.rbegin(); each != precursors.rend() && taken < 2; ++each) {
-        if (each->back().role == kTruncates) continue;
-        steps.insert(steps.begin(), each->begin(), each->end());
-        taken += 1;
-        if (each->front().role == kTruncates) break;  // With its election it is the whole cause.
-    }
-    if (steps.empty() && !precursors.empty()) return precursors.back();
-    keep_few(steps);  // Two precursors can share a step.
-    return steps;
 }
 
 /// Requires: fewer than kMaxWitness causes, all before the last step of the witness.
@@ -108,9 +89,10 @@ void Precursors::on_log(const Events& event, Partition& partition) {
         replica.process = event.emitter->process;
         if (end >= std::exchange(replica.log_end, end)) return;
         replica.shortened = WitnessStep{event.id, "has lost records"};
+        replica.has_truncated = false;
         // The quorum can break its promise before any election.
         if (&partition == &find(kMetadataLabel)) {
-            partition.precursors.push_back({{event.id, "has lost metadata"}});
+            partition.precursors.push_back({.steps = {{event.id, "has lost metadata"}}});
         }
     };
     if (const auto* appended = event.as<model::BatchAppended>()) {
@@ -134,8 +116,8 @@ void Precursors::on(const model::FollowerStateUpdated& fact, sim::EventId event,
     if (!follower.follows || follower.leader_epoch >= fact.leader_epoch.value()) return;
     if (std::exchange(follower.has_fetched_late, true)) return;
     partition.precursors.push_back(
-        {{event, fmt::format("a fetch of epoch {} is served in epoch {}", follower.leader_epoch,
-                             fact.leader_epoch.value())}});
+        {.steps = {{event, fmt::format("a fetch of epoch {} is served in epoch {}",
+                                       follower.leader_epoch, fact.leader_epoch.value())}}});
 }
 
 void Precursors::on(const model::IsrChangeProposed& fact, sim::EventId event,
@@ -151,9 +133,11 @@ void Precursors::on(const model::TruncationDecided& fact, sim::EventId event,
                     Partition& partition) {
     if (fact.cause != "unknown_epoch" || fact.to != fact.high_watermark || fact.to >= fact.log_end)
         return;
-    const WitnessStep step{event, std::string(kTruncates)};
-    partition.replicas[fact.broker.value()].shortened = step;
-    partition.precursors.push_back({step});
+    const WitnessStep step{event, "truncates to its own high watermark"};
+    Replica& replica = partition.replicas[fact.broker.value()];
+    replica.shortened = step;
+    replica.has_truncated = true;
+    partition.precursors.push_back({.steps = {step}, .kind = Precursor::Kind::kTruncation});
 }
 
 void Precursors::on(const model::PartitionChanged& fact, sim::EventId event) {
@@ -164,12 +148,18 @@ void Precursors::on(const model::PartitionChanged& fact, sim::EventId event) {
             fact.reason == "alter_partition" && fact.partition_epoch == member.proposed_in + 1;
         if (!joins || fact.isr_broker_epochs[i] <= member.proposed_as) continue;
         partition.precursors.push_back(
-            {{member.proposed_at, fmt::format("for broker epoch {}", member.proposed_as)},
-             {event, fmt::format("accepted, but broker {} has restarted", fact.isr[i])}});
+            {.steps = {
+                 {member.proposed_at, fmt::format("for broker epoch {}", member.proposed_as)},
+                 {event, fmt::format("accepted, but broker {} has restarted", fact.isr[i])}}});
     }
     if (!fact.leader_elected || !fact.leader) return;
-    const auto shortened = std::exchange(partition.replicas[*fact.leader].shortened, std::nullopt);
-    if (shortened) partition.precursors.push_back({*shortened, {event, "elected with that log"}});
+    Replica& leader = partition.replicas[*fact.leader];
+    const auto shortened = std::exchange(leader.shortened, std::nullopt);
+    if (!shortened) return;
+    using enum Precursor::Kind;
+    partition.precursors.push_back(
+        {.steps = {*shortened, {event, "elected with that log"}},
+         .kind = leader.has_truncated ? kElectionAfterTruncation : kOther});
 }
 
 void Precursors::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {
@@ -180,8 +170,9 @@ void Precursors::on(const model::ConsumerPositionSet& fact, sim::ProcessId consu
     for (const auto& [broker, replica] : partition.replicas) {
         if (!replica.follows || replica.process != answer->second.sender) continue;
         partition.precursors.push_back(
-            {{answer->second.event,
-              fmt::format("serves the fetch as a follower of epoch {}", replica.leader_epoch)}});
+            {.steps = {
+                 {answer->second.event, fmt::format("serves the fetch as a follower of epoch {}",
+                                                    replica.leader_epoch)}}});
     }
 }
 
@@ -195,7 +186,7 @@ void Precursors::on_controller_elected(sim::ProcessId controller, sim::EventId e
     }
     if (shortened.value() == 0) return;
     metadata.precursors.push_back(
-        {{shortened, "has lost metadata"}, {event, "elected after that loss"}});
+        {.steps = {{shortened, "has lost metadata"}, {event, "elected after that loss"}}});
 }
 
 const Precursors::Partition* Precursors::partition_of_violation(
@@ -208,6 +199,20 @@ const Precursors::Partition* Precursors::partition_of_violation(
     return found == partitions_.end() ? nullptr : &found->second;
 }
 
+std::vector<WitnessStep> Precursors::last_two(std::span<const Precursor> precursors) {
+    std::vector<WitnessStep> steps;
+    int taken = 0;
+    for (auto each = precursors.rbegin(); each != precursors.rend() && taken < 2; ++each) {
+        if (each->kind == Precursor::Kind::kTruncation) continue;
+        steps.insert(steps.begin(), each->steps.begin(), each->steps.end());
+        taken += 1;
+        if (each->kind == Precursor::Kind::kElectionAfterTruncation) break;  // The whole cause.
+    }
+    if (steps.empty() && !precursors.empty()) return precursors.back().steps;
+    keep_few(steps);  // Two precursors can share a step.
+    return steps;
+}
+
 void Precursors::add_to(PropertyVerdict& verdict) const {
     std::vector<WitnessStep>& witness = verdict.witness;
     if (!has_witness_of_breach(verdict)) return;
@@ -216,8 +221,8 @@ void Precursors::add_to(PropertyVerdict& verdict) const {
 
     const auto& all = partition->precursors;
     const sim::EventId harm = harm_of(witness);
-    const auto end =
-        std::ranges::find_if(all, [&](const auto& steps) { return steps.back().event >= harm; });
+    const auto end = std::ranges::find_if(
+        all, [&](const Precursor& each) { return each.steps.back().event >= harm; });
     add_causes(witness, last_two({all.begin(), end}));
 }
 

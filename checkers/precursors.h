@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -21,7 +22,7 @@ namespace assize::checkers {
 /// - a follower's answer makes a consumer reset its position;
 /// - a replica joins the ISR by a request from before its restart (KIP-903);
 /// - a replica is elected that has lost records in a restart (KIP-966), or a controller after such
-/// a loss of metadata.
+///   a loss of metadata.
 ///
 /// They decide no verdict.
 class Precursors {
@@ -40,9 +41,17 @@ public:
 
     /// Adds the last two precursors of the harm, in its partition, to the witness of a broken
     /// promise. They replace its first steps, but not the acknowledgement, if there is no room.
+    /// A truncation alone counts only if there is nothing else: all followers make one after an
+    /// election, which would hide the cause.
     void add_to(PropertyVerdict& verdict) const;
 
 private:
+    struct Precursor {
+        enum class Kind : std::uint8_t { kOther, kTruncation, kElectionAfterTruncation };
+
+        std::vector<WitnessStep> steps;
+        Kind kind = Kind::kOther;
+    };
     struct Replica {
         sim::ProcessId process{0};
         std::int32_t leader_epoch = -1;
@@ -50,13 +59,14 @@ private:
         bool has_fetched_late = false;  // In this epoch.
         std::int64_t log_end = 0;
         std::optional<WitnessStep> shortened;  // Unless it has appended since.
+        bool has_truncated = false;            // That step is a truncation, and not a restart.
         sim::EventId proposed_at{0};           // The request to let it join the ISR ...
         std::int64_t proposed_as = -1;         // ... with this broker epoch ...
         std::int64_t proposed_in = -1;         // ... in this partition epoch.
     };
     struct Partition {
         std::map<std::int32_t, Replica> replicas;
-        std::vector<std::vector<WitnessStep>> precursors;  // By the time of their last steps.
+        std::vector<Precursor> precursors;  // By the time of their last steps.
     };
     /// A response with OFFSET_OUT_OF_RANGE.
     struct OutOfRange {
@@ -72,6 +82,7 @@ private:
     void on(const model::PartitionChanged& fact, sim::EventId event);
     void on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer);
     void on_controller_elected(sim::ProcessId controller, sim::EventId event);
+    static std::vector<WitnessStep> last_two(std::span<const Precursor> precursors);
     const Partition* partition_of_violation(const PropertyVerdict& verdict) const;
     Partition& find(std::string_view name);
 

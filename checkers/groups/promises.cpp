@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
 #include <optional>
 #include <set>
 #include <utility>
@@ -116,16 +115,12 @@ std::optional<std::string> excuse_for_acknowledged_offset(const Incident& incide
 /// Returns true if the next owner began at a late commit, which had replaced one behind the
 /// records.
 bool began_at_late_commit(const Incident& incident, const ledger::Commits::OfPartition& commits) {
-    const auto end = std::ranges::find_if(
-        commits.written, [&](const auto& each) { return incident.began < each.written; });
-    if (end == commits.written.begin()) return false;
-    const ledger::CommittedOffset& in_force = *std::prev(end);
-    const auto was_replaced = [&](const ledger::CommittedOffset& each) {
-        return each.offset > incident.last &&
-               commits.is_overtaken(in_force, commits.request_of(each));
-    };
-    return in_force.offset <= incident.first &&
-           std::any_of(commits.written.begin(), end, was_replaced);
+    const ledger::CommittedOffset* late = incident.written;
+    if (!late || late->offset > incident.first) return false;
+    return std::ranges::any_of(commits.written, [&](const ledger::CommittedOffset& each) {
+        return each.offset > incident.last && each.written < late->written &&
+               commits.is_overtaken(*late, commits.request_of(each));
+    });
 }
 
 /// Returns why a commit behind the records may be gone, although a lower one was the last.
@@ -133,9 +128,7 @@ std::optional<std::string> excuse_for_higher_offset(const Incident& incident,
                                                     const Contract& contract,
                                                     const ledger::Ledger& ledger) {
     const auto& commits = ledger.commits().find(incident.group, incident.partition);
-    if (incident.written && commits.is_overtaken(*incident.written, incident.request)) {
-        return std::string(kLateCommit);
-    }
+    if (began_at_late_commit(incident, commits)) return std::string(kLateCommit);
     // A former owner comes back only after the next one has committed.
     const sim::EventId until =
         incident.kind == CauseKind::kZombie ? incident.again : incident.began;
@@ -229,9 +222,6 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
     const bool outside = incident.written && incident.written->generation < 0;
     switch (incident.kind) {
         case CauseKind::kZombie:
-            if (began_at_late_commit(incident,
-                                     ledger.commits().find(incident.group, incident.partition)))
-                return std::string(kLateCommit);
             if (auto why = excuse_for_commit_after_leaving(incident, ledger)) return why;
             [[fallthrough]];
         case CauseKind::kPositionSetBack:

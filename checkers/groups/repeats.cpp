@@ -31,10 +31,19 @@ void keep_higher(const CommitRequest*& highest, const CommitRequest& request) {
     if (!highest || request.offset >= highest->offset) highest = &request;
 }
 
+/// Returns the last commit that a coordinator had written when the begin of a stretch was decided.
+const CommittedOffset* written_for(const PartitionHistory& history, const Stretch& stretch) {
+    const CommittedOffset* last = nullptr;
+    for (const CommittedOffset& each : history.commits->written) {
+        if (each.written < stretch.decided()) last = &each;
+    }
+    return last;
+}
+
 CommitsBetween commits_between(const PartitionHistory& history, const Stretch& former,
                                const Stretch& later) {
     const sim::EventId decided = later.decided();
-    CommitsBetween found;
+    CommitsBetween found{.written = written_for(history, later)};
     for (const CommitRequest& request : history.commits->requests) {
         if (request.began > later.began) break;
         if (request.ok() && request.ended < decided) {
@@ -47,9 +56,6 @@ CommitsBetween commits_between(const PartitionHistory& history, const Stretch& f
         if (!request.refused() && (!request.ok() || request.ended > decided)) {
             keep_higher(found.unanswered, request);
         }
-    }
-    for (const CommittedOffset& written : history.commits->written) {
-        if (written.written < decided) found.written = &written;
     }
     return found;
 }
@@ -125,10 +131,10 @@ private:
             former.began < stretch.began ? known.last > stretch.began : now.event > former.began;
         if (overlaps && former.reading != stretch.reading) {
             found.kind = CauseKind::kZombie;
-            if (former.began > stretch.began) {
-                std::swap(found.one, found.other);
-                found.began = former.began;
-            }
+            const Stretch& next = former.began > stretch.began ? former : stretch;
+            if (&next == &former) std::swap(found.one, found.other);
+            found.began = next.began;
+            found.written = written_for(history_, next);
             return found;
         }
         Incident by_commit = found;

@@ -127,6 +127,10 @@ struct WrittenBatch {
     bool is_marker() const {
         return part == TransactionPart::kCommitMarker || part == TransactionPart::kAbortMarker;
     }
+    /// Returns true if both have the same partition and producer id, and so the same sequence.
+    bool shares_sequence_with(const WrittenBatch& other) const {
+        return partition == other.partition && producer_id == other.producer_id;
+    }
 };
 
 /// A record that a reader was given.

@@ -236,12 +236,8 @@ private:
     std::vector<ledger::WrittenBatch> batches_of_producer(const ledger::WrittenBatch& like) const {
         std::vector<ledger::WrittenBatch> own;
         std::ranges::copy_if(ledger_.logs().written(), std::back_inserter(own),
-                             [&](const auto& each) { return is_of_same_log(each, like); });
+                             [&](const auto& each) { return each.shares_sequence_with(like); });
         return own;
-    }
-
-    static bool is_of_same_log(const ledger::WrittenBatch& one, const ledger::WrittenBatch& other) {
-        return one.partition == other.partition && one.producer_id == other.producer_id;
     }
 
     /// Returns true if the log had no batch of the producer below this one. A batch that was
@@ -260,7 +256,7 @@ private:
         const auto& sent = ledger_.sends().batches();
         sim::EventId last = kNoEvent;
         for (const ledger::WrittenBatch& each : ledger_.logs().written()) {
-            if (!is_of_same_log(each, batch)) continue;
+            if (!each.shares_sequence_with(batch)) continue;
             const sim::EventId ended = each.sent == kNoNumber ? kNoEvent : sent[each.sent].ended;
             if (each.written < ended && ended < sent[batch.sent].first_sent) last = each.written;
         }
@@ -297,7 +293,7 @@ private:
         const auto& sent = ledger_.sends().batches();
         return std::ranges::count_if(
             ledger_.logs().written(), [&](const ledger::WrittenBatch& each) {
-                if (!is_of_same_log(each, like) || before < each.written) return false;
+                if (!each.shares_sequence_with(like) || before < each.written) return false;
                 const sim::EventId ended =
                     each.sent == kNoNumber ? kNoEvent : sent[each.sent].ended;
                 return ended == kNoEvent || before < ended;

@@ -233,10 +233,8 @@ private:
     /// one that it has to keep, and that batch was truncated before `later` was written.
     bool was_compacted_and_cut(const ledger::WrittenBatch& later, std::int64_t offset) const {
         return std::ranges::any_of(ledger_.logs().written(), [&](const ledger::WrittenBatch& each) {
-            const bool is_own =
-                each.partition == later.partition && each.producer_id == later.producer_id;
             const bool was_cut = !each.survives && each.cut != kNoEvent && each.cut < later.written;
-            return is_own && was_cut && each.base > offset &&
+            return each.shares_sequence_with(later) && was_cut && each.base > offset &&
                    ledger_.logs().was_cleaned(later.partition, offset, each.cut);
         });
     }

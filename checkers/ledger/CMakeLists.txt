@@ -8,6 +8,7 @@ assize_sources(
   entries.h
   ledger.h
   logs.h
+  lost_markers.h
   names.h
   offset_map.h
   provenance.h
@@ -19,6 +20,7 @@ assize_sources(
   commits.cpp
   ledger.cpp
   logs.cpp
+  lost_markers.cpp
   provenance.cpp
   readings.cpp
   sends.cpp

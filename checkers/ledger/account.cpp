@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <ranges>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -58,11 +57,15 @@ Account::Account(std::vector<bool> compacted, const Sends& sends, const Logs& lo
     enter_final_reads();
     enter_written();
     enter_told();
+    const LostMarkers lost = find_lost_markers(logs_.written());
     for (std::uint32_t partition = 0; partition < partitions(); ++partition) {
-        if (compacted_[partition]) settle_compacted(partition);
+        if (compacted_[partition]) {
+            settle_compacted(partition);
+            settle_compacted_before_loss(partition, lost);
+        }
         settle_offsets(partition);
     }
-    settle_aborted_before_loss();
+    settle_aborted_before_loss(lost);
     settle_places();
 }
 
@@ -247,19 +250,16 @@ void Account::settle_compacted(std::uint32_t partition) {
             row.fate = OffsetFate::kDeleted;
         }
     }
-    settle_compacted_before_loss(partition);
 }
 
 /// Marks the records that compaction deleted because of a committed batch that was lost afterwards:
 /// a later record of their key, the commit marker of that record, or their own abort marker.
-void Account::settle_compacted_before_loss(std::uint32_t partition) {
+void Account::settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost) {
     std::set<std::uint32_t> replaced_keys;
-    std::map<std::int64_t, TransactionPart> lost_marker;  // The next marker of each producer id.
     for (std::size_t number = logs_.written().size(); number-- > 0;) {
         const WrittenBatch& batch = logs_.written()[number];
         if (batch.partition != partition || batch.committed == kNoEvent) continue;
-        TransactionPart& marker = lost_marker[batch.producer_id];
-        if (batch.is_marker()) marker = batch.survives ? TransactionPart::kNone : batch.part;
+        const TransactionPart marker = lost[number];
         const bool was_cleaned = batch.base < logs_.partitions()[partition].cleaned_end;
         if (!was_cleaned || batch.sent == kNoNumber) continue;
 
@@ -280,23 +280,12 @@ void Account::settle_compacted_before_loss(std::uint32_t partition) {
     }
 }
 
-void Account::settle_aborted_before_loss() {
-    // The offsets of lost abort markers, by partition and producer id.
-    std::map<std::pair<std::uint32_t, std::int64_t>, std::set<std::int64_t>> aborts;
-    for (const WrittenBatch& batch : logs_.written() | std::views::reverse) {
-        if (batch.part == TransactionPart::kNone) continue;
-        std::set<std::int64_t>& lost = aborts[{batch.partition, batch.producer_id}];
-        // The log with such a marker had only the batches below it.
-        const auto above = lost.upper_bound(batch.base);
-        if (!batch.survives) {
-            const bool is_abort = batch.part == TransactionPart::kAbortMarker;
-            if (is_abort && batch.committed != kNoEvent) lost.insert(batch.base);
-        } else if (batch.is_marker()) {
-            lost.erase(above, lost.end());
-        } else if (above != lost.end()) {
-            for (std::int64_t offset = batch.base; offset < batch.end(); ++offset) {
-                offsets_[batch.partition].at(offset).aborted_before_loss = true;
-            }
+void Account::settle_aborted_before_loss(const LostMarkers& lost) {
+    for (std::size_t number = 0; number < lost.size(); ++number) {
+        if (lost[number] != TransactionPart::kAbortMarker) continue;
+        const WrittenBatch& batch = logs_.written()[number];
+        for (std::int64_t offset = batch.base; offset < batch.end(); ++offset) {
+            offsets_[batch.partition].at(offset).aborted_before_loss = true;
         }
     }
 }

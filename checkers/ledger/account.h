@@ -6,6 +6,7 @@
 
 #include "checkers/ledger/entries.h"
 #include "checkers/ledger/logs.h"
+#include "checkers/ledger/lost_markers.h"
 #include "checkers/ledger/offset_map.h"
 #include "checkers/ledger/readings.h"
 #include "checkers/ledger/sends.h"
@@ -139,8 +140,8 @@ private:
     void enter_written(std::uint32_t number, std::int64_t offset, SendRef send);
     void enter_told();
     void settle_compacted(std::uint32_t partition);
-    void settle_compacted_before_loss(std::uint32_t partition);
-    void settle_aborted_before_loss();
+    void settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost);
+    void settle_aborted_before_loss(const LostMarkers& lost);
     void settle_offsets(std::uint32_t partition);
     void settle_places();
 

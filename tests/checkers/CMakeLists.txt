@@ -76,6 +76,7 @@ assize_test(
   groups/properties_test.cpp
   ledger/commits_test.cpp
   ledger/ledger_test.cpp
+  ledger/lost_markers_test.cpp
   ledger/planted_test.cpp
   ledger/script.cpp
   properties/at_least_once_test.cpp

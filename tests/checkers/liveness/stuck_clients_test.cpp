@@ -263,6 +263,36 @@ TEST(StuckClients, a_transaction_may_time_out_as_much_later_as_the_clock_has_jum
         sim::Duration::seconds(101)));
 }
 
+/// Returns true if a group may be behind after a wait of a minute, in which it got its assignment
+/// after `assigned`. The clock of its coordinator has jumped by `jump`.
+bool may_be_assigned_late(sim::Duration jump, sim::Duration assigned) {
+    TrialSetup setup = ToldTrial::usual();
+    setup.topics.push_back({.name = "__consumer_offsets"});
+    ToldTrial trial(setup);
+    const sim::HostId host = start_client(trial, "broker-1");
+    trial.decide({}, "__consumer_offsets-0");
+    trial.tell("broker-1", sim::WallClockJumped{.host = host, .by = jump});
+    model::GroupStateChanged changed{};
+    changed.group = "billing";
+    changed.protocol = "consumer";
+    changed.to = "Assigning";
+    trial.tell("broker-1", changed);
+    trial.phase(Phase::kFinalCheck);
+    trial.wait(assigned);
+    changed.to = "Stable";
+    trial.tell("broker-1", changed);
+    trial.wait(sim::Duration::seconds(60) - assigned);
+    trial.awaited(false);
+    return trial.judge().contract().stuck_consumers().excuse_for_stuck_group("billing").has_value();
+}
+
+TEST(StuckClients, a_clock_jump_excuses_only_an_assignment_that_leaves_no_time_to_read) {
+    const auto seconds = sim::Duration::seconds;
+    EXPECT_TRUE(may_be_assigned_late(seconds(-56), seconds(55)));
+    EXPECT_FALSE(may_be_assigned_late(seconds(-56), seconds(30))) << "it has had the time";
+    EXPECT_FALSE(may_be_assigned_late(seconds(-30), seconds(55))) << "the jump is too short";
+}
+
 TEST(StuckClients, sequence_numbers_stay_wrong_only_after_an_expiry_and_without_new_epochs) {
     for (const std::int32_t version : {1, 2}) {
         TrialSetup setup = with_pipeline();

@@ -218,5 +218,26 @@ TEST(ProducerOrder, each_send_that_was_overtaken_counts) {
     EXPECT_EQ(script.verdict(property::kOrderProducer).cases, 3);
 }
 
+/// The order of two sends that overtake each other after two others, at 0 and 1.
+std::string order_after(bool is_compacted, bool is_truncated) {
+    Script script(Script::idempotent());
+    script.identity(7, 0);
+    script.whole(0, 0);
+    script.whole(1, 1);
+    if (is_compacted) script.compact_follower(2);
+    if (is_truncated) script.truncate(1, 2, 1);
+    overtake(script, 2);
+    Script::Reads reads{{0, 0}, {1, 1}, {2, 3}, {3, 2}};
+    if (is_truncated) reads.erase(reads.begin() + 1);
+    script.final_read(0, 4, reads);
+    return script.status(property::kOrderProducer);
+}
+
+TEST(ProducerOrder, a_log_forgets_a_producer_only_by_both_compaction_and_a_truncation) {
+    EXPECT_EQ(order_after(true, true), "violated");
+    EXPECT_EQ(order_after(true, false), "violated*");
+    EXPECT_EQ(order_after(false, true), "violated*");
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -48,14 +48,18 @@ bool has_expired(const Contract& contract, const Ledger& ledger, SendRef ref) {
 /// The earlier sends that count: those of the same transaction, or of the same producer epoch.
 enum class Within : std::uint8_t { kTransaction, kEpoch };
 
-/// Returns true if a failure in the partition of a send gave it lower sequence numbers, and a send
-/// that has failed there was written. These need not be the same one.
-bool follows_failed_batches(const Contract& contract, const Ledger& ledger, SendRef ref,
-                            Within within) {
+/// The sends that failed before a send, in its partition.
+struct EarlierFailures {
+    bool has_renumbered = false;  // One of them gave the send lower sequence numbers.
+    bool was_written = false;     // One of them is in a log. It need not be the same one.
+};
+
+EarlierFailures failures_before(const Contract& contract, const Ledger& ledger, SendRef ref,
+                                Within within) {
     const auto& sends = ledger.sends().of(ref.producer);
     const auto& transactions = ledger.transactions().all();
     const ledger::Send& send = sends[ref.number];
-    if (send.transaction == kNoNumber) return false;
+    if (send.transaction == kNoNumber) return {};
     const ledger::Transaction& own = transactions[send.transaction];
     const auto counts = [&](std::uint32_t transaction) {
         if (transaction == send.transaction) return true;
@@ -63,7 +67,7 @@ bool follows_failed_batches(const Contract& contract, const Ledger& ledger, Send
                transactions[transaction].producer_id == own.producer_id &&
                transactions[transaction].producer_epoch == own.producer_epoch;
     };
-    bool is_renumbered = false, is_written = false;
+    EarlierFailures found;
     for (std::uint32_t i = 0; i < ref.number; ++i) {
         const ledger::Send& before = sends[i];
         const bool has_failed = before.partition == send.partition && before.error != kNoNumber &&
@@ -73,11 +77,11 @@ bool follows_failed_batches(const Contract& contract, const Ledger& ledger, Send
         const sim::EventId ending = transactions[before.transaction].end_began;
         const bool keeps_epoch = before.transaction == send.transaction ||
                                  (ending != ledger::kNoEvent && ending < before.ended);
-        is_renumbered =
-            is_renumbered || (keeps_epoch && !has_expired(contract, ledger, {ref.producer, i}));
-        is_written = is_written || !ledger.account().places_of({ref.producer, i}).empty();
+        if (keeps_epoch && !has_expired(contract, ledger, {ref.producer, i}))
+            found.has_renumbered = true;
+        if (!ledger.account().places_of({ref.producer, i}).empty()) found.was_written = true;
     }
-    return is_renumbered && is_written;
+    return found;
 }
 
 /// An application creates a new producer after a fatal error. Each counts its transactions from 1.
@@ -102,7 +106,7 @@ std::optional<std::string> excuse_for_numbers_of(SendRef original, const Contrac
     // A producer asks for no new epoch after a failure during a commit.
     // Source: Kafka, TransactionManager.maybeTransitionToErrorState.
     if (contract.setup().transaction_version < 2 && original.producer == ref.producer &&
-        follows_failed_batches(contract, ledger, ref, Within::kEpoch)) {
+        failures_before(contract, ledger, ref, Within::kEpoch).has_renumbered) {
         return "it got the sequence numbers of a written batch, since one had failed during an "
                "earlier commit: with transaction.version below 2 the epoch stays";
     }
@@ -121,13 +125,14 @@ std::optional<std::string> excuse_for_numbers_of(SendRef original, const Contrac
 Clause unless_renumbered(Clause clause, const Contract& contract, const Ledger& ledger,
                          SendRef send) {
     if (clause.promise == Promise::kNone || !send.known()) return clause;
-    if (follows_failed_batches(contract, ledger, send, Within::kTransaction)) {
+    const auto original = find_original(ledger, ledger.sends().at(send));
+    const EarlierFailures failures = failures_before(contract, ledger, send, Within::kTransaction);
+    if (failures.has_renumbered && (failures.was_written || original)) {
         return {.promise = Promise::kNone,
                 .reason =
-                    "an earlier batch of its transaction had failed, and it took over its sequence "
-                    "numbers: the transaction cannot be committed"};
+                    "an earlier batch of its transaction had failed, and it got the sequence "
+                    "numbers of a written one: the transaction cannot be committed"};
     }
-    const auto original = find_original(ledger, ledger.sends().at(send));
     auto why = original ? excuse_for_numbers_of(*original, contract, ledger, send) : std::nullopt;
     if (!why) return clause;
     return {.promise = Promise::kNone, .reason = std::move(*why)};

@@ -69,5 +69,38 @@ TEST(ReusedSequences, a_batch_that_expires_keeps_its_numbers) {
     EXPECT_EQ(survival_after({.first_fails_with = "REQUEST_TIMED_OUT"}), "violated*");
 }
 
+/// A first batch is refused. A log that does not know the producer takes the second one, with the
+/// sequence number 1. The third one is acknowledged at its offset without being written.
+std::string survival_after_gap(std::int64_t third_sequence) {
+    TrialSetup setup = TransactionScript::transactional();
+    setup.transaction_version = 1;
+    TransactionScript script(setup);
+    script.begin(1);
+    for (const std::int64_t send : {0, 1}) {
+        const auto batch = static_cast<std::uint64_t>(send + 1);
+        script.send(send);
+        script.set_sequence(batch, send);
+        script.batch(batch, {send});
+    }
+    script.ask_for_end(true);
+    script.give_up(1, model::SendOutcome::kFail, "INVALID_TXN_STATE");
+    script.write(2, 0);
+    script.ack(2, 0);
+    script.end(false);
+    script.marker(1, false);
+    script.begin(2, 1);
+    script.send(2);
+    script.set_sequence(3, third_sequence);
+    script.batch(3, {2});
+    script.ack(3, 0);
+    script.final_read(0, 2, {{0, 1}});
+    return script.status(property::kAckedSurvives);
+}
+
+TEST(ReusedSequences, a_batch_that_was_written_after_a_refused_one_may_share_its_numbers) {
+    EXPECT_EQ(survival_after_gap(1), "violated");
+    EXPECT_EQ(survival_after_gap(2), "violated*");
+}
+
 }  // namespace
 }  // namespace assize::checkers

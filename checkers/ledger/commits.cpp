@@ -1,9 +1,28 @@
 #include "checkers/ledger/commits.h"
 
 #include <algorithm>
+#include <ranges>
 #include <string_view>
 
 namespace assize::checkers::ledger {
+namespace {
+
+/// Returns the record that a successful request was answered for, or null. Several requests may
+/// have the same offset. A coordinator commits their records in order, so only the first one that
+/// is not acknowledged yet is sure to be committed.
+CommittedOffset* answered_by(const CommitRequest& request, std::vector<CommittedOffset>& written) {
+    CommittedOffset* found = nullptr;
+    for (CommittedOffset& each : written | std::views::reverse) {
+        if (each.written < request.began) break;
+        if (each.offset != request.offset) continue;
+        const bool is_earlier = found && each.coordinator_epoch == found->coordinator_epoch &&
+                                each.acknowledged == kNoEvent;
+        if (!found || is_earlier) found = &each;
+    }
+    return found;
+}
+
+}  // namespace
 
 const CommitRequest* Commits::OfPartition::request_of(const CommittedOffset& offset) const {
     const CommitRequest* found = nullptr;
@@ -49,11 +68,7 @@ void Commits::on(const model::OffsetCommitEnded& fact, const sim::Event& event) 
     request->outcome = fact.outcome;
     if (!fact.error.empty()) request->error = words_.of(fact.error);
     if (!request->ok()) return;
-    const auto written = std::ranges::find_if(
-        commits.written.rbegin(), commits.written.rend(), [&](const CommittedOffset& each) {
-            return each.offset == fact.offset && each.written > request->began;
-        });
-    if (written != commits.written.rend()) written->acknowledged = event.id;
+    if (auto* written = answered_by(*request, commits.written)) written->acknowledged = event.id;
 }
 
 void Commits::on(const model::OffsetCommitted& fact, const sim::Event& event) {

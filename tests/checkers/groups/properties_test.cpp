@@ -292,6 +292,30 @@ TEST_F(GroupPropertiesTest, the_last_commit_is_returned) {
     EXPECT_EQ(status(property::kOffsetsSurvive), "held*");
 }
 
+/// Offset 5 is asked for twice and written twice, with a late commit of offset 3 in between.
+class RepeatedCommitTest : public GroupPropertiesTest {
+protected:
+    std::string survival_after_answers(std::int64_t answers) {
+        take("consumer-1", 0);
+        begin_commit("consumer-1", 3);
+        const std::int64_t first = begin_commit("consumer-1", 5);
+        begin_commit("consumer-1", 5);
+        for (const std::int64_t offset : {5, 3, 5}) write_offset(offset, 1);
+        for (std::int64_t i = 0; i < answers; ++i)
+            end_commit("consumer-1", first + i, 5, CommitOutcome::kOk);
+        fetch_offset(3, {.require_stable = true});
+        return status(property::kOffsetsSurvive);
+    }
+};
+
+TEST_F(RepeatedCommitTest, the_first_answer_does_not_promise_the_second_record) {
+    EXPECT_EQ(survival_after_answers(1), "held*");
+}
+
+TEST_F(RepeatedCommitTest, the_second_answer_does) {
+    EXPECT_EQ(survival_after_answers(2), "violated*");
+}
+
 TEST_F(GroupPropertiesTest, an_offset_that_expired_is_not_returned) {
     take("consumer-1", 0);
     commit("consumer-1", 5);

@@ -12,6 +12,7 @@
 #include "checkers/event_of.h"
 #include "checkers/groups/offsets_topic.h"
 #include "checkers/groups/stale_end_offsets.h"
+#include "checkers/groups/stale_partition_counts.h"
 #include "checkers/losses/loss_oracle.h"
 #include "checkers/processes.h"
 #include "checkers/setup.h"
@@ -165,6 +166,7 @@ private:
     DownReasons down_reasons_{trace_};
     OffsetsTopic offsets_topic_;
     StaleEndOffsets stale_ends_{trace_};
+    StalePartitionCounts stale_counts_;
     UnreadMarkers unread_markers_{trace_, losses_};
     std::unique_ptr<StuckPartitions> stuck_partitions_;
     std::unique_ptr<StuckProducers> stuck_producers_;

@@ -164,8 +164,15 @@ std::optional<std::string> Contract::excuse_for_stale_state(const std::string& w
         return fmt::format("{} restores its state from {}, of which {} deleted records", worker,
                            partition, to_string(deletion->limit));
     }
-    if (!stale_ends_.has_reached(processes_.find(worker).host, StaleEndOffsets::Answer::kEndOffset,
-                                 pipeline.output, transformed)) {
+    const std::int64_t host = processes_.find(worker).host;
+    if (stale_counts_.has_reached(host, pipeline.output, transformed)) {
+        return fmt::format(
+            "{} restores its state from {}, and asked a broker that did not know the partitions "
+            "that had been added",
+            worker, pipeline.output);
+    }
+    if (!stale_ends_.has_reached(host, StaleEndOffsets::Answer::kEndOffset, pipeline.output,
+                                 transformed)) {
         return std::nullopt;
     }
     return fmt::format(

@@ -14,6 +14,7 @@ assize_sources(
   skips.h
   stale_assignments.h
   stale_end_offsets.h
+  stale_partition_counts.h
   telling.h
   SOURCES
   delivery.cpp
@@ -30,4 +31,5 @@ assize_sources(
   skips.cpp
   stale_assignments.cpp
   stale_end_offsets.cpp
+  stale_partition_counts.cpp
   telling.cpp)

@@ -336,5 +336,27 @@ TEST(StuckClients, only_the_end_offset_of_a_replaced_leader_may_be_stale) {
     EXPECT_TRUE(answer("broker-1"));
 }
 
+TEST(StuckClients, only_a_broker_that_lacks_added_partitions_makes_a_worker_miss_results) {
+    const TrialSetup setup = with_pipeline();
+    const PipelineSetup& pipeline = setup.pipelines.front();
+    ToldTrial trial(setup);
+    const sim::HostId worker = start_client(trial, "producer-1");
+    const auto answer = [&](std::string_view broker) {
+        const sim::EventId sent = respond(trial, broker, "Metadata", worker);
+        return trial.judge().contract().excuse_for_stale_state("producer-1", pipeline,
+                                                               sim::EventId(sent.value() + 1));
+    };
+    model::MetadataApplied first_record{};
+    first_record.node = 1;
+    first_record.end = 1;
+    trial.tell("broker-1", first_record, "__cluster_metadata-0");
+    trial.decide({});
+    EXPECT_FALSE(answer("broker-1")) << "it is behind, but has all partitions";
+    trial.decide({}, "orders-1");
+    EXPECT_FALSE(answer("broker-3")) << "it has the new one";
+    EXPECT_FALSE(answer("broker-2")) << "it does not know the topic";
+    EXPECT_TRUE(answer("broker-1"));
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -112,15 +113,37 @@ std::optional<std::string> excuse_for_acknowledged_offset(const Incident& incide
                                                 last->coordinator_epoch);
 }
 
-/// Returns true if the next owner began at a late commit, which had replaced one behind the
-/// records.
-bool began_at_late_commit(const Incident& incident, const ledger::Commits::OfPartition& commits) {
-    const ledger::CommittedOffset* late = incident.written;
-    if (!late || late->offset > incident.first) return false;
-    return std::ranges::any_of(commits.written, [&](const ledger::CommittedOffset& each) {
-        return each.offset > incident.last && each.written < late->written &&
-               commits.is_overtaken(*late, commits.request_of(each));
-    });
+/// Returns the commit that set the offset back before the records, or null. The commits after it
+/// only go on from there, so each owner repeats records until the group is back where it was.
+const ledger::CommittedOffset* setback_of(const Incident& incident,
+                                          const ledger::Commits::OfPartition& commits) {
+    if (!incident.written) return nullptr;
+    const ledger::CommittedOffset* setback = nullptr;
+    for (const ledger::CommittedOffset& each : commits.written | std::views::reverse) {
+        if (each.written > incident.written->written) continue;
+        if (each.offset > incident.first) return setback;
+        setback = &each;
+    }
+    return nullptr;
+}
+
+std::string from_outside(const ledger::CommittedOffset& written) {
+    return fmt::format("offset {} was committed from outside of the group", written.offset);
+}
+
+/// Returns why the offset may have been set back: by a commit from outside of the group, or by a
+/// late one that replaced one behind the records.
+std::optional<std::string> excuse_for_lower_commit(const Incident& incident,
+                                                   const ledger::Commits::OfPartition& commits) {
+    const ledger::CommittedOffset* setback = setback_of(incident, commits);
+    if (!setback) return std::nullopt;
+    if (setback->generation < 0) return from_outside(*setback);
+    const auto was_replaced = [&](const ledger::CommittedOffset& each) {
+        return each.offset > incident.last && each.written < setback->written &&
+               commits.is_overtaken(*setback, commits.request_of(each));
+    };
+    if (std::ranges::none_of(commits.written, was_replaced)) return std::nullopt;
+    return std::string(kLateCommit);
 }
 
 /// Returns why a commit behind the records may be gone, although a lower one was the last.
@@ -128,7 +151,7 @@ std::optional<std::string> excuse_for_higher_offset(const Incident& incident,
                                                     const Contract& contract,
                                                     const ledger::Ledger& ledger) {
     const auto& commits = ledger.commits().find(incident.group, incident.partition);
-    if (began_at_late_commit(incident, commits)) return std::string(kLateCommit);
+    if (auto why = excuse_for_lower_commit(incident, commits)) return why;
     // A former owner comes back only after the next one has committed.
     const sim::EventId until =
         incident.kind == CauseKind::kZombie ? incident.again : incident.began;
@@ -231,8 +254,7 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
             [[fallthrough]];
         case CauseKind::kCommittedFromOutside:
             if (!outside) return std::nullopt;
-            return fmt::format("offset {} was committed from outside of the group",
-                               incident.written->offset);
+            return from_outside(*incident.written);
         case CauseKind::kOffsetLost:
             if (auto why = excuse_for_acknowledged_offset(incident, contract, ledger)) return why;
             [[fallthrough]];

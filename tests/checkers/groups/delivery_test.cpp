@@ -139,6 +139,35 @@ TEST(GroupDelivery, a_zombie_may_repeat_committed_records_only_after_a_late_comm
     }
 }
 
+enum class LowerCommit : std::uint8_t { kLate, kFromOutside, kWithoutReason };
+
+/// The offset goes back from 6 to 1. Then one owner repeats two records, and the next one the rest.
+std::string at_most_once_after(LowerCommit lower) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    if (lower == LowerCommit::kLate) script.begin_commit("consumer-1", 1);
+    script.commit("consumer-1", 6);
+    script.work("consumer-1", 0, 6);
+    script.write_offset(1, lower == LowerCommit::kFromOutside ? -1 : 1);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 1);
+    script.commit("consumer-2", 3);
+    script.work("consumer-2", 1, 3);
+    script.give_back("consumer-2");
+    script.take("consumer-1", 3);
+    script.commit("consumer-1", 6);
+    script.work("consumer-1", 3, 6);
+    EXPECT_EQ(script.end(6).repeated, 5);
+    return script.status(kAtMostOnce);
+}
+
+TEST(GroupDelivery, the_commit_that_set_the_offset_back_decides_for_later_owners_too) {
+    EXPECT_EQ(at_most_once_after(LowerCommit::kLate), "violated");
+    EXPECT_EQ(at_most_once_after(LowerCommit::kFromOutside), "violated");
+    EXPECT_EQ(at_most_once_after(LowerCommit::kWithoutReason), "violated*");
+}
+
 TEST(GroupDelivery, a_reset_does_not_excuse_an_offset_that_went_back_without_a_reason) {
     GroupScript script(CommitTime::kBeforeProcessing);
     go_back_out_of_range(script, false);

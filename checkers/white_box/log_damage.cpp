@@ -93,6 +93,7 @@ void LogDamage::on_log(const sim::Event& event) {
     const auto read = [&](const auto& fact, const PartitionShadow& partition, std::int64_t end) {
         const ReplicaKey key(partition.number, fact.broker);
         logs_[key].directory = fact.path;
+        logs_[key].loaded_end = end;
         just_read_ = {key, end};
     };
     const auto cut = [&](const auto& fact, const PartitionShadow& partition, std::int64_t end) {
@@ -187,7 +188,8 @@ void LogDamage::lose_power(const Place& place) {
     if (undoes_truncation || leaves_gap) lower(place.log.undone_from, from);
     if (from >= std::max(place.shadow.end, durable_end)) return;
     lower(place.log.lost_from, from);
-    hit(place, from, from < durable_end);
+    // A restart forgets the recovery point, but not the records whose sync had no effect.
+    hit(place, from, from < durable_end || (has_records && from < place.log.loaded_end));
 }
 
 void LogDamage::hit(const Place& place, std::int64_t from, bool was_durable) {

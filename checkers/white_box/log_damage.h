@@ -74,6 +74,7 @@ public:
 private:
     struct Log {
         std::string directory = {};
+        std::int64_t loaded_end = 0;  // Its end when it was last read from the disk.
         /// Files and directories that the disk reported as synced, with the first offset that a
         /// power failure removes.
         std::map<std::string, std::int64_t> unsynced = {};

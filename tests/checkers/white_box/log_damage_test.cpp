@@ -92,6 +92,31 @@ TEST_F(LogDamageTest, after_a_lying_sync_a_power_failure_takes_what_was_said_to_
     EXPECT_TRUE(told.box().damage().hits().front().was_durable);
 }
 
+class ReloadedLogTest : public LogDamageTest {
+protected:
+    /// The broker restarts without a recovery point, and then loses power.
+    bool may_lose_synced_records() {
+        told.flushed(1, 4, 10);
+        told.crash(1);
+        model::LogLoaded loaded{};
+        loaded.broker = 1;
+        loaded.topic_id = Told::kTopicId;
+        loaded.path = "/data/orders-0";
+        loaded.log_end = 10;
+        told.tell(1, loaded);
+        return lose_power() && told.box().damage().hits().front().was_durable;
+    }
+};
+
+TEST_F(ReloadedLogTest, may_still_lose_what_a_lying_disk_had_confirmed) {
+    strike(kSegment, "lies");
+    EXPECT_TRUE(may_lose_synced_records());
+}
+
+TEST_F(ReloadedLogTest, keeps_what_an_honest_disk_had_confirmed) {
+    EXPECT_FALSE(may_lose_synced_records());
+}
+
 TEST_F(LogDamageTest, an_honest_sync_makes_up_for_it) {
     strike(kSegment, "lies");
     sync(kSegment);

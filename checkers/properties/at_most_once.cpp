@@ -180,15 +180,16 @@ private:
         });
     }
 
-    /// Returns the attempts of that producer and partition that were out of order between two
-    /// appends.
+    /// Returns the attempts of that producer and partition that were out of order before the second
+    /// append, since the batch was first sent: a paused leader may write the first copy late.
     std::vector<ledger::OutOfOrder> refusals_between(const ledger::WrittenBatch& first,
                                                      const ledger::WrittenBatch& again) const {
         std::vector<ledger::OutOfOrder> refusals;
         if (first.sent == kNoNumber) return refusals;
         const auto& sent = ledger_.sends().batches();
         for (const ledger::OutOfOrder& each : ledger_.sends().out_of_order()) {
-            const bool is_meanwhile = first.written < each.event && each.event < again.written;
+            const bool is_meanwhile =
+                sent[first.sent].first_sent < each.event && each.event < again.written;
             const bool is_same = sent[each.batch].producer == sent[first.sent].producer &&
                                  sent[each.batch].partition == sent[first.sent].partition;
             if (is_meanwhile && is_same) refusals.push_back(each);

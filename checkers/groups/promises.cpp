@@ -120,7 +120,7 @@ const ledger::CommittedOffset* setback_of(const Incident& incident,
     if (!incident.written) return nullptr;
     const ledger::CommittedOffset* setback = nullptr;
     for (const ledger::CommittedOffset& each : commits.written | std::views::reverse) {
-        if (each.written > incident.written->written) continue;
+        if (each.written > incident.written->written || each.is_void_at(incident.began)) continue;
         if (each.offset > incident.first) return setback;
         setback = &each;
     }

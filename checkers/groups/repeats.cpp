@@ -33,9 +33,10 @@ void keep_higher(const CommitRequest*& highest, const CommitRequest& request) {
 
 /// Returns the last commit that a coordinator had written when the begin of a stretch was decided.
 const CommittedOffset* written_for(const PartitionHistory& history, const Stretch& stretch) {
+    const sim::EventId decided = stretch.decided();
     const CommittedOffset* last = nullptr;
     for (const CommittedOffset& each : history.commits->written) {
-        if (each.written < stretch.decided()) last = &each;
+        if (each.written < decided && !each.is_void_at(decided)) last = &each;
     }
     return last;
 }

@@ -187,8 +187,16 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
     if (found->second.empty()) pending_.erase(found);
 }
 
-void Commits::on(const model::CoordinatorLoaded& fact, const sim::Event&) {
+void Commits::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
     loaded_ends_[std::string(fact.partition)][fact.coordinator_epoch] = fact.end;
+    for (auto& [key, commits] : all_) {
+        if (topic_.partition_of(groups_[key.first]) != fact.partition) continue;
+        for (CommittedOffset& each : commits.written) {
+            const bool is_missing =
+                each.coordinator_epoch < fact.coordinator_epoch && each.written_at >= fact.end;
+            if (is_missing && each.truncated == kNoEvent) each.truncated = event.id;
+        }
+    }
 }
 
 void Commits::on(const model::PartitionChanged&, const sim::Event& event) {

@@ -235,6 +235,12 @@ struct CommittedOffset {
     sim::EventId acknowledged = kNoEvent;  // Its consumer was told so.
     sim::EventId removed = kNoEvent;       // It expired, or was deleted.
     model::OffsetRemoval removal = model::OffsetRemoval::kExpired;
+    sim::EventId truncated = kNoEvent;  // A later coordinator loaded a log without it.
+
+    /// Returns true if it was truncated before the event, and was promised to nobody.
+    bool is_void_at(sim::EventId event) const {
+        return acknowledged == kNoEvent && truncated != kNoEvent && truncated < event;
+    }
 };
 
 /// A record that a reader should never have been given.

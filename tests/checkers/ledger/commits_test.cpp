@@ -60,5 +60,34 @@ TEST_F(PendingOffsetTest, does_not_count_if_that_log_has_an_older_record_in_its_
     EXPECT_FALSE(counts_with_record_of(1));
 }
 
+class TruncatedOffsetTest : public PendingOffsetTest {
+protected:
+    /// The coordinator of epoch 2 writes an offset at 10. Then one of `epoch` loads a log.
+    bool is_void_after_load(std::int32_t epoch, std::int64_t end) {
+        model::PartitionChanged created{};
+        created.topic = "__consumer_offsets";
+        tell(created);
+        model::OffsetCommitted committed{};
+        committed.group = "billing";
+        committed.partition = "orders-0";
+        committed.coordinator_epoch = 2;
+        committed.written_at = 10;
+        tell(committed);
+        model::CoordinatorLoaded loaded{};
+        loaded.partition = "__consumer_offsets-0";
+        loaded.coordinator_epoch = epoch;
+        loaded.end = end;
+        tell(loaded);
+        const auto& written = commits.find(groups.of("billing"), partitions.of("orders-0")).written;
+        return written.back().is_void_at(sim::EventId(2));
+    }
+};
+
+TEST_F(TruncatedOffsetTest, is_void_only_if_a_later_coordinator_lacks_it) {
+    EXPECT_FALSE(is_void_after_load(3, 11));
+    EXPECT_FALSE(is_void_after_load(1, 10));
+    EXPECT_TRUE(is_void_after_load(3, 10));
+}
+
 }  // namespace
 }  // namespace assize::checkers::ledger

@@ -30,8 +30,8 @@ public:
 private:
     struct Topic {
         std::string name;
-        std::vector<std::int64_t>
-            created_at;  // For each partition: its offset in the metadata log.
+        /// For each partition: its offset in the metadata log.
+        std::vector<std::int64_t> created_at;
     };
 
     bool lacks_partitions(const Topic& topic, std::int64_t applied) const;

@@ -19,6 +19,9 @@ sim::Result<QuorumStateFile, wire::ErrorCode> QuorumStateFile::open(sim::Fiber& 
     }
     const auto state = from_json(*text);
     if (!state) return sim::Failure(directory.fail(sim::DiskError::kIo, "parse " + file.path_));
+    // The last process may have crashed between the rename and this sync.
+    const auto synced = directory.disk().sync_directory(fiber, folder);
+    if (!synced) return sim::Failure(directory.fail(synced.error(), "sync " + folder));
     file.stored_ = *state;
     return file;
 }

@@ -14,7 +14,8 @@ namespace assize::model::kraft {
 class QuorumStateFile {
 public:
     /// Reads the file. A missing file means that the node never took part. An invalid file takes
-    /// the directory offline: with a guessed state, the node could vote twice.
+    /// the directory offline: with a guessed state, the node could vote twice. The state is durable
+    /// when it returns. Departs: Kafka writes the file again (QuorumState.initialize).
     static sim::Result<QuorumStateFile, wire::ErrorCode> open(sim::Fiber& fiber,
                                                               log::LogDirectory& directory,
                                                               const std::string& folder);

@@ -242,12 +242,17 @@ private:
     }
 
     /// Returns true if the log had no batch of the producer below this one. A batch that was
-    /// truncated later counts, too: until then its log refuses the earlier ones.
-    static bool is_first_of(const std::vector<ledger::WrittenBatch>& own,
-                            const ledger::WrittenBatch& batch) {
+    /// truncated later counts, too: until then its log refuses the earlier ones. A deleted one
+    /// counts only if this one follows it without a gap.
+    bool is_first_of(const std::vector<ledger::WrittenBatch>& own,
+                     const ledger::WrittenBatch& batch) const {
         return std::ranges::none_of(own, [&](const ledger::WrittenBatch& each) {
-            return each.base < batch.base &&
-                   (each.survives || (!batch.survives && each.broker == batch.broker));
+            const bool is_in_log =
+                each.survives || (!batch.survives && each.broker == batch.broker);
+            const bool is_followed = each.producer_epoch == batch.producer_epoch &&
+                                     each.base_sequence + each.count == batch.base_sequence;
+            return each.base < batch.base && is_in_log &&
+                   (is_followed || !was_deleted(each, batch.written));
         });
     }
 

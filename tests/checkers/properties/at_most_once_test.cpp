@@ -145,6 +145,32 @@ void write_around_a_load(Script& script, bool answered) {
     write_the_second_in_the_next_epoch(script);
 }
 
+/// Send 0 is written. Then the log takes send 1 with that sequence number, and again in the next
+/// epoch.
+std::string status_after(bool is_deleted, std::int64_t sequence) {
+    Script script(Script::idempotent());
+    script.identity(7, 0);
+    script.send(0);
+    script.batch(1, {0});
+    script.set_sequence(1, 0);
+    script.write(1, 0);
+    script.ack(1, 0);
+    if (is_deleted) script.delete_below(1);
+    script.send(1);
+    script.batch(2, {1});
+    script.set_sequence(2, sequence);
+    script.write(2, 1);
+    script.set_sequence(2, 0);
+    write_the_second_in_the_next_epoch(script);
+    return script.status(property::kAtMostOnce);
+}
+
+TEST(AtMostOnce, a_log_may_take_any_sequence_number_only_after_a_deletion) {
+    EXPECT_EQ(status_after(true, 2), "violated");
+    EXPECT_EQ(status_after(false, 2), "violated*");
+    EXPECT_EQ(status_after(true, 1), "violated*") << "no batch was overtaken";
+}
+
 TEST(AtMostOnce, a_log_that_was_loaded_knows_only_the_last_batch_of_a_producer) {
     Script script(Script::idempotent());
     write_around_a_load(script, false);

@@ -135,11 +135,8 @@ private:
                         "the log had forgotten the producer after producer.id.expiration.ms, and "
                         "took a batch with any epoch and sequence number"};
         }
-        // After a loss the two may be of different logs: later records get the offsets of lost
-        // ones.
-        const bool is_written_in_order = found.earlier_at.written < found.later_at.written;
         Clause clause =
-            is_written_in_order || is_lost(found.earlier_at)
+            may_be_of_other_log(found)
                 ? clause_for_place(contract_, property_, ledger_, earlier, found.earlier_at)
                 : clause_for(contract_, property_, ledger_, earlier);
         if (clause.promise == Promise::kPromised && is_lost(found.later_at)) {
@@ -153,6 +150,14 @@ private:
                         "may overtake one that is still under way"};
         }
         return clause;
+    }
+
+    /// Returns true if the earlier record may be of a log that was lost: later records get the
+    /// offsets of lost ones. In one log neither time nor leader epoch decreases with the offset.
+    bool may_be_of_other_log(const Overtaking& found) const {
+        const std::uint32_t earlier = found.earlier_at.written, later = found.later_at.written;
+        if (earlier < later || is_lost(found.earlier_at)) return true;
+        return earlier != kNoNumber && epoch_of(ledger_, earlier) < epoch_of(ledger_, later);
     }
 
     bool is_lost(const Place& place) const {

@@ -71,7 +71,8 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& p
                             .last_epoch = epoch,
                             .marker = kNoMarker,
                             .began = violations_.event()});
-    if (fact.origin == AppendedBy::kReplication) return;
+    const bool may_continue = may_be_open_.erase({place.key, *fact.producer_id}) > 0;
+    if (may_continue || fact.origin == AppendedBy::kReplication) return;
     if (is_of_replaced_leader(fact, place.partition)) return;
     const auto wrong = coordinators_.why_not_open(*fact.producer_id, place.partition.label);
     if (!wrong) return;
@@ -110,6 +111,7 @@ void OpenTransactionChecker::note_missed_markers(const BatchAppended& fact,
 }
 
 void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlace& place) {
+    may_be_open_.erase({place.key, fact.producer_id});
     if (const auto epoch = place.replica ? place.replica->runs.epoch_at(fact.base) : std::nullopt) {
         markers_[{place.partition.number, fact.producer_id}].emplace(fact.base, *epoch);
     }
@@ -162,6 +164,10 @@ void OpenTransactionChecker::cut(const ReplicaPlace& place, std::int64_t end) {
     const auto log = logs_.find(place.key);
     if (log == logs_.end()) return;
     const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
+    for (const InLog& each : log->second) {
+        const bool is_open = each.marker == kNoMarker || each.marker >= end;
+        if (is_open && each.first < log_start) may_be_open_.emplace(place.key, each.producer_id);
+    }
     std::erase_if(log->second,
                   [&](const InLog& each) { return each.first >= end || each.first < log_start; });
     // A damaged batch may name another producer, or hide the batches behind it.

@@ -80,6 +80,8 @@ private:
     std::map<ReplicaKey, Transactions> logs_;  // Only logs with transactions.
     /// The transactions before a truncation that is not durable yet. A power failure may undo it.
     std::map<ReplicaKey, Transactions> before_cut_;
+    /// The producers whose transaction a log may still have open, though its begin is deleted.
+    std::set<std::pair<ReplicaKey, std::int64_t>> may_be_open_;
 };
 
 }  // namespace assize::checkers

@@ -66,6 +66,8 @@ void TransactionChecker::on_event(const Events& event) {
         on(*sent);
     } else if (const auto* loaded = event.as<TransactionCoordinatorLoaded>()) {
         on(*loaded, event);
+    } else if (const auto* failed = event.as<ProduceFailed>()) {
+        on(*failed, event);
     } else if (const auto* verified = event.as<TransactionVerified>()) {
         const Step* last = last_step(verified->producer_id);
         const bool lacks_it = last && !last->partitions.contains(verified->partition);
@@ -100,6 +102,20 @@ void TransactionChecker::on(const HighWatermarkMoved& fact, const sim::Event& ev
 std::int64_t TransactionChecker::committed_end(std::string_view partition) const {
     const auto found = names_.find(partition);
     return found == names_.end() ? 0 : committed_ends_[found->second];
+}
+
+void TransactionChecker::on(const ProduceFailed& fact, const sim::Event& event) {
+    const auto partition = partition_of(event);
+    if (!partition || !fact.first_offset || !fact.leader_epoch) return;
+    for (auto& [id, known] : known_) {
+        if (known.log != trace_.name(*partition)) continue;
+        for (Step& step : known.steps.present) {
+            if (step.written_at == fact.first_offset->value() &&
+                step.coordinator_epoch == fact.leader_epoch->value()) {
+                step.has_failed = true;
+            }
+        }
+    }
 }
 
 // --- Coordinators.
@@ -223,9 +239,14 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
                 fmt::format("{} -> {}", from, now.state), known.steps.present.back().event);
         return;
     }
-    if (now.producer_id == last->producer_id && now.producer_epoch < last->producer_epoch) {
-        violate("T9", about, fmt::format("epoch {} or later", last->producer_epoch),
-                fmt::format("epoch {}", now.producer_epoch), last->event);
+    const auto origin = std::find_if(last, known.steps.present.rend(), [&](const Step& step) {
+        const bool is_ignored = step.has_failed && step.coordinator_epoch == now.coordinator_epoch;
+        return step.state == former && !is_ignored;
+    });
+    if (origin != known.steps.present.rend() && now.producer_id == origin->producer_id &&
+        now.producer_epoch < origin->producer_epoch) {
+        violate("T9", about, fmt::format("epoch {} or later", origin->producer_epoch),
+                fmt::format("epoch {}", now.producer_epoch), origin->event);
     }
     if (last->is_prepared() && now.state.starts_with("Complete")) check_complete(known, *last);
 }

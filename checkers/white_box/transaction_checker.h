@@ -30,11 +30,12 @@ inline constexpr std::string_view kBatchIsLateFromHere =
 /// which may write for a while, are dropped and do not count.
 class TransactionChecker {
 public:
-    using Events = EventOfAll<
-        OffsetsTopic::Events,
-        EventOf<model::BatchAppended, model::HighWatermarkMoved, model::TxnMarkerAppended,
-                model::TransactionStateChanged, model::TransactionMarkersSent,
-                model::TransactionCoordinatorLoaded, model::TransactionVerified>>;
+    using Events =
+        EventOfAll<OffsetsTopic::Events,
+                   EventOf<model::BatchAppended, model::HighWatermarkMoved,
+                           model::TxnMarkerAppended, model::TransactionStateChanged,
+                           model::TransactionMarkersSent, model::TransactionCoordinatorLoaded,
+                           model::TransactionVerified, model::ProduceFailed>>;
 
     TransactionChecker(const sim::Trace& trace, const Shadows& shadows, Violations& violations)
         : trace_(trace), shadows_(shadows), violations_(violations) {}
@@ -62,6 +63,7 @@ private:
         std::int64_t written_at;
         Partitions partitions;
         sim::EventId event;
+        bool has_failed = false;  // It was not committed in time, so its coordinator ignores it.
 
         bool is_prepared() const { return state == "PrepareCommit" || state == "PrepareAbort"; }
     };
@@ -86,6 +88,7 @@ private:
     void on(const model::TransactionStateChanged& fact);
     void on(const model::TransactionCoordinatorLoaded& fact, const sim::Event& event);
     void on(const model::TransactionMarkersSent& fact);
+    void on(const model::ProduceFailed& fact, const sim::Event& event);
     void on(const model::BatchAppended& fact);
     void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
     void on(const model::HighWatermarkMoved& fact, const sim::Event& event);

@@ -42,6 +42,26 @@ protected:
                                              .reason = "test",
                                              .written_at = written_++});
     }
+    /// The record of a state is not committed in time.
+    void time_out(std::int64_t offset) {
+        told.tell(1,
+                  ProduceFailed{.broker = BrokerId(1),
+                                .topic_id = "states",
+                                .leader_epoch = LeaderEpoch(0),
+                                .first_offset = Offset(offset),
+                                .last_offset = Offset(offset),
+                                .error = "REQUEST_TIMED_OUT",
+                                .isr = 2,
+                                .min_isr = 2},
+                  "__transaction_state-0");
+    }
+    /// Broker 1 restarts with an empty log that begins and ends at the offset.
+    void lose_from(std::int64_t offset) {
+        told.lose_power(1);
+        told.start(1);
+        told.load(1, {.log_end = offset, .log_start = offset, .high_watermark = offset});
+        end_ = offset;
+    }
     void send_markers(bool commit, std::int64_t epoch) {
         told.tell(1, TransactionMarkersSent{.transactional_id = "pay",
                                             .producer_id = 7,
@@ -322,6 +342,39 @@ TEST_F(TransactionCheckerTest, an_epoch_that_goes_down) {
     state({"Empty", "Empty", 3, ""});
     state({"Empty", "Ongoing", 2});
     EXPECT_EQ(violated(), "T9");
+}
+
+TEST_F(TransactionCheckerTest, a_coordinator_ignores_only_the_epoch_that_it_could_not_commit) {
+    begin();
+    state({"Empty", "Empty", 2, ""});
+    write({"Empty", "Empty", 3, ""});
+    time_out(2);
+    state({"Empty", "Empty", 2, ""});
+    EXPECT_EQ(violated(), "");
+    write({"Empty", "Empty", 3, ""});
+    time_out(4);
+    state({"Empty", "Ongoing", 1});
+    EXPECT_EQ(violated(), "T9");
+}
+
+TEST_F(TransactionCheckerTest, a_log_that_lost_a_marker_may_go_on_with_a_deleted_transaction) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    state({"Ongoing", "PrepareAbort", 1});
+    append_marker(false, 1);
+    state({"PrepareAbort", "CompleteAbort", 1, ""});
+    told.tell(1, LogStartMoved{.broker = 1,
+                               .topic_id = Told::kTopicId,
+                               .from = 0,
+                               .to = 1,
+                               .reason = LogStartReason::kRetention});
+    lose_from(1);
+    append(0);
+    EXPECT_EQ(violated(), "");
+    append_marker(false, 1);
+    append(1);
+    EXPECT_EQ(violated(), "T10") << "this one opens a transaction";
 }
 
 TEST_F(TransactionCheckerTest, a_late_record_opens_a_transaction_that_nobody_knows) {

@@ -7,20 +7,6 @@
 
 namespace assize::checkers {
 
-/// Returns the offset at which the new leader's log and that of the leader before it part. Until it
-/// hears of the election, the old leader acknowledges records from there on that nobody keeps.
-std::int64_t LossOracle::parting_of(const PartitionShadow& partition,
-                                    std::optional<std::int32_t> old_leader, std::int32_t leader) {
-    const ReplicaShadow* now = partition.find(leader);
-    const ReplicaShadow* old = old_leader ? partition.find(*old_leader) : nullptr;
-    if (!now) return 0;
-    if (!old || !old->exists || old == now) return now->end;
-    const std::int64_t begin = std::max(old->log_start, now->log_start);
-    const auto parting = old->runs.first_missing_in(now->runs, begin, old->end).value_or(old->end);
-    // Without a common record the logs may also differ among the deleted ones.
-    return parting > begin ? parting : 0;
-}
-
 namespace {
 
 /// Returns the offset of the first batch of a log that begins with a part that compaction emptied.
@@ -32,6 +18,20 @@ std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
 }
 
 }  // namespace
+
+/// Returns the offset at which the new leader's log and that of the leader before it part. Until it
+/// hears of the election, the old leader acknowledges records from there on that nobody keeps.
+std::int64_t LossOracle::parting_of(const PartitionShadow& partition,
+                                    std::optional<std::int32_t> old_leader, std::int32_t leader) {
+    const ReplicaShadow* now = partition.find(leader);
+    const ReplicaShadow* old = old_leader ? partition.find(*old_leader) : nullptr;
+    if (!now) return 0;
+    if (!old || !old->exists || old == now) return now->end;
+    const std::int64_t begin = std::max(end_of_empty_beginning(*old), end_of_empty_beginning(*now));
+    const auto parting = old->runs.first_missing_in(now->runs, begin, old->end).value_or(old->end);
+    // Without a common record the logs may also differ among the deleted or compacted ones.
+    return parting > begin ? parting : 0;
+}
 
 /// The shadow of the leader does not show which records differ, so none is known to be missing.
 void LossOracle::add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,
@@ -177,16 +177,18 @@ void LossOracle::add_loss_by_metadata(const PartitionShadow& partition, const In
 
 /// Called for each new leader after metadata was lost. A broker that starts may apply its own old
 /// copy of the metadata, and lead in an epoch that is over, or in a topic that was created again.
+/// A controller that has forgotten an election gives its epoch to another broker.
 void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
                                           const model::BecameLeader& fact, sim::EventId at) {
     const Ghost* latest = latest_ghost(partition.label);
     const ReplicaShadow* log = partition.find(fact.broker.value());
     if (!latest || !log) return;
-    const std::int32_t epoch = latest->in_force->leader_epoch;
+    const std::int32_t led = partition.leaders.empty() ? -1 : partition.leaders.rbegin()->first;
+    const std::int32_t epoch = std::max(latest->in_force->leader_epoch, led);
+    const bool is_new_epoch = fact.leader_epoch.value() >= epoch && fact.leader_epoch.value() > led;
     const bool is_old_topic = latest->partition != &partition;
     const std::int64_t begin = is_old_topic ? 0 : log->end;
-    if (!is_old_topic && (fact.leader_epoch.value() >= epoch || begin >= latest->committed_end))
-        return;
+    if (!is_old_topic && (is_new_epoch || begin >= latest->committed_end)) return;
     losses_.push_back({.partition = partition.label,
                        .begin = begin,
                        .end = latest->committed_end,

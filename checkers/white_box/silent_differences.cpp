@@ -1,6 +1,7 @@
 #include "checkers/white_box/silent_differences.h"
 
 #include <algorithm>
+#include <ranges>
 #include <type_traits>
 
 namespace assize::checkers {
@@ -24,6 +25,9 @@ std::string_view to_string(SilentDifference::Cause cause) {
         case SilentDifference::Cause::kDeletedDivergence:
             return "it had deleted divergent records, so it did not truncate, and never copied the "
                    "records at these offsets";
+        case SilentDifference::Cause::kCompactedEpoch:
+            return "it had kept divergent records at offsets that its leader never got because of "
+                   "compaction";
     }
     return "";
 }
@@ -32,6 +36,7 @@ void SilentDifferences::on_event(const Events& event) {
     with_partition<model::BecameLeader>(
         shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
             compare_own_deleted(partition, fact.broker.value(), event.id);
+            compare_compacted(partition, fact.broker.value(), event.id);
         });
     with_partition<model::LogTruncated, model::LogCreated, model::LogRestarted,
                    model::LogStartMoved>(
@@ -78,6 +83,28 @@ void SilentDifferences::compare_own_deleted(const PartitionShadow& partition, st
                         .from = 0,
                         .end = own->log_start,
                         .since = now});
+}
+
+/// A leader that copied a compacted log takes the first batch that it got of an epoch for the begin
+/// of that epoch, so a follower truncates only down to there. Called before that follower leads.
+void SilentDifferences::compare_compacted(const PartitionShadow& partition, std::int32_t broker,
+                                          sim::EventId now) {
+    const ReplicaShadow* own = partition.find(broker);
+    if (!own || partition.cleaned_end == 0) return;
+    for (const auto& [id, other] : partition.replicas) {
+        const bool has_led = std::ranges::count(partition.leaders | std::views::values, id) > 0;
+        if (id == broker || !has_led) continue;
+        for (const Gap& gap : other.gaps) {
+            if (!partition.removed.contains(gap.begin)) continue;
+            EpochRuns skipped;
+            skipped.append_from(other.runs, gap.begin, gap.end);
+            add_first_conflict({partition.number, broker}, own->runs, skipped,
+                               {.cause = SilentDifference::Cause::kCompactedEpoch,
+                                .from = 0,
+                                .end = gap.end,
+                                .since = now});
+        }
+    }
 }
 
 /// Adds a difference that begins at the first conflict below its end.

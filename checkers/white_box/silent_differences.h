@@ -21,6 +21,7 @@ struct SilentDifference {
         kEmptyEnd,      // It was truncated where compaction had left no record, and then restarted.
         kDeletedEpoch,  // It kept divergent records, since the leader had deleted those offsets.
         kDeletedDivergence,  // It deleted divergent records, so no epoch made it truncate.
+        kCompactedEpoch,     // It kept divergent records, since its leader never got those offsets.
     };
     Cause cause;
     std::int64_t from;  // The offsets [from, end) may differ.
@@ -58,6 +59,7 @@ private:
                          sim::EventId now);
     void compare_own_deleted(const PartitionShadow& partition, std::int32_t broker,
                              sim::EventId now);
+    void compare_compacted(const PartitionShadow& partition, std::int32_t broker, sim::EventId now);
     void add_first_conflict(ReplicaKey replica, const EpochRuns& own, const EpochRuns& of_leader,
                             SilentDifference difference);
 

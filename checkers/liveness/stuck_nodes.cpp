@@ -69,7 +69,10 @@ std::optional<std::string> StuckNodes::excuse(const Contract& contract) const {
                 process);
         }
     }
-    return std::nullopt;
+    const ClusterSetup& cluster = contract.setup().cluster;
+    if (cluster.heartbeat_interval < cluster.session_timeout) return std::nullopt;
+    return "broker.heartbeat.interval.ms is not below broker.session.timeout.ms: the controller "
+           "fences each broker between two heartbeats";
 }
 
 }  // namespace assize::checkers

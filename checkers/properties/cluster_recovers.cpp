@@ -49,8 +49,13 @@ void ClusterRecovers::on_event(const Events& event) {
         healing_->ended = event.at;
         healing_->whole = ended->whole;
         healing_->lacks = ended->lacks;
-        for (const Unled& each : unled(contract_)) healing_->unled.insert(each.partition);
-        if (!ended->whole) healing_->lagging_excuse = lagging_excuse(contract_);
+        const std::vector<Unled> unled = this->unled(contract_);
+        for (const Unled& each : unled) healing_->unled.insert(each.partition);
+        if (ended->whole) return;
+        healing_->excuse = unled_excuse(unled, contract_);
+        if (!healing_->excuse) healing_->excuse = lagging_excuse(contract_);
+    } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
+        deleted_.insert_or_assign(std::string(deleted->topic), event.id);
     } else {
         stuck_.on_event(event);
     }
@@ -63,6 +68,9 @@ std::vector<ClusterRecovers::Unled> ClusterRecovers::unled(const Contract& contr
         for (std::string& name : contract.setup().partitions_of(topic.name)) {
             const LossOracle::InForce* state = contract.losses().in_force(name);
             if (!state || (state->leader && !is_down(*state->leader, contract))) continue;
+            // A topic that is created again may have fewer partitions.
+            const auto deleted = deleted_.find(topic.name);
+            if (deleted != deleted_.end() && state->decided_at < deleted->second) continue;
             unled.push_back({std::move(name), state});
         }
     }
@@ -79,18 +87,23 @@ std::optional<std::string> ClusterRecovers::excuse(const std::vector<Unled>& unl
     if (voters > 0 && (voters - down) * 2 <= voters) {
         return fmt::format("no majority of controllers: {} of {} are down", down, voters);
     }
+    auto why = unled.empty() ? healing_->excuse : unled_excuse(unled, contract);
+    return why ? why : stuck_.excuse(contract);
+}
+
+/// Returns the reason why partitions have no leader, if each has one.
+std::optional<std::string> ClusterRecovers::unled_excuse(const std::vector<Unled>& unled,
+                                                         const Contract& contract) const {
     std::optional<std::string> first;
     const sim::Duration waited = healing_->ended - healing_->began;
     for (const Unled& each : unled) {
         auto excuse = excuse_of(each.partition, *each.state, contract);
         if (!excuse)
             excuse = contract.stuck_partitions().excuse_for_missing_leader(each.partition, waited);
-        if (!excuse) return stuck_.excuse(contract);
+        if (!excuse) return std::nullopt;
         if (!first) first = excuse;
     }
-    if (first) return first;
-    if (healing_->lagging_excuse) return healing_->lagging_excuse;
-    return stuck_.excuse(contract);
+    return first;
 }
 
 /// Returns the reason why running replicas are not in sync, if each such partition has one, or why

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -22,8 +23,9 @@ namespace assize::checkers {
 /// Vacuous if no fault occurred. Undecided if the run ended before the healing did.
 class ClusterRecovers final : public PropertyChecker {
 public:
-    using Events = EventOfAll<StuckNodes::Events,
-                              EventOf<model::FaultBegan, model::PhaseBegan, model::HealingEnded>>;
+    using Events =
+        EventOfAll<StuckNodes::Events, EventOf<model::FaultBegan, model::PhaseBegan,
+                                               model::HealingEnded, model::TopicDeleted>>;
 
     /// Requires: the arguments outlive this object.
     ClusterRecovers(const sim::Trace& trace, const Contract& contract)
@@ -42,7 +44,7 @@ private:
         std::string lacks = {};
         std::set<std::string> unled = {};  // The partitions without a leader at its end.
         /// The excuse at its end: a later election can remove the reason.
-        std::optional<std::string> lagging_excuse = {};
+        std::optional<std::string> excuse = {};
     };
     struct Unled {
         std::string partition;
@@ -52,6 +54,8 @@ private:
     std::vector<Unled> unled(const Contract& contract) const;
     std::optional<std::string> excuse(const std::vector<Unled>& unled,
                                       const Contract& contract) const;
+    std::optional<std::string> unled_excuse(const std::vector<Unled>& unled,
+                                            const Contract& contract) const;
     static std::optional<std::string> lagging_excuse(const Contract& contract);
     void blame(const std::vector<Unled>& unled, PropertyVerdict& verdict) const;
 
@@ -60,6 +64,7 @@ private:
     std::int64_t faults_ = 0;
     sim::EventId last_fault_{0};
     std::optional<Healing> healing_;
+    std::map<std::string, sim::EventId> deleted_;  // By topic: its last deletion.
 };
 
 }  // namespace assize::checkers

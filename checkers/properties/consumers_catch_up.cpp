@@ -56,11 +56,12 @@ std::optional<std::string> excuse_for_all(const auto& consumers,
         excuse = excuse_for_group(*part, contract);
         if (!excuse) return std::nullopt;
     }
-    for (const auto& [key, position, last] : consumers) {
+    for (const auto& [key, position, due] : consumers) {
         excuse = contract.stuck_consumers().excuse_for_stuck_reader(key->first, key->second,
                                                                     position->next.value_or(0));
-        if (!excuse && position->next) {
-            excuse = excuse_for_passed_offsets(key->second, *position->next, last + 1,
+        // Only with read_committed can it pass records without getting any.
+        if (!excuse && (position->next || due.first > 0)) {
+            excuse = excuse_for_passed_offsets(key->second, due.first, due.last + 1,
                                                position->delivered_at, contract);
         }
         if (!excuse) excuse = contract.stuck_consumers().excuse_for_lost_consumer(key->first);
@@ -134,8 +135,9 @@ bool ConsumersCatchUp::is_pending(const Contract& contract) const {
     return false;
 }
 
-std::optional<std::int64_t> ConsumersCatchUp::last_missed(const Key& key, const Position& position,
-                                                          const Contract& contract) const {
+std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::missed(const Key& key,
+                                                              const Position& position,
+                                                              const Contract& contract) const {
     const auto& [consumer, partition] = key;
     const auto read = final_reads_.find(partition);
     if (read == final_reads_.end() || !read->second.ended_at || !read->second.last)
@@ -144,25 +146,25 @@ std::optional<std::int64_t> ConsumersCatchUp::last_missed(const Key& key, const 
     const auto setup = std::ranges::find(setups, consumer, &ConsumerSetup::name);
     const bool is_known = setup != setups.end();
     if (!position.next && is_known && !setup->from_earliest) return std::nullopt;
-    return last_due(partition, position.next.value_or(0),
-                    std::min(*read->second.last + 1, read->second.end),
-                    is_known && setup->reads_committed);
+    return due_in(partition, position.next.value_or(0),
+                  std::min(*read->second.last + 1, read->second.end),
+                  is_known && setup->reads_committed);
 }
 
-std::optional<std::int64_t> ConsumersCatchUp::last_due(std::string_view partition,
-                                                       std::int64_t from, std::int64_t end,
-                                                       bool reads_committed) const {
+std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::due_in(std::string_view partition,
+                                                              std::int64_t from, std::int64_t end,
+                                                              bool reads_committed) const {
     const std::uint32_t number = ledger_.find_partition(partition);
     if (from >= end) return std::nullopt;
-    if (number == ledger::kNoNumber) return end - 1;
+    if (number == ledger::kNoNumber) return Due{from, end - 1};
     const auto& rows = ledger_.account().offsets(number);
     const ledger::OffsetRow* last = rows.find(end - 1);
-    if (!reads_committed && !(last && last->compacted_elsewhere)) return end - 1;
-    std::optional<std::int64_t> found;
+    if (!reads_committed && !(last && last->compacted_elsewhere)) return Due{from, end - 1};
+    std::optional<Due> found;
     rows.for_each_in(from, end, [&](std::int64_t offset, const ledger::OffsetRow& row) {
         if (row.fate != ledger::OffsetFate::kRead || row.may_be_left_out(reads_committed)) return;
         if (!reads_committed || ledger_.is_for_committed_readers(number, offset, row))
-            found = offset;
+            found = Due{found ? found->first : offset, offset};
     });
     return found;
 }
@@ -185,8 +187,8 @@ PropertyVerdict ConsumersCatchUp::finish(const Contract& contract) {
         if (!is_read && position.topic_deleted) continue;
         if (!is_read) unread = key.second;
         judged += 1;
-        if (const auto last = last_missed(key, position, contract)) {
-            behind.push_back({&key, &position, *last});
+        if (const auto due = missed(key, position, contract)) {
+            behind.push_back({&key, &position, *due});
         }
     }
     const auto groups = groups_behind(contract, judged);

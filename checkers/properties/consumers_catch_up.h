@@ -55,18 +55,23 @@ private:
         std::int64_t end = 0;
     };
     using Key = std::pair<std::string, std::string>;  // Consumer and partition.
+    /// The first and the last of the records that a consumer has to get.
+    struct Due {
+        std::int64_t first;
+        std::int64_t last;
+    };
     struct Behind {
         const Key* key;
         const Position* position;
-        std::int64_t last;  // The last record that the consumer has to get.
+        Due due;
     };
 
-    /// Returns the last record that a consumer has to get, unless it has.
-    std::optional<std::int64_t> last_missed(const Key& key, const Position& position,
-                                            const Contract& contract) const;
-    /// Returns the last record of [from, end) that each consumer with that isolation level gets.
-    std::optional<std::int64_t> last_due(std::string_view partition, std::int64_t from,
-                                         std::int64_t end, bool reads_committed) const;
+    /// Returns the records that a consumer has to get, unless it has.
+    std::optional<Due> missed(const Key& key, const Position& position,
+                              const Contract& contract) const;
+    /// Returns the records of [from, end) that each consumer with that isolation level gets.
+    std::optional<Due> due_in(std::string_view partition, std::int64_t from, std::int64_t end,
+                              bool reads_committed) const;
     void explain(const Key& key, const Position& position, PropertyVerdict& verdict) const;
 
     void forget(std::string_view topic);

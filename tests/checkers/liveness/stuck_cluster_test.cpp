@@ -42,6 +42,17 @@ TEST_F(RecoveryAfterFaults, a_leader_with_an_empty_disk_is_elected_by_the_next_c
     EXPECT_THAT(verdict.reason, HasSubstr("broker-1 came back with an empty disk"));
 }
 
+TEST_F(RecoveryAfterFaults, its_election_after_the_wait_does_not_change_the_reason) {
+    trial.decide({.isr = {1}});
+    trial.wipe("broker-1");
+    trial.start("broker-1");
+    lose_leader();
+    trial.phase(Phase::kHealing);
+    trial.healed(false, "orders-0 has no leader");
+    trial.elect(1, 2, {1});
+    EXPECT_EQ(trial.about(property::kClusterRecovers).promise, Promise::kNone);
+}
+
 TEST_F(RecoveryAfterFaults, after_the_check_there_is_a_leader) {
     trial.decide({.isr = {1}});
     trial.wipe("broker-1");
@@ -56,6 +67,34 @@ TEST_F(RecoveryAfterFaults, one_that_has_its_disk_is_elected_at_once) {
     lose_leader();
     const auto verdict = heal(sim::Duration::seconds(60), "orders-0 has no leader");
     EXPECT_EQ(verdict.status, Status::kViolated);
+}
+
+TEST_F(RecoveryAfterFaults, a_partition_of_a_deleted_topic_needs_no_leader) {
+    lose_leader();
+    trial.tell("broker-3", model::TopicDeleted{.controller = 3,
+                                               .epoch = 1,
+                                               .offset = 9,
+                                               .topic = "orders",
+                                               .topic_id = ToldTrial::kTopicId});
+    trial.phase(Phase::kHealing);
+    trial.healed(true);
+    EXPECT_EQ(trial.about(property::kClusterRecovers).status, Status::kHeld);
+}
+
+TEST(RecoveryWithRareHeartbeats, is_promised_only_if_a_session_lasts_until_the_next_one) {
+    const auto promise_with = [](sim::Duration session) {
+        TrialSetup setup = ToldTrial::usual();
+        setup.cluster.heartbeat_interval = sim::Duration::seconds(2);
+        setup.cluster.session_timeout = session;
+        ToldTrial trial(setup);
+        trial.begin();
+        trial.fault();
+        trial.phase(Phase::kHealing);
+        trial.healed(false, "broker-1 is fenced");
+        return trial.about(property::kClusterRecovers).promise;
+    };
+    EXPECT_EQ(promise_with(sim::Duration::seconds(2)), Promise::kNone);
+    EXPECT_EQ(promise_with(sim::Duration::seconds(3)), Promise::kPromised);
 }
 
 TEST_F(RecoveryAfterFaults, followers_cannot_copy_a_damaged_record) {

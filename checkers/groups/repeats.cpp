@@ -31,20 +31,10 @@ void keep_higher(const CommitRequest*& highest, const CommitRequest& request) {
     if (!highest || request.offset >= highest->offset) highest = &request;
 }
 
-/// Returns the last commit that a coordinator had written when the begin of a stretch was decided.
-const CommittedOffset* written_for(const PartitionHistory& history, const Stretch& stretch) {
-    const sim::EventId decided = stretch.decided();
-    const CommittedOffset* last = nullptr;
-    for (const CommittedOffset& each : history.commits->written) {
-        if (each.written < decided && !each.is_void_at(decided)) last = &each;
-    }
-    return last;
-}
-
 CommitsBetween commits_between(const PartitionHistory& history, const Stretch& former,
                                const Stretch& later) {
     const sim::EventId decided = later.decided();
-    CommitsBetween found{.written = written_for(history, later)};
+    CommitsBetween found{.written = history.commits->in_force_at(decided)};
     for (const CommitRequest& request : history.commits->requests) {
         if (request.began > later.began) break;
         if (request.ok() && request.ended < decided) {
@@ -135,7 +125,7 @@ private:
             const Stretch& next = former.began > stretch.began ? former : stretch;
             if (&next == &former) std::swap(found.one, found.other);
             found.began = next.began;
-            found.written = written_for(history_, next);
+            found.written = history_.commits->in_force_at(next.decided());
             return found;
         }
         Incident by_commit = found;

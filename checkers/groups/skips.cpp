@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <iterator>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -10,7 +9,6 @@
 namespace assize::checkers {
 
 using ledger::CommitRequest;
-using ledger::CommittedOffset;
 using ledger::Delivery;
 using ledger::kNoEvent;
 using ledger::OffsetFate;
@@ -163,10 +161,10 @@ private:
         } else if (reason == PositionReason::kReset) {
             const bool out_of_range = next.replaces_turn || next.turn->index > 0;
             found.kind = out_of_range ? CauseKind::kOutOfRange : CauseKind::kNoCommittedOffset;
-            found.written = last_written(next.decided());
+            found.written = history_.commits->in_force_at(next.decided());
         } else {
             found.request = request_before(next, found.first);
-            found.written = last_written(next.began);
+            found.written = history_.commits->in_force_at(next.began);
             const bool in_time = found.request && given && given->event < found.request->began;
             found.kind = !found.request ? CauseKind::kCommittedFromOutside
                          : in_time      ? CauseKind::kCommitBeforeProcessing
@@ -206,12 +204,6 @@ private:
                 std::ranges::max_element(processed, {}, &ledger::Processing::offset);
             highest_.push_back(highest == processed.end() ? nullptr : &*highest);
         }
-    }
-
-    const CommittedOffset* last_written(sim::EventId before) const {
-        const auto& written = history_.commits->written;
-        const auto next = std::ranges::lower_bound(written, before, {}, &CommittedOffset::written);
-        return next == written.begin() ? nullptr : &*std::prev(next);
     }
 
     using Key = std::tuple<std::size_t, int>;

@@ -1,6 +1,7 @@
 #include "checkers/ledger/commits.h"
 
 #include <algorithm>
+#include <iterator>
 #include <ranges>
 #include <string_view>
 
@@ -23,6 +24,13 @@ CommittedOffset* answered_by(const CommitRequest& request, std::vector<Committed
 }
 
 }  // namespace
+
+const CommittedOffset* Commits::OfPartition::in_force_at(sim::EventId event) const {
+    const auto later = std::ranges::lower_bound(written, event, {}, &CommittedOffset::written);
+    const auto found = std::find_if(std::make_reverse_iterator(later), written.rend(),
+                                    [&](const auto& each) { return !each.is_void_at(event); });
+    return found == written.rend() ? nullptr : &*found;
+}
 
 const CommitRequest* Commits::OfPartition::request_of(const CommittedOffset& offset) const {
     const CommitRequest* found = nullptr;
@@ -190,11 +198,12 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
 void Commits::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
     loaded_ends_[std::string(fact.partition)][fact.coordinator_epoch] = fact.end;
     for (auto& [key, commits] : all_) {
-        if (topic_.partition_of(groups_[key.first]) != fact.partition) continue;
+        const std::string& group = groups_[key.first];
+        if (topic_.partition_of(group) != fact.partition) continue;
         for (CommittedOffset& each : commits.written) {
-            const bool is_missing =
-                each.coordinator_epoch < fact.coordinator_epoch && each.written_at >= fact.end;
-            if (is_missing && each.truncated == kNoEvent) each.truncated = event.id;
+            if (each.truncated != kNoEvent) continue;
+            if (is_truncated(group, each.coordinator_epoch, each.written_at))
+                each.truncated = event.id;
         }
     }
 }

@@ -27,6 +27,8 @@ public:
         std::vector<CommitRequest> requests = {};   // In the order in which they began.
         std::vector<CommittedOffset> written = {};  // In the order in which they were written.
 
+        /// Returns the last offset that was written before an event and is not void then, or null.
+        const CommittedOffset* in_force_at(sim::EventId event) const;
         /// Returns the request that an offset was written for, or null if it is unknown.
         const CommitRequest* request_of(const CommittedOffset& offset) const;
         /// Returns true if the same consumer asked for this offset before the other request.

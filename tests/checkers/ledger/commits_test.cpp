@@ -83,6 +83,12 @@ protected:
     }
 };
 
+TEST_F(TruncatedOffsetTest, is_not_in_force) {
+    is_void_after_load(3, 10);
+    const auto& all = commits.find(groups.of("billing"), partitions.of("orders-0"));
+    EXPECT_EQ(all.in_force_at(sim::EventId(2)), nullptr);
+}
+
 TEST_F(TruncatedOffsetTest, is_void_only_if_a_later_coordinator_lacks_it) {
     EXPECT_FALSE(is_void_after_load(3, 11));
     EXPECT_FALSE(is_void_after_load(1, 10));

@@ -114,7 +114,7 @@ Contract::~Contract() = default;
 void Contract::add_to(Router& router) {
     router.add(*this);
     router.add(stale_ends_);
-    router.add(stale_counts_);
+    if (!setup_.pipelines.empty()) router.add(stale_counts_);
     router.add(unread_markers_);
     router.add(*stuck_partitions_);
     router.add(*stuck_producers_);

@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "checkers/properties/ledger_property.h"
 #include "checkers/property.h"
 
 namespace assize::checkers {
@@ -244,6 +245,8 @@ std::optional<std::string> excuse_for(const Incident& incident, const Contract& 
     }
     const bool outside = incident.written && incident.written->generation < 0;
     switch (incident.kind) {
+        case CauseKind::kNotDelivered:
+            return excuse_for_hidden_record(contract, ledger, *incident.one, incident.first);
         case CauseKind::kZombie:
             if (auto why = excuse_for_commit_after_leaving(incident, ledger)) return why;
             [[fallthrough]];

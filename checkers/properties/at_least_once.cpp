@@ -243,6 +243,8 @@ private:
                               .reason = "the position was out of range, and "
                                         "auto.offset.reset=latest goes to the end"},
                              missing);
+        } else if (auto why = excuse_for_hidden_record(contract_, ledger_, reading, offset)) {
+            found_.cases.add({.promise = Promise::kNone, .reason = std::move(*why)}, missing);
         } else {
             add(missing);
         }

@@ -1,5 +1,7 @@
 #include "checkers/properties/ledger_property.h"
 
+#include <algorithm>
+
 #include "checkers/properties/at_least_once.h"
 #include "checkers/properties/at_most_once.h"
 #include "checkers/properties/atomicity.h"
@@ -79,11 +81,33 @@ std::optional<std::string> excuse_by_unread_commit(const Contract& contract, con
                                                    sim::EventId event) {
     if (ledger.fate_of(row) != ledger::TransactionFate::kCommitted) return std::nullopt;
     const auto& written = ledger.logs().written();
-    const ledger::WrittenBatch& marker = written[written[row.written].closed_by];
-    return contract.excuse_by_unread_marker({.partition = ledger.partition_name(marker.partition),
-                                             .offset = marker.base,
-                                             .written = marker.written},
-                                            event);
+    const ledger::WrittenBatch& batch = written[row.written];
+    const ledger::WrittenBatch& last = written[batch.closed_by];
+    // A recovery cuts a damaged marker off, and the coordinator writes it again.
+    for (const ledger::WrittenBatch& marker : written) {
+        const bool is_own = marker.part == ledger::TransactionPart::kCommitMarker &&
+                            marker.shares_sequence_with(batch) && batch.base < marker.base &&
+                            marker.producer_epoch == last.producer_epoch;
+        if (!is_own || last.written < marker.written) continue;
+        auto why =
+            contract.excuse_by_unread_marker({.partition = ledger.partition_name(marker.partition),
+                                              .offset = marker.base,
+                                              .written = marker.written},
+                                             event);
+        if (why) return why;
+    }
+    return std::nullopt;
+}
+
+std::optional<std::string> excuse_for_hidden_record(const Contract& contract, const Ledger& ledger,
+                                                    const ledger::Reading& reading,
+                                                    std::int64_t offset) {
+    const ledger::OffsetRow* row = ledger.account().offsets(reading.partition).find(offset);
+    const auto next = std::ranges::find_if(
+        reading.deliveries, [&](const ledger::Delivery& each) { return each.offset > offset; });
+    if (!row || next == reading.deliveries.end() || !reads_committed(contract, ledger, reading))
+        return std::nullopt;
+    return excuse_by_unread_commit(contract, ledger, *row, next->event);
 }
 
 std::optional<std::int32_t> epoch_of(const Ledger& ledger, std::uint32_t written) {

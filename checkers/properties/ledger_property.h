@@ -98,6 +98,11 @@ std::optional<std::string> excuse_by_unread_commit(const Contract& contract,
                                                    const ledger::Ledger& ledger,
                                                    const ledger::OffsetRow& row,
                                                    sim::EventId event);
+/// Returns why a leader may have hidden a committed record from a reading, as an aborted one.
+std::optional<std::string> excuse_for_hidden_record(const Contract& contract,
+                                                    const ledger::Ledger& ledger,
+                                                    const ledger::Reading& reading,
+                                                    std::int64_t offset);
 /// Returns the leader epoch of a written batch, or nothing for kNoNumber.
 std::optional<std::int32_t> epoch_of(const ledger::Ledger& ledger, std::uint32_t written);
 

@@ -259,17 +259,15 @@ void Account::settle_compacted_before_loss(std::uint32_t partition, const LostMa
     for (std::size_t number = logs_.written().size(); number-- > 0;) {
         const WrittenBatch& batch = logs_.written()[number];
         if (batch.partition != partition || batch.committed == kNoEvent) continue;
-        const TransactionPart marker = lost[number];
+        const LostEnds ends = lost[number];
         const bool was_cleaned = batch.base < logs_.partitions()[partition].cleaned_end;
         if (!was_cleaned || batch.sent == kNoNumber) continue;
 
         const SentBatch& sent = sends_.batches()[batch.sent];
         sends_.for_each_send_in(sent, [&](std::uint32_t index, std::uint32_t send) {
             const std::uint32_t key = sends_.at({sent.producer, send}).key;
-            if (!batch.survives || marker == TransactionPart::kCommitMarker)
-                replaced_keys.insert(key);
-            const bool may_be_gone =
-                marker == TransactionPart::kAbortMarker || replaced_keys.contains(key);
+            if (!batch.survives || ends.commit) replaced_keys.insert(key);
+            const bool may_be_gone = ends.abort || replaced_keys.contains(key);
             OffsetRow& row = offsets_[partition].at(batch.base + index);
             if (!batch.survives || !may_be_gone) return;
             if (row.fate == OffsetFate::kRead) row.compacted_elsewhere = true;
@@ -282,7 +280,7 @@ void Account::settle_compacted_before_loss(std::uint32_t partition, const LostMa
 
 void Account::settle_aborted_before_loss(const LostMarkers& lost) {
     for (std::size_t number = 0; number < lost.size(); ++number) {
-        if (lost[number] != TransactionPart::kAbortMarker) continue;
+        if (!lost[number].abort) continue;
         const WrittenBatch& batch = logs_.written()[number];
         for (std::int64_t offset = batch.base; offset < batch.end(); ++offset) {
             offsets_[batch.partition].at(offset).aborted_before_loss = true;

@@ -10,6 +10,10 @@ namespace {
 
 using enum TransactionPart;
 
+constexpr LostEnds kNoEnd{};
+constexpr LostEnds kCommit{.commit = true};
+constexpr LostEnds kAbort{.abort = true};
+
 /// A batch of one record that was committed, and survives.
 WrittenBatch kept_at(std::int64_t offset, TransactionPart part = kRecords) {
     WrittenBatch batch{};
@@ -34,30 +38,35 @@ LostMarkers markers_of(const std::vector<WrittenBatch>& written) {
 TEST(LostMarkersTest, a_lost_marker_ends_the_batches_since_the_last_one_that_survives) {
     EXPECT_EQ(markers_of({kept_at(0), kept_at(1, kCommitMarker), kept_at(2),
                           lost_at(3, kAbortMarker), kept_at(3)}),
-              (LostMarkers{kNone, kNone, kAbortMarker, kNone, kNone}));
+              (LostMarkers{kNoEnd, kNoEnd, kAbort, kNoEnd, kNoEnd}));
 }
 
 TEST(LostMarkersTest, only_the_first_of_several_counts) {
     EXPECT_EQ(markers_of({kept_at(0), lost_at(1, kCommitMarker), lost_at(2, kAbortMarker)}).front(),
-              kCommitMarker);
+              kCommit);
+}
+
+TEST(LostMarkersTest, one_that_is_written_below_a_lost_one_is_of_another_log) {
+    EXPECT_EQ(markers_of({kept_at(0), lost_at(2, kCommitMarker), lost_at(1, kAbortMarker)}).front(),
+              (LostEnds{.commit = true, .abort = true}));
 }
 
 TEST(LostMarkersTest, that_of_a_replaced_leader_ends_only_the_batches_below_it) {
     EXPECT_EQ(
         markers_of({kept_at(0), kept_at(1), kept_at(2, kCommitMarker), lost_at(1, kAbortMarker)}),
-        (LostMarkers{kAbortMarker, kNone, kNone, kNone}));
+        (LostMarkers{kAbort, kNoEnd, kNoEnd, kNoEnd}));
 }
 
 TEST(LostMarkersTest, one_that_was_not_committed_ends_nothing) {
     WrittenBatch marker = lost_at(1, kAbortMarker);
     marker.committed = kNoEvent;
-    EXPECT_EQ(markers_of({kept_at(0), marker}).front(), kNone);
+    EXPECT_EQ(markers_of({kept_at(0), marker}).front(), kNoEnd);
 }
 
 TEST(LostMarkersTest, that_of_another_producer_ends_nothing) {
     WrittenBatch marker = lost_at(1, kAbortMarker);
     marker.producer_id = 7;
-    EXPECT_EQ(markers_of({kept_at(0), marker}).front(), kNone);
+    EXPECT_EQ(markers_of({kept_at(0), marker}).front(), kNoEnd);
 }
 
 }  // namespace

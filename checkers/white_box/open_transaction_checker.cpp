@@ -182,7 +182,8 @@ void OpenTransactionChecker::cut(const ReplicaPlace& place, std::int64_t end) {
 void OpenTransactionChecker::on(const LogTruncated& fact, const ReplicaPlace& place) {
     const auto log = logs_.find(place.key);
     if (log != logs_.end()) before_cut_[place.key] = log->second;
-    cut(place, fact.to);
+    // A truncation into a batch removes all of it.
+    cut(place, place.replica ? place.replica->end_of_records_below(fact.to) : fact.to);
 }
 
 void OpenTransactionChecker::on(const LogTruncationFlushed&, const ReplicaPlace& place) {

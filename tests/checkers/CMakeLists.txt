@@ -31,6 +31,7 @@ assize_test(
   liveness/stuck_clients_test.cpp
   liveness/stuck_cluster_test.cpp
   judge_test.cpp
+  losses/compacted_epoch_test.cpp
   losses/loss_oracle_test.cpp
   precursors_test.cpp
   properties/acked_survives_test.cpp

@@ -102,6 +102,7 @@ Contract::Contract(const TrialSetup& setup, const sim::Trace& trace, const White
       quorum_(white_box.quorum()),
       retention_(white_box.retention()),
       forgotten_(white_box.transactions().forgotten()),
+      forgotten_decisions_(white_box.transactions().forgotten_decisions()),
       differences_(white_box.differences()),
       processes_(trace),
       stuck_partitions_(std::make_unique<StuckPartitions>(*this, trace, white_box)),
@@ -250,6 +251,7 @@ std::optional<std::string> Contract::excuse_for_topic(std::string_view topic) co
 std::optional<std::string> Contract::excuse_for_coordinators(std::string_view id) const {
     auto excuse = excuse_for_topic("__transaction_state");
     if (!excuse) excuse = excuse_for_topic("__consumer_offsets");
+    if (!excuse) excuse = excuse_by_forgotten_decision(id);
     return excuse ? excuse : excuse_by_forgotten_partition(id);
 }
 

@@ -24,6 +24,7 @@
 
 namespace assize::checkers {
 
+class ForgottenDecisions;
 class ForgottenPartitions;
 class KraftChecker;
 class Router;
@@ -63,6 +64,7 @@ public:
     const Processes& processes() const { return processes_; }
     const DownReasons& down_reasons() const { return down_reasons_; }
     const ForgottenPartitions& forgotten() const { return forgotten_; }
+    const ForgottenDecisions& forgotten_decisions() const { return forgotten_decisions_; }
     const UnreadMarkers& unread_markers() const { return unread_markers_; }
     const StuckPartitions& stuck_partitions() const { return *stuck_partitions_; }
     const StuckProducers& stuck_producers() const { return *stuck_producers_; }
@@ -116,6 +118,8 @@ public:
     /// Returns why a transaction may not end in a partition: of one transactional id, or if that is
     /// empty, of any.
     std::optional<std::string> excuse_by_forgotten_partition(std::string_view id) const;
+    /// Returns why a transaction may have ended in two ways; the same for the id.
+    std::optional<std::string> excuse_by_forgotten_decision(std::string_view id) const;
     /// Returns why a leader may not have known a marker at an event.
     std::optional<std::string> excuse_by_unread_marker(const UnreadMarkers::Marker& marker,
                                                        sim::EventId event) const;
@@ -160,6 +164,7 @@ private:
     const KraftChecker& quorum_;
     const RetentionChecker& retention_;
     const ForgottenPartitions& forgotten_;
+    const ForgottenDecisions& forgotten_decisions_;
     const SilentDifferences& differences_;
     Processes processes_;
     DamagedMessages damaged_messages_{trace_};

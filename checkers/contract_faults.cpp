@@ -9,6 +9,7 @@
 
 #include "checkers/contract.h"
 #include "checkers/property.h"
+#include "checkers/white_box/forgotten_decisions.h"
 #include "checkers/white_box/forgotten_partitions.h"
 #include "checkers/white_box/kraft_checker.h"
 #include "checkers/white_box/silent_differences.h"
@@ -144,6 +145,15 @@ std::optional<std::string> Contract::excuse_by_forgotten_partition(std::string_v
         "a bug of Kafka 4.4: a new coordinator confirmed {} for {} before that was committed, and "
         "the next one did not know it (docs/kafka/lost-partition-of-transaction.md)",
         lost->partition, lost->id);
+}
+
+std::optional<std::string> Contract::excuse_by_forgotten_decision(std::string_view id) const {
+    const auto* lost = forgotten_decisions_.find(id);
+    if (!lost) return std::nullopt;
+    return fmt::format(
+        "a bug of Kafka 4.4: a new coordinator sent markers of {} before the decision was "
+        "committed, and the next one did not know it (docs/kafka/lost-decision-of-transaction.md)",
+        lost->id);
 }
 
 std::optional<std::string> Contract::excuse_by_unread_marker(const UnreadMarkers::Marker& marker,

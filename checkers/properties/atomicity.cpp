@@ -13,6 +13,7 @@
 #include "checkers/properties/story.h"
 #include "checkers/properties/witness.h"
 #include "checkers/transactions/outcomes.h"
+#include "checkers/white_box/forgotten_decisions.h"
 
 namespace assize::checkers {
 namespace {
@@ -54,6 +55,13 @@ std::optional<Breach> breach_of(const Transaction& transaction, const Transactio
 
 /// Returns the promise for a transaction. None if an allowed loss affected the topics of its
 /// records, or the state of coordinators.
+void add_causes(PropertyVerdict& verdict, const ForgottenDecisions::Decision* lost) {
+    if (!lost) return;
+    verdict.witness.insert(verdict.witness.begin(), {{lost->sent, "the decision is not committed"},
+                                                     {*lost->forgotten, "it lacks the decision"}});
+    keep_few(verdict.witness);
+}
+
 Clause clause_of(const BrokenTransaction& broken, const Ledger& ledger, const Contract& contract) {
     const Clause clause = contract.of(property::kAtomicity);
     if (clause.promise == Promise::kNone) return clause;
@@ -194,6 +202,8 @@ PropertyVerdict Atomicity::finish(const Contract& contract) {
     if (cases.first()) {
         condemn(verdict, cases);
         AtomicityStory(verdict, ledger_, *cases.first()).tell();
+        const Transaction& transaction = ledger_.transactions().all()[cases.first()->number];
+        add_causes(verdict, contract.forgotten_decisions().find(ledger_.word(transaction.id)));
     }
     return verdict;
 }

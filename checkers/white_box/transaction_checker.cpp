@@ -126,7 +126,8 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
     for (auto& [id, known] : known_) {
         if (known.log != fact.partition || fact.coordinator_epoch < epoch) continue;
         known.steps.on_loaded(shadows_.log_of_leader(known.log, epoch), fact.end);
-        note_uncommitted(known, event.id);
+        known.loaded = event.id;
+        note_uncommitted(known);
     }
     if (!event.emitter) return;
     const auto [found, is_new] = coordinators_.try_emplace(
@@ -138,10 +139,13 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
             std::string(trace_.name(event.emitter->process)), found->second.second);
 }
 
-void TransactionChecker::note_uncommitted(const Known& known, sim::EventId loaded) {
+void TransactionChecker::note_uncommitted(const Known& known) {
+    const sim::EventId loaded = known.loaded;
     const std::int64_t committed = committed_end(known.log);
     for (const Step& step : known.steps.absent) {
-        if (step.written_at >= committed) forgotten_.on_absent(step.event, loaded);
+        if (step.written_at < committed) continue;
+        forgotten_.on_absent(step.event, loaded);
+        forgotten_decisions_.on_absent(step.event, loaded);
     }
     const Step* safe = nullptr;
     for (const Step& step : known.steps.present) {
@@ -280,13 +284,11 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
     const auto found = known_.find(fact.transactional_id);
     if (found == known_.end() || found->second.steps.present.empty()) return;
     const Known& known = found->second;
+    note_early_markers(known, fact);
     const Step& last = known.steps.present.back();
     if (fact.coordinator_epoch < last.coordinator_epoch) return;
     const bool is_of_replaced = fact.coordinator_epoch < loaded_epochs_[known.log];
-    const auto is_decision = [&](const Step& step) {
-        return step.producer_epoch == fact.producer_epoch &&
-               step.state == (fact.commit ? "PrepareCommit" : "PrepareAbort");
-    };
+    const auto is_decision = [&](const Step& step) { return step.is_decision_of(fact); };
     if (is_of_replaced && (std::ranges::any_of(known.steps.absent, is_decision) ||
                            std::ranges::any_of(known.steps.present, is_decision))) {
         return;
@@ -305,6 +307,22 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
                             last.written_at),
                 fmt::format("{}", committed_end(known.log)), last.event);
     }
+}
+
+void TransactionChecker::note_early_markers(const Known& known,
+                                            const TransactionMarkersSent& fact) {
+    const auto is_decision = [&](const Step& step) {
+        return step.is_decision_of(fact) && step.coordinator_epoch <= fact.coordinator_epoch;
+    };
+    const auto& [present, absent] = known.steps;
+    const auto kept = std::ranges::find_if(present, is_decision);
+    const bool is_kept = kept != present.end();
+    const auto step = is_kept ? kept : std::ranges::find_if(absent, is_decision);
+    if (is_kept ? step->written_at < committed_end(known.log) : step == absent.end()) return;
+    if (step->coordinator_epoch == fact.coordinator_epoch) return;
+    forgotten_decisions_.on_sent_uncommitted(
+        {.id = known.id, .written = step->event, .sent = violations_.event()});
+    if (!is_kept) forgotten_decisions_.on_absent(step->event, known.loaded);
 }
 
 void TransactionChecker::on(const BatchAppended& fact) {

@@ -12,6 +12,7 @@
 #include "checkers/event_of.h"
 #include "checkers/groups/offsets_topic.h"
 #include "checkers/white_box/coordinator_records.h"
+#include "checkers/white_box/forgotten_decisions.h"
 #include "checkers/white_box/forgotten_partitions.h"
 #include "checkers/white_box/shadow.h"
 #include "checkers/white_box/violation.h"
@@ -51,6 +52,7 @@ public:
     /// Returns true if the decision of a marker has increased the epoch of the producer.
     bool has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const;
     const ForgottenPartitions& forgotten() const { return forgotten_; }
+    const ForgottenDecisions& forgotten_decisions() const { return forgotten_decisions_; }
 
 private:
     using Partitions = std::set<std::string, std::less<>>;
@@ -66,11 +68,16 @@ private:
         bool has_failed = false;  // It was not committed in time, so its coordinator ignores it.
 
         bool is_prepared() const { return state == "PrepareCommit" || state == "PrepareAbort"; }
+        bool is_decision_of(const model::TransactionMarkersSent& markers) const {
+            return producer_epoch == markers.producer_epoch &&
+                   state == (markers.commit ? "PrepareCommit" : "PrepareAbort");
+        }
     };
     struct Known {
         std::string id;
         std::string log;                 // Its partition of __transaction_state.
         CoordinatorRecords<Step> steps;  // The most recent ones.
+        sim::EventId loaded{0};          // By the latest coordinator.
     };
     struct Decision {
         std::int64_t epoch;  // Epoch of the markers.
@@ -94,7 +101,8 @@ private:
     void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
 
     const Step* last_step(std::int64_t producer_id) const;
-    void note_uncommitted(const Known& known, sim::EventId loaded);
+    void note_uncommitted(const Known& known);
+    void note_early_markers(const Known& known, const model::TransactionMarkersSent& fact);
     void note_decision(const Known& known, const Step& now);
     void check_step(const Known& known, const Step& now, std::string_view from);
     void check_complete(const Known& known, const Step& decision);
@@ -106,6 +114,7 @@ private:
     const Shadows& shadows_;
     Violations& violations_;
     ForgottenPartitions forgotten_;
+    ForgottenDecisions forgotten_decisions_;
     OffsetsTopic topic_{"__transaction_state"};
     std::map<std::string, Known, std::less<>> known_;          // By transactional id.
     std::map<std::int64_t, std::string> ids_;                  // By producer id.

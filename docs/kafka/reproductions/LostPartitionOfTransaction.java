@@ -52,11 +52,15 @@ public class LostPartitionOfTransaction {
 
     /** A clean election of the first replica. */
     static void moveCoordinator(String servers, Integer... replicas) throws Exception {
+        reassign(servers, STATE, replicas);
+    }
+
+    static void reassign(String servers, TopicPartition partition, Integer... replicas) throws Exception {
         var order = Optional.of(new NewPartitionReassignment(List.of(replicas)));
         for (;;) {
             try (var admin = Admin.create(config(servers, "default.api.timeout.ms", "2000"))) {
-                admin.alterPartitionReassignments(Map.of(STATE, order)).all().get();
-                admin.electLeaders(ElectionType.PREFERRED, Set.of(STATE)).partitions().get();
+                admin.alterPartitionReassignments(Map.of(partition, order)).all().get();
+                admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).partitions().get();
                 Thread.sleep(1000);
                 return;
             } catch (ExecutionException failure) {

@@ -62,11 +62,11 @@ protected:
         told.load(1, {.log_end = offset, .log_start = offset, .high_watermark = offset});
         end_ = offset;
     }
-    void send_markers(bool commit, std::int64_t epoch) {
+    void send_markers(bool commit, std::int64_t epoch, std::int32_t coordinator_epoch = 0) {
         told.tell(1, TransactionMarkersSent{.transactional_id = "pay",
                                             .producer_id = 7,
                                             .producer_epoch = epoch,
-                                            .coordinator_epoch = 0,
+                                            .coordinator_epoch = coordinator_epoch,
                                             .commit = commit,
                                             .partitions = "orders-0",
                                             .broker = 1});
@@ -375,6 +375,50 @@ TEST_F(TransactionCheckerTest, a_log_that_lost_a_marker_may_go_on_with_a_deleted
     append_marker(false, 1);
     append(1);
     EXPECT_EQ(violated(), "T10") << "this one opens a transaction";
+}
+
+/// The coordinator of epoch 1 loads the decision at offset 2.
+class DecisionOfEarlierCoordinator : public TransactionCheckerTest {
+protected:
+    void decide(bool is_committed) {
+        begin();
+        state({"Empty", "Ongoing", 0});
+        const State decision{"Ongoing", "PrepareCommit", 1};
+        is_committed ? state(decision) : write(decision);
+        load(1, 3);
+    }
+    void load(std::int32_t epoch, std::int64_t end) {
+        TransactionCoordinatorLoaded loaded{};
+        loaded.partition = "__transaction_state-0";
+        loaded.coordinator_epoch = epoch;
+        loaded.end = end;
+        told.tell(epoch + 1, loaded);
+    }
+    bool is_forgotten() { return told.box().transactions().forgotten_decisions().find("pay"); }
+};
+
+TEST_F(DecisionOfEarlierCoordinator, is_forgotten_if_the_next_one_lacks_it_after_its_markers) {
+    decide(false);
+    send_markers(true, 1, 1);
+    load(2, 3);
+    EXPECT_FALSE(is_forgotten());
+    load(3, 2);
+    EXPECT_TRUE(is_forgotten());
+}
+
+TEST_F(DecisionOfEarlierCoordinator, may_be_sent_by_one_that_is_replaced_already) {
+    decide(false);
+    load(2, 2);
+    EXPECT_FALSE(is_forgotten()) << "without markers it has had no effect";
+    send_markers(true, 1, 1);
+    EXPECT_TRUE(is_forgotten());
+}
+
+TEST_F(DecisionOfEarlierCoordinator, must_not_be_forgotten_if_it_was_committed) {
+    decide(true);
+    send_markers(true, 1, 1);
+    load(2, 2);
+    EXPECT_FALSE(is_forgotten());
 }
 
 TEST_F(TransactionCheckerTest, a_late_record_opens_a_transaction_that_nobody_knows) {

@@ -119,6 +119,7 @@ constexpr std::string_view kKnownScenarios[]{
     "cooperative_rolling_upgrade",
     "coordinator_crash",
     "coordinator_crash_mid_commit",
+    "coordinator_loses_decision",
     "coordinator_moves_offset_goes_back",
     "coordinator_moves_offset_stays_back",
     "coordinator_moves_twice",

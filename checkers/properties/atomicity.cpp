@@ -53,8 +53,6 @@ std::optional<Breach> breach_of(const Transaction& transaction, const Transactio
     return is_refused ? std::optional(Breach::kFalselyRefused) : std::nullopt;
 }
 
-/// Returns the promise for a transaction. None if an allowed loss affected the topics of its
-/// records, or the state of coordinators.
 void add_causes(PropertyVerdict& verdict, const ForgottenDecisions::Decision* lost) {
     if (!lost) return;
     verdict.witness.insert(verdict.witness.begin(), {{lost->sent, "the decision is not committed"},
@@ -62,6 +60,8 @@ void add_causes(PropertyVerdict& verdict, const ForgottenDecisions::Decision* lo
     keep_few(verdict.witness);
 }
 
+/// Returns the promise for a transaction. None if an allowed loss affected the topics of its
+/// records, or the state of coordinators.
 Clause clause_of(const BrokenTransaction& broken, const Ledger& ledger, const Contract& contract) {
     const Clause clause = contract.of(property::kAtomicity);
     if (clause.promise == Promise::kNone) return clause;

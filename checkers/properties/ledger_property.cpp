@@ -84,11 +84,12 @@ std::optional<std::string> excuse_by_unread_commit(const Contract& contract, con
     const ledger::WrittenBatch& batch = written[row.written];
     const ledger::WrittenBatch& last = written[batch.closed_by];
     // A recovery cuts a damaged marker off, and the coordinator writes it again.
-    for (const ledger::WrittenBatch& marker : written) {
+    for (std::uint32_t number = row.written + 1; number <= batch.closed_by; ++number) {
+        const ledger::WrittenBatch& marker = written[number];
         const bool is_own = marker.part == ledger::TransactionPart::kCommitMarker &&
                             marker.shares_sequence_with(batch) && batch.base < marker.base &&
                             marker.producer_epoch == last.producer_epoch;
-        if (!is_own || last.written < marker.written) continue;
+        if (!is_own) continue;
         auto why =
             contract.excuse_by_unread_marker({.partition = ledger.partition_name(marker.partition),
                                               .offset = marker.base,
@@ -102,11 +103,11 @@ std::optional<std::string> excuse_by_unread_commit(const Contract& contract, con
 std::optional<std::string> excuse_for_hidden_record(const Contract& contract, const Ledger& ledger,
                                                     const ledger::Reading& reading,
                                                     std::int64_t offset) {
+    if (!reads_committed(contract, ledger, reading)) return std::nullopt;
     const ledger::OffsetRow* row = ledger.account().offsets(reading.partition).find(offset);
     const auto next = std::ranges::find_if(
         reading.deliveries, [&](const ledger::Delivery& each) { return each.offset > offset; });
-    if (!row || next == reading.deliveries.end() || !reads_committed(contract, ledger, reading))
-        return std::nullopt;
+    if (!row || next == reading.deliveries.end()) return std::nullopt;
     return excuse_by_unread_commit(contract, ledger, *row, next->event);
 }
 

@@ -164,6 +164,21 @@ TEST_F(RecoveryAfterFaults, only_a_stopped_follower_outside_of_the_isr_holds_the
     EXPECT_FALSE(is_held()) << "it can fetch";
 }
 
+TEST_F(RecoveryAfterFaults,
+       one_that_is_behind_the_high_watermark_holds_it_only_after_a_clock_jump) {
+    const Contract& contract = trial.judge().contract();
+    trial.crash("broker-3");
+    trial.decide({.isr = {1, 2}});
+    trial.write(1, 1, 0, {1, 2});
+    trial.append(1, 2, 0);
+    trial.copy(2, 2, 0);
+    EXPECT_FALSE(contract.stuck_partitions().excuse_for_low_high_watermark("orders-0"));
+    const auto host = static_cast<std::uint32_t>(contract.processes().find("broker-1").host);
+    trial.tell("broker-1",
+               sim::WallClockJumped{.host = sim::HostId(host), .by = sim::Duration::seconds(-50)});
+    EXPECT_TRUE(contract.stuck_partitions().excuse_for_low_high_watermark("orders-0"));
+}
+
 class LogInTwoDirectories : public RecoveryAfterFaults {
 protected:
     Promise promise_after_restart() {

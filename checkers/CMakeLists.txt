@@ -52,8 +52,7 @@ assize_library(
   white_box/coordinator_records.h
   white_box/directory_checker.h
   white_box/epoch_runs.h
-  white_box/forgotten_decisions.h
-  white_box/forgotten_partitions.h
+  white_box/forgotten_records.h
   white_box/group_checker.h
   white_box/index_checker.h
   white_box/kraft_checker.h
@@ -120,8 +119,7 @@ assize_library(
   white_box/controller_checker.cpp
   white_box/directory_checker.cpp
   white_box/epoch_runs.cpp
-  white_box/forgotten_decisions.cpp
-  white_box/forgotten_partitions.cpp
+  white_box/forgotten_records.cpp
   white_box/group_checker.cpp
   white_box/index_checker.cpp
   white_box/kraft_checker.cpp

@@ -102,7 +102,6 @@ Contract::Contract(const TrialSetup& setup, const sim::Trace& trace, const White
       quorum_(white_box.quorum()),
       retention_(white_box.retention()),
       forgotten_(white_box.transactions().forgotten()),
-      forgotten_decisions_(white_box.transactions().forgotten_decisions()),
       differences_(white_box.differences()),
       processes_(trace),
       stuck_partitions_(std::make_unique<StuckPartitions>(*this, trace, white_box)),
@@ -168,10 +167,12 @@ Clause Contract::of(std::string_view name) const {
     return first;
 }
 
-Clause Contract::of_transactions(std::string_view invariant, std::string_view name) const {
-    if (auto excuse = excuse_for_coordinators()) return not_promised(std::move(*excuse));
+Clause Contract::of_transactions(const Violation& violation, std::string_view name) const {
+    if (auto excuse = excuse_for_coordinators({.written_before = violation.seen_at})) {
+        return not_promised(std::move(*excuse));
+    }
     const bool may_hang = setup_.transaction_version < 2 && !setup_.verifies_transactions;
-    if (invariant == "T10" && may_hang) return of(property::kTransactionsClose);
+    if (violation.invariant == "T10" && may_hang) return of(property::kTransactionsClose);
     return of(name);
 }
 
@@ -248,11 +249,12 @@ std::optional<std::string> Contract::excuse_for_topic(std::string_view topic) co
     return std::nullopt;
 }
 
-std::optional<std::string> Contract::excuse_for_coordinators(std::string_view id) const {
-    auto excuse = excuse_for_topic("__transaction_state");
-    if (!excuse) excuse = excuse_for_topic("__consumer_offsets");
-    if (!excuse) excuse = excuse_by_forgotten_decision(id);
-    return excuse ? excuse : excuse_by_forgotten_partition(id);
+std::optional<std::string> Contract::excuse_for_coordinators(
+    const ForgottenRecords::Query& records) const {
+    if (auto why = excuse_for_topic("__transaction_state")) return why;
+    if (auto why = excuse_for_topic("__consumer_offsets")) return why;
+    const UncommittedRecord* lost = forgotten_.find(records);
+    return lost ? std::optional(lost->in_words()) : std::nullopt;
 }
 
 std::optional<std::string> Contract::excuse_for_committed_offset(

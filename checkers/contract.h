@@ -18,14 +18,13 @@
 #include "checkers/setup.h"
 #include "checkers/unread_markers.h"
 #include "checkers/verdict.h"
+#include "checkers/white_box/forgotten_records.h"
 #include "checkers/white_box/retention_checker.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
 
-class ForgottenDecisions;
-class ForgottenPartitions;
 class KraftChecker;
 class Router;
 class SilentDifferences;
@@ -63,8 +62,7 @@ public:
     const LossOracle& losses() const { return losses_; }
     const Processes& processes() const { return processes_; }
     const DownReasons& down_reasons() const { return down_reasons_; }
-    const ForgottenPartitions& forgotten() const { return forgotten_; }
-    const ForgottenDecisions& forgotten_decisions() const { return forgotten_decisions_; }
+    const ForgottenRecords& forgotten() const { return forgotten_; }
     const UnreadMarkers& unread_markers() const { return unread_markers_; }
     const StuckPartitions& stuck_partitions() const { return *stuck_partitions_; }
     const StuckProducers& stuck_producers() const { return *stuck_producers_; }
@@ -107,19 +105,15 @@ public:
     /// Returns why records of a topic may be gone that were acknowledged with acks=all: the first
     /// allowed loss in any of its partitions.
     std::optional<std::string> excuse_for_topic(std::string_view topic) const;
-    /// Returns the same for the states of groups and transactions: of one transactional id, or by
-    /// default of any.
-    std::optional<std::string> excuse_for_coordinators(std::string_view id = {}) const;
+    /// Returns the same for the states of groups and transactions, or else the bug by which a
+    /// coordinator forgot one of these records.
+    std::optional<std::string> excuse_for_coordinators(
+        const ForgottenRecords::Query& records = {}) const;
     /// Returns why the controllers may have lost committed metadata up to an event.
     std::optional<std::string> excuse_by_lost_metadata(sim::EventId until) const;
     /// Returns why clients may have changed between two logs of one name before an event.
     std::optional<std::string> excuse_for_second_topic(std::string_view partition,
                                                        sim::EventId event) const;
-    /// Returns why a transaction may not end in a partition: of one transactional id, or if that is
-    /// empty, of any.
-    std::optional<std::string> excuse_by_forgotten_partition(std::string_view id) const;
-    /// Returns why a transaction may have ended in two ways; the same for the id.
-    std::optional<std::string> excuse_by_forgotten_decision(std::string_view id) const;
     /// Returns why a leader may not have known a marker at an event.
     std::optional<std::string> excuse_by_unread_marker(const UnreadMarkers::Marker& marker,
                                                        sim::EventId event) const;
@@ -150,7 +144,7 @@ public:
 
 private:
     Clause of_control(std::string_view property) const;
-    Clause of_transactions(std::string_view invariant, std::string_view property) const;
+    Clause of_transactions(const Violation& violation, std::string_view property) const;
     Clause unless_void(std::string_view property, Clause clause) const;
     std::optional<std::string> excuse_by_silent_difference(const Violation& violation) const;
     /// The messages that a property depends on: those between nodes, or those of clients, too.
@@ -163,8 +157,7 @@ private:
     const LossOracle& losses_;
     const KraftChecker& quorum_;
     const RetentionChecker& retention_;
-    const ForgottenPartitions& forgotten_;
-    const ForgottenDecisions& forgotten_decisions_;
+    const ForgottenRecords& forgotten_;
     const SilentDifferences& differences_;
     Processes processes_;
     DamagedMessages damaged_messages_{trace_};

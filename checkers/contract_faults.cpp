@@ -9,8 +9,6 @@
 
 #include "checkers/contract.h"
 #include "checkers/property.h"
-#include "checkers/white_box/forgotten_decisions.h"
-#include "checkers/white_box/forgotten_partitions.h"
 #include "checkers/white_box/kraft_checker.h"
 #include "checkers/white_box/silent_differences.h"
 #include "checkers/white_box/violation.h"
@@ -40,7 +38,7 @@ Clause Contract::of_violation(const Violation& violation, std::string_view prope
     if (auto why = excuse_by_silent_difference(violation)) {
         return not_promised_since(std::move(*why));
     }
-    if (invariant.starts_with('T')) return of_transactions(invariant, property);
+    if (invariant.starts_with('T')) return of_transactions(violation, property);
     // A coordinator that lost the last epochs of a transactional id assigns them again.
     if (auto why = invariant == "P5" ? excuse_for_topic("__transaction_state") : std::nullopt) {
         return not_promised_since(std::move(*why));
@@ -136,24 +134,6 @@ std::optional<std::string> Contract::excuse_by_split_batch(const ProducerSetup& 
         "a batch of {} was too large for the broker, and was split and sent again after later "
         "ones: retries=0 does not prevent that",
         producer.name);
-}
-
-std::optional<std::string> Contract::excuse_by_forgotten_partition(std::string_view id) const {
-    const auto* lost = forgotten_.find(id);
-    if (!lost) return std::nullopt;
-    return fmt::format(
-        "a bug of Kafka 4.4: a new coordinator confirmed {} for {} before that was committed, and "
-        "the next one did not know it (docs/kafka/lost-partition-of-transaction.md)",
-        lost->partition, lost->id);
-}
-
-std::optional<std::string> Contract::excuse_by_forgotten_decision(std::string_view id) const {
-    const auto* lost = forgotten_decisions_.find(id);
-    if (!lost) return std::nullopt;
-    return fmt::format(
-        "a bug of Kafka 4.4: a new coordinator sent markers of {} before the decision was "
-        "committed, and the next one did not know it (docs/kafka/lost-decision-of-transaction.md)",
-        lost->id);
 }
 
 std::optional<std::string> Contract::excuse_by_unread_marker(const UnreadMarkers::Marker& marker,

@@ -56,8 +56,9 @@ void Processes::on_host(const sim::Event& event) {
         }
         if (event.kind.name == "host_wiped") process.wipes += 1;
         if (event.kind.name == "wall_clock_jumped") {
-            process.clock_jumps +=
-                sim::Duration::nanoseconds(std::abs(number_in(event, "by_ns").value_or(0)));
+            const std::int64_t by = number_in(event, "by_ns").value_or(0);
+            process.clock_jumps += sim::Duration::nanoseconds(std::abs(by));
+            if (by < 0) process.has_clock_gone_back = true;
         }
     }
 }

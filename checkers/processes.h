@@ -29,6 +29,7 @@ public:
         bool has_false_syncs = false;       // Its disk reported syncs that had no effect ...
         bool has_lost_synced_data = false;  // ... and lost power afterwards.
         sim::Duration clock_jumps = sim::Duration::zero();  // In total, in both directions.
+        bool has_clock_gone_back = false;
         sim::EventId changed_at{0};  // The last start, end, pause or resumption.
         sim::Instant paused_since = sim::Instant::origin();
         sim::Duration paused_for = sim::Duration::zero();  // In total, without the current pause.

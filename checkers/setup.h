@@ -135,6 +135,9 @@ struct ClusterSetup {
     sim::Duration imbalance_check_interval = sim::Duration::seconds(300);
     sim::Duration transaction_max_timeout = sim::Duration::seconds(900);
 
+    /// Returns true if the session of a broker expires between two of its heartbeats.
+    bool has_too_rare_heartbeats() const { return heartbeat_interval >= session_timeout; }
+
     bool operator==(const ClusterSetup&) const = default;
 };
 

@@ -69,8 +69,7 @@ std::optional<std::string> StuckNodes::excuse(const Contract& contract) const {
                 process);
         }
     }
-    const ClusterSetup& cluster = contract.setup().cluster;
-    if (cluster.heartbeat_interval < cluster.session_timeout) return std::nullopt;
+    if (!contract.setup().cluster.has_too_rare_heartbeats()) return std::nullopt;
     return "broker.heartbeat.interval.ms is not below broker.session.timeout.ms: the controller "
            "fences each broker between two heartbeats";
 }

@@ -171,13 +171,13 @@ std::optional<std::string> StuckPartitions::excuse_for_low_high_watermark(
     };
     if (!std::ranges::all_of(state->isr, has_all)) return std::nullopt;
     // "Recently" is measured by the wall clock of the leader.
-    const bool has_jumped =
-        processes_.find(setup_.node_name(*state->leader)).clock_jumps > sim::Duration::zero();
+    const bool has_gone_back =
+        processes_.find(setup_.node_name(*state->leader)).has_clock_gone_back;
     for (const std::int32_t broker : state->replicas) {
         const ReplicaShadow* follower = logs.find(broker);
         const std::string name = setup_.node_name(broker);
         if (state->isr.contains(broker) || processes_.is_running(name) || !follower ||
-            (follower->end < leader->high_watermark && !has_jumped)) {
+            (follower->end < leader->high_watermark && !has_gone_back)) {
             continue;
         }
         return fmt::format(

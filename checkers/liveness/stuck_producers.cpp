@@ -32,7 +32,8 @@ std::optional<std::string> StuckProducers::excuse_for_open_transaction(
         if (auto why = contract_.excuse_for_topic(each)) return why;
         if (auto why = partitions_.excuse_for_refused_writes(each)) return why;
     }
-    return contract_.excuse_by_forgotten_partition({});
+    const auto* lost = contract_.forgotten().find({.kind = UncommittedRecord::Kind::kAddition});
+    return lost ? std::optional(lost->in_words()) : std::nullopt;
 }
 
 std::optional<std::string> StuckProducers::excuse_for_late_timeout(sim::Duration late_by) const {

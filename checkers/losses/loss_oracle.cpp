@@ -71,6 +71,7 @@ void LossOracle::on_event(const Events& event) {
     } else if (const auto* applied = event.as<model::MetadataApplied>()) {
         metadata_begins_[applied->node] = applied->from;
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
+        deleted_.insert_or_assign(deleted->topic, event.id);
         // The losses of a deleted topic allow nothing in a later topic of the same name.
         std::erase_if(losses_,
                       [&](const Loss& loss) { return topic_of(loss.partition) == deleted->topic; });

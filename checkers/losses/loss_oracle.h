@@ -111,9 +111,9 @@ public:
     std::int64_t committed_end(const PartitionShadow& partition);
     /// Returns null if no controller said anything.
     const InForce* in_force(const PartitionShadow& partition);
-    /// The same by name, "orders-0": of the latest topic of that name.
+    /// The same by name, "orders-0": of the latest topic of that name. Null if it was deleted.
     const InForce* in_force(std::string_view partition) const;
-    /// Returns the logs of that partition. Null if in_force() is.
+    /// Returns the logs of that partition. Not null if in_force() is not.
     const PartitionShadow* logs_of(std::string_view partition) const;
     /// Returns the members of ISR and ELR.
     Brokers eligible(const PartitionShadow& partition);
@@ -202,6 +202,7 @@ private:
     std::map<std::int32_t, std::int64_t> metadata_begins_;
     std::vector<Ghost> ghosts_;  // By the partition's number.
     std::vector<Loss> losses_;
+    std::map<std::string, sim::EventId, std::less<>> deleted_;  // By topic: its last deletion.
     std::optional<sim::EventId> metadata_lost_;
 };
 

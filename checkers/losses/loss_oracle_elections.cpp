@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "checkers/losses/loss_oracle.h"
+#include "checkers/properties/witness.h"
 
 // Which replicas may be elected, and which elections are unclean.
 
@@ -130,7 +131,12 @@ const LossOracle::InForce* LossOracle::in_force(const PartitionShadow& partition
 
 const LossOracle::InForce* LossOracle::in_force(std::string_view partition) const {
     const Ghost* ghost = latest_ghost(partition);
-    return ghost ? &*ghost->in_force : nullptr;
+    if (!ghost) return nullptr;
+    // A topic that is created again may have fewer partitions.
+    const auto deleted = deleted_.find(topic_of(partition));
+    const bool is_deleted =
+        deleted != deleted_.end() && ghost->in_force->decided_at < deleted->second;
+    return is_deleted ? nullptr : &*ghost->in_force;
 }
 
 bool LossOracle::was_uncleanly_replaced(const PartitionShadow& partition,

@@ -11,9 +11,7 @@
 #include <vector>
 
 #include "checkers/properties/story.h"
-#include "checkers/properties/witness.h"
 #include "checkers/transactions/outcomes.h"
-#include "checkers/white_box/forgotten_decisions.h"
 
 namespace assize::checkers {
 namespace {
@@ -53,11 +51,13 @@ std::optional<Breach> breach_of(const Transaction& transaction, const Transactio
     return is_refused ? std::optional(Breach::kFalselyRefused) : std::nullopt;
 }
 
-void add_causes(PropertyVerdict& verdict, const ForgottenDecisions::Decision* lost) {
-    if (!lost) return;
-    verdict.witness.insert(verdict.witness.begin(), {{lost->sent, "the decision is not committed"},
-                                                     {*lost->forgotten, "it lacks the decision"}});
-    keep_few(verdict.witness);
+/// Returns the records of its coordinators that can have affected a transaction: none that was
+/// written after the transaction had ended.
+ForgottenRecords::Query records_of(const Transaction& transaction, const Ledger& ledger) {
+    ForgottenRecords::Query query{.id = ledger.word(transaction.id)};
+    if (transaction.outcome == model::TransactionOutcome::kDone)
+        query.written_before = transaction.ended;
+    return query;
 }
 
 /// Returns the promise for a transaction. None if an allowed loss affected the topics of its
@@ -66,7 +66,7 @@ Clause clause_of(const BrokenTransaction& broken, const Ledger& ledger, const Co
     const Clause clause = contract.of(property::kAtomicity);
     if (clause.promise == Promise::kNone) return clause;
     const Transaction& transaction = ledger.transactions().all()[broken.number];
-    auto excuse = contract.excuse_for_coordinators(ledger.word(transaction.id));
+    auto excuse = contract.excuse_for_coordinators(records_of(transaction, ledger));
     for (const SendRef send :
          {broken.tally.first_committed, broken.tally.first_aborted, broken.tally.first_missing}) {
         if (excuse || !send.known()) continue;
@@ -203,7 +203,9 @@ PropertyVerdict Atomicity::finish(const Contract& contract) {
         condemn(verdict, cases);
         AtomicityStory(verdict, ledger_, *cases.first()).tell();
         const Transaction& transaction = ledger_.transactions().all()[cases.first()->number];
-        add_causes(verdict, contract.forgotten_decisions().find(ledger_.word(transaction.id)));
+        ForgottenRecords::Query records = records_of(transaction, ledger_);
+        records.kind = UncommittedRecord::Kind::kDecision;
+        if (const auto* lost = contract.forgotten().find(records)) lost->add_to(verdict.witness);
     }
     return verdict;
 }

@@ -54,8 +54,6 @@ void ClusterRecovers::on_event(const Events& event) {
         if (ended->whole) return;
         healing_->excuse = unled_excuse(unled, contract_);
         if (!healing_->excuse) healing_->excuse = lagging_excuse(contract_);
-    } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
-        deleted_.insert_or_assign(std::string(deleted->topic), event.id);
     } else {
         stuck_.on_event(event);
     }
@@ -68,9 +66,6 @@ std::vector<ClusterRecovers::Unled> ClusterRecovers::unled(const Contract& contr
         for (std::string& name : contract.setup().partitions_of(topic.name)) {
             const LossOracle::InForce* state = contract.losses().in_force(name);
             if (!state || (state->leader && !is_down(*state->leader, contract))) continue;
-            // A topic that is created again may have fewer partitions.
-            const auto deleted = deleted_.find(topic.name);
-            if (deleted != deleted_.end() && state->decided_at < deleted->second) continue;
             unled.push_back({std::move(name), state});
         }
     }

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -23,9 +22,8 @@ namespace assize::checkers {
 /// Vacuous if no fault occurred. Undecided if the run ended before the healing did.
 class ClusterRecovers final : public PropertyChecker {
 public:
-    using Events =
-        EventOfAll<StuckNodes::Events, EventOf<model::FaultBegan, model::PhaseBegan,
-                                               model::HealingEnded, model::TopicDeleted>>;
+    using Events = EventOfAll<StuckNodes::Events,
+                              EventOf<model::FaultBegan, model::PhaseBegan, model::HealingEnded>>;
 
     /// Requires: the arguments outlive this object.
     ClusterRecovers(const sim::Trace& trace, const Contract& contract)
@@ -64,7 +62,6 @@ private:
     std::int64_t faults_ = 0;
     sim::EventId last_fault_{0};
     std::optional<Healing> healing_;
-    std::map<std::string, sim::EventId> deleted_;  // By topic: its last deletion.
 };
 
 }  // namespace assize::checkers

@@ -8,7 +8,6 @@
 #include "checkers/liveness/stuck_partitions.h"
 #include "checkers/liveness/stuck_producers.h"
 #include "checkers/properties/witness.h"
-#include "checkers/white_box/forgotten_partitions.h"
 
 namespace assize::checkers {
 
@@ -20,16 +19,6 @@ namespace {
 constexpr sim::Duration kTimeToNotice = sim::Duration::seconds(10);
 constexpr sim::Duration kTimeForMarkers = sim::Duration::seconds(20);
 constexpr std::size_t kEarlierStatesKept = 8;
-
-void add_causes(PropertyVerdict& verdict, const ForgottenPartitions::Addition* lost) {
-    if (!lost) return;
-    verdict.witness.insert(verdict.witness.begin(),
-                           {{lost->written, "this record is not committed"},
-                            {lost->loaded, "it loads the record"},
-                            {*lost->confirmed, "confirmed without a commit"},
-                            {*lost->forgotten, "it lacks the partition"}});
-    keep_few(verdict.witness);
-}
 
 }  // namespace
 
@@ -149,7 +138,10 @@ PropertyVerdict TransactionsClose::finish(const Contract& contract) {
     verdict.cases = hanging;
     if (!first) return verdict;
     tell(verdict, *first);
-    if (first->known) add_causes(verdict, contract.forgotten().find(first->known->id));
+    if (!first->known) return verdict;
+    const auto* lost = contract.forgotten().find(
+        {.kind = UncommittedRecord::Kind::kAddition, .id = first->known->id});
+    if (lost) lost->add_to(verdict.witness);
     return verdict;
 }
 

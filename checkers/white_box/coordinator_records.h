@@ -37,6 +37,20 @@ struct CoordinatorRecords {
         for (Record& each : before.absent) sort_in(each, log.epoch_at(each.written_at));
         std::ranges::stable_sort(present, {}, &Record::written_at);
     }
+
+    struct Found {
+        const Record* record;  // Null if there is none.
+        bool is_present;
+    };
+    /// Returns the first record that matches; an absent one only if no present one does.
+    template <class Predicate>
+    Found find(Predicate matches) const {
+        for (const std::vector<Record>* records : {&present, &absent}) {
+            const auto found = std::ranges::find_if(*records, matches);
+            if (found != records->end()) return {&*found, records == &present};
+        }
+        return {nullptr, false};
+    }
 };
 
 }  // namespace assize::checkers

@@ -61,17 +61,20 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& p
     if (!writes_in_transaction(fact)) return;
     Transactions& transactions = logs_[place.key];
     const std::int64_t epoch = fact.producer_epoch.value_or(0);
-    if (InLog* open = find_open(transactions, *fact.producer_id)) {
+    InLog* const open = find_open(transactions, *fact.producer_id);
+    if (open && !open->may_be_gone) {
         open->last_epoch = epoch;
         return;
     }
+    // Whether the log goes on with it or begins a new one, it has a transaction from here on.
+    const bool may_continue = open != nullptr;
+    if (open) transactions.erase(transactions.begin() + (open - transactions.data()));
     forget_committed(transactions, place);
     transactions.push_back({.producer_id = *fact.producer_id,
                             .first = fact.base,
                             .last_epoch = epoch,
                             .marker = kNoMarker,
                             .began = violations_.event()});
-    const bool may_continue = may_be_open_.erase({place.key, *fact.producer_id}) > 0;
     if (may_continue || fact.origin == AppendedBy::kReplication) return;
     if (is_of_replaced_leader(fact, place.partition)) return;
     const auto wrong = coordinators_.why_not_open(*fact.producer_id, place.partition.label);
@@ -111,7 +114,6 @@ void OpenTransactionChecker::note_missed_markers(const BatchAppended& fact,
 }
 
 void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlace& place) {
-    may_be_open_.erase({place.key, fact.producer_id});
     if (const auto epoch = place.replica ? place.replica->runs.epoch_at(fact.base) : std::nullopt) {
         markers_[{place.partition.number, fact.producer_id}].emplace(fact.base, *epoch);
     }
@@ -136,7 +138,8 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact, const Repli
     for (InLog& each : log->second) {
         if (each.marker != kNoMarker && each.marker < fact.high_watermark) each.is_stable = true;
     }
-    const auto unstable = std::ranges::find(log->second, false, &InLog::is_stable);
+    const auto unstable = std::ranges::find_if(
+        log->second, [](const InLog& each) { return !each.is_stable && !each.may_be_gone; });
     const bool is_begun = unstable != log->second.end() && unstable->first < fact.high_watermark;
     const std::int64_t most = is_begun ? unstable->first : fact.high_watermark;
     const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
@@ -164,15 +167,14 @@ void OpenTransactionChecker::cut(const ReplicaPlace& place, std::int64_t end) {
     const auto log = logs_.find(place.key);
     if (log == logs_.end()) return;
     const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
-    for (const InLog& each : log->second) {
-        const bool is_open = each.marker == kNoMarker || each.marker >= end;
-        if (is_open && each.first < log_start) may_be_open_.emplace(place.key, each.producer_id);
-    }
-    std::erase_if(log->second,
-                  [&](const InLog& each) { return each.first >= end || each.first < log_start; });
     // A damaged batch may name another producer, or hide the batches behind it.
-    if (damage_.damaged_at(place.partition, place.broker)) log->second.clear();
+    const bool is_damaged = damage_.damaged_at(place.partition, place.broker).has_value();
+    std::erase_if(log->second, [&](const InLog& each) {
+        if (each.first < log_start) return each.marker != kNoMarker && each.marker < end;
+        return each.first >= end || is_damaged;
+    });
     for (InLog& each : log->second) {
+        each.may_be_gone = each.first < log_start;
         if (each.marker >= end) each.marker = kNoMarker;
         if (each.marker == kNoMarker) each.is_stable = false;
         each.last_epoch = kNoEpoch;  // Its last records may be lost.

@@ -48,6 +48,8 @@ private:
         std::int64_t marker;      // Its offset; kNoMarker if the transaction is open.
         sim::EventId began;
         bool is_stable = false;  // Stays true if the high watermark of a follower goes back.
+        /// Its begin is deleted, and the log has rebuilt its state since: it may not know it.
+        bool may_be_gone = false;
     };
     using Transactions = std::vector<InLog>;  // By their first offsets.
     static constexpr std::int64_t kNoMarker = -1;
@@ -80,8 +82,6 @@ private:
     std::map<ReplicaKey, Transactions> logs_;  // Only logs with transactions.
     /// The transactions before a truncation that is not durable yet. A power failure may undo it.
     std::map<ReplicaKey, Transactions> before_cut_;
-    /// The producers whose transaction a log may still have open, though its begin is deleted.
-    std::set<std::pair<ReplicaKey, std::int64_t>> may_be_open_;
 };
 
 }  // namespace assize::checkers

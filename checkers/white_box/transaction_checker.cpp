@@ -71,7 +71,7 @@ void TransactionChecker::on_event(const Events& event) {
     } else if (const auto* verified = event.as<TransactionVerified>()) {
         const Step* last = last_step(verified->producer_id);
         const bool lacks_it = last && !last->partitions.contains(verified->partition);
-        using enum ForgottenPartitions::Latest;
+        using enum ForgottenRecords::Latest;
         forgotten_.on(*verified, event.id, lacks_it ? kLacksIt : kHasIt);
     } else {
         topic_.on_event(event);
@@ -143,9 +143,7 @@ void TransactionChecker::note_uncommitted(const Known& known) {
     const sim::EventId loaded = known.loaded;
     const std::int64_t committed = committed_end(known.log);
     for (const Step& step : known.steps.absent) {
-        if (step.written_at < committed) continue;
-        forgotten_.on_absent(step.event, loaded);
-        forgotten_decisions_.on_absent(step.event, loaded);
+        if (step.written_at >= committed) forgotten_.on_absent(step.event, loaded);
     }
     const Step* safe = nullptr;
     for (const Step& step : known.steps.present) {
@@ -155,17 +153,19 @@ void TransactionChecker::note_uncommitted(const Known& known) {
         if (is_safe || step.state != "Ongoing") continue;
         for (const std::string& partition : step.partitions) {
             if (safe && safe->state == "Ongoing" && safe->partitions.contains(partition)) continue;
-            forgotten_.on_loaded_uncommitted({.id = known.id,
-                                              .producer_epoch = step.producer_epoch,
-                                              .partition = partition,
-                                              .written = step.event,
-                                              .loaded = loaded});
+            forgotten_.add({.kind = UncommittedRecord::Kind::kAddition,
+                            .id = known.id,
+                            .written = step.event,
+                            .producer_epoch = step.producer_epoch,
+                            .partition = partition,
+                            .loaded = loaded});
         }
     }
     // A coordinator whose write timed out goes on from the state before it.
     const std::vector<Step>& steps = known.steps.present;
     for (std::size_t i = 1; i < steps.size(); ++i) {
         const bool is_overwritten =
+            steps[i - 1].state == "Ongoing" &&
             steps[i].coordinator_epoch == steps[i - 1].coordinator_epoch &&
             !std::ranges::includes(steps[i].partitions, steps[i - 1].partitions);
         if (is_overwritten) forgotten_.on_absent(steps[i - 1].event, loaded);
@@ -289,10 +289,7 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
     if (fact.coordinator_epoch < last.coordinator_epoch) return;
     const bool is_of_replaced = fact.coordinator_epoch < loaded_epochs_[known.log];
     const auto is_decision = [&](const Step& step) { return step.is_decision_of(fact); };
-    if (is_of_replaced && (std::ranges::any_of(known.steps.absent, is_decision) ||
-                           std::ranges::any_of(known.steps.present, is_decision))) {
-        return;
-    }
+    if (is_of_replaced && known.steps.find(is_decision).record) return;
     const std::string about = fmt::format("transactional id {}", known.id);
     if (!last.is_prepared()) {
         violate("T4", about, "a decision before its markers",
@@ -314,15 +311,14 @@ void TransactionChecker::note_early_markers(const Known& known,
     const auto is_decision = [&](const Step& step) {
         return step.is_decision_of(fact) && step.coordinator_epoch <= fact.coordinator_epoch;
     };
-    const auto& [present, absent] = known.steps;
-    const auto kept = std::ranges::find_if(present, is_decision);
-    const bool is_kept = kept != present.end();
-    const auto step = is_kept ? kept : std::ranges::find_if(absent, is_decision);
-    if (is_kept ? step->written_at < committed_end(known.log) : step == absent.end()) return;
-    if (step->coordinator_epoch == fact.coordinator_epoch) return;
-    forgotten_decisions_.on_sent_uncommitted(
-        {.id = known.id, .written = step->event, .sent = violations_.event()});
-    if (!is_kept) forgotten_decisions_.on_absent(step->event, known.loaded);
+    const auto [step, is_present] = known.steps.find(is_decision);
+    if (!step || step->coordinator_epoch == fact.coordinator_epoch) return;
+    if (is_present && step->written_at < committed_end(known.log)) return;
+    forgotten_.add({.kind = UncommittedRecord::Kind::kDecision,
+                    .id = known.id,
+                    .written = step->event,
+                    .used = violations_.event()});
+    if (!is_present) forgotten_.on_absent(step->event, known.loaded);
 }
 
 void TransactionChecker::on(const BatchAppended& fact) {

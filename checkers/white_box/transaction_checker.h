@@ -12,8 +12,7 @@
 #include "checkers/event_of.h"
 #include "checkers/groups/offsets_topic.h"
 #include "checkers/white_box/coordinator_records.h"
-#include "checkers/white_box/forgotten_decisions.h"
-#include "checkers/white_box/forgotten_partitions.h"
+#include "checkers/white_box/forgotten_records.h"
 #include "checkers/white_box/shadow.h"
 #include "checkers/white_box/violation.h"
 #include "model/facts.h"
@@ -51,8 +50,7 @@ public:
     sim::EventId last_change(std::int64_t producer_id) const;
     /// Returns true if the decision of a marker has increased the epoch of the producer.
     bool has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const;
-    const ForgottenPartitions& forgotten() const { return forgotten_; }
-    const ForgottenDecisions& forgotten_decisions() const { return forgotten_decisions_; }
+    const ForgottenRecords& forgotten() const { return forgotten_; }
 
 private:
     using Partitions = std::set<std::string, std::less<>>;
@@ -113,8 +111,7 @@ private:
     const sim::Trace& trace_;
     const Shadows& shadows_;
     Violations& violations_;
-    ForgottenPartitions forgotten_;
-    ForgottenDecisions forgotten_decisions_;
+    ForgottenRecords forgotten_;
     OffsetsTopic topic_{"__transaction_state"};
     std::map<std::string, Known, std::less<>> known_;          // By transactional id.
     std::map<std::int64_t, std::string> ids_;                  // By producer id.

@@ -79,13 +79,13 @@ std::vector<std::string> notes_on_replicas(const checkers::TrialSetup& setup) {
 // Source: Kafka, KafkaConfig.validateValues, which logs an error.
 std::vector<std::string> notes_on_heartbeats(const checkers::ClusterSetup& cluster) {
     if (cluster.heartbeat_interval * 2 <= cluster.session_timeout) return {};
-    const bool is_too_rare = cluster.heartbeat_interval >= cluster.session_timeout;
     return {fmt::format(
         "broker.heartbeat.interval.ms={} is more than half of broker.session.timeout.ms={}: the "
         "controller fences a broker {}, and others lead its partitions",
         cluster.heartbeat_interval / sim::Duration::milliseconds(1),
         cluster.session_timeout / sim::Duration::milliseconds(1),
-        is_too_rare ? "between two heartbeats" : "that misses one heartbeat")};
+        cluster.has_too_rare_heartbeats() ? "between two heartbeats"
+                                          : "that misses one heartbeat")};
 }
 
 }  // namespace

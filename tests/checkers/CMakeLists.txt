@@ -6,7 +6,7 @@ assize_test(
   white_box/coordinator_records_test.cpp
   white_box/directory_checker_test.cpp
   white_box/epoch_runs_test.cpp
-  white_box/forgotten_partitions_test.cpp
+  white_box/forgotten_records_test.cpp
   white_box/group_checker_test.cpp
   white_box/index_checker_test.cpp
   white_box/kraft_checker_test.cpp

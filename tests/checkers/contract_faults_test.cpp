@@ -75,6 +75,23 @@ TEST(ContractFaults, a_leader_may_miss_only_the_markers_that_it_has_to_read_behi
     EXPECT_FALSE(may_miss(1, later, end)) << "it wrote that marker itself";
 }
 
+// --- Records that are lost.
+
+TEST(ContractFaults, an_allowed_loss_of_records_does_not_let_a_reader_step_back) {
+    ToldTrial trial;
+    trial.begin();
+    trial.assign("consumer-1", 0);
+    trial.write(0);
+    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    for (const std::int32_t broker : {1, 2, 3}) trial.lose_from(broker, 0);
+    trial.elect(2, 1);
+    ASSERT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 0));
+    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    const PropertyVerdict verdict = trial.about(property::kOrderPartition);
+    EXPECT_EQ(verdict.status, Status::kViolated);
+    EXPECT_EQ(verdict.promise, Promise::kPromised);
+}
+
 // --- Batches that are split.
 
 TEST(ContractFaults, a_batch_that_is_split_may_come_after_later_ones_without_any_retry) {

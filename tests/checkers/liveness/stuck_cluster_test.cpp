@@ -165,7 +165,7 @@ TEST_F(RecoveryAfterFaults, only_a_stopped_follower_outside_of_the_isr_holds_the
 }
 
 TEST_F(RecoveryAfterFaults,
-       one_that_is_behind_the_high_watermark_holds_it_only_after_a_clock_jump) {
+       one_that_is_behind_the_high_watermark_holds_it_only_if_the_clock_went_back) {
     const Contract& contract = trial.judge().contract();
     trial.crash("broker-3");
     trial.decide({.isr = {1, 2}});
@@ -174,9 +174,12 @@ TEST_F(RecoveryAfterFaults,
     trial.copy(2, 2, 0);
     EXPECT_FALSE(contract.stuck_partitions().excuse_for_low_high_watermark("orders-0"));
     const auto host = static_cast<std::uint32_t>(contract.processes().find("broker-1").host);
-    trial.tell("broker-1",
-               sim::WallClockJumped{.host = sim::HostId(host), .by = sim::Duration::seconds(-50)});
-    EXPECT_TRUE(contract.stuck_partitions().excuse_for_low_high_watermark("orders-0"));
+    for (const std::int64_t seconds : {50, -50}) {
+        trial.tell("broker-1", sim::WallClockJumped{.host = sim::HostId(host),
+                                                    .by = sim::Duration::seconds(seconds)});
+        EXPECT_EQ(contract.stuck_partitions().excuse_for_low_high_watermark("orders-0").has_value(),
+                  seconds < 0);
+    }
 }
 
 class LogInTwoDirectories : public RecoveryAfterFaults {

@@ -49,6 +49,30 @@ TEST(ReadCommittedTest, a_consumer_with_read_uncommitted_gets_all_and_is_promise
     EXPECT_EQ(script.status(property::kNoSkip), "held*");
 }
 
+/// The consumer passes offset 0 while the marker at 1 is in the log. That marker is lost, and a
+/// later one commits the record.
+Status skip_before_lost_marker(bool is_commit) {
+    TransactionScript script;
+    script.assign("consumer-1", 0);
+    script.begin(1);
+    script.put(0, 0);
+    script.marker(1, is_commit);
+    script.begin(2);
+    script.put(1, 2);
+    script.marker(3, true);
+    script.read("consumer-1", {{2, 1}});
+    script.truncate(1, 4, 1);
+    script.lead(1, 1, 1);
+    script.marker(1, true);
+    script.final_read(0, 2, {{0, 0}});
+    return script.verdict(property::kNoSkip).status;
+}
+
+TEST(ReadCommittedTest, a_consumer_may_have_passed_a_record_only_if_the_lost_marker_aborted_it) {
+    EXPECT_EQ(skip_before_lost_marker(false), Status::kHeld);
+    EXPECT_EQ(skip_before_lost_marker(true), Status::kViolated);
+}
+
 // --- Histories that it rejects.
 
 TEST(ReadCommittedTest, an_aborted_record_is_delivered) {

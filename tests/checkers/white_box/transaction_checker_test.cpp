@@ -131,6 +131,15 @@ protected:
         told.create(1);
         state({"", "Empty", 0, ""});
     }
+    /// A record at offset 0, and its marker at 1.
+    void begin_and_abort() {
+        begin();
+        state({"Empty", "Ongoing", 0});
+        append(0);
+        state({"Ongoing", "PrepareAbort", 1});
+        append_marker(false, 1);
+        state({"PrepareAbort", "CompleteAbort", 1, ""});
+    }
     std::string violated() const {
         std::string found;
         for (const Violation& each : told.box().violations()) {
@@ -358,12 +367,7 @@ TEST_F(TransactionCheckerTest, a_coordinator_ignores_only_the_epoch_that_it_coul
 }
 
 TEST_F(TransactionCheckerTest, a_log_that_lost_a_marker_may_go_on_with_a_deleted_transaction) {
-    begin();
-    state({"Empty", "Ongoing", 0});
-    append(0);
-    state({"Ongoing", "PrepareAbort", 1});
-    append_marker(false, 1);
-    state({"PrepareAbort", "CompleteAbort", 1, ""});
+    begin_and_abort();
     told.tell(1, LogStartMoved{.broker = 1,
                                .topic_id = Told::kTopicId,
                                .from = 0,
@@ -375,6 +379,14 @@ TEST_F(TransactionCheckerTest, a_log_that_lost_a_marker_may_go_on_with_a_deleted
     append_marker(false, 1);
     append(1);
     EXPECT_EQ(violated(), "T10") << "this one opens a transaction";
+}
+
+TEST_F(TransactionCheckerTest, a_log_that_began_anew_cannot_go_on_with_a_deleted_transaction) {
+    begin_and_abort();
+    lose_from(1);
+    told.restart(1, 1, 1);
+    append(0);
+    EXPECT_EQ(violated(), "T10");
 }
 
 /// The coordinator of epoch 1 loads the decision at offset 2.
@@ -394,7 +406,7 @@ protected:
         loaded.end = end;
         told.tell(epoch + 1, loaded);
     }
-    bool is_forgotten() { return told.box().transactions().forgotten_decisions().find("pay"); }
+    bool is_forgotten() { return told.box().transactions().forgotten().find({.id = "pay"}); }
 };
 
 TEST_F(DecisionOfEarlierCoordinator, is_forgotten_if_the_next_one_lacks_it_after_its_markers) {
@@ -422,12 +434,7 @@ TEST_F(DecisionOfEarlierCoordinator, must_not_be_forgotten_if_it_was_committed) 
 }
 
 TEST_F(TransactionCheckerTest, a_late_record_opens_a_transaction_that_nobody_knows) {
-    begin();
-    state({"Empty", "Ongoing", 0});
-    append(0);
-    state({"Ongoing", "PrepareAbort", 1});
-    append_marker(false, 1);
-    state({"PrepareAbort", "CompleteAbort", 1, ""});
+    begin_and_abort();
     append(1);
     EXPECT_EQ(violated(), "T10");
 }
@@ -490,7 +497,7 @@ protected:
         told.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 2, 1});
         told.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", error_of_second});
         told.tell(3, TransactionCoordinatorLoaded{"__transaction_state-0", 2, 1, 1});
-        return told.box().transactions().forgotten().find(id) != nullptr;
+        return told.box().transactions().forgotten().find({.id = id}) != nullptr;
     }
 };
 

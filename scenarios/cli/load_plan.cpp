@@ -1,7 +1,9 @@
 #include "scenarios/cli/load_plan.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "scenarios/cli/seed.h"
@@ -20,18 +22,31 @@ LoadError bad_input(std::string why) {
     return {ExitCode::kBadInput, std::move(why)};
 }
 
-/// Reads the only setting of the swarm: "phases.faults=20s".
-sim::Result<sim::Duration, LoadError> length_of_faults(std::string_view setting) {
-    constexpr std::string_view kKey = "phases.faults=";
-    constexpr sim::Duration kLongest = sim::Duration::seconds(600);
-    const auto length =
-        setting.starts_with(kKey) ? file::read_duration(setting.substr(kKey.size())) : std::nullopt;
-    if (length && *length >= kShortestFaultsOfSwarm && *length <= kLongest) return *length;
-    return sim::Failure(LoadError{
-        ExitCode::kUsage,
-        fmt::format("--set {}: the swarm is drawn, and takes only phases.faults, a time from 3s "
-                    "to 600s; other settings need a scenario",
-                    setting)});
+/// Applies "phases.faults=20s" or "features.bad_disks=40%". Returns what was expected instead.
+std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings& swarm) {
+    constexpr std::string_view kFeature = "features.";
+    const std::string_view key = setting.substr(0, setting.find('='));
+    const std::string_view value = setting.substr(std::min(key.size() + 1, setting.size()));
+    if (key == "phases.faults") {
+        const auto length = file::read_duration(value);
+        if (!length || *length < kShortestFaultsOfSwarm || *length > sim::Duration::seconds(600)) {
+            return "expected a time from 3s to 600s";
+        }
+        swarm.faults = *length;
+        return std::nullopt;
+    }
+    if (!key.starts_with(kFeature)) {
+        return "the swarm is drawn, and takes only phases.faults and features.NAME; other settings "
+               "need a scenario";
+    }
+    const std::string_view name = key.substr(kFeature.size());
+    if (const auto names = feature_names(); std::ranges::count(names, name) == 0) {
+        return fmt::format("expected one of these features: {}", fmt::join(names, ", "));
+    }
+    const auto chance = file::read_percent(value);
+    if (!chance) return "expected a share of the runs, from 0% to 100%";
+    swarm.features.insert_or_assign(std::string(name), *chance);
+    return std::nullopt;
 }
 
 }  // namespace
@@ -61,13 +76,14 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
         return sim::Failure(
             LoadError{ExitCode::kUsage, "--broker-config needs a scenario: the swarm is drawn"});
     }
-    sim::Duration faults = kFaultsOfSwarm;
+    SwarmSettings swarm;
     for (const std::string& setting : choice.settings) {
-        const auto length = length_of_faults(setting);
-        if (!length) return sim::Failure(length.error());
-        faults = *length;
+        if (const auto expected = apply_setting(setting, swarm)) {
+            return sim::Failure(
+                LoadError{ExitCode::kUsage, fmt::format("--set {}: {}", setting, *expected)});
+        }
     }
-    Plan plan = draw_plan(choice.seed.value_or(1), faults);
+    Plan plan = draw_plan(choice.seed.value_or(1), swarm);
     if (choice.variant) plan.cluster.variant = choice.variant;
     return plan;
 }

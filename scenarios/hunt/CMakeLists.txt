@@ -83,6 +83,7 @@ assize_sources(
   swarm/draw_schedule.cpp
   swarm/draw_workload.cpp
   swarm/episode.cpp
+  swarm/features.cpp
   swarm/swarm.cpp
   why/explanation.cpp
   why/futures.cpp

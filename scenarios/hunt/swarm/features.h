@@ -1,6 +1,10 @@
 #pragma once
 
+#include <functional>
+#include <map>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "scenarios/hunt/swarm/draws.h"
 #include "scenarios/scenario.h"
@@ -24,7 +28,13 @@ struct Features {
     bool has_groups() const { return groups || pipeline; }
 };
 
-Features draw_features(Draws draws);
+/// The shares of the runs that use features, by their names: "bad_disks". Others have their
+/// defaults.
+using FeatureChances = std::map<std::string, sim::Chance, std::less<>>;
+
+std::vector<std::string_view> feature_names();
+/// A pipeline excludes compaction and retention, and compaction excludes retention.
+Features draw_features(const FeatureChances& chances, sim::Random random);
 /// Returns the names of the features: "groups, compaction".
 std::string to_words(const Features& features);
 

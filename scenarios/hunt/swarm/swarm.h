@@ -4,26 +4,30 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/hunt/swarm/features.h"
 #include "scenarios/plan.h"
 #include "scenarios/scenario.h"
 
 namespace assize::scenarios {
 
-/// The default length of the swarm's faults phase, and the shortest one: clients start, join and
-/// leave within that time.
-inline constexpr sim::Duration kFaultsOfSwarm = sim::Duration::seconds(20);
+/// The shortest faults phase of the swarm: clients start, join and leave within that time.
 inline constexpr sim::Duration kShortestFaultsOfSwarm = sim::Duration::seconds(3);
+
+struct SwarmSettings {
+    /// The length of the faults phase, at least kShortestFaultsOfSwarm. A run exceeds it only if
+    /// its first episode does.
+    sim::Duration faults = sim::Duration::seconds(20);
+    FeatureChances features = {};
+};
 
 /// Draws a random scenario: topology, configuration, topics, clients and kinds of faults. Each seed
 /// uses only some of the features, and each of them with another intensity ("swarm testing",
 /// Groce et al. 2012), because a run that does everything at once reaches few rare states.
 /// The scenario contains everything that was drawn; plan_of() then draws its records and faults.
-/// The faults phase is longer than `faults` only if its first episode is.
-/// Requires: `faults` is at least kShortestFaultsOfSwarm.
-Scenario draw_swarm(std::uint64_t seed, sim::Duration faults = kFaultsOfSwarm);
+Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings = {});
 
 /// Returns the plan of a seed in the default hunt.
-Plan draw_plan(std::uint64_t seed, sim::Duration faults = kFaultsOfSwarm);
+Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings = {});
 
 // The hunt of a scenario file, with the bounds of its [hunt] table (docs/scenarios.md).
 

@@ -159,6 +159,17 @@ class Hunt(Hunts):
         for wrong in ("phases.faults=1s", "phases.faults=long", "cluster.brokers=5"):
             self.assertEqual(hunt(wrong).returncode, USAGE)
 
+    def test_of_the_swarm_takes_the_shares_of_features(self):
+        for wrong, expected in (("features.disks=1%", "bad_disks"), ("features.groups", "100%"),
+                                ("features.groups=101%", "100%")):
+            refused = self.assize("hunt", "--runs", "1", "--set", wrong)
+            self.assertEqual(refused.returncode, USAGE)
+            self.assertIn(expected, refused.stderr)
+        hashes = [json.loads(self.assize("hunt", "--seed", "1", "--runs", "1", "--json", "--set",
+                                         f"features.groups={share}").stdout)["trace_hash"]
+                  for share in ("0%", "100%")]
+        self.assertNotEqual(*hashes)
+
     def test_has_plans_that_are_shrunk_in_place(self):
         self.hunt("--runs", "6", "--max-fail", "1", "--corpus", "corpus", *BUG)
         plan = self.folder / self.kept()["kinds"][0]["plan"]

@@ -57,7 +57,7 @@ TEST(Shrink, LeavesWhatTheFailureNeeds) {
 
 TEST(Shrink, TriesOnlyPlansThatAreTheSameInAFile) {
     for (std::uint64_t seed = 1; seed <= 12; ++seed) {
-        const Plan plan = draw_plan(seed, kShortestFaultsOfSwarm);
+        const Plan plan = draw_plan(seed, {.faults = kShortestFaultsOfSwarm});
         for (const Parts& parts : all_parts()) {
             const Plan smaller = without(plan, parts, 0, parts.count(plan));
             auto back = read_plan(to_toml(smaller), "plan.toml");

@@ -47,6 +47,20 @@ TEST(Swarm, DrawsAnotherPlanForEachSeed) {
     EXPECT_NE(to_toml(draw_plan(1)), to_toml(draw_plan(2)));
 }
 
+TEST(Swarm, UsesAFeatureInTheGivenShareOfItsRuns) {
+    const FeatureChances chances{{"transactions", sim::Chance::always()},
+                                 {"old_protocols", sim::Chance::never()},
+                                 {"bad_disks", sim::Chance::percent(50)}};
+    int bad_disks = 0;
+    for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        const std::string title = draw_swarm(seed, {.features = chances}).title;
+        EXPECT_NE(title.find("transactions"), std::string::npos);
+        EXPECT_EQ(title.find("old protocols"), std::string::npos);
+        bad_disks += title.find("bad disks") != std::string::npos ? 1 : 0;
+    }
+    EXPECT_NEAR(bad_disks, 50, 15);
+}
+
 TEST(Swarm, HasFaultsInTheSecondHalfOfItsTwentySeconds) {
     int late = 0;
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {

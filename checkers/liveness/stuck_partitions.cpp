@@ -136,25 +136,38 @@ std::optional<std::string> StuckPartitions::excuse_by_refused_record(
         partition);
 }
 
-/// Source: Kafka, LocalLog.truncateTo, which sets the end offset to the target.
+/// A log can end without records, and a follower moves only by the records that it gets.
+/// Source: Kafka, LocalLog.truncateTo, which sets the end offset to the target; LogLoader, which
+/// takes it from the last segment.
 std::optional<std::string> StuckPartitions::excuse_by_empty_end(std::string_view partition) const {
     const LossOracle::InForce* state = losses_.in_force(partition);
     const ReplicaShadow* leader = log_of_leader(partition);
     if (!leader) return std::nullopt;
     const PartitionShadow& logs = *losses_.logs_of(partition);
-    const std::int64_t last = leader->end_of_records_below(leader->end);
-    const auto has_all_records = [&](std::int32_t broker) {
-        if (state->isr.contains(broker) || !processes_.is_running(setup_.node_name(broker)))
-            return true;
-        const ReplicaShadow* follower = logs.find(broker);
-        return follower && last <= follower->end && follower->end < leader->end;
+    const auto are_followers_behind_from = [&](std::int64_t last) {
+        return last < leader->end && std::ranges::all_of(state->replicas, [&](std::int32_t broker) {
+                   if (state->isr.contains(broker) ||
+                       !processes_.is_running(setup_.node_name(broker)))
+                       return true;
+                   const ReplicaShadow* follower = logs.find(broker);
+                   return follower && last <= follower->end && follower->end < leader->end;
+               });
     };
-    if (last == leader->end || !std::ranges::all_of(state->replicas, has_all_records))
-        return std::nullopt;
+    const std::int64_t last = leader->end_of_records_below(leader->end);
+    if (are_followers_behind_from(last)) {
+        return fmt::format(
+            "the leader of {} was truncated where compaction had left no record: followers get to "
+            "{}, and not to its end {} before the next write",
+            partition, last, leader->end);
+    }
+    const SilentDifference* hole = differences_.find(logs, *state->leader);
+    const bool may_end_in_hole =
+        hole && hole->cause == SilentDifference::Cause::kFalseSync && leader->end <= hole->end;
+    if (!may_end_in_hole || !are_followers_behind_from(hole->from)) return std::nullopt;
     return fmt::format(
-        "the leader of {} was truncated where compaction had left no record: followers get to "
-        "{}, and not to its end {} before the next write",
-        partition, last, leader->end);
+        "the disk of the leader of {} ignored syncs and lost power: it may have no records from {} "
+        "to its end {}, which followers then do not reach before the next write",
+        partition, hole->from, leader->end);
 }
 
 /// A leader also waits for a follower outside of the ISR that has caught up recently. It computes

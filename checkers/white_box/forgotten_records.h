@@ -35,7 +35,8 @@ struct UncommittedRecord {
 
 /// Recognises two bugs of Kafka 4.4: a coordinator acts on an uncommitted record that it has
 /// loaded, and a later coordinator lacks that record.
-/// Source: docs/kafka/lost-partition-of-transaction.md, lost-decision-of-transaction.md.
+/// Source: docs/kafka/lost-partition-of-transaction.md,
+/// docs/kafka/lost-decision-of-transaction.md.
 class ForgottenRecords {
 public:
     /// A record that is known already is ignored if it is a decision.

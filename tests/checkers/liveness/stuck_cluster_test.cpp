@@ -6,6 +6,7 @@
 
 #include "checkers/liveness/stuck_partitions.h"
 #include "checkers/property.h"
+#include "sim/disk/facts.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {
@@ -133,6 +134,28 @@ TEST_F(RecoveryAfterFaults, a_follower_may_refuse_a_batch_only_after_delete_reco
     EXPECT_TRUE(contract.stuck_partitions().excuse_for_lagging_replicas("orders-0"));
     trial.elect(2, 1, {1, 2});
     EXPECT_FALSE(contract.stuck_partitions().excuse_for_lagging_replicas("orders-0"));
+}
+
+TEST_F(RecoveryAfterFaults,
+       a_leader_that_lost_its_last_records_holds_followers_back_until_a_write) {
+    const Contract& contract = trial.judge().contract();
+    const auto is_excused = [&] {
+        return contract.stuck_partitions().excuse_for_lagging_replicas("orders-0").has_value();
+    };
+    trial.decide({.isr = {1, 2}});
+    trial.write(1, 1, 0, {1, 2});
+    EXPECT_FALSE(is_excused());
+    const auto host = static_cast<std::uint32_t>(contract.processes().find("broker-1").host);
+    trial.tell("broker-1", sim::DiskFaultStruck{.host = sim::HostId(host),
+                                                .fault = sim::DiskFaultId(1),
+                                                .path = "orders-0/00000000000000000000.log",
+                                                .operation = sim::DiskOperation::kSync,
+                                                .effect = "lies"});
+    trial.flush(1, 2);
+    trial.lose_from(1, 2);
+    EXPECT_TRUE(is_excused());
+    trial.append(1, 2, 0);
+    EXPECT_FALSE(is_excused());
 }
 
 TEST_F(RecoveryAfterFaults, a_replica_in_a_failed_directory_does_not_count_for_the_minimum) {

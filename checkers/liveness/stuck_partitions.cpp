@@ -145,13 +145,13 @@ std::optional<std::string> StuckPartitions::excuse_by_empty_end(std::string_view
     if (!leader) return std::nullopt;
     const PartitionShadow& logs = *losses_.logs_of(partition);
     const auto are_followers_behind_from = [&](std::int64_t last) {
-        return last < leader->end && std::ranges::all_of(state->replicas, [&](std::int32_t broker) {
-                   if (state->isr.contains(broker) ||
-                       !processes_.is_running(setup_.node_name(broker)))
-                       return true;
-                   const ReplicaShadow* follower = logs.find(broker);
-                   return follower && last <= follower->end && follower->end < leader->end;
-               });
+        const auto has_got_there = [&](std::int32_t broker) {
+            if (state->isr.contains(broker) || !processes_.is_running(setup_.node_name(broker)))
+                return true;
+            const ReplicaShadow* follower = logs.find(broker);
+            return follower && last <= follower->end && follower->end < leader->end;
+        };
+        return last < leader->end && std::ranges::all_of(state->replicas, has_got_there);
     };
     const std::int64_t last = leader->end_of_records_below(leader->end);
     if (are_followers_behind_from(last)) {

@@ -113,7 +113,7 @@ public:
     const InForce* in_force(const PartitionShadow& partition);
     /// The same by name, "orders-0": of the latest topic of that name. Null if it was deleted.
     const InForce* in_force(std::string_view partition) const;
-    /// Returns the logs of that partition. Not null if in_force() is not.
+    /// Returns the logs of that partition. Null if no controller said anything.
     const PartitionShadow* logs_of(std::string_view partition) const;
     /// Returns the members of ISR and ELR.
     Brokers eligible(const PartitionShadow& partition);

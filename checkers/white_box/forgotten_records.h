@@ -39,7 +39,7 @@ struct UncommittedRecord {
 /// docs/kafka/lost-decision-of-transaction.md.
 class ForgottenRecords {
 public:
-    /// A record that is known already is ignored if it is a decision.
+    /// Keeps only the first use of a decision, whose markers are sent in several requests.
     void add(UncommittedRecord record);
     /// Whether the latest coordinator has the partition in the transaction. If it lacks it, the
     /// answer is taken for that of a replaced one.

@@ -249,12 +249,17 @@ std::optional<std::string> Contract::excuse_for_topic(std::string_view topic) co
     return std::nullopt;
 }
 
-std::optional<std::string> Contract::excuse_for_coordinators(
+std::optional<std::string> Contract::excuse_for_transaction_state(
     const ForgottenRecords::Query& records) const {
     if (auto why = excuse_for_topic("__transaction_state")) return why;
-    if (auto why = excuse_for_topic("__consumer_offsets")) return why;
     const UncommittedRecord* lost = forgotten_.find(records);
     return lost ? std::optional(lost->in_words()) : std::nullopt;
+}
+
+std::optional<std::string> Contract::excuse_for_coordinators(
+    const ForgottenRecords::Query& records) const {
+    if (auto why = excuse_for_transaction_state(records)) return why;
+    return excuse_for_topic("__consumer_offsets");
 }
 
 std::optional<std::string> Contract::excuse_for_committed_offset(

@@ -105,8 +105,11 @@ public:
     /// Returns why records of a topic may be gone that were acknowledged with acks=all: the first
     /// allowed loss in any of its partitions.
     std::optional<std::string> excuse_for_topic(std::string_view topic) const;
-    /// Returns the same for the states of groups and transactions, or else the bug by which a
-    /// coordinator forgot one of these records.
+    /// Returns the same for the states of transactions, or else the bug by which a coordinator
+    /// forgot one of these records.
+    std::optional<std::string> excuse_for_transaction_state(
+        const ForgottenRecords::Query& records) const;
+    /// Returns that, or an allowed loss in __consumer_offsets: for transactions with offsets.
     std::optional<std::string> excuse_for_coordinators(
         const ForgottenRecords::Query& records = {}) const;
     /// Returns why the controllers may have lost committed metadata up to an event.

@@ -132,11 +132,12 @@ private:
         }
         if (first->producer_id != again->producer_id ||
             first->producer_epoch != again->producer_epoch) {
-            const bool has_reason =
-                has_failed_send(duplicate, again->written) || has_lost_records(again->written) ||
-                was_loaded(*first, *again) || took_any_sequence(*first) ||
-                may_be_copied_without(*first, *again) ||
-                was_refused_by_old_leader(*first, *again) || was_out_of_window(*first, *again);
+            const bool has_reason = has_failed_send(duplicate, again->written) ||
+                                    has_lost_records(duplicate.send.producer, again->written) ||
+                                    was_loaded(*first, *again) || took_any_sequence(*first) ||
+                                    may_be_copied_without(*first, *again) ||
+                                    was_refused_by_old_leader(*first, *again) ||
+                                    was_out_of_window(*first, *again);
             if (!has_reason) return std::nullopt;
             return "the producer had to raise its epoch, and a log knows duplicates only within "
                    "one epoch (KIP-360)";
@@ -306,12 +307,22 @@ private:
             });
     }
 
-    /// Returns true if an allowed loss of committed records occurred before the event. A log
-    /// without the last batch of a producer rejects the next one, and the producer raises its epoch
-    /// for all partitions.
-    bool has_lost_records(sim::EventId before) const {
+    /// Returns true if an allowed loss before the event was in a partition of the producer. A log
+    /// without its last batch rejects the next one, and the producer raises its epoch for all
+    /// partitions. After a loss of metadata another producer may have its id, in any partition.
+    bool has_lost_records(std::uint32_t producer, sim::EventId before) const {
         return std::ranges::any_of(contract_.losses().losses(), [&](const Loss& loss) {
-            return loss.is_legal() && loss.elected_at < before;
+            if (!loss.is_legal() || before < loss.elected_at) return false;
+            return loss.excuse == Loss::Excuse::kMetadataLost ||
+                   has_sent_to(producer, loss.partition, before);
+        });
+    }
+
+    bool has_sent_to(std::uint32_t producer, std::string_view partition,
+                     sim::EventId before) const {
+        return std::ranges::any_of(ledger_.sends().batches(), [&](const ledger::SentBatch& each) {
+            return each.producer == producer && each.first_sent < before &&
+                   ledger_.partition_name(each.partition) == partition;
         });
     }
 

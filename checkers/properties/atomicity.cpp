@@ -51,6 +51,12 @@ std::optional<Breach> breach_of(const Transaction& transaction, const Transactio
     return is_refused ? std::optional(Breach::kFalselyRefused) : std::nullopt;
 }
 
+bool is_broken_without_offsets(const Transaction& transaction, TransactionTally tally) {
+    tally.offset_committed.reset();
+    tally.offset_aborted.reset();
+    return breach_of(transaction, tally).has_value();
+}
+
 /// Returns the records of its coordinators that can have affected a transaction: none that was
 /// written after the transaction had ended.
 ForgottenRecords::Query records_of(const Transaction& transaction, const Ledger& ledger) {
@@ -66,7 +72,10 @@ Clause clause_of(const BrokenTransaction& broken, const Ledger& ledger, const Co
     const Clause clause = contract.of(property::kAtomicity);
     if (clause.promise == Promise::kNone) return clause;
     const Transaction& transaction = ledger.transactions().all()[broken.number];
-    auto excuse = contract.excuse_for_coordinators(records_of(transaction, ledger));
+    const ForgottenRecords::Query records = records_of(transaction, ledger);
+    auto excuse = is_broken_without_offsets(transaction, broken.tally)
+                      ? contract.excuse_for_transaction_state(records)
+                      : contract.excuse_for_coordinators(records);
     for (const SendRef send :
          {broken.tally.first_committed, broken.tally.first_aborted, broken.tally.first_missing}) {
         if (excuse || !send.known()) continue;

@@ -76,20 +76,21 @@ Clause clause_for_offset(const Contract& contract, std::string_view property, co
     return contract.of(property);
 }
 
-std::optional<std::string> excuse_by_unread_commit(const Contract& contract, const Ledger& ledger,
-                                                   const ledger::OffsetRow& row,
-                                                   sim::EventId event) {
-    if (ledger.fate_of(row) != ledger::TransactionFate::kCommitted) return std::nullopt;
+std::optional<std::string> excuse_by_unread_end(const Contract& contract, const Ledger& ledger,
+                                                std::uint32_t records, sim::EventId event) {
     const auto& written = ledger.logs().written();
-    const ledger::WrittenBatch& batch = written[row.written];
-    const ledger::WrittenBatch& last = written[batch.closed_by];
-    // A recovery cuts a damaged marker off, and the coordinator writes it again.
-    for (std::uint32_t number = row.written + 1; number <= batch.closed_by; ++number) {
+    const ledger::WrittenBatch& batch = written[records];
+    const ledger::WrittenBatch* last =
+        batch.closed_by == ledger::kNoNumber ? nullptr : &written[batch.closed_by];
+    const std::size_t end = last ? std::size_t{batch.closed_by} + 1 : written.size();
+    // A recovery cuts a damaged marker off, and the coordinator may write it again.
+    for (std::size_t number = records + 1; number < end; ++number) {
         const ledger::WrittenBatch& marker = written[number];
-        const bool is_own = marker.part == ledger::TransactionPart::kCommitMarker &&
-                            marker.shares_sequence_with(batch) && batch.base < marker.base &&
-                            marker.producer_epoch == last.producer_epoch;
-        if (!is_own) continue;
+        const bool is_own =
+            marker.is_marker() && marker.shares_sequence_with(batch) && batch.base < marker.base;
+        const bool is_like_last =
+            !last || (marker.part == last->part && marker.producer_epoch == last->producer_epoch);
+        if (!is_own || !is_like_last) continue;
         auto why =
             contract.excuse_by_unread_marker({.partition = ledger.partition_name(marker.partition),
                                               .offset = marker.base,
@@ -98,6 +99,13 @@ std::optional<std::string> excuse_by_unread_commit(const Contract& contract, con
         if (why) return why;
     }
     return std::nullopt;
+}
+
+std::optional<std::string> excuse_by_unread_commit(const Contract& contract, const Ledger& ledger,
+                                                   const ledger::OffsetRow& row,
+                                                   sim::EventId event) {
+    if (ledger.fate_of(row) != ledger::TransactionFate::kCommitted) return std::nullopt;
+    return excuse_by_unread_end(contract, ledger, row.written, event);
 }
 
 std::optional<std::string> excuse_for_hidden_record(const Contract& contract, const Ledger& ledger,

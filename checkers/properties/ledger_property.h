@@ -92,8 +92,12 @@ Clause clause_for_offset(const Contract& contract, std::string_view property,
                          const ledger::Ledger& ledger, std::uint32_t partition, std::int64_t offset,
                          std::optional<std::int32_t> leader_epoch);
 
-/// Returns why the leader may not have known, at an event, that the transaction of a record is
-/// committed. None if it is not.
+/// Returns why the leader may have missed, at an event, the marker that ends the transaction of a
+/// written batch of records.
+std::optional<std::string> excuse_by_unread_end(const Contract& contract,
+                                                const ledger::Ledger& ledger, std::uint32_t records,
+                                                sim::EventId event);
+/// The same for the transaction of a record. None if it is not committed.
 std::optional<std::string> excuse_by_unread_commit(const Contract& contract,
                                                    const ledger::Ledger& ledger,
                                                    const ledger::OffsetRow& row,

@@ -108,7 +108,7 @@ private:
             found.opened_by = open->opened_by;
         }
         aborted_ += fate == TransactionFate::kAborted ? 1 : 0;
-        found_.add(clause(reading, *row, delivery.event), found);
+        found_.add(clause(found), found);
     }
 
     /// A replica that begins behind the records of an open transaction does not know it, and serves
@@ -122,7 +122,9 @@ private:
                    logs.written()[open.opened_by].producer_id;
     }
 
-    Clause clause(const Reading& reading, const OffsetRow& row, sim::EventId read) const {
+    Clause clause(const DirtyRead& found) const {
+        const Reading& reading = *found.reading;
+        const sim::EventId read = found.delivery.event;
         if (!reads_committed(contract_, ledger_, reading)) {
             return {.promise = Promise::kNone,
                     .reason =
@@ -132,8 +134,9 @@ private:
         const std::string& partition = ledger_.partition_name(reading.partition);
         auto excuse = contract_.excuse_for_topic(topic_of(partition));
         // A leader that cannot read a marker after a restart does not wait for its replication.
-        if (!excuse) excuse = excuse_by_unread_commit(contract_, ledger_, row, read);
-        if (!excuse) excuse = contract_.excuse_for_coordinators();
+        if (!excuse && found.opened_by != kNoNumber)
+            excuse = excuse_by_unread_end(contract_, ledger_, found.opened_by, read);
+        if (!excuse) excuse = contract_.excuse_for_transaction_state({.written_before = read});
         if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
         return contract_.of(property::kReadCommitted);
     }

@@ -33,6 +33,7 @@ assize_test(
   judge_test.cpp
   losses/compacted_epoch_test.cpp
   losses/loss_oracle_test.cpp
+  losses/lost_metadata_test.cpp
   precursors_test.cpp
   properties/acked_survives_test.cpp
   properties/cluster_recovers_test.cpp
@@ -101,6 +102,7 @@ assize_test(
   ledger/script.cpp
   properties/reused_sequences_test.cpp
   transactions/atomicity_test.cpp
+  transactions/damaged_marker_test.cpp
   transactions/pipeline_script.cpp
   transactions/pipeline_test.cpp
   transactions/read_committed_test.cpp

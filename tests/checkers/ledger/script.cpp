@@ -179,6 +179,19 @@ sim::EventId Script::create_partition(std::int32_t partition) {
                 {{"leader_epoch", trace_.intern(fmt::format("{}-{}", topic, partition)), 0, 1}});
 }
 
+void Script::apply_metadata() {
+    tell("broker-3",
+         model::MetadataApplied{.node = 3,
+                                .from = 0,
+                                .end = 1,
+                                .epoch = 0,
+                                .snapshot = false,
+                                .epochs = {0},
+                                .epoch_begins = {0},
+                                .digest = 7},
+         {});
+}
+
 sim::EventId Script::recreate_topic() {
     const model::TopicDeleted fact{.controller = 1,
                                    .epoch = 1,
@@ -342,6 +355,14 @@ void Script::whole(std::int64_t number, std::int64_t offset, const Sending& send
     batch(batch_number, {number});
     write(batch_number, offset);
     ack(batch_number, offset);
+}
+
+void Script::elect_uncleanly_in(std::string partition) {
+    const std::string own_partition = std::exchange(partition_, std::move(partition));
+    const std::string own_id = std::exchange(topic_id_, partition_);
+    lead(2, 1, 0);
+    partition_ = own_partition;
+    topic_id_ = own_id;
 }
 
 // --- Readers.

@@ -74,6 +74,8 @@ public:
 
     /// A controller creates a partition of the topic.
     sim::EventId create_partition(std::int32_t partition);
+    /// A broker applies what the controller has decided so far, which is in force then.
+    void apply_metadata();
     /// The topic is deleted, one of that name is created, and broker 1 leads the partition.
     sim::EventId recreate_topic();
 
@@ -101,6 +103,9 @@ public:
     /// The send alone in a batch of its own number plus one: all of the way to its acknowledgement.
     void whole(std::int64_t number, std::int64_t offset, const Sending& sending);
     void whole(std::int64_t number, std::int64_t offset) { whole(number, offset, Sending{}); }
+
+    /// An unclean election in another partition, which loses whatever it had.
+    void elect_uncleanly_in(std::string partition);
 
     // --- Readers.
 

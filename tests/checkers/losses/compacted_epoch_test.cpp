@@ -19,14 +19,7 @@ protected:
         trial.truncate(1, 3);
         trial.elect(1, 1, {1});
         for (const std::int64_t n : {3, 4}) trial.write(n, 1, 1, {1});
-        trial.tell("broker-1", model::LogCleaned{.broker = 1,
-                                                 .topic_id = ToldTrial::kTopicId,
-                                                 .base = 0,
-                                                 .end = 5,
-                                                 .records_before = 5,
-                                                 .records_after = 4,
-                                                 .bytes_before = 500,
-                                                 .bytes_after = 400});
+        trial.compact(1, 5);
     }
     /// Broker 3 copies the rest and leads. Broker 2 follows it without a truncation, and leads.
     bool may_lose_after_copies() {
@@ -53,6 +46,43 @@ TEST_F(CompactedEpoch, hides_a_divergence_from_a_leader_that_never_got_its_begin
 TEST_F(CompactedEpoch, hides_nothing_from_a_leader_that_got_it) {
     trial.copy(3, 3, 1);
     EXPECT_FALSE(may_lose_after_copies());
+}
+
+/// Broker 1 has the records 0 to 2. Broker 3 copies those from `first` on, up to record 1, and
+/// wins an unclean election. Returns the begin of the loss.
+std::int64_t begin_of_loss_after_copy_from(std::int64_t first) {
+    TrialSetup setup = ToldTrial::usual();
+    setup.topics[0].unclean_leader_election = true;
+    ToldTrial trial(setup);
+    trial.begin();
+    trial.decide({.isr = {1, 2}});
+    for (const std::int64_t n : {0, 1, 2}) trial.write(n, 1, 0, {1, 2});
+    trial.compact(1, 3);
+    for (std::int64_t n = first; n < 2; ++n) trial.copy(3, n, 0);
+    trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
+    trial.lead(3, 1, {3});
+    return trial.judge().white_box().losses().losses().at(0).begin;
+}
+
+TEST(CompactedBeginning, does_not_widen_the_loss_of_logs_that_have_a_record_in_common) {
+    EXPECT_EQ(begin_of_loss_after_copy_from(0), 2);
+    EXPECT_EQ(begin_of_loss_after_copy_from(1), 2);
+}
+
+TEST(CompactedBeginning, may_hide_where_logs_without_a_common_record_differ) {
+    TrialSetup setup = ToldTrial::usual();
+    setup.topics[0].unclean_leader_election = true;
+    ToldTrial trial(setup);
+    trial.begin();
+    trial.decide({.isr = {1, 2}});
+    for (const std::int64_t n : {0, 1}) trial.write(n, 1, 0, {1, 2});
+    trial.compact(1, 2);
+    trial.elect(2, 1, {2});
+    trial.write(2, 2, 1, {2});
+    trial.copy(3, 2, 0);
+    trial.decide({.leader = 3, .leader_epoch = 2, .isr = {3}, .unclean = true});
+    trial.lead(3, 2, {3});
+    EXPECT_EQ(trial.judge().white_box().losses().losses().at(0).begin, 0);
 }
 
 }  // namespace

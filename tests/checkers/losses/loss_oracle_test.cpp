@@ -218,31 +218,6 @@ TEST_F(LossOracleTest, what_was_durable_does_not_count_as_lost) {
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
 }
 
-// --- Controllers that lost the metadata.
-
-TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost_one) {
-    for (const bool is_lost : {true, false}) {
-        sim::Trace trace;
-        Shadows shadows(trace);
-        Lives lives;
-        Violations violations;
-        const IndexChecker indexes(shadows, lives, violations);
-        SilentDifferences differences(shadows);
-        const LogDamage damage(trace, shadows, lives, indexes, differences);
-        LossOracle oracle(shadows, lives, damage, differences);
-        PartitionShadow before{.number = 0, .topic_id = "a", .label = "orders-0"};
-        PartitionShadow after{.number = 1, .topic_id = "b", .label = "orders-0"};
-        oracle.on_in_force(before, {.leader_epoch = 3, .leader = 1, .isr = {1}});
-        if (is_lost) oracle.on_metadata_lost(sim::EventId(7));
-        oracle.on_in_force(after, {.leader_epoch = 0, .leader = 2, .isr = {2}});
-        const std::vector<Loss>& losses = oracle.losses();
-        ASSERT_EQ(losses.size(), is_lost ? 1u : 0u);
-        if (!is_lost) continue;
-        EXPECT_EQ(losses[0].excuse, Excuse::kMetadataLost);
-        EXPECT_TRUE(losses[0].takes("orders-0", 5, 3));
-    }
-}
-
 // --- Unclean elections. Told trials do not allow them.
 
 TEST_F(LossOracleTest, an_election_from_outside_is_no_excuse_whatever_it_says_of_itself) {

@@ -196,6 +196,61 @@ TEST(AtMostOnce, a_leader_that_copied_a_compacted_log_anew_knows_only_the_last_b
     EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
 }
 
+/// Broker 1 was replaced without knowing it, and refuses a batch. Broker 2 writes send 0 in two
+/// epochs of the producer. `is_under_way`: send 0 had gone out before the refusal.
+std::string status_after_refusal_by_old_leader(bool is_under_way) {
+    Script script(Script::idempotent());
+    const auto send_first = [&] {
+        script.send(0);
+        script.batch(1, {0});
+    };
+    script.identity(7, 0);
+    script.create_partition(0);
+    script.apply_metadata();
+    script.lead(1, 0, 0);
+    script.lead(2, 1, 0);
+    if (is_under_way) send_first();
+    script.send(1);
+    script.batch(2, {1});
+    script.again(2, "OUT_OF_ORDER_SEQUENCE_NUMBER");
+    if (!is_under_way) send_first();
+    script.append(2, 1, 0, 1);
+    script.identity(7, 1);
+    script.again(1);
+    script.append(2, 1, 1, 1);
+    script.high_watermark(2, 2);
+    script.ack(1, 1);
+    script.final_read(0, 2, {{0, 0}, {1, 0}});
+    return script.status(property::kAtMostOnce);
+}
+
+TEST(AtMostOnce, a_refusal_by_a_replaced_leader_explains_only_a_batch_that_was_under_way) {
+    EXPECT_EQ(status_after_refusal_by_old_leader(true), "violated");
+    EXPECT_EQ(status_after_refusal_by_old_leader(false), "violated*");
+}
+
+/// That producer writes a record to orders-1, which an unclean election takes. Then producer-1
+/// writes a record to orders-0 in two epochs.
+std::string status_after_loss_of_record_of(std::string producer) {
+    TrialSetup setup = Script::idempotent();
+    setup.producers.push_back({.name = "producer-2"});
+    setup.topics[0].unclean_leader_election = true;
+    Script script(setup);
+    script.partition("orders-1").producer(std::move(producer));
+    script.lead(1, 0, 0);
+    script.whole(5, 0);
+    script.lead(2, 1, 0);
+    script.partition("orders-0").producer("producer-1");
+    write_in_two_epochs(script);
+    script.final_read(0, 2, {{0, 0}, {1, 0}});
+    return script.status(property::kAtMostOnce);
+}
+
+TEST(AtMostOnce, an_allowed_loss_makes_only_the_producers_of_its_partition_raise_their_epoch) {
+    EXPECT_EQ(status_after_loss_of_record_of("producer-1"), "violated");
+    EXPECT_EQ(status_after_loss_of_record_of("producer-2"), "violated*");
+}
+
 // --- Histories that it rejects.
 
 TEST(AtMostOnce, a_leader_that_has_kept_its_log_knows_the_batches_that_were_compacted) {

@@ -91,6 +91,24 @@ TEST_F(PartitionOrderTest, further_back_than_the_position_was_set) {
     EXPECT_EQ(script.status(property::kOrderPartition), "violated*");
 }
 
+/// The topic is created again, the position is reset to that offset, and a broker with old metadata
+/// then serves offset 1 of the first topic.
+std::string status_after_return_of_topic(std::int64_t position) {
+    Script script;
+    for (const int n : {0, 1, 2}) script.whole(n, n);
+    script.assign("consumer-1", 0);
+    script.read("consumer-1", {{0, 0}, {1, 1}, {2, 2}});
+    script.recreate_topic();
+    script.move_to("consumer-1", position);
+    script.read("consumer-1", {{1, 1}});
+    return script.status(property::kOrderPartition);
+}
+
+TEST(PartitionOrder, a_topic_that_returns_is_read_from_the_position_in_its_successor) {
+    EXPECT_EQ(status_after_return_of_topic(1), "held*");
+    EXPECT_EQ(status_after_return_of_topic(2), "violated*");
+}
+
 TEST_F(PartitionOrderTest, a_step_back_of_the_final_read) {
     script.final_read(0, 3, {{0, 0}, {2, 2}, {1, 1}});
     EXPECT_EQ(script.status(property::kOrderPartition), "violated*");

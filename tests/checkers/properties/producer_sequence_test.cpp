@@ -234,14 +234,7 @@ TEST_F(ProducerSequenceTest, a_duplicate_that_the_log_does_not_have) {
 TEST_F(ProducerSequenceTest, a_gap_after_the_last_batch_which_compaction_has_to_keep) {
     append({.base = 0, .count = 1, .sequence = 0});
     append({.base = 1, .count = 1, .sequence = 1});
-    trial.tell("broker-1", model::LogCleaned{.broker = 1,
-                                             .topic_id = ToldTrial::kTopicId,
-                                             .base = 0,
-                                             .end = 2,
-                                             .records_before = 2,
-                                             .records_after = 1,
-                                             .bytes_before = 200,
-                                             .bytes_after = 100});
+    trial.compact(1, 2);
     append({.base = 2, .count = 1, .sequence = 3});
     EXPECT_EQ(status(), Status::kViolated);
 }

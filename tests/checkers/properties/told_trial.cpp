@@ -256,6 +256,17 @@ void ToldTrial::delete_below(std::int64_t offset, LogStartReason reason) {
              .broker = 1, .topic_id = kTopicId, .from = 0, .to = offset, .reason = reason});
 }
 
+void ToldTrial::compact(std::int32_t broker, std::int64_t end) {
+    tell(broker_name(broker), LogCleaned{.broker = broker,
+                                         .topic_id = kTopicId,
+                                         .base = 0,
+                                         .end = end,
+                                         .records_before = end,
+                                         .records_after = end - 1,
+                                         .bytes_before = 100 * end,
+                                         .bytes_after = 100 * (end - 1)});
+}
+
 void ToldTrial::damage_message(std::string_view sender, std::string_view receiver) {
     const sim::MessageId message(++messages_);
     const sim::NameId connection =

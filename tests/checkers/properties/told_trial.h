@@ -73,6 +73,8 @@ public:
     /// The broker loses power, and starts again without its records from that offset on.
     void lose_from(std::int32_t broker, std::int64_t offset);
     void delete_below(std::int64_t offset, model::LogStartReason reason);
+    /// The broker removes one record from its log below `end`.
+    void compact(std::int32_t broker, std::int64_t end);
 
     /// Bits flip in a Fetch response between two processes, and it is accepted.
     void damage_message(std::string_view sender, std::string_view receiver);

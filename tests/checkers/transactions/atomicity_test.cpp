@@ -119,6 +119,20 @@ TEST(Atomicity, a_commit_that_was_reported_and_is_aborted) {
               "transaction 1 of producer-1 was reported as committed, but is aborted");
 }
 
+TEST(Atomicity, a_loss_of_offsets_does_not_abort_records_as_one_of_transaction_states_may) {
+    const auto status_after_loss_in = [](const char* partition) {
+        TransactionScript script;
+        script.begin(1);
+        script.put(0, 0);
+        script.end(true);
+        script.elect_uncleanly_in(partition);
+        script.marker(1, false);
+        return script.status(property::kAtomicity);
+    };
+    EXPECT_EQ(status_after_loss_in("__transaction_state-0"), "violated");
+    EXPECT_EQ(status_after_loss_in("__consumer_offsets-0"), "violated*");
+}
+
 TEST(Atomicity, a_definite_failure_that_took_effect) {
     TransactionScript script;
     script.begin(1);

@@ -113,6 +113,18 @@ TEST(PipelineDelivery, a_torn_transaction_repeats_inputs) {
     EXPECT_EQ(script.status(property::kAtomicity), "violated*");
 }
 
+TEST(PipelineDelivery, an_allowed_loss_of_offsets_may_tear_them_from_the_results) {
+    PipelineScript script;
+    script.write_inputs(2);
+    script.take("sums-1", 0);
+    script.work("sums-1", 0, 2);
+    script.send_offset(2);
+    script.elect_uncleanly_in("__consumer_offsets-1");
+    script.decide(true, false);
+    script.end(2);
+    EXPECT_EQ(script.status(property::kAtomicity), "violated");
+}
+
 TEST(PipelineDelivery, a_torn_transaction_loses_inputs) {
     PipelineScript script;
     script.write_inputs(3);

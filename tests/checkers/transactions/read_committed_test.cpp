@@ -88,6 +88,18 @@ TEST(ReadCommittedTest, an_aborted_record_is_delivered) {
     EXPECT_EQ(verdict.witness.size(), 3u);
 }
 
+TEST(ReadCommittedTest, a_loss_of_offsets_shows_no_aborted_record_as_one_of_states_may) {
+    const auto status_after_loss_in = [](const char* partition) {
+        TransactionScript script;
+        write_all(script);
+        script.elect_uncleanly_in(partition);
+        script.read("consumer-1", {{0, 0}, {2, 1}, {4, 2}});
+        return script.status(kIsolation);
+    };
+    EXPECT_EQ(status_after_loss_in("__transaction_state-0"), "violated");
+    EXPECT_EQ(status_after_loss_in("__consumer_offsets-0"), "violated*");
+}
+
 TEST(ReadCommittedTest, a_record_is_delivered_before_its_transaction_is_committed) {
     TransactionScript script;
     script.assign("consumer-1", 0);

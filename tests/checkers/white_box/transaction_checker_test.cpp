@@ -71,9 +71,9 @@ protected:
                                             .partitions = "orders-0",
                                             .broker = 1});
     }
-    void append(std::int64_t epoch) {
-        batch(epoch, true, false);
-        told.high_watermark(1, end_ - 1, end_);
+    void append(std::int64_t epoch, std::int64_t records = 1) {
+        batch(epoch, true, false, records);
+        told.high_watermark(1, end_ - records, end_);
     }
     void append_marker(bool commit, std::int64_t epoch, std::int32_t coordinator_epoch = 0) {
         batch(epoch, true, true);
@@ -158,6 +158,7 @@ private:
     struct Place {
         std::int32_t broker;
         std::int64_t base;
+        std::int64_t records = 1;
     };
     void marker(const Place& place, bool commit, std::int64_t epoch,
                 std::int32_t coordinator_epoch) {
@@ -169,9 +170,10 @@ private:
                                                   .coordinator_epoch = coordinator_epoch,
                                                   .commit = commit});
     }
-    void batch(std::int64_t epoch, bool transactional, bool control) {
-        batch({.broker = 1, .base = end_}, leader_epoch, epoch, transactional, control);
-        end_ += 1;
+    void batch(std::int64_t epoch, bool transactional, bool control, std::int64_t records = 1) {
+        batch({.broker = 1, .base = end_, .records = records}, leader_epoch, epoch, transactional,
+              control);
+        end_ += records;
     }
     void batch(const Place& place, std::int32_t written_in, std::int64_t epoch, bool transactional,
                bool control) {
@@ -179,7 +181,7 @@ private:
                   BatchAppended{.broker = place.broker,
                                 .topic_id = Told::kTopicId,
                                 .base = place.base,
-                                .end = place.base + 1,
+                                .end = place.base + place.records,
                                 .leader_epoch = written_in,
                                 .crc = static_cast<std::uint32_t>(place.base + 1),
                                 .bytes = 100,
@@ -259,6 +261,15 @@ TEST_F(TransactionCheckerTest, a_log_that_restarted_has_no_transactions_of_befor
         1,
         LastStableOffsetChanged{
             .broker = 1, .topic_id = Told::kTopicId, .last_stable_offset = 9, .high_watermark = 9});
+    EXPECT_EQ(violated(), "");
+}
+
+TEST_F(TransactionCheckerTest, a_truncation_into_its_first_batch_removes_a_transaction) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0, 2);
+    told.truncate(1, {.from = 2, .to = 1});
+    stable(1);
     EXPECT_EQ(violated(), "");
 }
 
@@ -342,6 +353,16 @@ TEST_F(TransactionCheckerTest, a_last_stable_offset_behind_the_begin_of_a_transa
     begin();
     state({"Empty", "Ongoing", 0});
     append(0);
+    stable(1);
+    EXPECT_EQ(violated(), "T8");
+}
+
+TEST_F(TransactionCheckerTest, a_truncation_into_a_later_batch_leaves_a_transaction_open) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    append(0, 2);
+    told.truncate(1, {.from = 3, .to = 2});
     stable(1);
     EXPECT_EQ(violated(), "T8");
 }
@@ -519,6 +540,28 @@ TEST_F(CoordinatorMovesTwice, nor_a_batch_that_was_not_confirmed) {
 TEST_F(CoordinatorMovesTwice, nor_another_transactional_id) {
     write({"Empty", "Ongoing", 0});
     EXPECT_FALSE(is_known_bug("", "other"));
+}
+
+/// A new coordinator loads two uncommitted records of the first one, and orders-0 is confirmed by
+/// the earlier of them.
+class AdditionIsFollowed : public TransactionCheckerTest {
+protected:
+    bool is_known_bug(std::string_view partitions_of_next) {
+        begin();
+        write({"Empty", "Ongoing", 0});
+        write({"Ongoing", "Ongoing", 0, partitions_of_next});
+        told.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 3, 1});
+        told.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", ""});
+        return told.box().transactions().forgotten().find({.id = "pay"}) != nullptr;
+    }
+};
+
+TEST_F(AdditionIsFollowed, by_a_record_without_its_partition_which_forgets_it) {
+    EXPECT_TRUE(is_known_bug("orders-1"));
+}
+
+TEST_F(AdditionIsFollowed, by_a_record_with_more_partitions_which_forgets_nothing) {
+    EXPECT_FALSE(is_known_bug("orders-0 orders-1"));
 }
 
 TEST_F(TransactionCheckerTest, a_sixth_batch_under_way) {

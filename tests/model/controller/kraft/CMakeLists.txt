@@ -8,6 +8,7 @@ assize_test(
   epoch_state_test.cpp
   leader_progress_test.cpp
   metadata_log_test.cpp
+  quorum_state_file_test.cpp
   raft_event_simulation_test.cpp
   raft_invariants_test.cpp
   raft_node_test.cpp

@@ -52,12 +52,13 @@ public:
     /// whose offsets will be used again.
     DiskResult<void> drop_above(sim::Fiber& fiber, Offset offset);
 
-    /// Rebuilds the state of the producers at `end` from the last valid snapshot and the batches
-    /// after it.
     struct Bounds {
         Offset end;
         Offset high_watermark;
     };
+    /// Rebuilds the state of the producers at `end` from the last valid snapshot and the batches
+    /// after it. Departs: Kafka forgets the uncommitted markers below that snapshot
+    /// (docs/kafka/rules.md#transaction-markers).
     DiskResult<ProducerStates> rebuild(sim::Fiber& fiber, const LogSegments& segments,
                                        Bounds bounds);
 

@@ -16,7 +16,7 @@ namespace {
 /// When the leader reads its log with a damaged record.
 enum class Damage : std::uint8_t { kNever, kBeforeMarker, kAfterMarker };
 
-struct History {
+struct Circumstances {
     Damage damage;
     bool reads_committed = true;
     bool is_in_group = false;
@@ -46,26 +46,26 @@ private:
 /// consumer-1 gets only the last one.
 class HiddenTransaction : public DiskScript {
 public:
-    explicit HiddenTransaction(const History& history) : DiskScript(setup_of(history)) {
+    explicit HiddenTransaction(const Circumstances& given) : DiskScript(setup_of(given)) {
         begin(1);
         put(0, 0);
-        if (history.damage == Damage::kBeforeMarker) read_damaged_log(1);
+        if (given.damage == Damage::kBeforeMarker) read_damaged_log(1);
         end(true);
         marker(1, true);
-        if (history.damage == Damage::kAfterMarker) read_damaged_log(2);
+        if (given.damage == Damage::kAfterMarker) read_damaged_log(2);
         write_transaction(1, false);
         write_transaction(2, true);
         lead(1, 1, 6);
-        history.is_in_group ? process_last() : read_last();
+        given.is_in_group ? process_last() : read_last();
         final_read(0, 6, {{0, 0}, {2, 1}, {4, 2}});
     }
 
 private:
-    static TrialSetup setup_of(const History& history) {
+    static TrialSetup setup_of(const Circumstances& given) {
         TrialSetup setup = transactional();
         setup.topics[0].partitions = 1;
-        setup.consumers[0].reads_committed = history.reads_committed;
-        if (history.is_in_group) {
+        setup.consumers[0].reads_committed = given.reads_committed;
+        if (given.is_in_group) {
             setup.consumers[0].membership = {.group = "billing",
                                              .commits = CommitTime::kAfterProcessing};
         }
@@ -99,8 +99,8 @@ private:
 };
 
 /// Returns the status of both properties about skipped records.
-std::string status_of(const History& history) {
-    HiddenTransaction script(history);
+std::string status_of(const Circumstances& given) {
+    HiddenTransaction script(given);
     return script.status(property::kNoSkip) + " " + script.status(property::kAtLeastOnce);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <ranges>
 #include <tuple>
 #include <utility>
 
@@ -86,8 +87,17 @@ private:
         return known && known->times > 0 && (!row.send.known() || known->send == row.send);
     }
 
-    const Stretch* after(std::size_t stretch) const {
-        return stretch + 1 < history_.stretches.size() ? &history_.stretches[stretch + 1] : nullptr;
+    /// Returns the stretch with which the group went on behind the offset, or null. A former owner
+    /// may still have set its position back when the next owner had begun.
+    const Stretch* after(std::size_t stretch, std::int64_t offset) const {
+        const std::vector<Stretch>& all = history_.stretches;
+        if (stretch + 1 < all.size()) return &all[stretch + 1];
+        const Reading& own = *all[stretch].reading;
+        if (own.over == kNoEvent) return nullptr;
+        for (const Stretch& each : all | std::views::reverse) {
+            if (own.assigned < each.reading->assigned) return each.begin > offset ? &each : nullptr;
+        }
+        return nullptr;
     }
 
     const ledger::Logs::Deletion* deletion_of(std::int64_t offset) const {
@@ -99,7 +109,7 @@ private:
     /// Whether the group had been given a record, or had gone on behind it, before it was deleted.
     bool was_passed(std::int64_t offset, std::size_t last,
                     const ledger::Logs::Deletion& deletion) const {
-        const Stretch* next = after(last);
+        const Stretch* next = after(last, offset);
         return given_.find(offset) || (next && next->began < deletion.event);
     }
 
@@ -115,7 +125,7 @@ private:
                        .send = row.send,
                        .one = given ? given->reading : stretch.reading};
         if (given) found.processed = given->event;
-        const Stretch* next = after(last);
+        const Stretch* next = after(last, offset);
         if (next) explain(found, *next, given);
         if (history_.undecided.contains(offset) ||
             (!next && !explain_last(found, stretch, given))) {

@@ -215,6 +215,34 @@ TEST(GroupDelivery, a_partition_that_moves_before_the_commit_repeats_records) {
                                     "moved from consumer-1 to consumer-2"));
 }
 
+/// consumer-1 gets two records, and consumer-2 takes the partition at that position. Then
+/// consumer-1 gets them again before it notices that. Nobody processes them.
+GroupAccount account_after_seek_of_zombie(std::int64_t position) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    script.write(2);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.poll("consumer-1", 0, 2);
+    script.begin_commit("consumer-1", position);
+    script.write_offset(position, 1);
+    script.take("consumer-2", position);
+    script.move_to("consumer-1", 0, PositionReason::kSeek);
+    script.poll("consumer-1", 0, 2);
+    script.lose("consumer-1");
+    return script.end(2);
+}
+
+TEST(GroupDelivery, the_seek_of_a_zombie_does_not_bring_back_what_the_next_owner_has_skipped) {
+    const GroupAccount account = account_after_seek_of_zombie(2);
+    EXPECT_EQ(account.skipped, 2);
+    EXPECT_EQ(account.behind, 0);
+}
+
+TEST(GroupDelivery, a_next_owner_that_began_before_the_records_of_a_zombie_is_behind) {
+    const GroupAccount account = account_after_seek_of_zombie(0);
+    EXPECT_EQ(account.skipped, 0);
+    EXPECT_EQ(account.behind, 2);
+}
+
 TEST(GroupDelivery, a_zombie_repeats_what_the_next_owner_processes) {
     GroupScript script;
     script.write(4);

@@ -149,6 +149,12 @@ private:
                         "with acks=0 a producer waits for no answer: a batch on another connection "
                         "may overtake one that is still under way"};
         }
+        if (clause.promise == Promise::kPromised && were_in_flight_to_two_leaders(earlier, later)) {
+            return {.promise = Promise::kNone,
+                    .reason =
+                        "without enable.idempotence a batch for a new leader does not wait for one "
+                        "that is under way to the old leader, which may lead again"};
+        }
         return clause;
     }
 
@@ -210,6 +216,20 @@ private:
         const auto& process = contract_.processes().find(sends.producer_name(earlier.producer));
         return first.broker != second.broker ||
                process.has_connected_between(first.first_sent, second.last_sent);
+    }
+
+    /// With max.in.flight.requests.per.connection=1 a partition has only one batch in flight.
+    /// Source: docs/kafka/order-without-retries.md.
+    bool were_in_flight_to_two_leaders(SendRef earlier, SendRef later) const {
+        const ledger::Sends& sends = ledger_.sends();
+        const ProducerSetup* producer =
+            contract_.setup().producer(sends.producer_name(earlier.producer));
+        if (!producer || producer->enable_idempotence || producer->max_in_flight == 1) return false;
+        if (sends.at(earlier).batch == kNoNumber || sends.at(later).batch == kNoNumber)
+            return false;
+        const ledger::SentBatch& first = sends.batches()[sends.at(earlier).batch];
+        const ledger::SentBatch& second = sends.batches()[sends.at(later).batch];
+        return first.broker != second.broker && first.first_sent < second.first_sent;
     }
 
     /// Returns true if the log had no record that the producer sent before the earlier one, or had

@@ -66,6 +66,11 @@ Script& Script::identity(std::int64_t producer_id, std::int64_t epoch) {
     return *this;
 }
 
+Script& Script::receiver(std::int32_t broker) {
+    receiver_ = broker;
+    return *this;
+}
+
 // --- Users and producers.
 
 sim::EventId Script::send(std::int64_t number) {
@@ -107,13 +112,14 @@ sim::EventId Script::state_sent(std::uint64_t batch) {
     of.attempts += 1;
     model::ProducerBatchSent fact{.partition = partition_,
                                   .batch = batch,
-                                  .broker = model::BrokerId(1),
+                                  .broker = model::BrokerId(receiver_),
                                   .records = static_cast<std::int32_t>(of.sends.size()),
                                   .crc = crc_of(batch),
                                   .attempt = of.attempts,
                                   .acks = -1,
                                   .base_sequence = of.sequence};
-    if (of.sequence) {
+    if (of.sequence && identity_) std::tie(fact.producer_id, fact.producer_epoch) = *identity_;
+    if (of.sequence && transaction_) {
         fact.producer_id = transaction_->producer_id;
         fact.producer_epoch = transaction_->producer_epoch;
     }

@@ -45,6 +45,8 @@ public:
     Script& restart_producer();
     /// Leaders write the batches of an idempotent producer with this id and epoch.
     Script& identity(std::int64_t producer_id, std::int64_t epoch);
+    /// Batches go out to this broker.
+    Script& receiver(std::int32_t broker);
 
     // --- Users and producers.
 
@@ -56,7 +58,7 @@ public:
     sim::EventId send(std::int64_t number, const Sending& sending);
     /// A batch goes out, for the first time or again.
     sim::EventId batch(std::uint64_t batch, std::vector<std::int64_t> sends);
-    /// The batch has that first sequence number from now on. Requires: in a transaction.
+    /// The batch has that first sequence number from now on.
     void set_sequence(std::uint64_t batch, std::int64_t sequence) {
         batch_at(batch).sequence = sequence;
     }
@@ -189,6 +191,7 @@ private:
     std::string partition_ = "orders-0";
     std::string topic_id_ = "orders-id";
     std::string producer_ = "producer-1";
+    std::int32_t receiver_ = 1;
     std::map<std::string, std::uint32_t> life_;
     std::map<std::tuple<std::string, std::uint32_t, std::uint64_t>, Batch> batches_;
     std::map<std::pair<std::string, std::int64_t>, std::optional<std::string>> keys_;

@@ -229,6 +229,39 @@ TEST(AtMostOnce, a_refusal_by_a_replaced_leader_explains_only_a_batch_that_was_u
     EXPECT_EQ(status_after_refusal_by_old_leader(false), "violated*");
 }
 
+/// Broker 1 writes send 0. Broker 2 is elected with a log that ends there, writes send 1 at offset
+/// 1, and refuses send 0. Broker 1 leads again, and writes it in the next epoch of the producer.
+std::string status_after_leader_with_log_end(std::int64_t log_end) {
+    Script script(Script::idempotent());
+    script.create_partition(0);
+    script.apply_metadata();
+    script.identity(7, 0);
+    script.lead(1, 0, 0);
+    for (const std::int64_t number : {0, 1}) {
+        const auto batch = static_cast<std::uint64_t>(number) + 1;
+        script.send(number);
+        script.batch(batch, {number});
+        script.set_sequence(batch, number);
+    }
+    script.append(1, 1, 0, 0);
+    script.lead(2, 1, log_end);
+    script.append(2, 2, 1, 1);
+    script.again(1, "OUT_OF_ORDER_SEQUENCE_NUMBER");
+    script.lead(1, 2, 1);
+    script.identity(7, 1);
+    script.again(1);
+    script.append(1, 1, 1, 2);
+    script.high_watermark(1, 2);
+    script.ack(1, 1);
+    script.final_read(0, 2, {{0, 0}, {1, 0}});
+    return script.status(property::kAtMostOnce);
+}
+
+TEST(AtMostOnce, a_leader_that_lacks_the_first_batch_takes_the_second_although_the_first_survives) {
+    EXPECT_EQ(status_after_leader_with_log_end(0), "violated");
+    EXPECT_EQ(status_after_leader_with_log_end(1), "violated*");
+}
+
 /// That producer writes a record to orders-1, which an unclean election takes. Then producer-1
 /// writes a record to orders-0 in two epochs.
 std::string status_after_loss_of_record_of(std::string producer) {

@@ -239,5 +239,25 @@ TEST(ProducerOrder, a_log_forgets_a_producer_only_by_both_compaction_and_a_trunc
     EXPECT_EQ(order_after(false, true), "violated*");
 }
 
+/// Send 0 goes out to broker 1. Send 1 goes out to that broker, and is written first.
+std::string status_after_overtaking_at(std::int32_t broker, ProducerSetup producer) {
+    producer.name = "producer-1";
+    Script script(Script::with(std::move(producer)));
+    script.send(0);
+    script.batch(1, {0});
+    script.receiver(broker).whole(1, 0);
+    script.write(1, 1);
+    script.ack(1, 1);
+    script.final_read(0, 2, {{0, 1}, {1, 0}});
+    return script.status(property::kOrderProducer);
+}
+
+TEST(ProducerOrder, without_retries_only_a_batch_for_another_leader_may_overtake) {
+    EXPECT_EQ(status_after_overtaking_at(2, {.name = "", .retries = 0}), "violated");
+    EXPECT_EQ(status_after_overtaking_at(1, {.name = "", .retries = 0}), "violated*");
+    EXPECT_EQ(status_after_overtaking_at(2, {.name = "", .retries = 0, .max_in_flight = 1}),
+              "violated*");
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -218,7 +218,7 @@ private:
                process.has_connected_between(first.first_sent, second.last_sent);
     }
 
-    /// With max.in.flight.requests.per.connection=1 a partition has only one batch in flight.
+    /// Returns false for max.in.flight.requests.per.connection=1: a partition has one batch then.
     /// Source: docs/kafka/order-without-retries.md.
     bool were_in_flight_to_two_leaders(SendRef earlier, SendRef later) const {
         const ledger::Sends& sends = ledger_.sends();

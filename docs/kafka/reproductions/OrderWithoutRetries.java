@@ -18,7 +18,7 @@ public class OrderWithoutRetries extends LostPartitionOfTransaction {
         config.putAll(Map.of("enable.idempotence", false, "metadata.max.age.ms", 1000,
                              "request.timeout.ms", 110000, "delivery.timeout.ms", 200000));
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
-            // With a connection to broker 2 the producer gets metadata while broker 3 is paused.
+            // A connection to broker 2 lets the producer get metadata while broker 3 is paused.
             for (String topic : List.of("slow", "orders", "other")) producer.send(new ProducerRecord<>(topic, "0")).get();
 
             signal("-STOP", args[1]);

@@ -1,4 +1,4 @@
-// What read_committed consumers get from a leader that cannot read the marker of a transaction.
+// Tests the verdicts about read_committed consumers whose leader cannot read a marker.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -13,7 +13,7 @@
 namespace assize::checkers {
 namespace {
 
-/// When the leader reads its log with a damaged record.
+/// The time at which the leader reads its log with a damaged record.
 enum class Damage : std::uint8_t { kNever, kBeforeMarker, kAfterMarker };
 
 struct Circumstances {

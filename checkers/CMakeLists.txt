@@ -8,7 +8,6 @@ assize_library(
   field.h
   history.h
   judge.h
-  precursors.h
   processes.h
   properties/acked_survives.h
   properties/at_least_once.h
@@ -80,7 +79,6 @@ assize_library(
   down_reasons.cpp
   field.cpp
   judge.cpp
-  precursors.cpp
   processes.cpp
   properties/acked_survives.cpp
   properties/at_least_once.cpp
@@ -153,6 +151,7 @@ assize_library(
 # The rooms for histories that something else recorded. jepsen builds on history.
 add_subdirectory(account)
 add_subdirectory(advice)
+add_subdirectory(causes)
 add_subdirectory(groups)
 add_subdirectory(history)
 add_subdirectory(ledger)

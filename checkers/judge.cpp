@@ -67,7 +67,7 @@ void Judge::add_checkers() {
     router_.add(clock_);
     router_.add(retention_);
     contract_.add_to(router_);
-    router_.add(precursors_);
+    causes_.add_to(router_);
     router_.add(ledger_);
     router_.add(accountant_);
     add(std::make_unique<AckedSurvives>(trace_, ledger_));
@@ -112,8 +112,7 @@ bool Judge::is_pending() const {
 Verdict Judge::finish(const std::vector<Expectation>& expectations) {
     std::vector<PropertyVerdict> properties;
     for (const auto& checker : checkers_) properties.push_back(checker->finish(contract_));
-    for (PropertyVerdict& property : properties) precursors_.add_to(property);
-    add_second_owner(properties);
+    causes_.explain(properties);
     Verdict verdict = sum_up(std::move(properties), expectations);
     verdict.groups = groups_.accounts(contract_);
     verdict.pipelines = accounts_of_pipelines(groups_, ledger_, contract_);

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "checkers/account/accountant.h"
+#include "checkers/causes/causes.h"
 #include "checkers/contract.h"
 #include "checkers/groups/delivery.h"
 #include "checkers/ledger/ledger.h"
-#include "checkers/precursors.h"
 #include "checkers/properties/white_box_property.h"
 #include "checkers/property.h"
 #include "checkers/retention_settings.h"
@@ -69,7 +69,7 @@ private:
     RetentionSettings retention_;
     WhiteBox white_box_;
     Contract contract_;
-    Precursors precursors_{trace_, contract_.processes()};
+    Causes causes_{trace_, contract_.processes(), white_box_.shadows()};
     ledger::Ledger ledger_;
     GroupDelivery groups_{ledger_};
     Accountant accountant_{trace_, ledger_, groups_, clock_};

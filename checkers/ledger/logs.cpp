@@ -33,6 +33,13 @@ const Logs::Election* Logs::Partition::election_without(std::int64_t offset,
     return found == elections.end() ? nullptr : &*found;
 }
 
+bool Logs::was_elected_without(const WrittenBatch& batch, const WrittenBatch& older) const {
+    return older.leader_epoch < batch.leader_epoch &&
+           std::ranges::any_of(partitions()[batch.partition].elections, [&](const Election& each) {
+               return each.leader_epoch == batch.leader_epoch && each.log_end <= older.base;
+           });
+}
+
 void Logs::on(const model::LogCreated& fact, const sim::Event& event) {
     Partition* partition = partition_of(event, fact.topic_id);
     if (!partition) return;

@@ -123,6 +123,8 @@ public:
     void close();
 
     const std::vector<WrittenBatch>& written() const { return written_; }
+    /// Returns true if the leader that wrote `batch` lacked an older one when it was elected.
+    bool was_elected_without(const WrittenBatch& batch, const WrittenBatch& older) const;
     /// Requires: close() was called.
     TransactionFate fate_of(const WrittenBatch& batch) const;
     /// By the numbers of the partitions' names; there may be fewer than names.

@@ -45,6 +45,10 @@ public:
     SendRef find(std::string_view value) const;
 
     const std::vector<SentBatch>& batches() const { return batches_; }
+    /// Returns null for a record that was never sent.
+    const SentBatch* batch_of(SendRef send) const {
+        return at(send).batch == kNoNumber ? nullptr : &batches_[at(send).batch];
+    }
     const std::vector<OutOfOrder>& out_of_order() const { return out_of_order_; }
     /// Calls visit(index in the batch, number of the send).
     template <class Visit>

@@ -256,18 +256,6 @@ private:
     MissingSends found_;
 };
 
-/// Adds the events that removed a record from the log.
-void tell_of_loss(Story& story, const Ledger& ledger, const Missing& missing) {
-    const Place& at = *missing.place;
-    if (at.written == kNoNumber) return;
-    const ledger::WrittenBatch& batch = ledger.logs().written()[at.written];
-    const auto& log = ledger.logs().partitions()[at.partition];
-    if (const auto* election = log.election_without(at.offset, batch.leader_epoch)) {
-        story.step(election->event, fmt::format("broker {} leads, without it", election->leader));
-    }
-    story.step(batch.cut, fmt::format("a replica drops {}", story.name(missing.send)));
-}
-
 /// Returns the event with which a reader passed an offset.
 sim::EventId passed(const Reading& reading, std::int64_t offset) {
     if (reading.is_final()) return reading.final_read;
@@ -335,7 +323,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing
             is_final ? fmt::format("record {} of {} {}, but is missing", name, partition, promise)
                      : fmt::format("{} was never given record {} of {}",
                                    story.reader(*missing.reading), name, partition);
-        if (is_final) tell_of_loss(story, ledger, missing);
+        if (is_final) story.lost(missing.send, *missing.place);
         story.about(missing.place->partition, missing.place->offset);
     }
     if (missing.reading) {

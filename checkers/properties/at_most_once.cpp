@@ -248,24 +248,14 @@ private:
     bool is_first_of(const std::vector<ledger::WrittenBatch>& own,
                      const ledger::WrittenBatch& batch) const {
         return std::ranges::none_of(own, [&](const ledger::WrittenBatch& each) {
-            const bool is_in_log = (each.survives && !was_elected_without(batch, each)) ||
-                                   (!batch.survives && each.broker == batch.broker);
+            const bool is_in_log =
+                (each.survives && !ledger_.logs().was_elected_without(batch, each)) ||
+                (!batch.survives && each.broker == batch.broker);
             const bool is_followed = each.producer_epoch == batch.producer_epoch &&
                                      each.base_sequence + each.count == batch.base_sequence;
             return each.base < batch.base && is_in_log &&
                    (is_followed || !was_deleted(each, batch.written));
         });
-    }
-
-    /// Returns true if the leader that wrote `batch` lacked an older one when it was elected.
-    bool was_elected_without(const ledger::WrittenBatch& batch,
-                             const ledger::WrittenBatch& older) const {
-        const auto& elections = ledger_.logs().partitions()[batch.partition].elections;
-        return older.leader_epoch < batch.leader_epoch &&
-               std::ranges::any_of(elections, [&](const ledger::Logs::Election& election) {
-                   return election.leader_epoch == batch.leader_epoch &&
-                          election.log_end <= older.base;
-               });
     }
 
     /// Returns the append of the producer's last batch that had ended before this one was sent.

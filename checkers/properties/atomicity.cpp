@@ -151,7 +151,7 @@ private:
         }
         observe(fmt::format("{}{} is {}", name, where ? " at " + story_.place(*where) : "", fate));
         story_.about(send);
-        if (!where) return;
+        if (!where) return tell_of_loss(send);
         story_.written(send, *where);
         story_.about(where->partition, where->offset);
         if (where->written == kNoNumber) return;
@@ -160,6 +160,13 @@ private:
         const sim::EventId marker = ledger_.logs().written()[batch.closed_by].written;
         story_.step(marker, fmt::format("the marker there: {}", fate));
         first_marker_ = first_marker_ == kNoEvent ? marker : std::min(first_marker_, marker);
+    }
+
+    void tell_of_loss(SendRef send) {
+        for (const Place& place : ledger_.account().places_of(send)) {
+            story_.lost(send, place);
+            story_.about(place.partition, place.offset);
+        }
     }
 
     void describe(const std::optional<TransactionTally::Offset>& offset, std::string_view fate) {

@@ -208,28 +208,25 @@ private:
 
     /// Returns true if the records went to different brokers, or the producer connected in between.
     bool used_two_connections(SendRef earlier, SendRef later) const {
-        const ledger::Sends& sends = ledger_.sends();
-        if (sends.at(earlier).batch == kNoNumber || sends.at(later).batch == kNoNumber)
-            return false;
-        const ledger::SentBatch& first = sends.batches()[sends.at(earlier).batch];
-        const ledger::SentBatch& second = sends.batches()[sends.at(later).batch];
-        const auto& process = contract_.processes().find(sends.producer_name(earlier.producer));
-        return first.broker != second.broker ||
-               process.has_connected_between(first.first_sent, second.last_sent);
+        const ledger::SentBatch* first = ledger_.sends().batch_of(earlier);
+        const ledger::SentBatch* second = ledger_.sends().batch_of(later);
+        if (!first || !second) return false;
+        const auto& process =
+            contract_.processes().find(ledger_.sends().producer_name(earlier.producer));
+        return first->broker != second->broker ||
+               process.has_connected_between(first->first_sent, second->last_sent);
     }
 
     /// Returns false for max.in.flight.requests.per.connection=1: a partition has one batch then.
     /// Source: docs/kafka/order-without-retries.md.
     bool were_in_flight_to_two_leaders(SendRef earlier, SendRef later) const {
-        const ledger::Sends& sends = ledger_.sends();
         const ProducerSetup* producer =
-            contract_.setup().producer(sends.producer_name(earlier.producer));
+            contract_.setup().producer(ledger_.sends().producer_name(earlier.producer));
         if (!producer || producer->enable_idempotence || producer->max_in_flight == 1) return false;
-        if (sends.at(earlier).batch == kNoNumber || sends.at(later).batch == kNoNumber)
-            return false;
-        const ledger::SentBatch& first = sends.batches()[sends.at(earlier).batch];
-        const ledger::SentBatch& second = sends.batches()[sends.at(later).batch];
-        return first.broker != second.broker && first.first_sent < second.first_sent;
+        const ledger::SentBatch* first = ledger_.sends().batch_of(earlier);
+        const ledger::SentBatch* second = ledger_.sends().batch_of(later);
+        return first && second && first->broker != second->broker &&
+               first->first_sent < second->first_sent;
     }
 
     /// Returns true if the log had no record that the producer sent before the earlier one, or had

@@ -190,8 +190,10 @@ PropertyVerdict SingleOwner::finish(const Contract& contract) {
         verdict.observed =
             fmt::format("{} had it since generation {}, and {} got it in generation {}", one.first,
                         one.second.generation, other.first, other.second.generation);
-        verdict.witness = {{one.second.assigned_before, "its earlier claim"},
-                           {other.second.assigned_before, "its earlier claim"},
+        const auto [older, newer] =
+            std::minmax(one.second.assigned_before, other.second.assigned_before);
+        verdict.witness = {{older, "its claim, which the next step makes outdated"},
+                           {newer, "its earlier claim"},
                            {one.second.assigned_at, one.first + " gets " + partition},
                            {event, "violated here"}};
         keep_few(verdict.witness);

@@ -42,13 +42,13 @@ void Story::invoked(SendRef send) {
 }
 
 void Story::first_sent(SendRef send) {
-    if (const SentBatch* batch = batch_of(send)) {
+    if (const SentBatch* batch = ledger_.sends().batch_of(send)) {
         step(batch->first_sent, name(send) + " goes out");
     }
 }
 
 void Story::retried(SendRef send) {
-    const SentBatch* batch = batch_of(send);
+    const SentBatch* batch = ledger_.sends().batch_of(send);
     if (!batch || batch->retried == kNoEvent) return;
     const std::string error =
         batch->retry_error == kNoNumber ? "" : " (" + ledger_.word(batch->retry_error) + ")";
@@ -75,6 +75,16 @@ void Story::delivered(SendRef send, const Place& at) {
     step(event, fmt::format("{} is read at {}", name(send), at.offset));
 }
 
+void Story::lost(SendRef send, const Place& place) {
+    if (place.written == kNoNumber) return;
+    const ledger::WrittenBatch& batch = ledger_.logs().written()[place.written];
+    const auto& log = ledger_.logs().partitions()[place.partition];
+    if (const auto* election = log.election_without(place.offset, batch.leader_epoch)) {
+        step(election->event, fmt::format("broker {} leads, without it", election->leader));
+    }
+    step(batch.cut, fmt::format("a replica drops {}", name(send)));
+}
+
 void Story::about(SendRef send) {
     verdict_.subjects.push_back({.kind = "send",
                                  .name = ledger_.sends().producer_name(send.producer),
@@ -91,11 +101,6 @@ void Story::about(std::uint32_t partition, std::int64_t offset) {
 
 void Story::close() {
     keep_few(verdict_.witness);
-}
-
-const SentBatch* Story::batch_of(SendRef send) const {
-    const std::uint32_t batch = ledger_.sends().at(send).batch;
-    return batch == kNoNumber ? nullptr : &ledger_.sends().batches()[batch];
 }
 
 }  // namespace assize::checkers

@@ -49,14 +49,14 @@ public:
     /// Adds the append by a leader, or the first delivery if the append is unknown.
     void written(ledger::SendRef send, const ledger::Place& place);
     void delivered(ledger::SendRef send, const ledger::Place& place);
+    /// Adds the events that removed the record from its place.
+    void lost(ledger::SendRef send, const ledger::Place& place);
     void about(ledger::SendRef send);
     void about(std::uint32_t partition, std::int64_t offset);
     /// Called last. Sorts the witness and limits it to seven steps.
     void close();
 
 private:
-    const ledger::SentBatch* batch_of(ledger::SendRef send) const;
-
     PropertyVerdict& verdict_;
     const ledger::Ledger& ledger_;
 };

@@ -188,7 +188,7 @@ PropertyVerdict verdict_of(std::string_view property, const WhiteBox& box, const
     verdict.witness = first->causes;
     for (const sim::EventId id : first->witnesses) {
         const bool is_last = id == first->seen_at;
-        verdict.witness.push_back({id, is_last ? "violated here" : "what it contradicts"});
+        verdict.witness.push_back({id, std::string(is_last ? "violated here" : kContradicted)});
     }
     keep_few(verdict.witness);
     return verdict;

@@ -14,6 +14,9 @@ namespace assize::checkers {
 /// The role of the step at which a record was acknowledged.
 inline constexpr std::string_view kThePromise = "the promise";
 
+/// The role of an earlier step that a violation of an invariant is compared with.
+inline constexpr std::string_view kContradicted = "what it contradicts";
+
 inline constexpr std::size_t kMaxWitness = 7;
 
 /// Sorts the steps of a witness, and removes duplicates and unknown events (id 0). If there are

@@ -144,7 +144,6 @@ void ReplicationChecker::check_new_leader(const Place& place, std::int32_t epoch
 /// Stores the ISR. Also passes that of the latest leader to the loss oracle.
 void ReplicationChecker::set_isr(const Place& place, Replica& replica, Brokers isr) {
     replica.maximal = isr;
-    replica.shrinks_since = sim::EventId(0);
     replica.isr = std::move(isr);
     if (place.broker == place.ghost.latest_leader) {
         losses_.on_leader_isr(place.partition, replica.isr);
@@ -252,7 +251,7 @@ void ReplicationChecker::check_covered(const Place& place, const Replica& leader
                                        shadow->end)
                          : fmt::format("a high watermark of {}, though it has another record", to),
                 {shadow->appended_at, shadow->lost_at},
-                causes_of_missing(place, leader, broker, *missing));
+                is_short ? std::vector<WitnessStep>() : append_by_leader(place, *missing));
     };
     std::ranges::for_each(leader.maximal, check);
     const LossOracle::InForce* in_force = losses_.in_force(place.partition);
@@ -289,24 +288,14 @@ bool ReplicationChecker::was_struck_since_fetch(const Place& place, const Replic
     return was_removed && shadow.loaded_at.value() > leader.since;
 }
 
-std::vector<WitnessStep> ReplicationChecker::causes_of_missing(const Place& place,
-                                                               const Replica& leader,
-                                                               std::int32_t follower,
-                                                               std::int64_t offset) {
-    if (place.partition.replicas.at(follower).end <= offset) {
-        return {{leader.shrinks_since, "not confirmed by the controller yet"}};
-    }
-    std::vector<WitnessStep> causes;
+std::vector<WitnessStep> ReplicationChecker::append_by_leader(const Place& place,
+                                                              std::int64_t offset) {
     const auto epoch = place.partition.replicas.at(place.broker).runs.epoch_at(offset);
     const auto written = place.partition.epochs.find(epoch.value_or(-1));
-    if (written != place.partition.epochs.end()) {
-        const BatchMark* batch = written->second.find_around(offset);
-        if (batch) causes.push_back({batch->written_at, "the record of the leader"});
-    }
-    if (const auto fetch = leader.fetches.find(follower); fetch != leader.fetches.end()) {
-        causes.push_back({fetch->second.event, "the logs differ, but nothing is truncated"});
-    }
-    return causes;
+    if (written == place.partition.epochs.end()) return {};
+    const BatchMark* batch = written->second.find_around(offset);
+    if (!batch) return {};
+    return {{batch->written_at, "the record of the leader"}};
 }
 
 void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
@@ -395,7 +384,6 @@ void ReplicationChecker::on(const IsrChangeProposed& fact, Place place) {
     Replica& replica = replica_of(place);
     replica.maximal = numbers_of(fact.maximal);
     replica.proposed_at = violations_.event().value();
-    if (!fact.joining) replica.shrinks_since = violations_.event();
     losses_.on_isr_proposed(place.partition,
                             static_cast<std::int32_t>(fact.partition_epoch.value()),
                             numbers_of(fact.proposed));

@@ -61,7 +61,6 @@ private:
         std::int32_t min_isr = 0;
         std::int64_t high_watermark = 0;
         std::uint64_t proposed_at = 0;
-        sim::EventId shrinks_since{0};  // The request for a smaller ISR, until its answer.
         std::map<std::int32_t, CountedFetch> fetches = {};  // By follower.
         // As a follower.
         std::optional<std::int32_t> fetches_from;
@@ -117,8 +116,7 @@ private:
     bool was_struck_since_fetch(const Place& place, const Replica& leader,
                                 std::int32_t follower) const;
     bool is_sent_after(const model::FollowerStateUpdated& fact, std::uint64_t event) const;
-    static std::vector<WitnessStep> causes_of_missing(const Place& place, const Replica& leader,
-                                                      std::int32_t follower, std::int64_t offset);
+    static std::vector<WitnessStep> append_by_leader(const Place& place, std::int64_t offset);
     void check_maximal(const Place& place, const Replica& leader);
     void check_dropped(const Place& place, std::int64_t from, std::int64_t to);
     void check_joined(const Place& place, const Replica& leader, const Brokers& isr);

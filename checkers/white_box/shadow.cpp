@@ -66,15 +66,23 @@ PartitionShadow* Shadows::find_decided(const sim::Event& event, std::string_view
     return nullptr;
 }
 
-const EpochRuns& Shadows::log_of_leader(std::string_view label, std::int32_t epoch) const {
-    static const EpochRuns kUnknown;
+const PartitionShadow* Shadows::latest(std::string_view label) const {
     for (const auto& lives : by_name_) {
-        if (lives.empty() || lives.back()->label != label) continue;
-        const PartitionShadow& partition = *lives.back();
-        const auto leader = partition.leaders.find(epoch);
-        if (leader != partition.leaders.end()) return partition.replicas.at(leader->second).runs;
+        if (!lives.empty() && lives.back()->label == label) return lives.back().get();
     }
-    return kUnknown;
+    return nullptr;
+}
+
+const EpochRuns& Shadows::log_of(std::string_view label, std::int32_t broker) const {
+    const PartitionShadow* partition = latest(label);
+    const ReplicaShadow* replica = partition ? partition->find(broker) : nullptr;
+    return replica ? replica->runs : unknown_;
+}
+
+const EpochRuns& Shadows::log_of_leader(std::string_view label, std::int32_t epoch) const {
+    const PartitionShadow* partition = latest(label);
+    if (!partition || !partition->leaders.contains(epoch)) return unknown_;
+    return log_of(label, partition->leaders.at(epoch));
 }
 
 PartitionShadow* Shadows::find(sim::NameId name, std::string_view topic_id) {

@@ -136,7 +136,9 @@ public:
     PartitionShadow* find(const sim::Event& event, std::string_view topic_id);
     /// Returns the same for a decision, whose subjects are metadata records and a leader epoch.
     PartitionShadow* find_decided(const sim::Event& event, std::string_view topic_id);
-    /// Returns the records that the leader of an epoch of "orders-0" has now; none if unknown.
+    /// Returns the records of "orders-0" that a broker has now; none if unknown.
+    const EpochRuns& log_of(std::string_view label, std::int32_t broker) const;
+    /// Returns the same for the leader of an epoch.
     const EpochRuns& log_of_leader(std::string_view label, std::int32_t epoch) const;
 
     template <class Visit>
@@ -148,8 +150,10 @@ public:
 
 private:
     PartitionShadow* find(sim::NameId name, std::string_view topic_id);
+    const PartitionShadow* latest(std::string_view label) const;
 
     const sim::Trace& trace_;
+    EpochRuns unknown_;  // Always empty.
     std::size_t count_ = 0;
     std::vector<std::vector<std::unique_ptr<PartitionShadow>>> by_name_;  // By NameId.
 };

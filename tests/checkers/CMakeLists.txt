@@ -27,6 +27,7 @@ assize_test(
   SOURCES
   contract_faults_test.cpp
   account/outages_test.cpp
+  causes/causes_test.cpp
   contract_test.cpp
   liveness/stuck_clients_test.cpp
   liveness/stuck_cluster_test.cpp
@@ -34,7 +35,6 @@ assize_test(
   losses/compacted_epoch_test.cpp
   losses/loss_oracle_test.cpp
   losses/lost_metadata_test.cpp
-  precursors_test.cpp
   properties/acked_survives_test.cpp
   properties/cluster_recovers_test.cpp
   properties/consumers_catch_up_test.cpp

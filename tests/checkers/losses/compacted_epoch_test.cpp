@@ -48,12 +48,16 @@ TEST_F(CompactedEpoch, hides_nothing_from_a_leader_that_got_it) {
     EXPECT_FALSE(may_lose_after_copies());
 }
 
+TrialSetup with_unclean_elections() {
+    TrialSetup setup = ToldTrial::usual();
+    setup.topics[0].unclean_leader_election = true;
+    return setup;
+}
+
 /// Broker 1 has the records 0 to 2. Broker 3 copies those from `first` on, up to record 1, and
 /// wins an unclean election. Returns the begin of the loss.
 std::int64_t begin_of_loss_after_copy_from(std::int64_t first) {
-    TrialSetup setup = ToldTrial::usual();
-    setup.topics[0].unclean_leader_election = true;
-    ToldTrial trial(setup);
+    ToldTrial trial(with_unclean_elections());
     trial.begin();
     trial.decide({.isr = {1, 2}});
     for (const std::int64_t n : {0, 1, 2}) trial.write(n, 1, 0, {1, 2});
@@ -70,9 +74,7 @@ TEST(CompactedBeginning, does_not_widen_the_loss_of_logs_that_have_a_record_in_c
 }
 
 TEST(CompactedBeginning, may_hide_where_logs_without_a_common_record_differ) {
-    TrialSetup setup = ToldTrial::usual();
-    setup.topics[0].unclean_leader_election = true;
-    ToldTrial trial(setup);
+    ToldTrial trial(with_unclean_elections());
     trial.begin();
     trial.decide({.isr = {1, 2}});
     for (const std::int64_t n : {0, 1}) trial.write(n, 1, 0, {1, 2});

@@ -73,10 +73,7 @@ protected:
         ASSERT_TRUE(trial.judge().white_box().quorum().metadata_lost());
     }
     bool may_lose(std::int64_t offset) {
-        for (const Loss& loss : trial.judge().white_box().losses().losses()) {
-            if (loss.is_legal() && loss.takes("orders-0", offset, 1)) return true;
-        }
-        return false;
+        return trial.judge().contract().excuse_for_loss("orders-0", offset, 1).has_value();
     }
 
     ToldTrial trial;

@@ -168,12 +168,14 @@ TEST_F(AckedSurvivesTest, an_election_that_drops_a_record) {
     const auto missed = trial.read({0, 1, 2}, 3);
     EXPECT_EQ(answer(trial), "violated, promised");
     const auto verdict = trial.about(property::kAckedSurvives);
-    EXPECT_THAT(events_of(verdict), ElementsAre(written.value(), told.value(), told.value() + 1,
-                                                elected.value(), dropped.value(), missed.value()));
-    EXPECT_EQ(verdict.witness[1].role, "the promise");
-    EXPECT_EQ(verdict.witness[2].role, "broker-1 crashed");
-    EXPECT_EQ(verdict.witness[3].role, "broker-2 leads in epoch 1 without it");
-    EXPECT_EQ(verdict.witness[4].role, "broker-3 truncates 4 -> 3: drops it");
+    EXPECT_THAT(events_of(verdict),
+                ElementsAre(written.value(), told.value() - 1, told.value(), told.value() + 1,
+                            elected.value(), dropped.value(), missed.value()));
+    EXPECT_EQ(verdict.witness[1].role, "first violation: replication.high-watermark");
+    EXPECT_EQ(verdict.witness[2].role, "the promise");
+    EXPECT_EQ(verdict.witness[3].role, "broker-1 crashed");
+    EXPECT_EQ(verdict.witness[4].role, "broker-2 leads in epoch 1 without it");
+    EXPECT_EQ(verdict.witness[5].role, "broker-3 truncates 4 -> 3: drops it");
 }
 
 // --- What is lost, and was not promised.

@@ -143,7 +143,7 @@ void ToldTrial::propose(std::int32_t leader, std::int32_t epoch, const Brokers& 
                                                 .topic_id = kTopicId,
                                                 .leader_epoch = LeaderEpoch(epoch),
                                                 .partition_epoch = PartitionEpoch(partition_epoch_),
-                                                .isr = {},
+                                                .isr = ids({1, 2, 3}),
                                                 .proposed = ids(isr),
                                                 .maximal = ids({1, 2, 3}),
                                                 .joining = std::nullopt,

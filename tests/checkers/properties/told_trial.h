@@ -125,7 +125,7 @@ public:
              .subjects = {{"records", name, begin, end}, {"leader_epoch", name, 0, 1}}});
     }
     Judge& judge() { return judge_; }
-    const sim::Trace& trace() const { return trace_; }
+    sim::Trace& trace() { return trace_; }
 
 private:
     sim::Emitter emitter(std::string_view process);

@@ -163,23 +163,26 @@ std::string_view cause_of(model::Variant bug) {
         case kShrinkBeforeConfirmed: return "not confirmed";
         case kNoEligibleLeaderReplicas: return "elected with that log";
         case kProduceNotVerified: return "has to refuse the batch";
-        case kEndTxnNotFenced: return "it arrives late";
-        case kOwnedPartitionsWithoutGeneration: return "earlier claim";
-        case kMetadataNotFlushed: return "has lost metadata";
+        case kEndTxnNotFenced: return "accepted in epoch";
+        case kOwnedPartitionsWithoutGeneration: return "outdated";
+        case kMetadataNotFlushed: return "has not synced";
         default: return "violated here";
     }
 }
 
-TEST_P(HistoricalBug, IsFoundByTheSwarmWithItsCause) {
+TEST_P(HistoricalBug, IsFoundByTheSwarmWithItsCauseInEachWitness) {
     const auto found = find_planted(GetParam(), 1);
     ASSERT_TRUE(found);
     const RunResult result = run(found->plan);
-    std::string roles;
-    for (const checkers::WitnessStep& step :
-         result.verdict.find(found->failure.property)->witness) {
-        roles += step.role + "; ";
+    ASSERT_EQ(result.verdict.result, checkers::Result::kViolated);
+    for (const checkers::PropertyVerdict& each : result.verdict.properties) {
+        if (each.status != checkers::Status::kViolated) continue;
+        if (each.promise != checkers::Promise::kPromised) continue;
+        std::string roles;
+        for (const checkers::WitnessStep& step : each.witness) roles += step.role + "; ";
+        EXPECT_NE(roles.find(cause_of(GetParam())), std::string::npos)
+            << each.name << ": " << roles;
     }
-    EXPECT_NE(roles.find(cause_of(GetParam())), std::string::npos) << roles;
 }
 
 INSTANTIATE_TEST_SUITE_P(Each, HistoricalBug, ::testing::ValuesIn(kHistoricalBugs),

@@ -22,17 +22,20 @@ void SingleOwner::on_event(const Events& event) {
         on(*ended, event);
     } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
         Group& group = groups_[std::string(removed->group)];
-        group.removed.emplace(removed->member);
         group.ever_removed.emplace(removed->member);
+        if (group.former_coordinators.contains(process_of(event))) return;
+        group.removed.emplace(removed->member);
     } else if (const auto* loaded = event.as<model::CoordinatorLoaded>()) {
         on(*loaded, event);
     } else if (const auto* added = event.as<model::GroupMemberAdded>()) {
         Group& group = groups_[std::string(added->group)];
-        if (group.late_coordinators.contains(process_of(event))) return;
+        if (group.former_coordinators.contains(process_of(event))) return;
         group.removed.erase(std::string(added->member));
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
         on(*changed);
     } else if (const auto* stored = event.as<model::MemberAssigned>()) {
+        note_coordinator(groups_[std::string(stored->group)], process_of(event),
+                         stored->coordinator_epoch);
         on(*stored);
         note_withdrawn(*stored, event.id);
     } else if (event.name() == "process_died") {
@@ -87,14 +90,18 @@ void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& eve
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "group") continue;
         Group& group = groups_[std::string(trace_.name(subject.name))];
-        if (fact.coordinator_epoch < group.coordinator_epoch) {
-            group.late_coordinators.insert(process_of(event));
-            continue;
-        }
-        group.coordinator_epoch = fact.coordinator_epoch;
-        group.late_coordinators.erase(process_of(event));
-        group.removed = group.ever_removed;
+        note_coordinator(group, process_of(event), fact.coordinator_epoch);
+        if (fact.coordinator_epoch == group.coordinator_epoch) group.removed = group.ever_removed;
     }
+}
+
+void SingleOwner::note_coordinator(Group& group, std::string process, std::int32_t epoch) {
+    if (epoch >= group.coordinator_epoch) {
+        group.coordinator_epoch = epoch;
+        std::swap(group.coordinator, process);
+    }
+    group.former_coordinators.insert(std::move(process));
+    group.former_coordinators.erase(group.coordinator);
 }
 
 /// A static member that leaves stays in the group, but releases the partitions that it had to

@@ -53,7 +53,8 @@ private:
     struct Group {
         bool is_classic = true;
         std::int32_t coordinator_epoch = -1;
-        std::set<std::string> late_coordinators = {};  // They loaded it in an older epoch.
+        std::string coordinator = {};                    // The process that has it in that epoch.
+        std::set<std::string> former_coordinators = {};  // What they decide has no effect.
         std::map<std::string, Owners> partitions = {};
         std::set<std::string, std::less<>> removed = {};  // Member ids.
         std::set<std::string, std::less<>> ever_removed = {};
@@ -78,6 +79,7 @@ private:
     void on(const model::MemberAssigned& fact);
     void note_withdrawn(const model::MemberAssigned& fact, sim::EventId event);
     void on(const model::GroupStateChanged& fact);
+    static void note_coordinator(Group& group, std::string process, std::int32_t epoch);
     static bool is_current(const Group& group, const Owner& owner);
     void on_process_died(const sim::Event& event);
     void check(const std::string& group, const std::string& partition, const std::string& consumer,

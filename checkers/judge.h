@@ -69,8 +69,8 @@ private:
     RetentionSettings retention_;
     WhiteBox white_box_;
     Contract contract_;
-    Causes causes_{trace_, contract_.processes(), white_box_.shadows()};
     ledger::Ledger ledger_;
+    Causes causes_{trace_, contract_.processes(), white_box_.shadows(), ledger_};
     GroupDelivery groups_{ledger_};
     Accountant accountant_{trace_, ledger_, groups_, clock_};
     WhiteBoxExposure exposure_;

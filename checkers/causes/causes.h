@@ -18,8 +18,9 @@ namespace assize::checkers {
 class Causes {
 public:
     /// Requires: the arguments outlive this object.
-    Causes(const sim::Trace& trace, const Processes& processes, const Shadows& shadows)
-        : replication_(trace, processes, shadows), metadata_(trace) {}
+    Causes(const sim::Trace& trace, const Processes& processes, const Shadows& shadows,
+           const ledger::Ledger& ledger)
+        : replication_(trace, processes, shadows), metadata_(trace), transactions_(ledger) {}
 
     /// Requires: the shadows get each event before the router does.
     void add_to(Router& router);

@@ -58,7 +58,12 @@ void Transactions::on(const model::MessageSent& fact, const sim::Event& event) {
     if (fact.side != model::MessageSide::kRequest || fact.api != kEndTxn) return;
     if (!event.emitter || !event.about.message) return;
     under_way_[*event.about.message] = static_cast<std::uint32_t>(requests_.size());
-    requests_.push_back({.producer = event.emitter->process, .sent = event.id});
+    const sim::ProcessId producer = event.emitter->process;
+    const auto last =
+        std::ranges::find(all_.rbegin(), all_.rend(), producer, &Transaction::producer);
+    const auto transaction =
+        last == all_.rend() ? kNoNumber : static_cast<std::uint32_t>(all_.rend() - last - 1);
+    requests_.push_back({.producer = producer, .transaction = transaction, .sent = event.id});
 }
 
 void Transactions::on(const model::MessageReceived& fact, const sim::Event& event) {

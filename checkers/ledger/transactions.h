@@ -38,6 +38,7 @@ struct Transaction {
 /// An EndTxn request on its way from a producer to a coordinator.
 struct EndRequest {
     sim::ProcessId producer;
+    std::uint32_t transaction;  // The last one that the producer had begun, or kNoNumber.
     sim::EventId sent;
     sim::EventId received = kNoEvent;
 };
@@ -61,6 +62,8 @@ public:
     std::string_view producer_name(const Transaction& transaction) const {
         return trace_.name(transaction.producer);
     }
+    /// Returns the requests in the order in which they were sent.
+    const std::vector<EndRequest>& end_requests() const { return requests_; }
     /// Returns the last request of a producer to end a transaction that had arrived before an
     /// event. Null if there is none.
     const EndRequest* end_request_before(sim::ProcessId producer, sim::EventId event) const;
@@ -75,7 +78,7 @@ private:
     std::vector<Transaction> all_;
     /// The latest transactions by number: a process with a new producer counts from 1 again.
     std::map<Session, std::vector<std::uint32_t>> of_session_;
-    std::vector<EndRequest> requests_;                   // In the order in which they were sent.
+    std::vector<EndRequest> requests_;
     std::map<sim::MessageId, std::uint32_t> under_way_;  // In requests_.
 };
 

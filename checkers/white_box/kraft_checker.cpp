@@ -384,7 +384,8 @@ void KraftChecker::check_majority_holds_committed(std::int32_t about) {
     if (is_lost) violate("K8", about, fmt::format("no voter has all below {}", committed_end_));
     if (static_cast<std::size_t>(holders) < majority()) {
         violate("K4", about,
-                fmt::format("only {} voters have all below {}", holders, committed_end_));
+                fmt::format("all records below {} are on only {} of {} voters", committed_end_,
+                            holders, voters_.size()));
     }
 }
 

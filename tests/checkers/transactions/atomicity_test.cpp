@@ -108,6 +108,30 @@ TEST(Atomicity, a_late_request_ends_the_next_transaction) {
     EXPECT_THAT(witness, testing::IsSupersetOf({late, arrived}));
 }
 
+/// Returns the roles for an abort that is committed, after a request of the epoch before it.
+std::string roles_after_old_request(bool has_own_request) {
+    TransactionScript script;
+    script.begin(1);
+    script.send_end_request(1);
+    script.end(true);
+    script.begin(2);
+    script.put(0, 0);
+    script.send_end_request(2);
+    if (has_own_request) script.receive_end_request(2);
+    script.receive_end_request(1);
+    script.state({.from = "Ongoing", .to = "PrepareCommit", .reason = "its producer ended it"});
+    script.marker(1, true);
+    script.end(false);
+    std::string roles;
+    for (const WitnessStep& step : script.verdict(property::kAtomicity).witness) roles += step.role;
+    return roles;
+}
+
+TEST(Atomicity, a_request_of_an_older_epoch_is_the_cause_only_if_no_other_has_arrived) {
+    EXPECT_THAT(roles_after_old_request(false), HasSubstr("accepted in epoch 2"));
+    EXPECT_THAT(roles_after_old_request(true), testing::Not(HasSubstr("accepted in epoch")));
+}
+
 TEST(Atomicity, a_commit_that_was_reported_and_is_aborted) {
     TransactionScript script;
     script.begin(1);

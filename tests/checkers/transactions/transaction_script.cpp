@@ -82,7 +82,7 @@ sim::EventId TransactionScript::state(const State& state) {
                                         .to = state.to,
                                         .partitions = state.partitions,
                                         .timeout_ms = 60'000,
-                                        .reason = "test",
+                                        .reason = state.reason,
                                         .written_at = states_++},
                 {});
 }

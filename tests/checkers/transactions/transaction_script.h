@@ -47,6 +47,7 @@ public:
         std::string_view from;
         std::string_view to;
         std::string_view partitions = "orders-0";
+        std::string_view reason = "test";
     };
     sim::EventId state(const State& state);
     /// An EndTxn of the producer leaves, and arrives.

@@ -13,8 +13,8 @@ namespace assize::checkers {
 /// Adds causes to the witnesses of broken promises, which otherwise show only the harm.
 ///
 /// The causes are precursors of the harm: a late EndTxn, or those in its partition. A promise that
-/// has none, or that broke after one of the controllers, gets the steps of the first violation of
-/// the run instead: one bug often breaks several promises in turn.
+/// has none gets the steps of the first violation of the run: one bug often breaks several promises
+/// in turn. A first violation of a `control.` promise replaces the precursors, too.
 class Causes {
 public:
     /// Requires: the arguments outlive this object.

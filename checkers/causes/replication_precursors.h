@@ -57,7 +57,7 @@ private:
         std::int64_t proposed_as = -1;         // ... with this broker epoch ...
         std::int64_t proposed_in = -1;         // ... in this partition epoch.
 
-        // As leader:
+        // The state of a leader.
         std::map<std::int32_t, std::int64_t> fetched;  // The last fetch offset of each follower.
         sim::EventId shrinks_since{0};                 // The request for a smaller ISR ...
         std::vector<std::int32_t> leaving;             // ... without these, until its answer.

@@ -1,144 +1,12 @@
 assize_library(
   checkers
   HEADERS
-  contract.h
-  damaged_messages.h
-  down_reasons.h
-  event_of.h
-  field.h
+  check.h
   history.h
-  judge.h
-  processes.h
-  properties/acked_survives.h
-  properties/at_least_once.h
-  properties/at_most_once.h
-  properties/atomicity.h
-  properties/cluster_recovers.h
-  properties/commit_monotonic.h
-  properties/consumers_catch_up.h
-  properties/exactly_once.h
-  properties/group_stabilises.h
-  properties/key_order.h
-  properties/ledger_property.h
-  properties/loss_witness.h
-  properties/no_phantom.h
-  properties/no_skip.h
-  properties/offset_stable.h
-  properties/offsets_survive.h
-  properties/partition_order.h
-  properties/partition_story.h
-  properties/producer_order.h
-  properties/producer_sequence.h
-  properties/read_committed.h
-  properties/reused_sequences.h
-  properties/segments.h
-  properties/sends_end.h
-  properties/single_owner.h
-  properties/story.h
-  properties/transactions_close.h
-  properties/white_box_property.h
-  properties/witness.h
-  property.h
-  retention_settings.h
-  router.h
-  run_clock.h
-  setup.h
-  unread.h
-  unread_markers.h
   verdict.h
-  white_box/broker_number.h
-  white_box/controller_checker.h
-  white_box/coordinator_records.h
-  white_box/directory_checker.h
-  white_box/epoch_runs.h
-  white_box/forgotten_records.h
-  white_box/group_checker.h
-  white_box/index_checker.h
-  white_box/kraft_checker.h
-  white_box/lives.h
-  white_box/log_checker.h
-  white_box/log_damage.h
-  white_box/log_files.h
-  white_box/offsets_checker.h
-  white_box/open_transaction_checker.h
-  white_box/producer_checker.h
-  white_box/producer_fold.h
-  white_box/removed_offsets.h
-  white_box/replication_checker.h
-  white_box/retention_checker.h
-  white_box/session_checker.h
-  white_box/shadow.h
-  white_box/silent_differences.h
-  white_box/transaction_checker.h
-  white_box/violation.h
-  white_box/white_box.h
   SOURCES
-  contract.cpp
-  contract_faults.cpp
-  damaged_messages.cpp
-  down_reasons.cpp
-  field.cpp
-  judge.cpp
-  processes.cpp
-  properties/acked_survives.cpp
-  properties/at_least_once.cpp
-  properties/at_most_once.cpp
-  properties/atomicity.cpp
-  properties/cluster_recovers.cpp
-  properties/commit_monotonic.cpp
-  properties/consumers_catch_up.cpp
-  properties/exactly_once.cpp
-  properties/group_stabilises.cpp
-  properties/key_order.cpp
-  properties/ledger_property.cpp
-  properties/loss_witness.cpp
-  properties/no_phantom.cpp
-  properties/no_skip.cpp
-  properties/offset_stable.cpp
-  properties/offsets_survive.cpp
-  properties/partition_order.cpp
-  properties/partition_story.cpp
-  properties/producer_order.cpp
-  properties/producer_sequence.cpp
-  properties/read_committed.cpp
-  properties/reused_sequences.cpp
-  properties/sends_end.cpp
-  properties/single_owner.cpp
-  properties/story.cpp
-  properties/transactions_close.cpp
-  properties/white_box_property.cpp
-  properties/witness.cpp
-  retention_settings.cpp
-  router.cpp
-  setup.cpp
-  unread.cpp
-  unread_markers.cpp
+  check.cpp
   verdict.cpp
-  white_box/controller_checker.cpp
-  white_box/directory_checker.cpp
-  white_box/epoch_runs.cpp
-  white_box/forgotten_records.cpp
-  white_box/group_checker.cpp
-  white_box/index_checker.cpp
-  white_box/kraft_checker.cpp
-  white_box/lives.cpp
-  white_box/log_checker.cpp
-  white_box/log_checker_recovery.cpp
-  white_box/log_damage.cpp
-  white_box/log_files.cpp
-  white_box/offsets_checker.cpp
-  white_box/open_transaction_checker.cpp
-  white_box/producer_checker.cpp
-  white_box/producer_fold.cpp
-  white_box/removed_offsets.cpp
-  white_box/replication_checker.cpp
-  white_box/retention_checker.cpp
-  white_box/session_checker.cpp
-  white_box/shadow.cpp
-  white_box/silent_differences.cpp
-  white_box/transaction_checker.cpp
-  white_box/violation.cpp
-  white_box/white_box.cpp
   DEPENDS
   PUBLIC
   assize::model
@@ -148,14 +16,13 @@ assize_library(
   PRIVATE
   nlohmann_json::nlohmann_json)
 
-# The rooms for histories that something else recorded. jepsen builds on history.
-add_subdirectory(account)
-add_subdirectory(advice)
-add_subdirectory(causes)
-add_subdirectory(groups)
+# Subfolders add their files to the library. Each depends only on those above it in this list.
+add_subdirectory(core)
 add_subdirectory(history)
-add_subdirectory(ledger)
-add_subdirectory(liveness)
-add_subdirectory(losses)
-add_subdirectory(transactions)
 add_subdirectory(jepsen)
+add_subdirectory(state)
+add_subdirectory(invariants)
+add_subdirectory(contract)
+add_subdirectory(caveats)
+add_subdirectory(properties)
+add_subdirectory(explain)

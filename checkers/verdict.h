@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/account/run_account.h"
-#include "checkers/advice/advice.h"
+#include "checkers/core/advice.h"
+#include "checkers/core/run_account.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

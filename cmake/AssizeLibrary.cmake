@@ -1,38 +1,26 @@
-# assize_library(NAME HEADERS ... [SOURCES ...] [DEPENDS ...])
+# assize_library(NAME [HEADERS ...] [SOURCES ...] [DEPENDS ...])
 #
 # Adds the library of a top-level folder: target assize_<NAME>, used as assize::<NAME>, installed
 # and exported with its headers. Includes are relative to the repository root ("sim/time.h"), so
-# they contain the name of the folder. A library without SOURCES is header-only.
+# they contain the name of the folder. Subfolders add their files with assize_sources().
 #
-# DEPENDS accepts the scopes of target_link_libraries (PUBLIC, PRIVATE); the default is PUBLIC. The
+# DEPENDS takes the arguments of target_link_libraries, with the scopes PUBLIC and PRIVATE. The
 # target all_verify_interface_header_sets compiles each header alone.
 function(assize_library name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "HEADERS;SOURCES;DEPENDS")
-  if(arg_UNPARSED_ARGUMENTS OR NOT arg_HEADERS)
-    message(FATAL_ERROR "assize_library(${name}): expected HEADERS, and then SOURCES or DEPENDS")
+  if(arg_UNPARSED_ARGUMENTS)
+    message(FATAL_ERROR "assize_library(${name}): expected HEADERS, SOURCES or DEPENDS")
   endif()
 
   set(target assize_${name})
-  if(arg_SOURCES)
-    set(scope PUBLIC)
-    add_library(${target} STATIC ${arg_SOURCES})
-    assize_hold_to_house_rules(${target})
-  else()
-    set(scope INTERFACE)
-    add_library(${target} INTERFACE)
-  endif()
+  add_library(${target} STATIC ${arg_SOURCES})
+  assize_hold_to_house_rules(${target})
   add_library(assize::${name} ALIAS ${target})
 
-  target_sources(${target} ${scope} FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}"
-                                    FILES ${arg_HEADERS})
-  target_compile_features(${target} ${scope} cxx_std_20)
-  if(arg_DEPENDS)
-    list(GET arg_DEPENDS 0 first)
-    if(NOT first MATCHES "^(PUBLIC|PRIVATE|INTERFACE)$")
-      list(PREPEND arg_DEPENDS ${scope})
-    endif()
-    target_link_libraries(${target} ${arg_DEPENDS})
-  endif()
+  target_sources(${target} PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}"
+                                  FILES ${arg_HEADERS})
+  target_compile_features(${target} PUBLIC cxx_std_20)
+  target_link_libraries(${target} ${arg_DEPENDS})
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name} VERIFY_INTERFACE_HEADER_SETS ON)
 
   install(

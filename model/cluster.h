@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "model/broker/cpu.h"
-#include "model/broker/node.h"
 #include "model/config/parse.h"
 #include "model/metadata/features.h"
 #include "model/metadata/image.h"
+#include "model/node/node.h"
 #include "model/types.h"
 #include "model/variant.h"
 #include "model/wire/error_code.h"

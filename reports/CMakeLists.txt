@@ -1,49 +1,5 @@
 assize_library(
   reports
-  HEADERS
-  account_json.h
-  account_words.h
-  describe.h
-  event_filter.h
-  event_log.h
-  fill.h
-  group_history.h
-  headline.h
-  json_members.h
-  kind_table.h
-  paper.h
-  producer_ids.h
-  property_words.h
-  replica_state.h
-  run_account_read.h
-  run_account_words.h
-  run_summary.h
-  terminal.h
-  trace_reader.h
-  transaction_history.h
-  verdict_json.h
-  witness_lines.h
-  SOURCES
-  account_json.cpp
-  account_words.cpp
-  describe.cpp
-  event_filter.cpp
-  event_log.cpp
-  fill.cpp
-  group_history.cpp
-  headline.cpp
-  paper.cpp
-  producer_ids.cpp
-  property_words.cpp
-  replica_state.cpp
-  run_account_read.cpp
-  run_account_words.cpp
-  terminal.cpp
-  trace_reader.cpp
-  transaction_history.cpp
-  verdict_json.cpp
-  verdict_json_read.cpp
-  witness_lines.cpp
   DEPENDS
   PUBLIC
   assize::checkers
@@ -57,8 +13,12 @@ assize_library(
   ZLIB::ZLIB
   zstd::libzstd_shared)
 
+# Subfolders add their files to the library. Each depends only on those above it in this list.
+add_subdirectory(trace)
+add_subdirectory(words)
+add_subdirectory(timeline)
 add_subdirectory(drawing)
+add_subdirectory(terminal)
+add_subdirectory(json)
 include(html/page.cmake)
 add_subdirectory(html)
-add_subdirectory(timeline)
-add_subdirectory(words)

@@ -1,19 +1,5 @@
 assize_library(
   scenarios
-  HEADERS
-  cli/exit_code.h
-  event_kinds.h
-  fault.h
-  gateway_facts.h
-  near_miss.h
-  plan.h
-  scenario.h
-  topic_plan.h
-  SOURCES
-  event_kinds.cpp
-  fault.cpp
-  near_miss.cpp
-  plan.cpp
   DEPENDS
   PUBLIC
   assize::checkers
@@ -26,10 +12,16 @@ assize_library(
   nlohmann_json::nlohmann_json
   tomlplusplus::tomlplusplus)
 
-add_subdirectory(cli)
-add_subdirectory(file)
-add_subdirectory(hunt)
+# Subfolders add their files to the library. Each depends only on those above it in this list.
+add_subdirectory(os)
+add_subdirectory(plan)
+add_subdirectory(generate)
+add_subdirectory(format)
+add_subdirectory(target)
+add_subdirectory(workloads)
+add_subdirectory(faults)
 add_subdirectory(run)
+add_subdirectory(hunt)
 add_subdirectory(serve)
-add_subdirectory(system)
 add_subdirectory(testing)
+add_subdirectory(cli)

@@ -1,5 +1,7 @@
 include(AssizeTest)
 
+set(scenario_library "${PROJECT_SOURCE_DIR}/scenarios/library")
+
 add_subdirectory(sim)
 add_subdirectory(model)
 add_subdirectory(checkers)
@@ -7,7 +9,7 @@ add_subdirectory(reports)
 add_subdirectory(conformance)
 add_subdirectory(scenarios/advice)
 add_subdirectory(scenarios/cli)
-add_subdirectory(scenarios/file)
+add_subdirectory(scenarios/format)
 add_subdirectory(scenarios/hunt)
 add_subdirectory(scenarios/library)
 add_subdirectory(scenarios/random)

@@ -1,3 +1,4 @@
+# Readers of client histories that another tool recorded: EDN and JSON lines.
 assize_sources(
   checkers
   HEADERS

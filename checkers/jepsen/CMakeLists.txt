@@ -1,3 +1,4 @@
+# Jepsen's anomalies in such a history.
 assize_sources(
   checkers
   HEADERS

@@ -2,16 +2,16 @@
 
 #include <algorithm>
 
-#include "checkers/properties/at_least_once.h"
-#include "checkers/properties/at_most_once.h"
-#include "checkers/properties/atomicity.h"
-#include "checkers/properties/exactly_once.h"
-#include "checkers/properties/no_phantom.h"
-#include "checkers/properties/no_skip.h"
-#include "checkers/properties/offset_stable.h"
-#include "checkers/properties/partition_order.h"
-#include "checkers/properties/producer_order.h"
-#include "checkers/properties/read_committed.h"
+#include "checkers/properties/delivery/at_least_once.h"
+#include "checkers/properties/delivery/at_most_once.h"
+#include "checkers/properties/delivery/exactly_once.h"
+#include "checkers/properties/delivery/no_phantom.h"
+#include "checkers/properties/order/no_skip.h"
+#include "checkers/properties/order/offset_stable.h"
+#include "checkers/properties/order/partition_order.h"
+#include "checkers/properties/order/producer_order.h"
+#include "checkers/properties/transaction/atomicity.h"
+#include "checkers/properties/transaction/read_committed.h"
 
 namespace assize::checkers {
 

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/contract.h"
-#include "checkers/ledger/ledger.h"
-#include "checkers/property.h"
+#include "checkers/contract/contract.h"
+#include "checkers/contract/property.h"
+#include "checkers/state/ledger.h"
 #include "checkers/verdict.h"
 
 namespace assize::checkers {

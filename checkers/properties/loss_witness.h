@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/contract.h"
-#include "checkers/properties/partition_story.h"
+#include "checkers/contract/contract.h"
+#include "checkers/properties/partition_events.h"
 #include "checkers/verdict.h"
 #include "sim/trace.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "checkers/properties/witness.h"
+#include "checkers/core/witness.h"
 #include "model/facts.h"
 
 namespace assize::checkers {

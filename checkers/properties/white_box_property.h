@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/event_of.h"
-#include "checkers/property.h"
-#include "checkers/white_box/white_box.h"
+#include "checkers/contract/property.h"
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/white_box.h"
 #include "model/facts.h"
 
 namespace assize::checkers {

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Sends 100 orders a second for ten seconds. The argument is acks: 0, 1 or all (the default).
 
-    ./assize serve scenarios/leader_crash.toml -- python3 docs/examples/producer.py
+    ./assize serve leader_crash -- python3 docs/examples/producer.py
 """
 
 import os

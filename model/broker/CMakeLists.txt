@@ -5,8 +5,6 @@ assize_sources(
   api_versions_answer.h
   broker.h
   broker_requests.h
-  controller_node.h
-  controller_requests.h
   cpu.h
   directory_assignments.h
   handlers/acls.h
@@ -40,16 +38,14 @@ assize_sources(
   handlers/produce_transaction.h
   handlers/sasl.h
   handlers/scram_credentials.h
-  handlers/write_txn_markers.h
   handlers/transactions.h
+  handlers/write_txn_markers.h
   kraft_control_plane.h
   lifecycle.h
   listeners.h
   metadata_feed.h
-  node.h
   node_setup.h
   quorum_changes.h
-  quorum_listeners.h
   raft_transport.h
   request_dispatch.h
   request_table.h
@@ -59,8 +55,6 @@ assize_sources(
   api_versions_answer.cpp
   broker.cpp
   broker_requests.cpp
-  controller_node.cpp
-  controller_requests.cpp
   cpu.cpp
   directory_assignments.cpp
   handlers/acls.cpp
@@ -91,13 +85,12 @@ assize_sources(
   handlers/produce_transaction.cpp
   handlers/sasl.cpp
   handlers/scram_credentials.cpp
-  handlers/write_txn_markers.cpp
   handlers/transactions.cpp
+  handlers/write_txn_markers.cpp
   kraft_control_plane.cpp
   lifecycle.cpp
   listeners.cpp
   metadata_feed.cpp
-  node.cpp
   quorum_changes.cpp
   raft_transport.cpp
   topic_creation.cpp)

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "reports/drawing/palette.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "reports/drawing/layout.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "reports/drawing/picture.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

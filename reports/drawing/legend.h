@@ -3,7 +3,7 @@
 #include <cstdint>
 
 #include "reports/drawing/picture.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

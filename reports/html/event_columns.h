@@ -2,8 +2,8 @@
 
 #include <string>
 
-#include "reports/describe.h"
-#include "reports/event_log.h"
+#include "reports/trace/event_log.h"
+#include "reports/words/describe.h"
 
 namespace assize::reports {
 

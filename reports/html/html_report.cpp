@@ -1,10 +1,10 @@
 #include "reports/html/html_report.h"
 
-#include "reports/describe.h"
 #include "reports/html/event_columns.h"
 #include "reports/html/packed.h"
 #include "reports/html/page.h"
 #include "reports/html/run_data.h"
+#include "reports/words/describe.h"
 
 namespace assize::reports {
 

@@ -3,8 +3,8 @@
 #include <string>
 #include <string_view>
 
-#include "reports/event_log.h"
-#include "reports/run_summary.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/run_summary.h"
 
 namespace assize::reports {
 

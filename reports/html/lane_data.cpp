@@ -5,12 +5,12 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/group_history.h"
 #include "reports/timeline/focus.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/messages.h"
 #include "reports/timeline/periods.h"
-#include "reports/transaction_history.h"
+#include "reports/trace/group_history.h"
+#include "reports/trace/transaction_history.h"
 
 namespace assize::reports {
 

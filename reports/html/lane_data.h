@@ -3,8 +3,8 @@
 #include <nlohmann/json.hpp>
 
 #include "checkers/verdict.h"
-#include "reports/describe.h"
-#include "reports/event_log.h"
+#include "reports/trace/event_log.h"
+#include "reports/words/describe.h"
 
 namespace assize::reports {
 

@@ -4,12 +4,12 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "reports/account_json.h"
-#include "reports/headline.h"
 #include "reports/html/lane_data.h"
 #include "reports/html/slice.h"
-#include "reports/property_words.h"
-#include "reports/replica_state.h"
+#include "reports/json/account_json.h"
+#include "reports/terminal/headline.h"
+#include "reports/trace/replica_state.h"
+#include "reports/words/property_words.h"
 
 namespace assize::reports {
 

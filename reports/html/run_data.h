@@ -3,9 +3,9 @@
 #include <string>
 #include <string_view>
 
-#include "reports/describe.h"
-#include "reports/event_log.h"
-#include "reports/run_summary.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/run_summary.h"
+#include "reports/words/describe.h"
 
 namespace assize::reports {
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "checkers/verdict.h"
-#include "reports/event_log.h"
+#include "reports/trace/event_log.h"
 
 namespace assize::reports {
 

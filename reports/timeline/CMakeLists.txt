@@ -20,8 +20,7 @@ assize_sources(
   starts.h
   text.h
   text_rows.h
-  timeline.h
-  told_transactions.h
+  shown_transactions.h
   SOURCES
   assembly.cpp
   assembly_arrows.cpp
@@ -45,5 +44,4 @@ assize_sources(
   starts.cpp
   text.cpp
   text_rows.cpp
-  timeline.cpp
-  told_transactions.cpp)
+  shown_transactions.cpp)

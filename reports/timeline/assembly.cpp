@@ -6,13 +6,13 @@
 #include <algorithm>
 #include <tuple>
 
-#include "reports/fill.h"
 #include "reports/timeline/bands.h"
 #include "reports/timeline/breaks.h"
 #include "reports/timeline/lane_states.h"
 #include "reports/timeline/lanes.h"
 #include "reports/timeline/periods.h"
 #include "reports/timeline/remarks.h"
+#include "reports/words/fill.h"
 
 namespace assize::reports {
 

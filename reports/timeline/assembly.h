@@ -8,14 +8,14 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/describe.h"
-#include "reports/group_history.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/rows.h"
 #include "reports/timeline/selection.h"
 #include "reports/timeline/starts.h"
-#include "reports/timeline/timeline.h"
-#include "reports/transaction_history.h"
+#include "reports/trace/group_history.h"
+#include "reports/trace/timeline.h"
+#include "reports/trace/transaction_history.h"
+#include "reports/words/describe.h"
 
 namespace assize::reports {
 

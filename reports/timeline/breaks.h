@@ -3,9 +3,9 @@
 #include <cstddef>
 #include <vector>
 
-#include "reports/event_log.h"
 #include "reports/timeline/messages.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

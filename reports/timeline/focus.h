@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "checkers/verdict.h"
-#include "reports/event_log.h"
-#include "reports/producer_ids.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/producer_ids.h"
 
 namespace assize::reports {
 

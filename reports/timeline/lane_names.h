@@ -4,12 +4,12 @@
 #include <string>
 #include <string_view>
 
-#include "reports/describe.h"
-#include "reports/event_log.h"
-#include "reports/group_history.h"
 #include "reports/timeline/focus.h"
 #include "reports/timeline/messages.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/group_history.h"
+#include "reports/trace/timeline.h"
+#include "reports/words/describe.h"
 
 namespace assize::reports {
 

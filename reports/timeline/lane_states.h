@@ -4,10 +4,10 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/describe.h"
-#include "reports/event_log.h"
-#include "reports/group_history.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/group_history.h"
+#include "reports/trace/timeline.h"
+#include "reports/words/describe.h"
 
 namespace assize::reports {
 

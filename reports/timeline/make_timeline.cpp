@@ -5,15 +5,15 @@
 #include <algorithm>
 #include <utility>
 
-#include "reports/describe.h"
-#include "reports/group_history.h"
 #include "reports/timeline/assembly.h"
 #include "reports/timeline/focus.h"
 #include "reports/timeline/messages.h"
 #include "reports/timeline/pages.h"
 #include "reports/timeline/selection.h"
 #include "reports/timeline/starts.h"
-#include "reports/transaction_history.h"
+#include "reports/trace/group_history.h"
+#include "reports/trace/transaction_history.h"
+#include "reports/words/describe.h"
 
 namespace assize::reports {
 

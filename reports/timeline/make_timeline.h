@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "checkers/verdict.h"
-#include "reports/event_log.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/timeline.h"
 #include "sim/trace.h"
 
 namespace assize::reports {

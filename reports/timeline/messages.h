@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "reports/describe.h"
-#include "reports/event_log.h"
 #include "reports/timeline/cause_rules.h"
+#include "reports/trace/event_log.h"
+#include "reports/words/describe.h"
 
 namespace assize::reports {
 

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

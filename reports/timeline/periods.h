@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
-#include "reports/event_log.h"
-#include "reports/group_history.h"
 #include "reports/timeline/focus.h"
-#include "reports/timeline/timeline.h"
-#include "reports/transaction_history.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/group_history.h"
+#include "reports/trace/timeline.h"
+#include "reports/trace/transaction_history.h"
 
 namespace assize::reports {
 

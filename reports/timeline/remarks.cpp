@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <string>
 
-#include "reports/event_log.h"
+#include "reports/trace/event_log.h"
 
 namespace assize::reports {
 

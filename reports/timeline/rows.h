@@ -8,7 +8,7 @@
 
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/selection.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

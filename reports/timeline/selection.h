@@ -8,13 +8,13 @@
 #include <vector>
 
 #include "checkers/verdict.h"
-#include "reports/event_log.h"
 #include "reports/timeline/focus.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/messages.h"
+#include "reports/timeline/shown_transactions.h"
 #include "reports/timeline/starts.h"
-#include "reports/timeline/told_transactions.h"
-#include "reports/transaction_history.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/transaction_history.h"
 #include "reports/words/event_words.h"
 
 namespace assize::reports {

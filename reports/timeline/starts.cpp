@@ -6,7 +6,7 @@
 
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/rows.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

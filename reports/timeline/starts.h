@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "reports/event_log.h"
+#include "reports/trace/event_log.h"
 
 namespace assize::reports {
 

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <string>
 
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

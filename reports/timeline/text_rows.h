@@ -8,7 +8,7 @@
 
 #include "reports/timeline/canvas.h"
 #include "reports/timeline/text.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

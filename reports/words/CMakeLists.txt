@@ -1,18 +1,25 @@
+# The sentences that describe events and guarantees.
 assize_sources(
   reports
   HEADERS
   clients.h
   controllers.h
+  describe.h
   disks.h
   event_words.h
   faults.h
+  fill.h
   groups.h
   logs.h
   messages.h
   network.h
   processes.h
+  property_words.h
   replicas.h
   table.h
   transactions.h
   SOURCES
-  event_words.cpp)
+  describe.cpp
+  event_words.cpp
+  fill.cpp
+  property_words.cpp)

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/event_log.h"
-#include "reports/timeline/timeline.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

@@ -20,64 +20,62 @@ file(CONFIGURE OUTPUT packages.inc CONTENT "${packages}\n")
 # Contains all files except main.cpp and the revision, so that the revision can depend on it.
 add_library(
   assize_cli OBJECT
-  aligned_runs.cpp
-  bench.cpp
   build_info.cpp
-  check.cpp
-  color.cpp
   command_line.cpp
-  complain.cpp
-  cores.cpp
-  corpus.cpp
+  commands/bench.cpp
+  commands/check.cpp
+  commands/corpus.cpp
+  commands/diff.cpp
+  commands/doctor.cpp
+  commands/hunt.cpp
+  commands/list.cpp
+  commands/log.cpp
+  commands/merge.cpp
+  commands/replay.cpp
+  commands/run.cpp
+  commands/schema.cpp
+  commands/serve.cpp
+  commands/show.cpp
+  commands/shrink.cpp
+  commands/timeline.cpp
+  commands/why.cpp
   crash_guard.cpp
-  diff.cpp
-  doctor.cpp
-  ending.cpp
-  event_json.cpp
   examined_run.cpp
+  exit_status.cpp
   failing_plan.cpp
-  fault_story.cpp
-  first_difference.cpp
   health.cpp
-  history_report.cpp
-  hunt.cpp
-  hunt_ending.cpp
-  hunt_files.cpp
-  hunt_plans.cpp
-  hunt_report.cpp
-  hunt_settings.cpp
   interrupt.cpp
-  kept_run.cpp
-  kept_session.cpp
-  list.cpp
   live_run.cpp
   live_session.cpp
-  load_plan.cpp
-  log.cpp
-  merge.cpp
-  moment.cpp
+  options/bug_name.cpp
+  options/hunt_plans.cpp
+  options/hunt_settings.cpp
+  options/load_plan.cpp
+  options/moment.cpp
+  options/plan_options.cpp
+  options/scenario_library.cpp
+  options/seed.cpp
+  output/aligned_runs.cpp
+  output/color.cpp
+  output/event_json.cpp
+  output/fault_list.cpp
+  output/first_difference.cpp
+  output/history_report.cpp
+  output/hunt_files.cpp
+  output/hunt_output.cpp
+  output/hunt_report.cpp
+  output/print_error.cpp
+  output/progress.cpp
+  output/run_comparison.cpp
+  output/run_output.cpp
+  output/summary.cpp
+  output/timeline_files.cpp
+  output/timeline_output.cpp
+  output/why_report.cpp
   passing_run.cpp
-  plan_options.cpp
-  progress.cpp
-  replay.cpp
-  run.cpp
-  run_comparison.cpp
-  run_folder.cpp
-  run_output.cpp
-  scenario_library.cpp
-  schema.cpp
-  second_run.cpp
-  seed.cpp
-  serve.cpp
-  show.cpp
-  shrink.cpp
-  summary.cpp
-  timeline.cpp
-  timeline_files.cpp
-  timeline_output.cpp
-  variant_name.cpp
-  why.cpp
-  why_report.cpp)
+  saved_run.cpp
+  saved_session.cpp
+  second_run.cpp)
 assize_hold_to_house_rules(assize_cli)
 target_include_directories(assize_cli PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 target_link_libraries(assize_cli PUBLIC assize::checkers assize::sim assize::scenarios CLI11::CLI11
@@ -89,22 +87,12 @@ target_compile_definitions(
   PRIVATE ASSIZE_VERSION="${PROJECT_VERSION}"
           ASSIZE_COMPILER="${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}"
           ASSIZE_BUILD_TYPE="${CMAKE_BUILD_TYPE}"
-          ASSIZE_SOURCE_SCENARIOS="${PROJECT_SOURCE_DIR}/scenarios"
+          ASSIZE_SOURCE_SCENARIOS="${PROJECT_SOURCE_DIR}/scenarios/library"
           ASSIZE_SHARED_SCENARIOS="${CMAKE_INSTALL_DATADIR}/assize/scenarios")
 
-# The scenario library, used by `assize list scenarios`.
-install(
-  DIRECTORY "${PROJECT_SOURCE_DIR}/scenarios/"
-  DESTINATION "${CMAKE_INSTALL_DATADIR}/assize/scenarios"
-  FILES_MATCHING
-  PATTERN "*.toml"
-  PATTERN "cli" EXCLUDE
-  PATTERN "file" EXCLUDE
-  PATTERN "hunt" EXCLUDE
-  PATTERN "system" EXCLUDE
-  PATTERN "testing" EXCLUDE
-  PATTERN "run" EXCLUDE
-  PATTERN "serve" EXCLUDE)
+# The scenario library: commands find its files by name.
+install(DIRECTORY "${PROJECT_SOURCE_DIR}/scenarios/library/"
+        DESTINATION "${CMAKE_INSTALL_DATADIR}/assize/scenarios")
 
 include(AssizeRevision)
 assize_revision(OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp" DEPENDS assize_cli assize_sim)

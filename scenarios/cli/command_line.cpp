@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "scenarios/cli/build_info.h"
-#include "scenarios/cli/color.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/complain.h"
-#include "scenarios/cli/progress.h"
-#include "scenarios/near_miss.h"
+#include "scenarios/cli/output/color.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/progress.h"
+#include "scenarios/plan/suggest.h"
 
 namespace assize::scenarios {
 

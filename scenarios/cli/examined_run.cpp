@@ -5,12 +5,12 @@
 #include <filesystem>
 #include <utility>
 
-#include "scenarios/cli/ending.h"
-#include "scenarios/cli/kept_run.h"
-#include "scenarios/cli/kept_session.h"
+#include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/live_run.h"
-#include "scenarios/cli/run_folder.h"
-#include "scenarios/cli/summary.h"
+#include "scenarios/cli/output/summary.h"
+#include "scenarios/cli/saved_run.h"
+#include "scenarios/cli/saved_session.h"
+#include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios {
 

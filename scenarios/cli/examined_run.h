@@ -2,11 +2,11 @@
 
 #include <string>
 
-#include "reports/event_log.h"
-#include "reports/run_summary.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/run_summary.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/load_plan.h"
-#include "scenarios/plan.h"
+#include "scenarios/cli/options/load_plan.h"
+#include "scenarios/plan/plan.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/kept_session.h"
-#include "scenarios/cli/run_folder.h"
-#include "scenarios/file/plan_file.h"
+#include "scenarios/cli/saved_session.h"
+#include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/workers/run_plans.h"
+#include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios {
 
@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 
 sim::Result<Plan, LoadError> read_only_plan(const std::string& path) {
     if (has_session(path)) return sim::Failure(needs_standalone_plan(path));
-    const auto text = read_text(path);
+    const auto text = read_scenario_text(path);
     if (!text) return sim::Failure(text.error());
     if (!is_plan(*text)) {
         return sim::Failure(

@@ -2,10 +2,10 @@
 
 #include <string>
 
-#include "scenarios/cli/load_plan.h"
+#include "scenarios/cli/options/load_plan.h"
 #include "scenarios/hunt/attempt.h"
 #include "scenarios/hunt/outcome.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {

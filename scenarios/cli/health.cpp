@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "scenarios/cli/build_info.h"
-#include "scenarios/system/subprocess.h"
+#include "scenarios/os/subprocess.h"
 
 namespace assize::scenarios {
 

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <initializer_list>
 
-#include "scenarios/run/stopwatch.h"
-#include "scenarios/system/subprocess.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/os/subprocess.h"
 
 namespace assize::scenarios {
 

@@ -6,8 +6,8 @@
 
 #include "scenarios/cli/crash_guard.h"
 #include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/progress.h"
-#include "scenarios/cli/seed.h"
+#include "scenarios/cli/options/seed.h"
+#include "scenarios/cli/output/progress.h"
 #include "scenarios/run/history_file.h"
 
 namespace assize::scenarios {

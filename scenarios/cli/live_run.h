@@ -2,9 +2,9 @@
 
 #include <string>
 
-#include "reports/event_log.h"
+#include "reports/trace/event_log.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
 
 namespace assize::scenarios {

@@ -10,8 +10,8 @@
 #include <utility>
 
 #include "model/facts/trial.h"
-#include "scenarios/cli/complain.h"
 #include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/output/print_error.h"
 
 namespace assize::scenarios {
 

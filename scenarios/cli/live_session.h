@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "scenarios/cli/command.h"
+#include "scenarios/os/subprocess.h"
 #include "scenarios/serve/live/live_source.h"
-#include "scenarios/system/subprocess.h"
 
 namespace assize::scenarios {
 

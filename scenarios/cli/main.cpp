@@ -3,7 +3,7 @@
 #include <iostream>
 
 #include "scenarios/cli/command_line.h"
-#include "scenarios/cli/complain.h"
+#include "scenarios/cli/output/print_error.h"
 
 namespace {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/cli/fault_story.h"
+#include "scenarios/cli/output/fault_list.h"
 #include "scenarios/hunt/why/plan_variations.h"
 
 namespace assize::scenarios {

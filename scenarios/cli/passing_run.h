@@ -2,7 +2,7 @@
 
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/examined_run.h"
-#include "scenarios/cli/load_plan.h"
+#include "scenarios/cli/options/load_plan.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {

@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/cli/complain.h"
-#include "scenarios/cli/first_difference.h"
-#include "scenarios/cli/seed.h"
+#include "scenarios/cli/options/seed.h"
+#include "scenarios/cli/output/first_difference.h"
+#include "scenarios/cli/output/print_error.h"
 
 namespace assize::scenarios {
 

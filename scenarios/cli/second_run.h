@@ -4,7 +4,7 @@
 
 #include "scenarios/cli/exit_code.h"
 #include "scenarios/cli/live_run.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

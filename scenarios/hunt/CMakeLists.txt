@@ -25,10 +25,6 @@ assize_sources(
   shrink/shrink.h
   shrink/simplify.h
   shrink/trials.h
-  swarm/draws.h
-  swarm/episode.h
-  swarm/features.h
-  swarm/swarm.h
   why/explanation.h
   why/futures.h
   why/plan_variations.h
@@ -75,16 +71,6 @@ assize_sources(
   shrink/simplify_faults.cpp
   shrink/simplify_time.cpp
   shrink/trials.cpp
-  swarm/client_episodes.cpp
-  swarm/cluster_episodes.cpp
-  swarm/draw_cluster.cpp
-  swarm/draw_faults.cpp
-  swarm/draw_from_scenario.cpp
-  swarm/draw_schedule.cpp
-  swarm/draw_workload.cpp
-  swarm/episode.cpp
-  swarm/features.cpp
-  swarm/swarm.cpp
   why/explanation.cpp
   why/futures.cpp
   why/plan_variations.cpp

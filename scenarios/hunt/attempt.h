@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "scenarios/hunt/outcome.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {

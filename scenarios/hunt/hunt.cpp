@@ -10,7 +10,7 @@
 #include "scenarios/hunt/workers/rank_pool.h"
 #include "scenarios/hunt/workers/rank_service.h"
 #include "scenarios/hunt/workers/workers.h"
-#include "scenarios/run/stopwatch.h"
+#include "scenarios/os/stopwatch.h"
 
 namespace assize::scenarios {
 

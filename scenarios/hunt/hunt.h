@@ -12,7 +12,7 @@
 #include "scenarios/hunt/shard.h"
 #include "scenarios/hunt/shrink/shrink.h"
 #include "scenarios/hunt/workers/ranks.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

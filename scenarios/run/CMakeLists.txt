@@ -1,86 +1,23 @@
-# Runs a plan and returns its history and verdict.
+# Runs a plan through its phases, and returns its history and verdict.
 assize_sources(
   scenarios
   HEADERS
-  faults/answer_watch.h
-  faults/driver.h
-  faults/effect.h
-  faults/lives.h
-  faults/pattern.h
-  faults/node_restarts.h
-  faults/transactional_id.h
   branch.h
   config_notes.h
   drain.h
+  fault_driver.h
   final_read.h
-  healing.h
   history_file.h
-  operator.h
-  outside.h
   run.h
-  stopwatch.h
-  targets.h
-  trial_setup.h
-  words.h
-  workload.h
-  workload/chosen_aborts.h
-  workload/client_user.h
-  workload/consumer_user.h
-  workload/folded_keys.h
-  workload/group_member_user.h
-  workload/input_positions.h
-  workload/member_life.h
-  workload/member_user.h
-  workload/producer_user.h
-  workload/record_facts.h
-  workload/record_processor.h
-  workload/send_journal.h
-  workload/sending_user.h
-  workload/state_restorer.h
-  workload/transaction_user.h
-  workload/transactional_writer.h
-  workload/worker_life.h
-  workload/worker_user.h
-  world.h
+  run_config.h
+  run_folder.h
   SOURCES
-  faults/answer_watch.cpp
-  faults/disk_effects.cpp
-  faults/driver.cpp
-  faults/effect.cpp
-  faults/group_effects.cpp
-  faults/lives.cpp
-  faults/message_effect.cpp
-  faults/network_effects.cpp
-  faults/node_effects.cpp
-  faults/operator_effects.cpp
-  faults/pattern.cpp
-  faults/node_restarts.cpp
-  faults/transactional_id.cpp
   branch.cpp
   config_notes.cpp
   drain.cpp
+  fault_driver.cpp
   final_read.cpp
-  healing.cpp
   history_file.cpp
-  operator.cpp
   run.cpp
-  stopwatch.cpp
-  targets.cpp
-  trial_setup.cpp
-  words.cpp
-  workload.cpp
-  workload/consumer_user.cpp
-  workload/folded_keys.cpp
-  workload/group_member_user.cpp
-  workload/member_life.cpp
-  workload/member_user.cpp
-  workload/producer_user.cpp
-  workload/record_facts.cpp
-  workload/record_processor.cpp
-  workload/send_journal.cpp
-  workload/state_restorer.cpp
-  workload/transaction_user.cpp
-  workload/transactional_writer.cpp
-  workload/worker_life.cpp
-  workload/worker_user.cpp
-  world.cpp)
+  run_config.cpp
+  run_folder.cpp)

@@ -4,7 +4,7 @@
 #include <variant>
 #include <vector>
 
-#include "scenarios/run/faults/driver.h"
+#include "scenarios/run/fault_driver.h"
 
 namespace assize::scenarios {
 

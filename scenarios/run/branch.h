@@ -1,6 +1,6 @@
 #pragma once
 
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

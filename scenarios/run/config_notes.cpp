@@ -9,7 +9,7 @@
 #include <variant>
 
 #include "model/config/unsupported.h"
-#include "scenarios/run/trial_setup.h"
+#include "scenarios/run/run_config.h"
 
 namespace assize::scenarios {
 

@@ -5,9 +5,9 @@
 
 #include "model/client/admin.h"
 #include "model/types.h"
-#include "scenarios/run/operator.h"
-#include "scenarios/run/workload.h"
-#include "scenarios/run/world.h"
+#include "scenarios/target/operator.h"
+#include "scenarios/target/world.h"
+#include "scenarios/workloads/workloads.h"
 #include "sim/fiber.h"
 
 namespace assize::scenarios {

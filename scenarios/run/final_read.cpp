@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "model/facts/trial.h"
-#include "scenarios/run/outside.h"
-#include "scenarios/run/workload/record_facts.h"
+#include "scenarios/target/external_clients.h"
+#include "scenarios/workloads/record_facts.h"
 
 namespace assize::scenarios {
 

@@ -5,12 +5,12 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/setup.h"
+#include "checkers/core/setup.h"
 #include "model/client/admin.h"
 #include "model/client/consumer.h"
 #include "model/types.h"
-#include "scenarios/run/workload/consumer_user.h"
-#include "scenarios/run/world.h"
+#include "scenarios/target/world.h"
+#include "scenarios/workloads/consumer/consumer_workload.h"
 #include "sim/fiber.h"
 
 namespace assize::scenarios {

@@ -9,19 +9,19 @@
 #include <set>
 #include <utility>
 
-#include "checkers/judge.h"
+#include "checkers/check.h"
 #include "model/facts/trial.h"
+#include "scenarios/os/stopwatch.h"
 #include "scenarios/run/config_notes.h"
 #include "scenarios/run/drain.h"
-#include "scenarios/run/faults/driver.h"
+#include "scenarios/run/fault_driver.h"
 #include "scenarios/run/final_read.h"
-#include "scenarios/run/healing.h"
-#include "scenarios/run/operator.h"
-#include "scenarios/run/outside.h"
-#include "scenarios/run/stopwatch.h"
-#include "scenarios/run/trial_setup.h"
-#include "scenarios/run/workload.h"
-#include "scenarios/run/world.h"
+#include "scenarios/run/run_config.h"
+#include "scenarios/target/external_clients.h"
+#include "scenarios/target/operator.h"
+#include "scenarios/target/recovery_check.h"
+#include "scenarios/target/world.h"
+#include "scenarios/workloads/workloads.h"
 #include "sim/reseeding.h"
 #include "sim/trace_file.h"
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "checkers/verdict.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "sim/time.h"
 #include "sim/trace.h"
 

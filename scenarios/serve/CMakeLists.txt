@@ -4,37 +4,33 @@ assize_sources(
   HEADERS
   gateway.h
   input_source.h
-  live/client_socket.h
-  live/listening_port.h
   live/live_source.h
   live/sockets.h
   real_clients.h
+  recorder.h
+  recorder/client_processes.h
+  recorder/observed_consumer.h
+  recorder/observed_producer.h
+  recorder/observed_transactions.h
+  recorder/record_names.h
+  recorder/send_numbers.h
+  recorder/topic_names.h
   served_plan.h
   session.h
   standalone_plan.h
-  witness.h
-  witness/client_processes.h
-  witness/record_names.h
-  witness/seen_consumer.h
-  witness/seen_producer.h
-  witness/seen_transactions.h
-  witness/send_numbers.h
-  witness/topic_names.h
   SOURCES
   gateway.cpp
   input_source.cpp
-  live/client_socket.cpp
-  live/listening_port.cpp
   live/live_source.cpp
   live/sockets.cpp
   real_clients.cpp
+  recorder.cpp
+  recorder/client_processes.cpp
+  recorder/observed_consumer.cpp
+  recorder/observed_producer.cpp
+  recorder/observed_transactions.cpp
+  recorder/record_names.cpp
+  recorder/send_numbers.cpp
   served_plan.cpp
   session.cpp
-  standalone_plan.cpp
-  witness.cpp
-  witness/client_processes.cpp
-  witness/record_names.cpp
-  witness/seen_consumer.cpp
-  witness/seen_producer.cpp
-  witness/seen_transactions.cpp
-  witness/send_numbers.cpp)
+  standalone_plan.cpp)

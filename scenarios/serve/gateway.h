@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/serve/recorder.h"
 #include "scenarios/serve/session.h"
-#include "scenarios/serve/witness.h"
 #include "sim/network/connection.h"
 
 namespace assize::scenarios::serve {

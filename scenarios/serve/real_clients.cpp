@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "scenarios/run/run.h"
-#include "scenarios/run/trial_setup.h"
-#include "scenarios/run/world.h"
+#include "scenarios/run/run_config.h"
 #include "scenarios/serve/served_plan.h"
+#include "scenarios/target/world.h"
 
 namespace assize::scenarios::serve {
 

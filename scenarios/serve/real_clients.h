@@ -5,9 +5,9 @@
 #include <memory>
 #include <string>
 
-#include "scenarios/run/outside.h"
+#include "scenarios/plan/topic_plan.h"
 #include "scenarios/serve/input_source.h"
-#include "scenarios/topic_plan.h"
+#include "scenarios/target/external_clients.h"
 
 namespace assize::scenarios::serve {
 

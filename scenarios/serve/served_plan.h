@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "scenarios/serve/session.h"
 
 namespace assize::scenarios::serve {

@@ -9,9 +9,9 @@
 #include <utility>
 #include <variant>
 
-#include "scenarios/file/plan_file.h"
-#include "scenarios/run/outside.h"
+#include "scenarios/format/plan_file.h"
 #include "scenarios/serve/served_plan.h"
+#include "scenarios/target/external_clients.h"
 
 namespace assize::scenarios::serve {
 

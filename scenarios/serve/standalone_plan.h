@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "scenarios/serve/real_clients.h"
 
 namespace assize::scenarios::serve {

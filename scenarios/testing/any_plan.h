@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <ostream>
 
-#include "scenarios/hunt/swarm/swarm.h"
-#include "scenarios/plan.h"
+#include "scenarios/generate/swarm/swarm.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

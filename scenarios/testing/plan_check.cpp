@@ -6,18 +6,18 @@
 #include <filesystem>
 #include <utility>
 
-#include "scenarios/file/plan_file.h"
-#include "scenarios/file/properties.h"
-#include "scenarios/file/read_scenario.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/format/read_scenario.h"
+#include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/hunt/results/hunt_result.h"
 #include "scenarios/hunt/results/plan_comment.h"
 #include "scenarios/hunt/shrink/shrink.h"
-#include "scenarios/hunt/swarm/swarm.h"
 #include "scenarios/hunt/workers/run_plans.h"
-#include "scenarios/near_miss.h"
-#include "scenarios/system/input_file.h"
-#include "scenarios/system/output_file.h"
-#include "scenarios/system/subprocess.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/plan/property_names.h"
+#include "scenarios/plan/suggest.h"
 
 namespace assize::scenarios {
 

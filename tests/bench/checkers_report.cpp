@@ -13,13 +13,13 @@
 #include <fstream>
 #include <string>
 
+#include "checkers/check.h"
 #include "checkers/history/read.h"
 #include "checkers/jepsen/check.h"
-#include "checkers/judge.h"
 #include "tests/bench/reports.h"
 #include "tests/checkers/history/legal_history.h"
-#include "tests/checkers/ledger/legal_pipeline.h"
-#include "tests/checkers/ledger/legal_run.h"
+#include "tests/checkers/state/legal_pipeline.h"
+#include "tests/checkers/state/legal_run.h"
 
 namespace assize::bench {
 

@@ -6,7 +6,7 @@
 #include "model/client/admin.h"
 #include "model/client/consumer.h"
 #include "model/config/parse.h"
-#include "scenarios/run/stopwatch.h"
+#include "scenarios/os/stopwatch.h"
 #include "sim/invariant.h"
 
 namespace assize::bench {

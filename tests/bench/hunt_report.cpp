@@ -6,10 +6,10 @@
 #include <cstdint>
 #include <vector>
 
+#include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/hunt/shrink/shrink.h"
-#include "scenarios/hunt/swarm/swarm.h"
 #include "scenarios/hunt/workers/workers.h"
-#include "scenarios/run/stopwatch.h"
+#include "scenarios/os/stopwatch.h"
 #include "tests/bench/reports.h"
 #include "tests/scenarios/hunt/swarm/planted.h"
 

@@ -16,7 +16,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/run/stopwatch.h"
+#include "scenarios/os/stopwatch.h"
 #include "tests/bench/reports.h"
 
 namespace assize::bench {

@@ -13,7 +13,7 @@
 #include "checkers/verdict.h"
 #include "reports/drawing/draw.h"
 #include "reports/timeline/make_timeline.h"
-#include "reports/trace_reader.h"
+#include "reports/trace/trace_reader.h"
 #include "scenarios/run/run.h"
 #include "tests/bench/reports.h"
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/judge.h"
+#include "checkers/check.h"
 
 namespace assize::checkers {
 namespace {

@@ -8,16 +8,16 @@ assize_test(
   reports_pages_test
   LABEL reports
   SOURCES
-  account_words_test.cpp
-  describe_test.cpp
-  event_filter_test.cpp
-  group_history_test.cpp
+  terminal/account_words_test.cpp
+  words/describe_test.cpp
+  trace/event_filter_test.cpp
+  trace/group_history_test.cpp
   html/html_report_test.cpp
-  replica_state_test.cpp
-  run_account_words_test.cpp
-  terminal_test.cpp
-  transaction_history_test.cpp
-  verdict_json_test.cpp
+  trace/replica_state_test.cpp
+  terminal/run_account_words_test.cpp
+  terminal/terminal_test.cpp
+  trace/transaction_history_test.cpp
+  json/verdict_json_test.cpp
   words/event_words_test.cpp
   DEPENDS
   assize_sample_run
@@ -27,7 +27,7 @@ assize_test(
   reports_trace_reader_test
   LABEL reports
   SOURCES
-  trace_reader_test.cpp
+  trace/trace_reader_test.cpp
   DEPENDS
   assize::reports
   zstd::libzstd_shared)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "reports/event_log.h"
+#include "reports/trace/event_log.h"
 #include "sim/trace.h"
 
 namespace assize::reports {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "reports/run_summary.h"
+#include "reports/trace/run_summary.h"
 
 namespace assize::reports {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "reports/event_log.h"
-#include "reports/run_summary.h"
+#include "reports/trace/event_log.h"
+#include "reports/trace/run_summary.h"
 
 namespace assize::reports {
 

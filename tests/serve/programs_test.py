@@ -51,7 +51,7 @@ class Programs(ServeTest):
         self.check(60, program)
 
     def test_the_example_of_the_readme_loses_nothing_in_a_crash(self):
-        server = self.serve(ROOT / "scenarios/leader_crash.toml", "--",
+        server = self.serve("leader_crash", "--",
                             "python3", ROOT / "docs/examples/producer.py")
         verdict = server.verdict()
         self.assertIn("1000 of 1000 orders", server.said)

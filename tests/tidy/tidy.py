@@ -50,7 +50,7 @@ MODEL_ROOMS = {
 # Exceptions: the rule, the path or folder, and the reason.
 PLACES = [
     ("wall clock", "tests/bench/", "a benchmark measures real time"),
-    ("wall clock", "scenarios/run/stopwatch.cpp", "the user is told how long a run took"),
+    ("wall clock", "scenarios/os/stopwatch.cpp", "the user is told how long a run took"),
     ("wall clock", "scenarios/serve/live/live_source.cpp", "real clients stamp the real date"),
     ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they are only carried"),
     ("wall clock", "sim/kernel/boost_algorithm.", "Boost asks for the type; it is not read"),

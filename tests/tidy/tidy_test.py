@@ -206,7 +206,7 @@ class Planted(unittest.TestCase):
             ("checkers/a.cpp", "model/facts.h"),
             ("reports/a.cpp", "checkers/history.h"),
             ("scenarios/a.cpp", "reports/page.h"),
-            ("tests/a.cpp", "scenarios/plan.h"),
+            ("tests/a.cpp", "scenarios/plan/plan.h"),
             ("sim/a.cpp", "vector"),
         ):
             self.assert_clean(path, f'#include "{include}"\n')

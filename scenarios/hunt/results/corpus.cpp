@@ -6,11 +6,11 @@
 #include <filesystem>
 #include <utility>
 
-#include "scenarios/file/plan_file.h"
-#include "scenarios/file/properties.h"
+#include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/results/plan_comment.h"
-#include "scenarios/system/input_file.h"
-#include "scenarios/system/output_file.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/plan/property_names.h"
 
 namespace assize::scenarios {
 

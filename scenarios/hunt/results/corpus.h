@@ -7,7 +7,7 @@
 
 #include "scenarios/hunt/attempt.h"
 #include "scenarios/hunt/outcome.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {

@@ -7,10 +7,10 @@
 #include <sstream>
 #include <variant>
 
-#include "scenarios/file/plan_file.h"
+#include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/results/hunt_result.h"
 #include "scenarios/hunt/shrink/parts.h"
-#include "scenarios/run/words.h"
+#include "scenarios/plan/quantity_text.h"
 
 namespace assize::scenarios {
 

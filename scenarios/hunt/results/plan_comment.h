@@ -6,7 +6,7 @@
 
 #include "scenarios/hunt/outcome.h"
 #include "scenarios/hunt/shrink/shrink.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

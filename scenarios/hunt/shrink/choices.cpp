@@ -9,7 +9,7 @@
 #include "model/facts/controller.h"
 #include "model/facts/trial.h"
 #include "scenarios/run/run.h"
-#include "scenarios/run/world.h"
+#include "scenarios/target/world.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {

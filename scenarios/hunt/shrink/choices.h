@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {

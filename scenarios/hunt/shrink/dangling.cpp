@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "model/metadata/topic_name.h"
-#include "scenarios/file/target_text.h"
-#include "scenarios/run/world.h"
+#include "scenarios/plan/target_text.h"
+#include "scenarios/target/world.h"
 
 namespace assize::scenarios {
 

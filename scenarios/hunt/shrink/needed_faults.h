@@ -4,7 +4,7 @@
 
 #include "scenarios/hunt/shrink/shrink.h"
 #include "scenarios/hunt/shrink/trials.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

@@ -6,8 +6,8 @@
 #include <span>
 #include <vector>
 
-#include "scenarios/file/consumer_defaults.h"
 #include "scenarios/hunt/shrink/dangling.h"
+#include "scenarios/plan/consumer_defaults.h"
 
 namespace assize::scenarios {
 

@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

@@ -3,10 +3,10 @@
 #include <utility>
 #include <variant>
 
-#include "scenarios/file/target_text.h"
 #include "scenarios/hunt/shrink/choices.h"
 #include "scenarios/hunt/shrink/parts.h"
 #include "scenarios/hunt/shrink/simplify.h"
+#include "scenarios/plan/target_text.h"
 
 namespace assize::scenarios {
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/file/plan_file.h"
+#include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/workers/run_plans.h"
 #include "sim/running_hash.h"
 

@@ -10,8 +10,8 @@
 #include "scenarios/hunt/attempt.h"
 #include "scenarios/hunt/outcome.h"
 #include "scenarios/hunt/shrink/shrink.h"
-#include "scenarios/plan.h"
-#include "scenarios/run/stopwatch.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

@@ -9,7 +9,7 @@
 #include "scenarios/hunt/outcome.h"
 #include "scenarios/hunt/shrink/shrink.h"
 #include "scenarios/hunt/why/futures.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {

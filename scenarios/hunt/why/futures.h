@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "scenarios/hunt/attempt.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {

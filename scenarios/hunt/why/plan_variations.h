@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {

@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "scenarios/hunt/attempt.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

@@ -8,7 +8,7 @@
 
 #include "scenarios/hunt/workers/job_pool.h"
 #include "scenarios/hunt/workers/ranks.h"
-#include "scenarios/run/stopwatch.h"
+#include "scenarios/os/stopwatch.h"
 
 namespace assize::scenarios {
 

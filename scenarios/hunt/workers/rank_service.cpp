@@ -5,7 +5,7 @@
 #include <deque>
 
 #include "scenarios/hunt/workers/outcome_record.h"
-#include "scenarios/run/stopwatch.h"
+#include "scenarios/os/stopwatch.h"
 
 namespace assize::scenarios {
 

@@ -6,7 +6,7 @@
 
 #include "scenarios/hunt/attempt.h"
 #include "scenarios/hunt/outcome.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

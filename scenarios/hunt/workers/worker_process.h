@@ -8,7 +8,7 @@
 
 #include "scenarios/hunt/outcome.h"
 #include "scenarios/hunt/workers/job_loop.h"
-#include "scenarios/system/owned_descriptor.h"
+#include "scenarios/os/owned_descriptor.h"
 
 namespace assize::scenarios {
 

@@ -9,7 +9,7 @@
 
 #include "scenarios/hunt/crash_failure.h"
 #include "scenarios/hunt/workers/worker_process.h"
-#include "scenarios/run/stopwatch.h"
+#include "scenarios/os/stopwatch.h"
 #include "sim/invariant.h"
 
 namespace assize::scenarios {

@@ -8,7 +8,7 @@
 #include "scenarios/hunt/attempt.h"
 #include "scenarios/hunt/workers/job_loop.h"
 #include "scenarios/hunt/workers/job_pool.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/run/stopwatch.h"
+#include "scenarios/os/stopwatch.h"
 #include "scenarios/serve/input_source.h"
 #include "scenarios/serve/live/sockets.h"
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/judge.h"
+#include "checkers/check.h"
 #include "model/facts.h"
 #include "sim/facts.h"
 #include "sim/trace.h"

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "checkers/property.h"
+#include "checkers/contract/property.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/run/plans.h"
 

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "model/broker/controller_requests.h"
+#include "model/node/controller_requests.h"
 #include "model/wire/api_key.h"
 
 namespace assize::model::broker {

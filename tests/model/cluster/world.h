@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/white_box/white_box.h"
+#include "checkers/invariants/white_box.h"
 #include "model/cluster.h"
 #include "model/rpc/client.h"
 #include "model/rpc/resolve.h"

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/white_box/white_box.h"
+#include "checkers/invariants/white_box.h"
 #include "model/log/cleaner/log_cleaning.h"
 #include "model/wire/control_batch.h"
 #include "tests/model/log/log_world.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 

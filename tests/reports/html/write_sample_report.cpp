@@ -12,7 +12,7 @@
 #include <string>
 
 #include "reports/html/html_report.h"
-#include "reports/verdict_json.h"
+#include "reports/json/verdict_json.h"
 #include "sim/time.h"
 #include "sim/trace_file.h"
 #include "tests/reports/sample_events.h"

@@ -1,4 +1,4 @@
-#include "reports/timeline/timeline.h"
+#include "reports/trace/timeline.h"
 
 #include <gtest/gtest.h>
 

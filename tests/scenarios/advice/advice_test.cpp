@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/advice/situation.h"
-#include "scenarios/file/plan_of.h"
+#include "checkers/explain/advice/situation.h"
+#include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/advice/harmful_plans.h"
 #include "tests/scenarios/advice/with_advice.h"

@@ -1,6 +1,6 @@
 #include "tests/scenarios/advice/harmful_plans.h"
 
-#include "scenarios/file/plan_of.h"
+#include "scenarios/generate/plan_of.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/scenarios/run/plans.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "checkers/advice/advice.h"
-#include "scenarios/plan.h"
+#include "checkers/core/advice.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

@@ -6,11 +6,11 @@ assize_test(
   SOURCES
   aligned_runs_test.cpp
   second_run_test.cpp
-  "${cli}/aligned_runs.cpp"
-  "${cli}/complain.cpp"
-  "${cli}/first_difference.cpp"
+  "${cli}/output/aligned_runs.cpp"
+  "${cli}/output/print_error.cpp"
+  "${cli}/output/first_difference.cpp"
   "${cli}/second_run.cpp"
-  "${cli}/seed.cpp"
+  "${cli}/options/seed.cpp"
   DEPENDS
   assize::scenarios
   CLI11::CLI11)

@@ -2,7 +2,7 @@ assize_test(
   scenarios_hunt_test
   LABEL scenarios
   SOURCES
-  ../file/arbitrary_plan.cpp
+  ../format/arbitrary_plan.cpp
   ../run/plans.cpp
   hunt_test.cpp
   kept_failures_test.cpp

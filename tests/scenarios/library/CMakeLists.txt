@@ -7,4 +7,4 @@ assize_test(
   DEPENDS
   assize::scenarios)
 target_compile_definitions(scenarios_library_test
-                           PRIVATE ASSIZE_SCENARIO_FOLDER="${PROJECT_SOURCE_DIR}/scenarios")
+                           PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}")

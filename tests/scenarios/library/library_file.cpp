@@ -1,18 +1,21 @@
 #include "tests/scenarios/library/library_file.h"
 
-#include <fmt/format.h>
-
+#include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <stdexcept>
 #include <utility>
 
-#include "scenarios/file/read_scenario.h"
+#include "scenarios/format/read_scenario.h"
 
 namespace assize::scenarios {
 
 Scenario read_library_file(const std::string& name, std::span<const std::string> settings) {
-    const std::string path = fmt::format("{}/{}.toml", ASSIZE_SCENARIO_FOLDER, name);
+    std::string path;
+    for (const auto& each : std::filesystem::recursive_directory_iterator(ASSIZE_SCENARIO_FOLDER)) {
+        if (each.path().filename() == name + ".toml") path = each.path().string();
+    }
+    if (path.empty()) throw std::invalid_argument("the library has no scenario " + name);
     std::ifstream file(path);
     const std::string text(std::istreambuf_iterator<char>(file), {});
     auto scenario = read_scenario(text, path, settings);

@@ -3,7 +3,7 @@
 #include <span>
 #include <string>
 
-#include "scenarios/scenario.h"
+#include "scenarios/plan/scenario.h"
 
 namespace assize::scenarios {
 

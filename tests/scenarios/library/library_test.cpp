@@ -16,7 +16,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/file/plan_of.h"
+#include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"
 
@@ -35,7 +35,8 @@ constexpr std::string_view kLongest = "epoch_exhaustion";
 
 std::vector<std::string> library() {
     std::vector<std::string> names;
-    for (const auto& entry : std::filesystem::directory_iterator(kFolder)) {
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(kFolder)) {
+        if (entry.path().parent_path().filename() == "random") continue;  // See random_test.cpp.
         if (entry.path().extension() == ".toml") names.push_back(entry.path().stem());
     }
     std::ranges::sort(names);
@@ -82,8 +83,8 @@ TEST_P(Library, KeepsWhatItPromisesAndBreaksWhatItExpects) {
     for (const std::uint64_t seed : seeds) {
         const std::string wrong = wrong_with(run(plan_of(scenario, seed)), expected);
         if (wrong.empty()) continue;
-        const std::string failure = fmt::format(
-            "{}\nreproduce: assize run scenarios/{}.toml --seed {}", wrong, GetParam(), seed);
+        const std::string failure =
+            fmt::format("{}\nreproduce: assize run {} --seed {}", wrong, GetParam(), seed);
         EXPECT_NE(seed, scenario.seed) << "the scenario's own seed must show it: " << failure;
         failures.push_back(failure);
         if (failures.size() >= kFailuresMost && scenario.expect.empty()) break;

@@ -1,7 +1,7 @@
 // Random faults of every kind raise no false alarm: in the unmodified model each promise holds, and
 // an undecided run has a reason. docs/random_runs.md has the commands.
 //
-// $ASSIZE_SEEDS: the number of seeds for each scenario of scenarios/random.
+// $ASSIZE_SEEDS: the number of seeds for each scenario of scenarios/library/random.
 // $ASSIZE_SEED: the first one.
 
 #include <fmt/format.h>
@@ -16,7 +16,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/file/plan_of.h"
+#include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "sim/random.h"
 #include "tests/scenarios/library/library_file.h"
@@ -51,7 +51,7 @@ std::vector<std::string> settings_for(const std::string& scenario, std::uint64_t
 /// Returns the command that makes the same run again.
 std::string command_for(const std::string& scenario, std::uint64_t seed,
                         const std::vector<std::string>& settings) {
-    auto command = fmt::format("assize run scenarios/random/{}.toml --seed {}", scenario, seed);
+    auto command = fmt::format("assize run {} --seed {}", scenario, seed);
     for (const std::string& setting : settings) command += fmt::format(" --set '{}'", setting);
     return command;
 }
@@ -96,7 +96,7 @@ TEST_P(RandomFaultsOf, RaiseNoFalseAlarm) {
     std::int64_t faults = 0;
     for (std::uint64_t seed = first; seed < first + count; ++seed) {
         const std::vector<std::string> settings = settings_for(GetParam(), seed);
-        const Scenario scenario = read_library_file("random/" + GetParam(), settings);
+        const Scenario scenario = read_library_file(GetParam(), settings);
         const RunResult result = run(plan_of(scenario, seed));
         const std::string alarms = alarms_of(result);
         if (!alarms.empty()) {

@@ -7,14 +7,14 @@ assize_test(
   folded_keys_test.cpp
   healing_test.cpp
   history_file_test.cpp
-  member_user_test.cpp
+  member_workload_test.cpp
   plans.cpp
-  producer_user_test.cpp
+  producer_workload_test.cpp
   recorded.cpp
   run_test.cpp
-  transaction_user_test.cpp
+  transactional_workload_test.cpp
   transactional_id_test.cpp
-  worker_user_test.cpp
+  pipeline_workload_test.cpp
   DEPENDS
   assize::scenarios)
 
@@ -29,4 +29,4 @@ assize_test(
   DEPENDS
   assize::scenarios)
 target_compile_definitions(scenarios_variants_test
-                           PRIVATE ASSIZE_SCENARIO_FOLDER="${PROJECT_SOURCE_DIR}/scenarios")
+                           PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}")

@@ -1,4 +1,4 @@
-#include "scenarios/run/workload/folded_keys.h"
+#include "scenarios/workloads/pipeline/folded_keys.h"
 
 #include <gtest/gtest.h>
 

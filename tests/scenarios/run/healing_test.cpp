@@ -1,4 +1,4 @@
-#include "scenarios/run/healing.h"
+#include "scenarios/target/recovery_check.h"
 
 #include <gtest/gtest.h>
 

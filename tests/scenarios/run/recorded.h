@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/event_log.h"
+#include "reports/trace/event_log.h"
 #include "scenarios/run/run.h"
 
 namespace assize::scenarios {

@@ -1,4 +1,4 @@
-#include "scenarios/run/faults/transactional_id.h"
+#include "scenarios/faults/transactional_id.h"
 
 #include <gtest/gtest.h>
 

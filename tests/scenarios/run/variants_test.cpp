@@ -19,9 +19,9 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/property.h"
-#include "scenarios/file/plan_of.h"
-#include "scenarios/plan.h"
+#include "checkers/contract/property.h"
+#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/scenarios/run/historical_bugs.h"
@@ -170,7 +170,7 @@ TEST_P(VariantsTest, is_in_the_table_of_the_documentation) {
     const std::string row =
         fmt::format("| `{}` | {} | {} | `{}` |\n", to_string(variant), describe(variant),
                     source.empty() ? "invented" : source, GetParam().property);
-    std::ifstream file(ASSIZE_SCENARIO_FOLDER "/../docs/variants.md");
+    std::ifstream file(ASSIZE_SCENARIO_FOLDER "/../../docs/variants.md");
     const std::string table(std::istreambuf_iterator<char>(file), {});
     EXPECT_NE(table.find(row), std::string::npos) << row;
 }

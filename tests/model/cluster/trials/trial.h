@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/white_box/white_box.h"
+#include "checkers/invariants/white_box.h"
 #include "client_history.h"
 #include "model/cluster.h"
 #include "sim/disk/fault.h"

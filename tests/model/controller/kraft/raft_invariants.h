@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "checkers/white_box/kraft_checker.h"
-#include "checkers/white_box/violation.h"
+#include "checkers/invariants/kraft/kraft_checker.h"
+#include "checkers/invariants/violation.h"
 #include "sim/trace.h"
 
 namespace assize::model::kraft {

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "scenarios/hunt/shrink/parts.h"
-#include "tests/scenarios/file/arbitrary_plan.h"
+#include "tests/scenarios/format/arbitrary_plan.h"
 #include "tests/scenarios/hunt/shrink/shrinkable_plan.h"
 #include "tests/scenarios/run/plans.h"
 

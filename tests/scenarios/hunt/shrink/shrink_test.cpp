@@ -2,10 +2,10 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/file/plan_file.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/hunt/attempt.h"
 #include "scenarios/hunt/shrink/parts.h"
-#include "scenarios/hunt/swarm/swarm.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {

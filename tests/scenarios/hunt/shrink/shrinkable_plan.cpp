@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/file/plan_file.h"
+#include "scenarios/format/plan_file.h"
 #include "scenarios/hunt/shrink/parts.h"
 #include "scenarios/hunt/shrink/simplify.h"
 

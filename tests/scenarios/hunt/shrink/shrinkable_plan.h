@@ -2,7 +2,7 @@
 
 #include <rapidcheck.h>
 
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

@@ -1,6 +1,6 @@
 #include "tests/scenarios/hunt/swarm/planted.h"
 
-#include "scenarios/hunt/swarm/swarm.h"
+#include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/hunt/workers/run_plans.h"
 #include "scenarios/hunt/workers/workers.h"
 

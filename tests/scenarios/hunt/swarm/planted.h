@@ -6,7 +6,7 @@
 
 #include "model/variant.h"
 #include "scenarios/hunt/outcome.h"
-#include "scenarios/plan.h"
+#include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 

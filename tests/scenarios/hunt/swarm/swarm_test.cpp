@@ -3,7 +3,7 @@
 // Longer searches: $ASSIZE_SEEDS and $ASSIZE_SEED are the number of plans and the first seed,
 // $ASSIZE_VARIANT plants a bug (assize list variants) and stops at the first plan that finds it.
 
-#include "scenarios/hunt/swarm/swarm.h"
+#include "scenarios/generate/swarm/swarm.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -16,9 +16,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/file/plan_file.h"
-#include "scenarios/file/plan_of.h"
-#include "scenarios/file/read_scenario.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/format/read_scenario.h"
+#include "scenarios/generate/plan_of.h"
 #include "scenarios/hunt/attempt.h"
 #include "scenarios/run/run.h"
 #include "scenarios/testing/any_plan.h"

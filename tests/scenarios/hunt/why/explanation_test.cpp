@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "reports/event_log.h"
+#include "reports/trace/event_log.h"
 #include "scenarios/hunt/why/plan_variations.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/run/plans.h"

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "scenarios/hunt/swarm/swarm.h"
+#include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/hunt/why/plan_variations.h"
 #include "scenarios/hunt/workers/workers.h"
 #include "scenarios/run/branch.h"

@@ -1,0 +1,30 @@
+# Known causes after which Kafka does not keep a guarantee.
+assize_sources(
+  checkers
+  HEADERS
+  damaged_messages.h
+  forgotten_records.h
+  late_heartbeats.h
+  metadata_answers.h
+  refused_producers.h
+  reused_sequences.h
+  stale_assignments.h
+  stale_end_offsets.h
+  stale_partition_counts.h
+  stuck_consumers.h
+  stuck_nodes.h
+  stuck_partitions.h
+  stuck_producers.h
+  unread_markers.h
+  SOURCES
+  damaged_messages.cpp
+  forgotten_records.cpp
+  reused_sequences.cpp
+  stale_assignments.cpp
+  stale_end_offsets.cpp
+  stale_partition_counts.cpp
+  stuck_consumers.cpp
+  stuck_nodes.cpp
+  stuck_partitions.cpp
+  stuck_producers.cpp
+  unread_markers.cpp)

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+
+#include "checkers/core/event_of.h"
+#include "checkers/core/field.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Tracks the hosts of which a coordinator received a ConsumerGroupHeartbeat after a later one. The
+/// member had given up that request, and does not read the assignment in the response.
+/// Source: Kafka, GroupMetadataManager.consumerGroupHeartbeat, which sends an assignment only once.
+class LateHeartbeats {
+public:
+    using Events = EventOf<WorldFacts, model::MessageReceived>;
+
+    void on_event(const Events& event) {
+        if (const auto* received = event.as<model::MessageReceived>()) {
+            if (received->side != model::MessageSide::kRequest || !event.emitter) return;
+            if (received->api != "ConsumerGroupHeartbeat") return;
+            Host& host = hosts_[received->peer.value()];
+            std::int64_t& highest = host.highest_ids[event.emitter->process];
+            if (received->correlation_id < highest) host.last_late = event.id;
+            highest = std::max<std::int64_t>(highest, received->correlation_id);
+        } else if (event.name() == "process_started") {
+            hosts_.erase(number_in(event, "host").value_or(-1));
+        }
+    }
+
+    /// Returns the last such heartbeat since the process on the host started, or 0.
+    sim::EventId last_of(std::int64_t host) const {
+        const auto found = hosts_.find(host);
+        return found == hosts_.end() ? sim::EventId(0) : found->second.last_late;
+    }
+
+private:
+    struct Host {
+        std::map<sim::ProcessId, std::int64_t> highest_ids;  // Correlation ids, by broker.
+        sim::EventId last_late{0};
+    };
+
+    std::map<std::int64_t, Host> hosts_;
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,42 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+
+#include "checkers/core/event_of.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Tracks when each host last got an answer to a Metadata request, and to one of a group member.
+class MetadataAnswers {
+public:
+    using Events = EventOf<model::MessageSent>;
+
+    void on_event(const Events& event) {
+        const auto* sent = event.as<model::MessageSent>();
+        if (!sent || sent->side != model::MessageSide::kResponse) return;
+        if (sent->api == "Metadata") {
+            last_[sent->peer.value()].metadata = event.id;
+        } else if (sent->api == "JoinGroup" || sent->api.ends_with("Heartbeat")) {
+            last_[sent->peer.value()].of_member = event.id;
+        }
+    }
+
+    /// Returns true if the consumer on a host got an answer. If a producer runs there, too, the
+    /// metadata may have been for that one.
+    bool has_answered_since(std::int64_t host, bool has_producer, sim::EventId since) const {
+        const auto last = last_.find(host);
+        return last != last_.end() &&
+               (has_producer ? last->second.of_member : last->second.metadata) > since;
+    }
+
+private:
+    struct Last {
+        sim::EventId metadata{0};
+        sim::EventId of_member{0};
+    };
+    std::map<std::int64_t, Last> last_;
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,86 @@
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checkers/contract/contract.h"
+#include "checkers/contract/property.h"
+#include "checkers/core/router.h"
+#include "checkers/core/run_clock.h"
+#include "checkers/core/setup.h"
+#include "checkers/explain/causes/causes.h"
+#include "checkers/explain/impact/impact_collector.h"
+#include "checkers/invariants/log/retention_settings.h"
+#include "checkers/invariants/white_box.h"
+#include "checkers/properties/group/delivery.h"
+#include "checkers/properties/white_box_property.h"
+#include "checkers/state/ledger.h"
+#include "checkers/verdict.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+struct JudgeOptions {
+    /// Called once, at the first event that breaks a promised property: it may stop the run.
+    /// Not called for violations that only the end of a run can show, such as a loss.
+    Alarm on_violation = {};
+};
+
+/// Judges a run: sees each fact, and returns at the end which guarantees held.
+/// It must see the run from its first fact on. Memory and time are linear in the facts.
+class Judge final : public sim::TraceSubscriber {
+public:
+    /// Subscribes. Requires: the trace outlives this.
+    Judge(TrialSetup setup, sim::Trace& trace, JudgeOptions options = {});
+    ~Judge() override;
+    Judge(const Judge&) = delete;
+    Judge& operator=(const Judge&) = delete;
+
+    void on_event(const sim::Event& event) override;
+
+    /// The answer, with a property each. Requires: it is called once, after the last fact.
+    /// An expectation of a property that there is not is never met.
+    Verdict finish(const std::vector<Expectation>& expectations);
+
+    /// Returns true if a liveness property is not met yet. A run that ends now violates it.
+    bool is_pending() const;
+
+    /// Returns the setup, to add the clients and topics that appear during a run.
+    TrialSetup& setup() { return setup_; }
+    const Contract& contract() const { return contract_; }
+    const WhiteBox& white_box() const { return white_box_; }
+
+private:
+    void add_checkers();
+    /// Adds a checker that judges facts while the run goes on.
+    template <class Checker>
+    void add(std::unique_ptr<Checker> checker);
+    void on_broken(std::string_view property, const Clause& clause);
+
+    TrialSetup setup_;
+    sim::Trace& trace_;
+    RunClock clock_;
+    Router router_;
+    JudgeOptions options_;
+    RetentionSettings retention_;
+    WhiteBox white_box_;
+    Contract contract_;
+    ledger::Ledger ledger_;
+    Causes causes_{trace_, contract_.processes(), white_box_.shadows(), ledger_};
+    GroupDelivery groups_{ledger_};
+    Accountant accountant_{trace_, ledger_, groups_, clock_};
+    WhiteBoxExposure exposure_;
+    ViolationSubjects subjects_{trace_, white_box_};
+    std::vector<std::unique_ptr<PropertyChecker>> checkers_;
+    bool is_broken_ = false;
+};
+
+/// Returns the verdict that follows from properties and expectations. Sorts the properties and
+/// fills in which expectations are met.
+Verdict sum_up(std::vector<PropertyVerdict> properties, std::vector<Expectation> expectations);
+
+}  // namespace assize::checkers

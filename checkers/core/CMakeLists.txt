@@ -1,0 +1,21 @@
+# The vocabulary of all checkers: the configuration of a run, events and their routing.
+assize_sources(
+  checkers
+  HEADERS
+  advice.h
+  broker_number.h
+  event_of.h
+  field.h
+  offsets_topic.h
+  router.h
+  run_account.h
+  run_clock.h
+  setup.h
+  witness.h
+  SOURCES
+  field.cpp
+  offsets_topic.cpp
+  router.cpp
+  run_account.cpp
+  setup.cpp
+  witness.cpp)

@@ -1,0 +1,65 @@
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include <string>
+#include "checkers/explain/advice/situation.h"
+
+namespace assize::checkers {
+
+// The configurations that made a harm possible, each with the value that would have prevented it.
+
+/// Returns a duration as the value of a key that ends in ".ms".
+inline std::string in_milliseconds(sim::Duration duration) {
+    return std::to_string(duration / sim::Duration::milliseconds(1));
+}
+
+/// Returns a limit above `limit` that a record with a value of that size does not exceed.
+std::int64_t size_for(std::int64_t largest_value, std::int64_t limit);
+
+namespace changes_of_producers {
+
+std::vector<Change> acks_for_lost(const Situation& run);
+std::vector<Change> acks_for_idempotence(const Situation& run);
+std::vector<Change> idempotence(const Situation& run);
+std::vector<Change> max_in_flight(const Situation& run);
+std::vector<Change> max_request_size(const Situation& run);
+std::vector<Change> delivery_timeout(const Situation& run);
+std::vector<Change> request_timeout(const Situation& run);
+
+}  // namespace changes_of_producers
+
+namespace changes_of_topics {
+
+std::vector<Change> unclean_election(const Situation& run);
+std::vector<Change> replication_factor_for_lost(const Situation& run);
+std::vector<Change> replication_factor_for_stuck(const Situation& run);
+std::vector<Change> min_insync_replicas(const Situation& run);
+std::vector<Change> max_message_bytes(const Situation& run);
+std::vector<Change> retention_ms(const Situation& run);
+std::vector<Change> retention_bytes(const Situation& run);
+
+}  // namespace changes_of_topics
+
+namespace changes_of_consumers {
+
+std::vector<Change> auto_offset_reset(const Situation& run);
+std::vector<Change> commit_time(const Situation& run);
+std::vector<Change> auto_commit(const Situation& run);
+std::vector<Change> isolation_level(const Situation& run);
+std::vector<Change> offsets_in_transaction(const Situation& run);
+std::vector<Change> group_metadata(const Situation& run);
+
+}  // namespace changes_of_consumers
+
+namespace changes_of_cluster {
+
+std::vector<Change> heartbeat_interval(const Situation& run);
+std::vector<Change> eligible_leader_replicas(const Situation& run);
+std::vector<Change> transaction_version(const Situation& run);
+std::vector<Change> transaction_verification(const Situation& run);
+
+}  // namespace changes_of_cluster
+
+}  // namespace assize::checkers

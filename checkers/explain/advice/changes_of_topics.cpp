@@ -1,0 +1,138 @@
+#include <algorithm>
+#include <bit>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "checkers/contract/property.h"
+#include "checkers/core/witness.h"
+#include "checkers/explain/advice/changes.h"
+
+namespace assize::checkers {
+
+std::int64_t size_for(std::int64_t largest_value, std::int64_t limit) {
+    constexpr std::int64_t kOverhead = 512;  // Of a batch with one record: key, headers, fields.
+    const auto needed = static_cast<std::uint64_t>(std::max(largest_value + kOverhead, limit + 1));
+    return static_cast<std::int64_t>(std::bit_ceil(needed));
+}
+
+namespace changes_of_topics {
+
+namespace {
+
+/// A partition survives the loss of one broker, and takes sends meanwhile.
+constexpr std::int32_t kReplicas = 3;
+constexpr std::int32_t kInSync = 2;
+constexpr std::int64_t kDefaultRetentionMs = std::int64_t{7} * 24 * 3600 * 1000;
+
+/// Calls make(setup of the topic) for each of these topics that the run has.
+template <class Make>
+std::vector<Change> for_each(const Situation& run, const std::set<std::string>& names, Make make) {
+    std::vector<Change> changes;
+    for (const std::string& name : names) {
+        const TopicSetup* topic = run.setup.topic(name);
+        if (!topic) continue;
+        if (auto values = make(*topic)) {
+            changes.push_back(
+                {"topic " + name, std::move(values->first), std::move(values->second)});
+        }
+    }
+    return changes;
+}
+
+using Values = std::optional<std::pair<std::string, std::string>>;  // Present, and proposed.
+
+Values more_replicas(const TopicSetup& topic) {
+    if (topic.replication_factor >= kReplicas) return std::nullopt;
+    return std::pair(std::to_string(topic.replication_factor), std::to_string(kReplicas));
+}
+
+/// Returns those of the topics from which a consumer got too late for some records.
+std::set<std::string> read_too_late(const Situation& run, const std::set<std::string>& expired) {
+    std::set<std::string> topics = run.harmed.unread;
+    const PropertyVerdict* delivery = run.verdict.find(property::kAtLeastOnce);
+    if (delivery && delivery->exposure.contains("expired_for_consumers")) {
+        for (const ConsumerSetup& consumer : run.setup.consumers) {
+            if (!consumer.membership) topics.insert(consumer.topics.begin(), consumer.topics.end());
+        }
+    }
+    std::erase_if(topics, [&](const std::string& topic) { return !expired.contains(topic); });
+    return topics;
+}
+
+}  // namespace
+
+std::vector<Change> unclean_election(const Situation& run) {
+    std::set<std::string> topics;
+    for (const PartitionOutage& outage : run.verdict.account.outages) {
+        const std::string topic(topic_of(outage.partition));
+        if (outage.unclean_elections > 0 && run.harmed.lost.topics.contains(topic)) {
+            topics.insert(topic);
+        }
+    }
+    return for_each(run, topics, [](const TopicSetup& topic) -> Values {
+        if (!topic.unclean_leader_election) return std::nullopt;
+        return std::pair("true", "false");
+    });
+}
+
+std::vector<Change> replication_factor_for_lost(const Situation& run) {
+    return for_each(run, run.harmed.lost.topics, more_replicas);
+}
+
+std::vector<Change> replication_factor_for_stuck(const Situation& run) {
+    std::set<std::string> topics;
+    for (const PartitionOutage& outage : run.verdict.account.outages) {
+        topics.emplace(topic_of(outage.partition));
+    }
+    return for_each(run, topics, more_replicas);
+}
+
+std::vector<Change> min_insync_replicas(const Situation& run) {
+    return for_each(run, run.harmed.lost.topics, [](const TopicSetup& topic) -> Values {
+        if (topic.min_insync_replicas >= kInSync) return std::nullopt;
+        return std::pair(std::to_string(topic.min_insync_replicas), std::to_string(kInSync));
+    });
+}
+
+std::vector<Change> max_message_bytes(const Situation& run) {
+    // A record that its producer refused may exceed the limit of the topic, too.
+    NamesOfHarmed names = run.harmed.too_large;
+    names.producers.insert(run.harmed.too_large_to_send.producers.begin(),
+                           run.harmed.too_large_to_send.producers.end());
+    names.topics.insert(run.harmed.too_large_to_send.topics.begin(),
+                        run.harmed.too_large_to_send.topics.end());
+    std::int64_t largest = 0;
+    for (const std::string& name : names.producers) {
+        const ProducerSetup* producer = run.setup.producer(name);
+        if (producer) largest = std::max<std::int64_t>(largest, producer->largest_value);
+    }
+    return for_each(run, names.topics, [&](const TopicSetup& topic) -> Values {
+        const bool fits = size_for(largest, 0) <= topic.max_message_bytes;
+        if (fits && !run.harmed.too_large.topics.contains(topic.name)) return std::nullopt;
+        return std::pair(std::to_string(topic.max_message_bytes),
+                         std::to_string(size_for(largest, topic.max_message_bytes)));
+    });
+}
+
+std::vector<Change> retention_ms(const Situation& run) {
+    return for_each(
+        run, read_too_late(run, run.harmed.expired_by_time), [](const TopicSetup& topic) -> Values {
+            if (!topic.retention_ms) return std::nullopt;
+            const bool is_short = *topic.retention_ms < kDefaultRetentionMs;
+            return std::pair(std::to_string(*topic.retention_ms),
+                             is_short ? std::to_string(kDefaultRetentionMs) : std::string("-1"));
+        });
+}
+
+std::vector<Change> retention_bytes(const Situation& run) {
+    return for_each(run, read_too_late(run, run.harmed.expired_by_size),
+                    [](const TopicSetup& topic) -> Values {
+                        if (!topic.retention_bytes) return std::nullopt;
+                        return std::pair(std::to_string(*topic.retention_bytes), "-1");
+                    });
+}
+
+}  // namespace changes_of_topics
+
+}  // namespace assize::checkers

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checkers/core/run_account.h"
+#include "checkers/core/setup.h"
+#include "checkers/explain/advice/harmed.h"
+#include "checkers/verdict.h"
+
+namespace assize::checkers {
+
+/// A run with a harm, as the table of advice looks at it.
+struct Situation {
+    const Verdict& verdict;
+    const TrialSetup& setup;
+    const HarmedSends& harmed;
+};
+
+/// A key with a value that made a harm possible, and a better one.
+struct Change {
+    std::string where;  // As in Advice.
+    std::string present;
+    std::string proposed;
+};
+
+/// A row of the table: for this harm, with this configuration, another value of the key would have
+/// prevented it.
+struct AdviceRow {
+    Harm harm;
+    std::string_view property;  // That would have held; may be empty.
+    std::string_view key;
+    std::string_view cost;
+    /// Returns a change for each client, topic or cluster whose value made the harm possible.
+    std::vector<Change> (*find)(const Situation& run);
+};
+
+/// The table, sorted by harm. Each row is tested by tests/scenarios/advice.
+std::span<const AdviceRow> advice_table();
+
+}  // namespace assize::checkers

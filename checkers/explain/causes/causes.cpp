@@ -1,0 +1,84 @@
+#include "checkers/explain/causes/causes.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+namespace {
+
+bool has_witness_of_breach(const PropertyVerdict& verdict) {
+    return verdict.status == Status::kViolated && verdict.promise == Promise::kPromised &&
+           !verdict.witness.empty();
+}
+
+bool is_about_controllers(const PropertyVerdict& verdict) {
+    return verdict.name.starts_with("control.");
+}
+
+/// Returns the event at which the harm is done. A record is lost before a reader misses it.
+sim::EventId harm_of(const std::vector<WitnessStep>& witness) {
+    const auto promise = std::ranges::find(witness, kThePromise, &WitnessStep::role);
+    const bool shows_loss = witness.end() - promise > 2;
+    return witness[witness.size() - (shows_loss ? 2 : 1)].event;
+}
+
+/// The last step of the witness keeps its role. Requires: at most kMaxCauses causes.
+void add_causes(std::vector<WitnessStep>& witness, std::vector<WitnessStep> causes) {
+    std::erase_if(causes,
+                  [&](const WitnessStep& step) { return step.event >= witness.back().event; });
+    std::erase_if(witness, [&](const WitnessStep& step) {
+        return std::ranges::count(causes, step.event, &WitnessStep::event) > 0;
+    });
+    while (witness.size() + causes.size() > kMaxWitness) {
+        const bool keeps_first = witness.size() > 2 && witness.front().role == kThePromise;
+        witness.erase(witness.begin() + (keeps_first ? 1 : 0));
+    }
+    witness.insert(witness.end(), causes.begin(), causes.end());
+    keep_few(witness);
+}
+
+/// Returns the last steps of a violation, for the witness of a later one.
+std::vector<WitnessStep> as_causes(const PropertyVerdict& first) {
+    std::vector<WitnessStep> steps = first.witness;
+    std::erase_if(steps, [](const WitnessStep& step) {
+        return step.role == kContradicted || step.role == kThePromise;
+    });
+    if (steps.size() > kMaxCauses) steps.erase(steps.begin(), steps.end() - kMaxCauses);
+    if (!steps.empty()) steps.back().role = "first violation: " + first.name;
+    return steps;
+}
+
+}  // namespace
+
+void Causes::add_to(Router& router) {
+    router.add(replication_);
+    router.add(metadata_);
+    router.add(transactions_);
+}
+
+std::vector<WitnessStep> Causes::precursors_of(const PropertyVerdict& verdict) const {
+    const sim::EventId harm = harm_of(verdict.witness);
+    if (is_about_controllers(verdict)) return causes_among(metadata_.all(), harm);
+    auto causes = causes_among(transactions_.all(), harm);
+    return causes.empty() ? causes_among(replication_.about(verdict.subjects), harm) : causes;
+}
+
+void Causes::explain(std::vector<PropertyVerdict>& properties) const {
+    std::vector<PropertyVerdict*> breaches;
+    for (PropertyVerdict& each : properties) {
+        if (has_witness_of_breach(each)) breaches.push_back(&each);
+    }
+    std::ranges::stable_sort(
+        breaches, {}, [](const PropertyVerdict* each) { return each->witness.back().event; });
+    for (PropertyVerdict* each : breaches) {
+        const PropertyVerdict& first = *breaches.front();
+        auto causes = precursors_of(*each);
+        const bool is_later = first.witness.back().event < harm_of(each->witness);
+        if (is_later && (causes.empty() || is_about_controllers(first))) causes = as_causes(first);
+        add_causes(each->witness, std::move(causes));
+    }
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,199 @@
+#include "checkers/explain/causes/replication_causes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+void ReplicationPrecursors::on_event(const Events& event) {
+    if (!event.emitter) return;
+    if (const auto* sent = event.as<model::MessageSent>()) {
+        if (sent->error != "OFFSET_OUT_OF_RANGE") return;
+        out_of_range_.insert_or_assign(sent->peer.value(),
+                                       OutOfRange{event.emitter->process, event.id});
+        return;
+    }
+    if (const auto* changed = event.as<model::PartitionChanged>()) return on(*changed, event.id);
+    if (const auto* set = event.as<model::ConsumerPositionSet>()) {
+        return on(*set, event.emitter->process);
+    }
+    const auto name = partition_of(event);
+    if (!name) return;
+    if (by_name_.size() <= name->value()) by_name_.resize(name->value() + 1);
+    Partition*& partition = by_name_[name->value()];
+    if (!partition) partition = &find(trace_.name(*name));
+    on_role(event, *partition);
+    on_log(event, *partition);
+}
+
+ReplicationPrecursors::Partition& ReplicationPrecursors::find(std::string_view name) {
+    return partitions_.try_emplace(std::string(name), Partition{std::string(name)}).first->second;
+}
+
+void ReplicationPrecursors::on_role(const Events& event, Partition& partition) {
+    if (const auto* fetched = event.as<model::FollowerStateUpdated>()) {
+        on(*fetched, event.id, partition);
+    } else if (const auto* proposed = event.as<model::IsrChangeProposed>()) {
+        on(*proposed, event.id, partition);
+    } else if (const auto* committed = event.as<model::IsrCommitted>()) {
+        partition.replicas[committed->broker.value()].leaving.clear();
+    } else if (const auto* reverted = event.as<model::IsrChangeReverted>()) {
+        partition.replicas[reverted->broker.value()].leaving.clear();
+    } else if (const auto* moved = event.as<model::HighWatermarkMoved>()) {
+        on(*moved, event.id, partition);
+    } else if (const auto* leader = event.as<model::BecameLeader>()) {
+        Replica& replica = partition.replicas[leader->broker.value()];
+        replica.follows = false;
+        replica.leaving.clear();
+    } else if (const auto* follower = event.as<model::BecameFollower>()) {
+        Replica& replica = partition.replicas[follower->broker.value()];
+        replica.process = event.emitter->process;
+        replica.leader_epoch = follower->leader_epoch.value();
+        replica.follows = true;
+        replica.fetched_in = -1;
+    }
+}
+
+void ReplicationPrecursors::on_log(const Events& event, Partition& partition) {
+    const auto restart = [&](Replica& replica, std::int64_t end) {
+        replica.process = event.emitter->process;
+        if (end >= std::exchange(replica.log_end, end)) return;
+        replica.shortened = WitnessStep{event.id, "has lost records"};
+        replica.has_truncated = false;
+    };
+    if (const auto* appended = event.as<model::BatchAppended>()) {
+        Replica& replica = partition.replicas[appended->broker];
+        replica.log_end = appended->end;
+        replica.shortened.reset();
+    } else if (const auto* decided = event.as<model::TruncationDecided>()) {
+        on(*decided, event.id, partition);
+    } else if (const auto* truncated = event.as<model::LogTruncated>()) {
+        on(*truncated, event.id, partition);
+    } else if (const auto* loaded = event.as<model::LogLoaded>()) {
+        restart(partition.replicas[loaded->broker], loaded->log_end);
+    } else if (const auto* created = event.as<model::LogCreated>()) {
+        restart(partition.replicas[created->broker], created->log_start);
+    }
+}
+
+/// Looks only at the first fetch in each epoch of the leader.
+void ReplicationPrecursors::on(const model::FollowerStateUpdated& fact, sim::EventId event,
+                               Partition& partition) {
+    const std::int32_t id = fact.follower.value(), epoch = fact.leader_epoch.value();
+    partition.replicas[fact.broker.value()].fetched[id] = fact.end_offset.value();
+    Replica& follower = partition.replicas[id];
+    if (!follower.follows || follower.leader_epoch > epoch) return;
+    if (std::exchange(follower.fetched_in, epoch) == epoch) return;
+    const EpochRuns& of_leader = shadows_.log_of(partition.name, fact.broker.value());
+    const EpochRuns& of_follower = shadows_.log_of(partition.name, id);
+    if (follower.leader_epoch < epoch) {
+        partition.precursors.push_back(
+            {.steps = {{event, fmt::format("a fetch of epoch {} is served in epoch {}",
+                                           follower.leader_epoch, epoch)}}});
+    } else if (of_leader.first_conflict_with(of_follower, fact.end_offset.value())) {
+        partition.precursors.push_back(
+            {.steps = {{event, "the logs differ, but nothing is truncated"}}});
+    }
+}
+
+void ReplicationPrecursors::on(const model::IsrChangeProposed& fact, sim::EventId event,
+                               Partition& partition) {
+    Replica& leader = partition.replicas[fact.broker.value()];
+    leader.shrinks_since = event;
+    leader.leaving.clear();
+    for (const model::BrokerId member : fact.isr) {
+        if (std::ranges::count(fact.proposed, member) == 0)
+            leader.leaving.push_back(member.value());
+    }
+    if (!fact.joining || !fact.joining_broker_epoch) return;
+    Replica& joining = partition.replicas[fact.joining->value()];
+    joining.proposed_at = event;
+    joining.proposed_as = fact.joining_broker_epoch->value();
+    joining.proposed_in = fact.partition_epoch.value();
+}
+
+void ReplicationPrecursors::on(const model::HighWatermarkMoved& fact, sim::EventId event,
+                               Partition& partition) {
+    if (fact.reason != model::HighWatermarkReason::kLeader) return;
+    Replica& leader = partition.replicas[fact.broker];
+    const auto passed = std::ranges::find_if(
+        leader.leaving, [&](std::int32_t member) { return leader.fetched[member] < fact.to; });
+    if (passed == leader.leaving.end()) return;
+    partition.precursors.push_back(
+        {.steps = {{leader.shrinks_since, "not confirmed by the controller yet"},
+                   {event, fmt::format("does not wait for broker {}", *passed)}}});
+    leader.leaving.clear();  // One precursor for each request.
+}
+
+void ReplicationPrecursors::on(const model::TruncationDecided& fact, sim::EventId event,
+                               Partition& partition) {
+    if (fact.cause != "unknown_epoch" || fact.to != fact.high_watermark || fact.to >= fact.log_end)
+        return;
+    const WitnessStep step{event, "truncates to its own high watermark"};
+    Replica& replica = partition.replicas[fact.broker.value()];
+    replica.shortened = step;
+    replica.has_truncated = true;
+    partition.precursors.push_back({.steps = {step}, .kind = Precursor::Kind::kTruncation});
+}
+
+void ReplicationPrecursors::on(const model::LogTruncated& fact, sim::EventId event,
+                               Partition& partition) {
+    Replica& replica = partition.replicas[fact.broker];
+    replica.log_end = fact.to;
+    if (!replica.shortened || !replica.has_truncated) return;
+    Precursor& last = partition.precursors.back();
+    if (last.effect == replica.shortened->event) last.effect = event;
+}
+
+void ReplicationPrecursors::on(const model::PartitionChanged& fact, sim::EventId event) {
+    Partition& partition = find(fmt::format("{}-{}", fact.topic, fact.partition));
+    for (std::size_t i = 0; i < fact.isr_broker_epochs.size(); ++i) {
+        const Replica& member = partition.replicas[fact.isr[i]];
+        const bool joins =
+            fact.reason == "alter_partition" && fact.partition_epoch == member.proposed_in + 1;
+        if (!joins || fact.isr_broker_epochs[i] <= member.proposed_as) continue;
+        partition.precursors.push_back(
+            {.steps = {
+                 {member.proposed_at, fmt::format("for broker epoch {}", member.proposed_as)},
+                 {event, fmt::format("accepted, but broker {} has restarted", fact.isr[i])}}});
+    }
+    if (!fact.leader_elected || !fact.leader) return;
+    Replica& leader = partition.replicas[*fact.leader];
+    const auto shortened = std::exchange(leader.shortened, std::nullopt);
+    if (!shortened) return;
+    using enum Precursor::Kind;
+    partition.precursors.push_back(
+        {.steps = {*shortened, {event, "elected with that log"}},
+         .kind = leader.has_truncated ? kElectionAfterTruncation : kOther});
+}
+
+void ReplicationPrecursors::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {
+    if (fact.reason != model::PositionReason::kReset || !fact.position_before) return;
+    const auto answer = out_of_range_.find(processes_.find(trace_.name(consumer)).host);
+    if (answer == out_of_range_.end()) return;
+    Partition& partition = find(fact.partition);
+    for (const auto& [broker, replica] : partition.replicas) {
+        if (!replica.follows || replica.process != answer->second.sender) continue;
+        partition.precursors.push_back(
+            {.steps = {
+                 {answer->second.event, fmt::format("serves the fetch as a follower of epoch {}",
+                                                    replica.leader_epoch)}}});
+    }
+}
+
+std::span<const Precursor> ReplicationPrecursors::about(
+    const std::vector<SubjectRange>& subjects) const {
+    for (const SubjectRange& subject : subjects) {
+        const auto found = partitions_.find(subject.name);
+        if (found == partitions_.end() || found->second.precursors.empty()) continue;
+        return found->second.precursors;
+    }
+    return {};
+}
+
+}  // namespace assize::checkers

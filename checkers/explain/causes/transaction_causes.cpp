@@ -1,0 +1,31 @@
+#include "checkers/explain/causes/transaction_causes.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+namespace assize::checkers {
+
+void TransactionPrecursors::on_event(const EventOf<model::TransactionStateChanged>& event) {
+    const auto& decision = *event.as<model::TransactionStateChanged>();
+    if (decision.from != "Ongoing" || decision.reason != "its producer ended it") return;
+    // The decision has incremented the epoch (KIP-890). In older versions, the epoch cannot tell.
+    const std::pair owner(decision.producer_id, decision.producer_epoch - 1);
+    const auto& transactions = ledger_.transactions().all();
+    const auto& requests = ledger_.transactions().end_requests();
+    const ledger::EndRequest* late = nullptr;
+    for (auto each = requests.rbegin(); each != requests.rend(); ++each) {
+        if (each->received == ledger::kNoEvent || each->transaction == ledger::kNoNumber) continue;
+        const ledger::Transaction& meant = transactions[each->transaction];
+        if (ledger_.word(meant.id) != decision.transactional_id) continue;
+        if (std::pair(meant.producer_id, meant.producer_epoch) >= owner) return;
+        if (!late || each->received > late->received) late = &*each;
+    }
+    if (!late) return;
+    const std::int64_t epoch = transactions[late->transaction].producer_epoch;
+    precursors_.push_back(
+        {.steps = {{late->sent, fmt::format("the EndTxn of producer epoch {}", epoch)},
+                   {event.id, fmt::format("accepted in epoch {}", owner.second)}}});
+}
+
+}  // namespace assize::checkers

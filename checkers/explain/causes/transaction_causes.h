@@ -1,0 +1,28 @@
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/explain/causes/cause.h"
+#include "checkers/state/ledger.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Collects the EndTxn requests that end a transaction of a later producer epoch (KAFKA-17754).
+class TransactionPrecursors {
+public:
+    /// Requires: the ledger outlives this object.
+    explicit TransactionPrecursors(const ledger::Ledger& ledger) : ledger_(ledger) {}
+
+    void on_event(const EventOf<model::TransactionStateChanged>& event);
+
+    std::span<const Precursor> all() const { return precursors_; }
+
+private:
+    const ledger::Ledger& ledger_;
+    std::vector<Precursor> precursors_;
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,83 @@
+#include "checkers/explain/impact/deletions.h"
+
+#include <fmt/format.h>
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace assize::checkers {
+
+namespace {
+
+using ledger::kNoEvent;
+using ledger::kNoNumber;
+using ledger::OffsetFate;
+using ledger::OffsetRow;
+
+std::string_view limit_of(ledger::Logs::DeletedBy by) {
+    switch (by) {
+        case ledger::Logs::DeletedBy::kRetentionMs: return "retention.ms";
+        case ledger::Logs::DeletedBy::kRetentionBytes: return "retention.bytes";
+        case ledger::Logs::DeletedBy::kDeleteRecords: return "DeleteRecords";
+        case ledger::Logs::DeletedBy::kTopicDeletion: return "topic deletion";
+    }
+    return "?";
+}
+
+/// Whether a consumer could have read the record, and none did.
+bool is_unread(const ledger::Ledger& ledger, const OffsetRow& row) {
+    if (row.fate != OffsetFate::kDeleted || row.seen != kNoEvent || row.written == kNoNumber) {
+        return false;
+    }
+    const ledger::WrittenBatch& batch = ledger.logs().written()[row.written];
+    return batch.by_client && batch.committed != kNoEvent &&
+           ledger.logs().fate_of(batch) != ledger::TransactionFate::kAborted;
+}
+
+}  // namespace
+
+std::vector<DeletedUnread> find_deleted_unread(const ledger::Ledger& ledger) {
+    std::map<ledger::Logs::DeletedBy, std::int64_t> records;
+    const ledger::Account& account = ledger.account();
+    const auto& logs = ledger.logs().partitions();
+    for (std::uint32_t i = 0; i < account.partitions() && i < logs.size(); ++i) {
+        if (logs[i].deletions.empty()) continue;
+        account.offsets(i).for_each([&](std::int64_t offset, const OffsetRow& row) {
+            if (!is_unread(ledger, row)) return;
+            if (const ledger::Logs::Deletion* deletion = logs[i].deletion_of(offset)) {
+                records[deletion->by] += 1;
+            }
+        });
+    }
+    std::vector<DeletedUnread> all;
+    for (const auto& [by, count] : records) {
+        all.push_back({.limit = std::string(limit_of(by)), .records = count});
+    }
+    return all;
+}
+
+std::vector<HarmAccount> find_expired(const std::vector<GroupDelivery::Part>& parts) {
+    std::map<std::string, std::pair<std::int64_t, std::int64_t>> groups;  // Expired, and all.
+    for (const GroupDelivery::Part& part : parts) {
+        auto& [expired, all] = groups[part.group];
+        expired += part.skips.expired;
+        all += part.repeats.records + part.skips.skipped + part.skips.never_seen;
+    }
+    std::vector<HarmAccount> harms;
+    for (const auto& [group, counts] : groups) {
+        const auto& [expired, all] = counts;
+        if (expired == 0) continue;
+        harms.push_back(
+            {.harm = Harm::kSkipped,
+             .records = expired,
+             .of = all,
+             .what = fmt::format("records that group {} had to process", group),
+             .property = {},
+             .sentence = fmt::format("retention deleted them before group {} read them", group)});
+    }
+    return harms;
+}
+
+}  // namespace assize::checkers

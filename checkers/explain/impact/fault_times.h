@@ -1,0 +1,34 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+
+#include "checkers/core/event_of.h"
+#include "checkers/core/run_account.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// The time in which faults of the plan were in effect: from the first that began until the last
+/// one was over. A fault that happens at once, such as a jump of a clock, is over when it began.
+class FaultTimes {
+public:
+    using Events = EventOf<model::FaultBegan, model::FaultEnded>;
+
+    void on_event(const Events& event);
+
+    /// Returns kBefore for all times of a run without faults.
+    FaultPeriod period_of(sim::Instant at) const;
+    /// Returns true if no fault had begun before the event.
+    bool is_before_faults(sim::EventId event) const { return !first_ || event < *first_; }
+
+private:
+    std::optional<sim::EventId> first_;
+    sim::Instant first_at_ = sim::Instant::never();
+    sim::Instant last_at_ = sim::Instant::origin();  // The last time that a fault began or ended.
+    std::set<std::int64_t> open_;                    // Faults that have to be taken back.
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,47 @@
+#pragma once
+
+#include <optional>
+
+#include "checkers/contract/contract.h"
+#include "checkers/core/event_of.h"
+#include "checkers/core/run_account.h"
+#include "checkers/core/run_clock.h"
+#include "checkers/explain/impact/fault_times.h"
+#include "checkers/explain/impact/latencies.h"
+#include "checkers/explain/impact/outages.h"
+#include "checkers/properties/group/delivery.h"
+#include "checkers/state/ledger.h"
+#include "checkers/verdict.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// Counts what the users of a run saw: records by the ledger, times by the facts.
+/// Memory and time are linear in the sends.
+class Accountant {
+public:
+    using Events = EventOfAll<FaultTimes::Events, Latencies::Events, Outages::Events>;
+
+    /// Requires: all outlive this, and the ledger sees each event.
+    Accountant(const sim::Trace& trace, const ledger::Ledger& ledger, const GroupDelivery& groups,
+               const RunClock& clock)
+        : ledger_(ledger), groups_(groups), outages_(trace, faults_, clock) {}
+
+    /// It must see the run from its first fact on.
+    void on_event(const Events& event);
+
+    /// Returns the account of the run, with its harms. Requires: the verdict has all properties,
+    /// groups, pipelines and errors, and no fact comes afterwards.
+    RunAccount add_up(const Verdict& verdict, const Contract& contract) const;
+
+private:
+    std::optional<HarmAccount> instability(const TrialSetup& setup) const;
+
+    const ledger::Ledger& ledger_;
+    const GroupDelivery& groups_;
+    FaultTimes faults_;
+    Latencies latencies_;
+    Outages outages_;
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,251 @@
+#include "checkers/explain/impact/impacts.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <initializer_list>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "checkers/contract/property.h"
+
+namespace assize::checkers {
+
+namespace {
+
+std::int64_t exposure_of(const PropertyVerdict& verdict, std::string_view name) {
+    const auto found = verdict.exposure.find(std::string(name));
+    return found == verdict.exposure.end() ? 0 : found->second;
+}
+
+std::int64_t exposure_of(const Verdict& verdict, std::string_view property, std::string_view name) {
+    const PropertyVerdict* found = verdict.find(property);
+    return found ? exposure_of(*found, name) : 0;
+}
+
+/// Returns the number of violations of a property; 0 if it is not violated.
+std::int64_t violations_of(const Verdict& verdict, std::string_view property) {
+    const PropertyVerdict* found = verdict.find(property);
+    return found && found->status == Status::kViolated ? found->cases : 0;
+}
+
+/// A liveness property, and the things that it is about.
+struct Progress {
+    std::string_view property;
+    std::string_view exposure;  // The number of all of them.
+    std::string_view what;
+};
+constexpr auto kProgress = std::to_array<Progress>({
+    {property::kSendsEnd, "ended", "sends"},
+    {property::kClusterRecovers, "partitions", "partitions"},
+    {property::kConsumersCatchUp, "positions", "partitions of consumers"},
+    {property::kTransactionsClose, "opened_in_partitions", "transactions in partitions"},
+    {property::kGroupStabilises, "groups", "consumer groups"},
+});
+
+class HarmSearch {
+public:
+    HarmSearch(const RunAccount& account, const Verdict& verdict)
+        : account_(account), verdict_(verdict) {}
+
+    std::vector<HarmAccount> search() {
+        find_lost();
+        find_torn();
+        find_skipped();
+        find_repeated();
+        find_reordered();
+        for (const GroupAccount& group : verdict_.groups) find_in(group);
+        for (const PipelineAccount& pipeline : verdict_.pipelines) find_in(pipeline);
+        for (const Progress& progress : kProgress) find_stuck(progress);
+        return std::move(harms_);
+    }
+
+private:
+    void add(HarmAccount harm) {
+        if (harm.records == 0) return;
+        harm.of = std::max(harm.of, harm.records);
+        harms_.push_back(std::move(harm));
+    }
+
+    /// Returns the first of the properties that is violated and describes records, not those of a
+    /// group or pipeline.
+    std::string explained_by(std::initializer_list<std::string_view> properties) const {
+        for (const std::string_view name : properties) {
+            const PropertyVerdict* found = verdict_.find(name);
+            if (!found || found->status != Status::kViolated) continue;
+            const bool is_of_group =
+                found->summary.starts_with("group ") || found->summary.starts_with("pipeline ");
+            if (!is_of_group) return found->name;
+        }
+        return {};
+    }
+
+    void find_lost() {
+        add({.harm = Harm::kLost,
+             .records = account_.lost,
+             .of = account_.acknowledged,
+             .what = "acknowledged records",
+             .property = explained_by(
+                 {property::kAckedSurvives, property::kAtLeastOnce, property::kExactlyOnce}),
+             .sentence = "they were acknowledged, and are in no log"});
+    }
+
+    void find_torn() {
+        add({.harm = Harm::kTorn,
+             .records = violations_of(verdict_, property::kAtomicity),
+             .of = exposure_of(verdict_, property::kAtomicity, "transactions"),
+             .what = "transactions",
+             .property = std::string(property::kAtomicity),
+             .sentence = {}});
+        const PropertyVerdict* isolation = verdict_.find(property::kReadCommitted);
+        if (!isolation || isolation->status != Status::kViolated) return;
+        // With read_uncommitted it is no harm to read a record before it is committed.
+        const bool is_promised = isolation->promise == Promise::kPromised;
+        add({.harm = Harm::kTorn,
+             .records = is_promised ? isolation->cases : exposure_of(*isolation, "aborted"),
+             .of = exposure_of(*isolation, "delivered"),
+             .what = "records that consumers got, from aborted transactions",
+             .property = isolation->name,
+             .sentence = {}});
+    }
+
+    void find_skipped() {
+        const std::int64_t passed =
+            exposure_of(verdict_, property::kAtLeastOnce, "passed_by_consumers");
+        add({.harm = Harm::kSkipped,
+             .records = std::max(passed, violations_of(verdict_, property::kNoSkip)),
+             .of = exposure_of(verdict_, property::kAtLeastOnce, "for_consumers"),
+             .what = "records that consumers had to read",
+             .property = explained_by({property::kNoSkip, property::kAtLeastOnce}),
+             .sentence = "consumers went on behind them"});
+        add({.harm = Harm::kSkipped,
+             .records = exposure_of(verdict_, property::kAtLeastOnce, "expired_for_consumers"),
+             .of = account_.acknowledged,
+             .what = "acknowledged records",
+             .property = {},
+             .sentence = "retention deleted them before a consumer came to them"});
+    }
+
+    void find_repeated() {
+        add({.harm = Harm::kRepeated,
+             .records = account_.repeated,
+             .of = account_.sent,
+             .what = "records sent",
+             .property = explained_by({property::kAtMostOnce, property::kExactlyOnce}),
+             .sentence = "they are in the log more than once"});
+    }
+
+    void find_reordered() {
+        const std::int64_t delivered =
+            exposure_of(verdict_, property::kOrderPartition, "delivered");
+        const auto add_order = [&](std::string_view property, std::int64_t of,
+                                   std::string_view what) {
+            add({.harm = Harm::kReordered,
+                 .records = violations_of(verdict_, property),
+                 .of = of,
+                 .what = std::string(what),
+                 .property = std::string(property),
+                 .sentence = {}});
+        };
+        const bool by_producer = violations_of(verdict_, property::kOrderProducer) > 0;
+        add_order(by_producer ? property::kOrderProducer : property::kOrderKey, account_.sent,
+                  "records sent");
+        add_order(property::kOrderPartition, delivered, "records delivered");
+        // That readers disagree on an offset follows from the loss of the record there.
+        if (account_.lost == 0) add_order(property::kOffsetStable, delivered, "records delivered");
+    }
+
+    void find_in(const GroupAccount& group) {
+        const std::int64_t all = group.processed_once + group.repeated + group.skipped;
+        const std::string what = fmt::format("records that group {} had to process", group.group);
+        const std::string name = fmt::format("group {} ", group.group);
+        add_incidents(Harm::kSkipped, group.skipped, all, what, name, property::kAtLeastOnce,
+                      group.causes);
+        add_incidents(Harm::kRepeated, group.repeated, all, what, name, property::kAtMostOnce,
+                      group.causes);
+    }
+
+    void find_in(const PipelineAccount& pipeline) {
+        const std::int64_t all = pipeline.processed_once + pipeline.repeated + pipeline.lost;
+        const std::string what = fmt::format("inputs of pipeline {}", pipeline.group);
+        const std::string name = fmt::format("pipeline {} ", pipeline.group);
+        add_incidents(Harm::kSkipped, pipeline.lost, all, what, name, property::kExactlyOnce,
+                      pipeline.causes);
+        add_incidents(Harm::kRepeated, pipeline.repeated, all, what, name, property::kExactlyOnce,
+                      pipeline.causes);
+        if (pipeline.lost + pipeline.repeated > 0) return;  // Wrong results follow from them.
+        add_incidents(Harm::kWrong, pipeline.wrong_folds, all,
+                      fmt::format("results of pipeline {}", pipeline.group), name,
+                      property::kExactlyOnce, {});
+    }
+
+    /// Names the property if its verdict describes the group or pipeline, else the first cause.
+    void add_incidents(Harm harm, std::int64_t records, std::int64_t of, const std::string& what,
+                       std::string_view name, std::string_view property,
+                       const std::vector<GroupCause>& causes) {
+        HarmAccount found{.harm = harm,
+                          .records = records,
+                          .of = of,
+                          .what = what,
+                          .property = {},
+                          .sentence = {}};
+        const PropertyVerdict* verdict = verdict_.find(property);
+        const bool is_described = verdict && verdict->status == Status::kViolated &&
+                                  verdict->summary.find(name) != std::string::npos;
+        if (is_described) found.property = property;
+        const GroupAnomaly anomaly =
+            harm == Harm::kSkipped ? GroupAnomaly::kSkipped : GroupAnomaly::kRepeated;
+        const auto cause = std::ranges::find(causes, anomaly, &GroupCause::anomaly);
+        if (cause != causes.end()) found.sentence = cause->cause;
+        add(std::move(found));
+    }
+
+    /// Also counts what did not recover although nothing promised that it would.
+    void find_stuck(const Progress& progress) {
+        const PropertyVerdict* found = verdict_.find(progress.property);
+        if (!found) return;
+        const bool is_excused =
+            found->status == Status::kUndecided && found->promise == Promise::kNone;
+        if (found->status != Status::kViolated && !is_excused) return;
+        add({.harm = Harm::kStuck,
+             .records = found->cases,
+             .of = exposure_of(*found, progress.exposure),
+             .what = std::string(progress.what),
+             .property = found->name,
+             .sentence = {}});
+    }
+
+    const RunAccount& account_;
+    const Verdict& verdict_;
+    std::vector<HarmAccount> harms_;
+};
+
+}  // namespace
+
+void count_by_verdict(RunAccount& account, const Verdict& verdict) {
+    // It also knows of records that were deleted before they were due.
+    account.lost = std::max(account.lost, violations_of(verdict, property::kAckedSurvives));
+    account.skipped = std::max(exposure_of(verdict, property::kAtLeastOnce, "passed_by_consumers"),
+                               violations_of(verdict, property::kNoSkip));
+    for (const GroupAccount& group : verdict.groups) account.skipped += group.skipped;
+    for (const PipelineAccount& pipeline : verdict.pipelines) account.skipped += pipeline.lost;
+    // Each record of a key that was overtaken was overtaken in its partition, too.
+    account.reordered = std::max(violations_of(verdict, property::kOrderProducer),
+                                 violations_of(verdict, property::kOrderKey)) +
+                        violations_of(verdict, property::kOrderPartition);
+    if (account.lost == 0) account.reordered += violations_of(verdict, property::kOffsetStable);
+}
+
+std::vector<HarmAccount> harms_of(const RunAccount& account, const Verdict& verdict) {
+    return HarmSearch(account, verdict).search();
+}
+
+void sort_worst_first(std::vector<HarmAccount>& harms) {
+    std::ranges::stable_sort(harms, [](const HarmAccount& a, const HarmAccount& b) {
+        return std::tie(a.harm, b.records) < std::tie(b.harm, a.records);
+    });
+}
+
+}  // namespace assize::checkers

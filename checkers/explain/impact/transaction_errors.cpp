@@ -1,0 +1,160 @@
+#include "checkers/explain/impact/transaction_errors.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+
+#include "checkers/state/transaction_outcomes.h"
+
+namespace assize::checkers {
+
+using ledger::CommitRequest;
+using ledger::CommittedOffset;
+using ledger::kNoEvent;
+using ledger::kNoNumber;
+using ledger::Ledger;
+using ledger::Place;
+using ledger::Send;
+using ledger::SendRef;
+using ledger::Transaction;
+
+namespace {
+
+/// Whether a request took effect. None: the run does not show it.
+using Applied = std::optional<bool>;
+
+Applied was_written(const Ledger& ledger, SendRef ref) {
+    bool is_known = false, is_there = false;
+    ledger.account().for_each_place(ref, [&](const Place& place) {
+        const bool is_aborted = place.written != kNoNumber &&
+                                ledger.logs().fate_of(ledger.logs().written()[place.written]) ==
+                                    ledger::TransactionFate::kAborted;
+        const bool is_committed = place.written != kNoNumber &&
+                                  ledger.logs().written()[place.written].committed != kNoEvent;
+        is_known = true;
+        if (is_aborted) return;
+        is_there = is_there || place.survives || place.deleted || is_committed ||
+                   place.delivered != kNoEvent;
+    });
+    if (is_known) return is_there;
+    const Send& send = ledger.sends().at(ref);
+    if (send.batch == kNoNumber) return send.failed() ? Applied(false) : std::nullopt;
+    if (ledger.sends().batches()[send.batch].appends == 0) return false;
+    return std::nullopt;
+}
+
+Applied was_done(const Transaction& transaction, const TransactionTally& tally) {
+    const bool is_commit = transaction.asked == Transaction::End::kCommit;
+    if (tally.is_committed()) return is_commit;
+    // A refused abort may be one that a coordinator, or a new producer, had made before.
+    const bool is_refused = transaction.outcome == model::TransactionOutcome::kRefused;
+    if (tally.is_aborted() && (is_commit || !is_refused)) return !is_commit;
+    return std::nullopt;
+}
+
+Applied was_committed(const CommitRequest& request, const std::vector<CommittedOffset>& written) {
+    constexpr int kMostInBetween = 50;  // Of other members.
+    auto next = std::ranges::upper_bound(written, request.began, {}, &CommittedOffset::written);
+    for (int i = 0; i < kMostInBetween && next != written.end(); ++i, ++next) {
+        if (next->offset == request.offset) return true;
+    }
+    return false;
+}
+
+std::string_view outcome_of(model::TransactionOutcome outcome) {
+    switch (outcome) {
+        case model::TransactionOutcome::kDone: return "ok";
+        case model::TransactionOutcome::kRefused: return "fail";
+        case model::TransactionOutcome::kUnknown: return "info";
+    }
+    return "?";
+}
+
+std::string_view outcome_of(model::CommitOutcome outcome) {
+    return outcome == model::CommitOutcome::kUnknown ? "info" : to_string(outcome);
+}
+
+class ErrorTable {
+public:
+    explicit ErrorTable(const Ledger& ledger) : ledger_(ledger) {}
+
+    std::vector<ErrorAccount> fill() {
+        add_sends();
+        add_transactions();
+        add_offsets();
+        std::vector<ErrorAccount> all;
+        for (auto& [key, account] : accounts_) all.push_back(std::move(account));
+        std::ranges::sort(all, {}, [](const ErrorAccount& each) {
+            return std::tie(each.request, each.outcome, each.error);
+        });
+        return all;
+    }
+
+private:
+    using Key = std::tuple<std::string_view, std::string_view, std::uint32_t>;
+
+    void add(std::string_view request, std::string_view outcome, std::uint32_t error,
+             Applied applied) {
+        const auto [found, is_new] = accounts_.try_emplace(Key{request, outcome, error});
+        ErrorAccount& account = found->second;
+        if (is_new) {
+            account.request = request;
+            account.outcome = outcome;
+            if (error != kNoNumber) account.error = ledger_.word(error);
+        }
+        std::int64_t& count = !applied   ? account.undecided
+                              : *applied ? account.applied
+                                         : account.not_applied;
+        count += 1;
+    }
+
+    void add_sends() {
+        for (std::uint32_t producer = 0; producer < ledger_.sends().producers(); ++producer) {
+            const auto& sends = ledger_.sends().of(producer);
+            for (std::uint32_t number = 0; number < sends.size(); ++number) {
+                const Send& send = sends[number];
+                if (!send.outcome) continue;
+                add("send", to_string(*send.outcome), send.error,
+                    was_written(ledger_, {producer, number}));
+            }
+        }
+    }
+
+    void add_transactions() {
+        const std::vector<TransactionTally> tallies = tally_transactions(ledger_);
+        for (std::size_t i = 0; i < tallies.size(); ++i) {
+            const Transaction& transaction = ledger_.transactions().all()[i];
+            if (!transaction.outcome) continue;
+            const bool is_commit = transaction.asked == Transaction::End::kCommit;
+            add(is_commit ? "commit_transaction" : "abort_transaction",
+                outcome_of(*transaction.outcome), transaction.error,
+                was_done(transaction, tallies[i]));
+        }
+    }
+
+    void add_offsets() {
+        ledger_.commits().for_each(
+            [&](std::uint32_t, std::uint32_t, const ledger::Commits::OfPartition& commits) {
+                for (const CommitRequest& request : commits.requests) {
+                    if (!request.outcome || request.transaction != kNoNumber) continue;
+                    add("commit_offset", outcome_of(*request.outcome), request.error,
+                        was_committed(request, commits.written));
+                }
+            });
+    }
+
+    const Ledger& ledger_;
+    std::map<Key, ErrorAccount> accounts_;
+};
+
+}  // namespace
+
+std::vector<ErrorAccount> errors_of(const Ledger& ledger) {
+    return ErrorTable(ledger).fill();
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,205 @@
+#include "checkers/invariants/group/group_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "checkers/core/field.h"
+
+namespace assize::checkers {
+
+using namespace model;
+
+namespace {
+
+using Step = std::pair<std::string_view, std::string_view>;
+
+/// The state changes of a classic group. Any state may also change to Dead.
+/// Source: docs/kafka/rules.md#classic-groups.
+constexpr auto kClassicSteps = std::to_array<Step>({
+    {"Empty", "PreparingRebalance"},
+    {"Stable", "PreparingRebalance"},
+    {"CompletingRebalance", "PreparingRebalance"},
+    {"PreparingRebalance", "CompletingRebalance"},
+    {"PreparingRebalance", "Empty"},
+    {"CompletingRebalance", "Stable"},
+});
+
+}  // namespace
+
+void GroupChecker::on_event(const Events& event) {
+    topic_.on_event(event);
+    if (!event.emitter) return;
+    if (const auto* loaded = event.as<CoordinatorLoaded>()) {
+        return forget_groups(event.emitter->process, loaded->partition);
+    }
+    const auto take = [&](const auto* fact) {
+        if (!fact) return false;
+        const std::pair key{event.emitter->process, std::string(fact->group)};
+        Group& group = groups_.try_emplace(key, Group{.id = key.second}).first->second;
+        on(*fact, group);
+        return true;
+    };
+    static_cast<void>(take(event.as<OffsetCommitted>()) || take(event.as<GroupStateChanged>()) ||
+                      take(event.as<MemberAssigned>()) || take(event.as<GroupMemberAdded>()) ||
+                      take(event.as<GroupMemberRemoved>()) ||
+                      take(event.as<CommittedOffsetRemoved>()));
+}
+
+/// Drops the groups of a coordinator. After loading, it reports all groups that it still has.
+void GroupChecker::forget_groups(sim::ProcessId coordinator, std::string_view partition) {
+    std::erase_if(groups_, [&](const auto& entry) {
+        return entry.first.first == coordinator &&
+               topic_.partition_of(entry.first.second) == partition;
+    });
+}
+
+void GroupChecker::violate(std::string_view invariant, const Group& group, std::string expected,
+                           std::string observed, sim::EventId witness) {
+    violations_.add(invariant, {.about = fmt::format("group {}", group.id),
+                                .expected = std::move(expected),
+                                .observed = std::move(observed),
+                                .witnesses = {witness}});
+}
+
+// --- States and generations.
+
+void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
+    // Generations start again for groups that are new, were loaded, or changed their protocol.
+    if (!fact.from.empty() && group.protocol == fact.protocol) check_step(fact, group);
+    group.protocol = fact.protocol;
+    group.state = fact.to;
+    group.generation = fact.generation;
+    group.changed_at = violations_.event();
+    if (fact.to == "Stable") check_stable(group);
+    if (fact.to == "Dead") group = Group{.id = group.id};
+}
+
+void GroupChecker::check_step(const GroupStateChanged& fact, const Group& group) {
+    const bool is_legal =
+        !group.is_classic() || fact.to == "Dead" || fact.from == fact.to ||
+        std::ranges::find(kClassicSteps, Step{fact.from, fact.to}) != kClassicSteps.end();
+    if (fact.from != group.state || !is_legal) {
+        violate("G1", group, fmt::format("a legal state after {}", group.state),
+                fmt::format("{} -> {}", fact.from, fact.to), group.changed_at);
+    }
+    if (fact.to == "Dead") return;  // A deleted group has no generation.
+    const bool is_new = fact.to == "CompletingRebalance" && group.is_classic();
+    const std::int32_t least = group.generation + (is_new ? 1 : 0);
+    if (fact.generation < least) {
+        violate("G1", group, fmt::format("generation {} or later", least),
+                fmt::format("generation {}", fact.generation), group.changed_at);
+    }
+}
+
+/// Checks that all members of a stable group of the new protocol are in the epoch of the group.
+void GroupChecker::check_stable(const Group& group) {
+    if (group.is_classic()) return;
+    for (const auto& [id, member] : group.members) {
+        if (member.epoch == group.generation || member.epoch < 0) continue;
+        violate("G7", group, fmt::format("{} in epoch {}", id, group.generation),
+                fmt::format("it is in epoch {}", member.epoch), member.assigned_at);
+    }
+}
+
+// --- Members.
+
+void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
+    std::vector<std::string>& ids = group.replaced[std::string(fact.instance)];
+    if (!group.just_replaced.empty()) ids.push_back(std::exchange(group.just_replaced, {}));
+    const auto removed = group.removed.find(fact.member);
+    if (removed != group.removed.end()) {
+        // Consumers of the new protocol choose their ids themselves, and keep them.
+        // A static member gets its old id back if the record with the new one is not committed.
+        const bool is_reverted = ids.size() >= 2 && ids[ids.size() - 2] == fact.member;
+        if (group.is_classic() && !is_reverted) {
+            violate("G4", group, "a new id for a member that joins again",
+                    fmt::format("{}, which was removed", fact.member), removed->second);
+        }
+        group.removed.erase(removed);
+    }
+    for (const auto& [id, member] : group.members) {
+        if (fact.instance.empty() || member.instance != fact.instance || id == fact.member)
+            continue;
+        violate("G4", group, fmt::format("one member with the instance id {}", fact.instance),
+                fmt::format("{} and {}", id, fact.member), member.assigned_at);
+    }
+    group.members[std::string(fact.member)] = {.instance = std::string(fact.instance),
+                                               .assigned_at = violations_.event()};
+}
+
+void GroupChecker::on(const GroupMemberRemoved& fact, Group& group) {
+    // The instance id of a member that was loaded is not known until its successor is added.
+    if (fact.reason == MemberRemoval::kReplaced) group.just_replaced = fact.member;
+    group.members.erase(std::string(fact.member));
+    group.removed.insert_or_assign(std::string(fact.member), violations_.event());
+}
+
+void GroupChecker::on(const MemberAssigned& fact, Group& group) {
+    Member& member = group.members[std::string(fact.member)];
+    const bool leaves = !member.instance.empty() && fact.generation == kEpochOfAbsentStaticMember;
+    if (!group.is_classic() && fact.generation < member.epoch && !leaves) {
+        violate("G7", group, fmt::format("{} in epoch {} or later", fact.member, member.epoch),
+                fmt::format("epoch {}", fact.generation), member.assigned_at);
+    }
+    member.epoch = fact.generation;
+    member.partitions = names_in(fact.partitions);
+    member.assigned_at = violations_.event();
+    check_owners(group, std::string(fact.member), member);
+}
+
+/// Checks that no other member has one of the partitions. In classic groups, only the assignments
+/// of the current generation count; in those of the new protocol, the current ones of all members.
+void GroupChecker::check_owners(const Group& group, const std::string& id, const Member& member) {
+    for (const auto& [other_id, other] : group.members) {
+        if (other_id == id || (group.is_classic() && other.epoch != member.epoch)) continue;
+        for (const std::string& partition : member.partitions) {
+            if (!other.partitions.contains(partition)) continue;
+            violate("G2", group, fmt::format("one member that has {}", partition),
+                    fmt::format("{} and {}", other_id, id), other.assigned_at);
+        }
+    }
+}
+
+// --- Offsets.
+
+void GroupChecker::on(const OffsetCommitted& fact, Group& group) {
+    if (fact.generation < 0 || group.protocol.empty()) return;
+    const auto removed = group.removed.find(fact.member);
+    if (removed != group.removed.end()) {
+        violate("G3", group, fmt::format("a refusal: {} is no member", fact.member),
+                fmt::format("{}@{} was committed", fact.partition, fact.offset), removed->second);
+        return;
+    }
+    check_epoch(fact, group);
+}
+
+void GroupChecker::check_epoch(const OffsetCommitted& fact, const Group& group) {
+    const auto found = group.members.find(fact.member);
+    const Member* member = found == group.members.end() ? nullptr : &found->second;
+    const std::int32_t current = group.is_classic() ? group.generation
+                                 : member           ? member->epoch
+                                                    : fact.generation;
+    if (fact.generation == current) return;
+    // An older member epoch is valid for partitions that the member still owns.
+    const bool still_has = !group.is_classic() && fact.generation < current && member &&
+                           member->partitions.contains(fact.partition);
+    if (still_has) return;
+    violate("G3", group, fmt::format("a refusal: generation {} is over", fact.generation),
+            fmt::format("{} committed {}@{} in generation {}", fact.member, fact.partition,
+                        fact.offset, current),
+            group.changed_at);
+}
+
+void GroupChecker::on(const CommittedOffsetRemoved& fact, Group& group) {
+    if (fact.reason != OffsetRemoval::kExpired) return;
+    for (const auto& [id, member] : group.members) {
+        if (!member.partitions.contains(fact.partition)) continue;
+        violate("G9", group,
+                fmt::format("the offset of {} to stay: {} reads it", fact.partition, id),
+                "it expired", member.assigned_at);
+    }
+}
+
+}  // namespace assize::checkers

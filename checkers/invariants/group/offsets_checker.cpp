@@ -1,0 +1,185 @@
+#include "checkers/invariants/group/offsets_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+namespace assize::checkers {
+
+void OffsetsChecker::on_event(const Events& event) {
+    if (const auto* committed = event.as<model::OffsetCommitted>()) {
+        add(*committed, false);
+    } else if (const auto* removed = event.as<model::CommittedOffsetRemoved>()) {
+        remove_pending(*removed);
+        add(*removed, true);
+    } else if (const auto* pending = event.as<model::OffsetPending>()) {
+        add(*pending);
+    } else if (const auto* decided = event.as<model::PendingOffsetsDecided>()) {
+        follow_epoch(decided->group, decided->coordinator_epoch);
+        decide(*decided);
+    } else if (const auto* fetched = event.as<model::CommittedOffsetFetched>()) {
+        follow_epoch(fetched->group, fetched->coordinator_epoch);
+        check(*fetched);
+    } else if (const auto* loaded = event.as<model::CoordinatorLoaded>()) {
+        check(*loaded);
+    } else {
+        topic_.on_event(event);
+    }
+}
+
+OffsetsChecker::Log& OffsetsChecker::log_of(std::string_view group) {
+    const auto [partition, is_new] = partition_of_.try_emplace(std::string(group));
+    if (is_new) partition->second = topic_.partition_of(group);
+    return logs_[partition->second];
+}
+
+/// A coordinator that never learnt of the leaders in between gets a new epoch without loading its
+/// log, which lacks their records.
+void OffsetsChecker::follow_epoch(std::string_view group, std::int32_t epoch) {
+    const auto pending = pending_.find(group);
+    if (pending == pending_.end() || epoch <= log_of(group).coordinator_epoch) return;
+    const EpochRuns& log = shadows_.log_of_leader(topic_.partition_of(group), epoch);
+    if (!log.empty()) reload_pending(pending->first, log, log.end());
+}
+
+void OffsetsChecker::reload_pending(const std::string& group, const EpochRuns& log,
+                                    std::int64_t end) {
+    CoordinatorRecords<Pending>& pending = pending_[group];
+    CoordinatorRecords<Decided>& decided = decided_[group];
+    decided.on_loaded(log, end);
+    std::set<sim::EventId> seen;
+    for (const Decided& each : decided.present) seen.insert(each.offset.event);
+    const auto is_seen = [&](const Pending& each) { return !seen.insert(each.event).second; };
+    std::erase_if(pending.present, is_seen);
+    std::erase_if(pending.absent, is_seen);
+    for (const Decided& each : decided.absent) {
+        if (!is_seen(each.offset)) pending.absent.push_back(each.offset);
+    }
+    pending.on_loaded(log, end);
+}
+
+void OffsetsChecker::add(const model::OffsetPending& fact) {
+    const bool is_replaced = fact.coordinator_epoch < log_of(fact.group).coordinator_epoch;
+    pending_[std::string(fact.group)].add({.partition = std::string(fact.partition),
+                                           .producer_id = fact.producer_id,
+                                           .written_at = fact.written_at,
+                                           .coordinator_epoch = fact.coordinator_epoch,
+                                           .event = violations_.event()},
+                                          is_replaced);
+}
+
+void OffsetsChecker::remove_pending(const model::CommittedOffsetRemoved& fact) {
+    const auto found = pending_.find(fact.group);
+    if (found == pending_.end()) return;
+    std::erase_if(found->second.present,
+                  [&](const Pending& each) { return each.partition == fact.partition; });
+}
+
+void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
+    const auto found = pending_.find(fact.group);
+    if (found == pending_.end()) return;
+    if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch)
+        return decide_in_old_log(fact);
+    const auto is_decided = [&](const Pending& each) {
+        return each.producer_id == fact.producer_id && each.written_at < fact.written_at;
+    };
+    // The marker may be of an earlier epoch than the coordinator that reports it.
+    const EpochRuns& log =
+        shadows_.log_of_leader(topic_.partition_of(fact.group), fact.coordinator_epoch);
+    const std::int32_t epoch = log.epoch_at(fact.written_at).value_or(fact.coordinator_epoch);
+    for (const Pending& each : found->second.present) {
+        if (is_decided(each)) add_decision(each, fact, epoch);
+    }
+    std::erase_if(found->second.present, is_decided);
+}
+
+/// The marker of a replaced coordinator counts if its replica leads again.
+void OffsetsChecker::decide_in_old_log(const model::PendingOffsetsDecided& fact) {
+    const std::string group(fact.group);
+    std::vector<Pending> open = pending_[group].present;
+    open.insert(open.end(), pending_[group].absent.begin(), pending_[group].absent.end());
+    for (const Decided& each : decided_[group].present) {
+        if (each.coordinator_epoch > fact.coordinator_epoch) open.push_back(each.offset);
+    }
+    for (const Pending& each : open) {
+        const bool is_before =
+            each.coordinator_epoch <= fact.coordinator_epoch && each.written_at < fact.written_at;
+        if (each.producer_id == fact.producer_id && is_before) {
+            add_decision(each, fact, fact.coordinator_epoch);
+        }
+    }
+}
+
+void OffsetsChecker::add_decision(const Pending& offset, const model::PendingOffsetsDecided& fact,
+                                  std::int32_t marker_epoch) {
+    const std::string group(fact.group);
+    Log& log = log_of(group);
+    const bool is_replaced = fact.coordinator_epoch < log.coordinator_epoch;
+    decided_[group].add({offset, fact.written_at, marker_epoch}, is_replaced);
+    if (!fact.commit) return;
+    log.records[{group, offset.partition}].add({.written_at = fact.written_at,
+                                                .event = violations_.event(),
+                                                .coordinator_epoch = marker_epoch,
+                                                .is_tombstone = false},
+                                               is_replaced);
+}
+
+void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
+    const auto found = pending_.find(fact.group);
+    if (!fact.require_stable || found == pending_.end()) return;
+    // The pending offsets are those in the log of the latest coordinator.
+    if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch) return;
+    for (const Pending& each : found->second.present) {
+        const bool is_known = fact.coordinator_epoch >= each.coordinator_epoch;
+        if (each.partition != fact.partition || !is_known) continue;
+        violations_.add(
+            "G8", {.partition = topic_.partition_of(fact.group),
+                   .about = fmt::format("group {}", fact.group),
+                   .expected = fmt::format("no offset of {} before the transaction of producer "
+                                           "id {} has ended",
+                                           fact.partition, each.producer_id),
+                   .observed = fact.offset ? fmt::format("offset {}", *fact.offset)
+                                           : std::string("the answer that it has none"),
+                   .witnesses = {each.event}});
+        return;
+    }
+}
+
+template <class F>
+void OffsetsChecker::add(const F& fact, bool is_tombstone) {
+    Log& log = log_of(fact.group);
+    const bool is_replaced = fact.coordinator_epoch < log.coordinator_epoch;
+    auto& records = log.records[{std::string(fact.group), std::string(fact.partition)}];
+    records.add({.written_at = fact.written_at,
+                 .event = violations_.event(),
+                 .coordinator_epoch = fact.coordinator_epoch,
+                 .is_tombstone = is_tombstone},
+                is_replaced);
+}
+
+void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
+    Log& log = logs_[std::string(fact.partition)];
+    log.coordinator_epoch = fact.coordinator_epoch;
+    const EpochRuns& loaded = shadows_.log_of_leader(fact.partition, fact.coordinator_epoch);
+    for (const auto& [group, pending] : pending_) {
+        if (topic_.partition_of(group) == fact.partition) reload_pending(group, loaded, fact.end);
+    }
+    std::int64_t offsets = 0;
+    sim::EventId last{0};
+    for (auto& [key, all] : log.records) {
+        all.on_loaded(loaded, fact.end);
+        const std::vector<Record>& records = all.present;
+        if (records.empty() || records.back().is_tombstone) continue;
+        offsets += 1;
+        last = std::max(last, records.back().event);
+    }
+    if (offsets == fact.offsets) return;
+    violations_.add("G10", {.partition = std::string(fact.partition),
+                            .about = std::string(fact.partition),
+                            .expected = fmt::format("{} committed offsets", offsets),
+                            .observed = fmt::format("{}", fact.offsets),
+                            .witnesses = {last}});
+}
+
+}  // namespace assize::checkers

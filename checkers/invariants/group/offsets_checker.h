@@ -1,0 +1,87 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/core/offsets_topic.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/coordinator_records.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// Checks G8: a stable read returns no offset of a partition that has a pending offset in an open
+/// transaction. Checks G10: after loading its partition of __consumer_offsets, a coordinator has
+/// the number of committed offsets that follows from the records below the log end offset. An
+/// offset in a transaction counts once its commit marker is written.
+///
+/// Memory: 24 bytes for each committed offset, and 90 more in a transaction.
+class OffsetsChecker {
+public:
+    using Events = EventOfAll<OffsetsTopic::Events,
+                              EventOf<model::OffsetCommitted, model::CommittedOffsetRemoved,
+                                      model::OffsetPending, model::PendingOffsetsDecided,
+                                      model::CommittedOffsetFetched, model::CoordinatorLoaded>>;
+
+    OffsetsChecker(const Shadows& shadows, Violations& violations)
+        : shadows_(shadows), violations_(violations) {}
+
+    void on_event(const Events& event);
+
+private:
+    struct Record {
+        std::int64_t written_at;  // In __consumer_offsets.
+        sim::EventId event;
+        std::int32_t coordinator_epoch;
+        bool is_tombstone;
+    };
+    /// An offset in an open transaction.
+    struct Pending {
+        std::string partition;
+        std::int64_t producer_id;
+        std::int64_t written_at;  // In __consumer_offsets.
+        std::int32_t coordinator_epoch;
+        sim::EventId event;
+    };
+    /// An offset whose transaction has a marker. It is pending again in a log without that marker.
+    struct Decided {
+        Pending offset;
+        std::int64_t written_at;  // The offset of the marker.
+        std::int32_t coordinator_epoch;
+    };
+    struct Log {
+        std::int32_t coordinator_epoch = -1;  // Of the coordinator that loaded it last.
+        std::map<std::pair<std::string, std::string>, CoordinatorRecords<Record>> records = {};
+    };
+
+    Log& log_of(std::string_view group);
+    void follow_epoch(std::string_view group, std::int32_t epoch);
+    void reload_pending(const std::string& group, const EpochRuns& log, std::int64_t end);
+    /// Requires: `fact` is an OffsetCommitted or a CommittedOffsetRemoved.
+    template <class F>
+    void add(const F& fact, bool is_tombstone);
+    void add(const model::OffsetPending& fact);
+    void remove_pending(const model::CommittedOffsetRemoved& fact);
+    void decide(const model::PendingOffsetsDecided& fact);
+    void decide_in_old_log(const model::PendingOffsetsDecided& fact);
+    void add_decision(const Pending& offset, const model::PendingOffsetsDecided& fact,
+                      std::int32_t marker_epoch);
+    void check(const model::CommittedOffsetFetched& fact);
+    void check(const model::CoordinatorLoaded& fact);
+
+    const Shadows& shadows_;
+    Violations& violations_;
+    OffsetsTopic topic_;
+    std::map<std::string, std::string, std::less<>> partition_of_;             // By group.
+    std::map<std::string, Log, std::less<>> logs_;                             // By partition.
+    std::map<std::string, CoordinatorRecords<Pending>, std::less<>> pending_;  // By group.
+    std::map<std::string, CoordinatorRecords<Decided>, std::less<>> decided_;  // By group.
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,107 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <variant>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/kraft/kraft_checker.h"
+#include "checkers/invariants/replication/replication_checker.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Checks R2, R3, R15, R16 and R18 in the controller's decisions, and K15 to K18.
+///
+/// A decision counts once it is committed: when a node has applied the record at its offset, in the
+/// epoch of the decision. Until then it is pending, and is dropped if another record has that
+/// offset.
+class ControllerChecker {
+public:
+    using Events =
+        EventOf<model::MetadataApplied, model::PartitionChanged, model::BrokerRegistrationAccepted,
+                model::BrokerFencingChanged, model::BrokerUnregistered,
+                model::WriteOperationCompleted, model::BrokerShutdownGranted>;
+
+    ControllerChecker(Shadows& shadows, const KraftChecker& quorum, ReplicationChecker& replication,
+                      Violations& violations)
+        : shadows_(shadows), quorum_(quorum), replication_(replication), violations_(violations) {}
+
+    void on_event(const Events& event);
+
+private:
+    struct PartitionDecision {
+        model::PartitionChanged fact;
+        PartitionShadow* partition;
+    };
+    using Decision = std::variant<PartitionDecision, model::BrokerRegistrationAccepted,
+                                  model::BrokerFencingChanged, model::BrokerUnregistered>;
+    struct Pending {
+        std::int32_t epoch;
+        sim::EventId decided_at;
+        Decision decision;
+    };
+    struct Broker {
+        std::int64_t epoch = -1;
+        std::string incarnation = {};
+        bool fenced = true;
+        bool registered = false;
+        sim::EventId said_at{0};
+    };
+    struct Applied {
+        std::uint64_t digest;
+        sim::EventId said_at;
+    };
+    struct Partition {
+        model::PartitionChanged state;
+        sim::EventId decided_at;
+    };
+
+    /// Committed records of the metadata log, all of one epoch.
+    struct Run {
+        std::int64_t end;
+        std::int64_t epoch;
+    };
+
+    void on(const model::MetadataApplied& fact);
+    void note_committed(std::int64_t begin, Run run);
+    bool was_replaced(std::int64_t offset, std::int32_t epoch) const;
+    void on(const model::WriteOperationCompleted& fact);
+    void on(const model::BrokerShutdownGranted& fact);
+
+    void decide(std::int64_t offset, std::int32_t epoch, Decision decision);
+    void commit(std::int64_t offset, const Pending& pending);
+    void take(std::int64_t offset, const Pending& pending, const PartitionDecision& decision);
+    void take(std::int64_t offset, const Pending& pending,
+              const model::BrokerRegistrationAccepted& fact);
+    void take(std::int64_t offset, const Pending& pending, const model::BrokerFencingChanged& fact);
+    void take(std::int64_t offset, const Pending& pending, const model::BrokerUnregistered& fact);
+
+    void check_sets(const model::PartitionChanged& now, sim::EventId at);
+    void check_epochs(const Partition& before, const model::PartitionChanged& now, sim::EventId at);
+    void check_reassignment(const Partition& before, const model::PartitionChanged& now,
+                            sim::EventId at);
+    void check_brokers(const model::PartitionChanged* before, const model::PartitionChanged& now,
+                       sim::EventId at);
+    void violate(std::string_view invariant, std::string about, std::string expected,
+                 std::string observed, std::vector<sim::EventId> witnesses);
+
+    Shadows& shadows_;
+    const KraftChecker& quorum_;
+    ReplicationChecker& replication_;
+    Violations& violations_;
+    std::multimap<std::int64_t, Pending> pending_;  // By offset.
+    std::map<std::int64_t, Run> committed_;         // By begin.
+    std::map<std::int32_t, Broker> brokers_;
+    std::map<std::pair<std::string, std::int32_t>, Partition>
+        partitions_;                           // By topic id and index.
+    std::map<std::int64_t, Applied> applied_;  // By end.
+};
+
+}  // namespace assize::checkers

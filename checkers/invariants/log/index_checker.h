@@ -1,0 +1,85 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/log_files.h"
+#include "checkers/state/cluster/node_tracker.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Checks L4: each index entry describes the batch at its position, both when it is added and when
+/// indexes are loaded or truncated; and a search by timestamp returns the same record as a scan of
+/// the first segment that has a match.
+///
+/// Not checked: disks with bit rot, segments that are older than the trace or were compacted, and
+/// which record of a batch a search returns.
+class IndexChecker {
+public:
+    using Events =
+        EventOf<model::BatchAppended, model::IndexEntriesAdded, model::SegmentIndexed,
+                model::TimestampLookedUp, model::LogCreated, model::LogLoaded, model::LogTruncated,
+                model::LogTruncationFlushed, model::LogRestarted, model::SegmentRolled,
+                model::SegmentDeleted, model::LogCleaned, model::LogSetAside>;
+
+    IndexChecker(Shadows& shadows, const Lives& lives, Violations& violations)
+        : shadows_(shadows), lives_(lives), violations_(violations) {}
+
+    /// Requires: called before the replica's shadow is updated for this event.
+    void on_event(const Events& event);
+
+    /// Returns LogFiles::offset_at() for the log of a replica.
+    std::optional<std::int64_t> offset_at(const ReplicaKey& replica, std::int64_t segment,
+                                          std::int64_t position) const;
+    /// Returns LogFiles::sum() for the log of a replica.
+    std::optional<LogFiles::Sum> sum(const ReplicaKey& replica, const LogFiles::Range& range) const;
+
+private:
+    /// Batches removed by a truncation that is not durable yet. A restart may restore them.
+    struct Taken {
+        std::vector<LogFiles::Batch> batches;
+        std::int64_t known_from;
+    };
+    struct Log {
+        LogFiles files;
+        std::optional<Taken> taken = std::nullopt;
+        bool is_loading = false;  // Its segments are being reported.
+        std::int64_t last_indexed = -1;
+        std::int64_t last_timestamp = -1;
+    };
+    using Place = ReplicaPlace;
+
+    void on(const model::BatchAppended& fact, const Place& place);
+    void on(const model::IndexEntriesAdded& fact, const Place& place);
+    void on(const model::SegmentIndexed& fact, const Place& place);
+    void on(const model::TimestampLookedUp& fact, const Place& place);
+    void on(const model::LogCreated& fact, const Place& place);
+    void on(const model::LogLoaded& fact, const Place& place);
+    void on(const model::LogTruncated& fact, const Place& place);
+    void on(const model::LogTruncationFlushed& fact, const Place& place);
+    void on(const model::LogRestarted& fact, const Place& place);
+    void on(const model::SegmentRolled& fact, const Place& place);
+    void on(const model::SegmentDeleted& fact, const Place& place);
+    void on(const model::LogCleaned& fact, const Place& place);
+    void on(const model::LogSetAside& fact, const Place& place);
+
+    Log* find(const Place& place);
+    bool is_judged(const Place& place) const;
+    void violate(const Place& place, std::string_view what, const WrongMark& wrong);
+
+    Shadows& shadows_;
+    const Lives& lives_;
+    Violations& violations_;
+    std::map<ReplicaKey, Log> logs_;
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,319 @@
+#include "checkers/invariants/log/log_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/core/broker_number.h"
+
+namespace assize::checkers {
+
+using namespace model;
+
+void LogChecker::on_event(const Events& event) {
+    with_partition<BatchAppended, HighWatermarkMoved, RecoveryPointMoved, LogCreated, LogLoaded,
+                   DuplicateRecognized, LeaderEpochAssigned, LogTruncated, LogTruncationFlushed,
+                   LogRestarted, SegmentRolled, SegmentDeleted, LogCleaned, LogStartMoved,
+                   LogClosed, LogSetAside, TruncationDecided>(
+        shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
+            const std::int32_t broker = number_of(fact.broker);
+            on(fact, {partition, partition.replicas[broker], broker});
+        });
+}
+
+void LogChecker::violate(std::string_view invariant, const Place& place, std::string expected,
+                         std::string observed, std::vector<sim::EventId> witnesses) {
+    if (witnesses.empty()) witnesses.push_back(place.replica.appended_at);
+    violations_.add(invariant,
+                    {.partition = place.partition.label,
+                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
+                     .expected = std::move(expected),
+                     .observed = std::move(observed),
+                     .witnesses = std::move(witnesses)});
+}
+
+// --- Appending -----------------------------------------------------------------------------
+
+void LogChecker::on(const BatchAppended& fact, Place place) {
+    ReplicaShadow& replica = place.replica;
+    if (!replica.exists) {  // The trace does not include its start.
+        replica.exists = true;
+        replica.log_start = replica.end = fact.base;
+    }
+    // Replicas of a compacted log, or of a log that starts later at the leader, may skip offsets.
+    const bool may_skip = fact.origin == AppendedBy::kReplication;
+    if (fact.end <= fact.base || fact.base < replica.end ||
+        (fact.base > replica.end && !may_skip)) {
+        violate("L1", place, fmt::format("a batch that begins at {}", replica.end),
+                fmt::format("one of [{}, {})", fact.base, fact.end));
+    }
+    if (const auto last = replica.last_epoch(place.partition.removed);
+        last && fact.leader_epoch < *last) {
+        violate("L3", place, fmt::format("an epoch of at least {}", *last),
+                fmt::format("a batch at {} of epoch {}", fact.base, fact.leader_epoch));
+    }
+    if (fact.origin == AppendedBy::kReplication) {
+        skip(fact, place);
+        copy(fact, place);
+    } else {
+        write(fact, place);
+    }
+    replica.before_cut.reset();
+    replica.runs.append(fact.base, fact.end, fact.leader_epoch);
+    replica.end = std::max(replica.end, fact.end);
+    replica.appended_at = violations_.event();
+}
+
+/// Stores a batch that a leader wrote. Followers must have the same one at that offset and epoch.
+void LogChecker::write(const BatchAppended& fact, const Place& place) {
+    WrittenInEpoch& written = place.partition.epochs[fact.leader_epoch];
+    const ReplicaShadow& replica = place.replica;
+    auto& batches = written.batches;
+    if (batches.empty() && !replica.runs.empty() && replica.runs.end() == fact.base &&
+        replica.runs.last_epoch() != fact.leader_epoch) {
+        written.epoch_before = replica.runs.last_epoch();
+    }
+    const BatchMark mark{.base = fact.base,
+                         .count = static_cast<std::uint32_t>(fact.end - fact.base),
+                         .crc = fact.crc,
+                         .written_at = violations_.event()};
+    if (!batches.empty() && batches.back().end() > fact.base) {
+        const auto first = std::ranges::lower_bound(batches, fact.base, {}, &BatchMark::base);
+        if (!written.forked_from || fact.base < *written.forked_from) {
+            violate("L10", place,
+                    fmt::format("offset {} of epoch {} to be written once", fact.base,
+                                fact.leader_epoch),
+                    fmt::format("another batch [{}, {}) there", fact.base, fact.end),
+                    {first == batches.end() ? batches.back().written_at : first->written_at});
+        }
+        batches.erase(first, batches.end());
+    }
+    batches.push_back(mark);
+    // After a loss, the latest leader may use the offsets of deleted records again.
+    if (fact.leader_epoch == place.partition.epochs.rbegin()->first) {
+        place.partition.removed.cut_end(fact.base);
+    }
+}
+
+/// Handles records that compaction has removed from the leader as copied: followers never get them.
+void LogChecker::skip(const BatchAppended& fact, const Place& place) {
+    ReplicaShadow& replica = place.replica;
+    if (fact.base <= replica.end || fact.base > place.partition.cleaned_end) return;
+    replica.gaps.push_back({.begin = replica.end, .end = fact.base});
+    place.partition.removed.add(replica.end, fact.base);
+    const EpochRuns* all = place.partition.runs_before_cleaning(replica.end, fact.base);
+    if (all && all != &replica.runs) replica.runs.append_from(*all, replica.end, fact.base);
+}
+
+/// Checks a batch that a follower copied against the one that the leader of its epoch wrote.
+void LogChecker::copy(const BatchAppended& fact, const Place& place) {
+    const WrittenInEpoch& written = place.partition.epochs[fact.leader_epoch];
+    if (written.forked_from && fact.base >= *written.forked_from) return;
+    const BatchMark* original = written.find(fact.base);
+    const bool may_differ = fact.end <= place.partition.cleaned_end;
+    if (!original || original->end() != fact.end || (original->crc != fact.crc && !may_differ)) {
+        violate("R6", place,
+                original
+                    ? fmt::format("the leader's batch [{}, {}) of epoch {} with checksum {}",
+                                  original->base, original->end(), fact.leader_epoch, original->crc)
+                    : fmt::format("a batch that a leader of epoch {} wrote", fact.leader_epoch),
+                fmt::format("[{}, {}) with checksum {}", fact.base, fact.end, fact.crc),
+                {original ? original->written_at : sim::EventId(0)});
+        return;
+    }
+    const ReplicaShadow& replica = place.replica;
+    // A batch follows one of the same epoch, unless it is the first of its epoch.
+    const bool is_first = original == &written.batches.front();
+    const auto epoch_before = is_first ? written.epoch_before : std::optional(fact.leader_epoch);
+    if (!epoch_before || replica.cut_by_length || (!is_first && may_differ)) return;
+    if (replica.runs.empty() || replica.runs.end() != fact.base) return;
+    if (place.partition.removed.contains(fact.base - 1)) return;
+    if (replica.runs.last_epoch() != *epoch_before) {
+        violate("R6", place,
+                fmt::format("epoch {} before offset {}, as the leader of epoch {} had it",
+                            *epoch_before, fact.base, fact.leader_epoch),
+                fmt::format("epoch {}", replica.runs.last_epoch()),
+                {replica.appended_at, original->written_at});
+    }
+}
+
+void LogChecker::on(const DuplicateRecognized& fact, Place place) {
+    const ReplicaShadow& replica = place.replica;
+    if (fact.end <= replica.log_start) return;
+    // DeleteRecords can move the log start into the batch.
+    const auto epoch = replica.runs.epoch_at(std::max(fact.base, replica.log_start));
+    const WrittenInEpoch* written = epoch ? &place.partition.epochs[*epoch] : nullptr;
+    if (written && written->forked_from) return;
+    const BatchMark* batch = written ? written->find(fact.base) : nullptr;
+    if (!batch || batch->end() != fact.end) {
+        violate("L6", place, fmt::format("a batch [{}, {}) in the log", fact.base, fact.end),
+                "none, though another is refused as its duplicate");
+    }
+}
+
+void LogChecker::on(const LeaderEpochAssigned& fact, Place place) {
+    auto& starts = place.replica.epoch_starts;
+    // Replaces entries of the same or a later epoch, and those at the same or a later offset.
+    starts.erase(starts.lower_bound(fact.leader_epoch), starts.end());
+    while (!starts.empty() && starts.rbegin()->second >= fact.start) {
+        starts.erase(std::prev(starts.end()));
+    }
+    starts[fact.leader_epoch] = fact.start;
+    if (const auto last = place.replica.last_epoch(place.partition.removed);
+        last && fact.leader_epoch < *last) {
+        violate("L3", place, fmt::format("an epoch of at least {}", *last),
+                fmt::format("epoch {} noted at {}", fact.leader_epoch, fact.start));
+    }
+}
+
+// --- Truncation ----------------------------------------------------------------------------
+
+void LogChecker::on(const TruncationDecided& fact, Place place) {
+    if (fact.cause == "leader_ends_before") place.replica.cut_by_length = true;
+}
+
+/// Returns the log end offset after a truncation at `cut_at`, which removes partly affected batches
+/// completely. In a compacted log, no batch may be left, not even one below the log start offset,
+/// which can then decrease.
+std::int64_t LogChecker::end_of_whole_batches(const Place& place, std::int64_t cut_at) {
+    if (cut_at <= place.replica.cleaned_end) return 0;
+    const auto epoch = place.replica.runs.epoch_at(cut_at - 1);
+    const auto written = epoch ? place.partition.epochs.find(*epoch) : place.partition.epochs.end();
+    if (written == place.partition.epochs.end()) return cut_at;
+    // The offsets were written twice, and the batches that this replica has are not known.
+    if (const auto forked = written->second.forked_from;
+        forked && *forked < cut_at && place.partition.label == kMetadataLabel) {
+        return *forked;
+    }
+    const BatchMark* const batch = written->second.find_around(cut_at - 1);
+    return batch && batch->end() > cut_at ? batch->base : cut_at;
+}
+
+/// Updates the gaps of a log after a truncation, which may add one.
+void LogChecker::cut_gaps(const Place& place, std::int64_t cut_at) {
+    auto& gaps = place.replica.gaps;
+    const std::int64_t end = end_of_whole_batches(place, cut_at);
+    std::erase_if(gaps, [&](const Gap& gap) { return gap.begin >= end; });
+    if (!gaps.empty()) gaps.back().end = std::min(gaps.back().end, end);
+    if (end < cut_at) gaps.push_back({.begin = end, .end = cut_at});
+}
+
+void LogChecker::on(const LogTruncated& fact, Place place) {
+    ReplicaShadow& replica = place.replica;
+    if (replica.exists && (fact.from != replica.end || fact.to > fact.from)) {
+        violate("L2", place, fmt::format("a cut of a log that ends at {}", replica.end),
+                fmt::format("one from {} to {}", fact.from, fact.to));
+    }
+    replica.exists = true;
+    replica.before_cut = {.runs = replica.runs, .end = replica.end, .gaps = replica.gaps};
+    cut_gaps(place, fact.to);
+    replica.cleaned_end = std::min(replica.cleaned_end, fact.to);
+    replica.runs.cut_end(fact.to);
+    replica.end = fact.to;
+    replica.log_start = fact.log_start;
+    replica.high_watermark = fact.high_watermark;
+    replica.lowered_from = std::min(replica.lowered_from, fact.to);
+    replica.recovery_point = fact.recovery_point;
+    auto& segments = replica.segments;
+    while (segments.size() > 1 && segments.back() >= fact.to) segments.pop_back();
+    std::erase_if(replica.epoch_starts, [&](const auto& e) { return e.second >= fact.to; });
+    check_bounds(place);
+}
+
+void LogChecker::on(const LogTruncationFlushed&, Place place) {
+    place.replica.is_restarting = false;
+    place.replica.before_cut.reset();
+}
+
+void LogChecker::on(const LogRestarted& fact, Place place) {
+    ReplicaShadow& replica = place.replica;
+    replica.exists = true;
+    replica.before_cut = {.runs = replica.runs, .end = replica.end, .gaps = replica.gaps};
+    replica.is_restarting = true;
+    replica.gaps.clear();
+    replica.cleaned_end = 0;
+    replica.runs.clear();
+    replica.log_start = replica.end = fact.at;
+    // The next facts about these offsets refer to the new log.
+    replica.high_watermark = fact.at;
+    replica.recovery_point = std::min(replica.recovery_point, fact.at);
+    replica.segments = {fact.at};
+    replica.epoch_starts.clear();
+}
+
+void LogChecker::on(const SegmentRolled& fact, Place place) {
+    auto& segments = place.replica.segments;
+    if (fact.base < place.replica.end) {
+        violate("L2", place,
+                fmt::format("a segment that begins at the log end, {}", place.replica.end),
+                fmt::format("one that begins at {}", fact.base));
+    }
+    // The base offsets of the segments are unknown after a restart.
+    if (!segments.empty()) segments.push_back(fact.base);
+}
+
+void LogChecker::on(const SegmentDeleted& fact, Place place) {
+    std::erase(place.replica.segments, fact.base);
+}
+
+void LogChecker::on(const LogCleaned& fact, Place place) {
+    ReplicaShadow& replica = place.replica;
+    auto& segments = replica.segments;
+    const auto is_base = [&](std::int64_t offset) {
+        return segments.empty() || std::ranges::binary_search(segments, offset);
+    };
+    const bool is_committed = fact.end <= std::max(replica.high_watermark, replica.lowered_from);
+    if (!is_committed || !is_base(fact.base) || !is_base(fact.end) || fact.end <= fact.base) {
+        violate("L8", place,
+                fmt::format("whole segments below {}, but for the last", replica.high_watermark),
+                fmt::format("[{}, {}) compacted", fact.base, fact.end));
+    }
+    if (may_compact_ && !may_compact_(place.partition.label)) {
+        violate("L8", place, "no compaction: cleanup.policy does not ask for it",
+                fmt::format("[{}, {}) compacted", fact.base, fact.end));
+    }
+    std::erase_if(segments, [&](std::int64_t base) { return base > fact.base && base < fact.end; });
+    replica.cleaned_end = std::max(replica.cleaned_end, fact.end);
+    place.partition.cleaned_end = std::max(place.partition.cleaned_end, fact.end);
+}
+
+// --- Offsets of a log ----------------------------------------------------------------------
+
+void LogChecker::on(const LogStartMoved& fact, Place place) {
+    ReplicaShadow& replica = place.replica;
+    if (replica.exists && (fact.from != replica.log_start || fact.to <= fact.from)) {
+        violate("L7", place, fmt::format("a log start beyond {}", replica.log_start),
+                fmt::format("from {} to {}", fact.from, fact.to));
+    }
+    replica.move_log_start(fact.to);
+    // Each node replaces its metadata log by snapshots of its own: that removes no epochs.
+    if (place.partition.label != kMetadataLabel) place.partition.removed.add(fact.from, fact.to);
+    check_bounds(place);
+}
+
+void LogChecker::on(const HighWatermarkMoved& fact, Place place) {
+    if (fact.reason == HighWatermarkReason::kFollower && fact.to < fact.from) {
+        place.replica.lowered_from = fact.from;
+    }
+    place.replica.high_watermark = fact.to;
+    // The fact about the truncation follows after this one.
+    if (fact.reason != HighWatermarkReason::kTruncation) check_bounds(place);
+}
+
+void LogChecker::on(const RecoveryPointMoved& fact, Place place) {
+    place.replica.recovery_point = fact.to;
+    check_bounds(place);
+}
+
+void LogChecker::check_bounds(const Place& place) {
+    const ReplicaShadow& r = place.replica;
+    if (!r.exists) return;
+    const bool holds =
+        r.log_start <= r.high_watermark && r.high_watermark <= r.end && r.recovery_point <= r.end;
+    if (holds) return;
+    violate("L2", place, "log start <= high watermark <= log end >= recovery point",
+            fmt::format("log start {}, high watermark {}, log end {}, recovery point {}",
+                        r.log_start, r.high_watermark, r.end, r.recovery_point));
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,85 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/log/log_damage.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Checks L1, L2, L3, L5, L6 (for duplicates; see producer_checker.h), L7 (for log start offsets;
+/// see retention_checker.h), L8, L10 and R6 (in Raft's form). Maintains the shadow of each
+/// replica's log, which other checkers read.
+class LogChecker {
+public:
+    using Events =
+        EventOf<model::BatchAppended, model::HighWatermarkMoved, model::RecoveryPointMoved,
+                model::LogCreated, model::LogLoaded, model::DuplicateRecognized,
+                model::LeaderEpochAssigned, model::LogTruncated, model::LogTruncationFlushed,
+                model::LogRestarted, model::SegmentRolled, model::SegmentDeleted, model::LogCleaned,
+                model::LogStartMoved, model::LogClosed, model::LogSetAside,
+                model::TruncationDecided>;
+
+    LogChecker(Shadows& shadows, const LogDamage& damage, Violations& violations)
+        : shadows_(shadows), damage_(damage), violations_(violations) {}
+
+    void on_event(const Events& event);
+
+    /// Returns true if the topic of a partition such as "orders-0" may be compacted. If not set,
+    /// all may.
+    using CompactionRule = std::function<bool(std::string_view partition)>;
+    void set_compaction_rule(CompactionRule rule) { may_compact_ = std::move(rule); }
+
+private:
+    /// The replica that a fact is about.
+    struct Place {
+        PartitionShadow& partition;
+        ReplicaShadow& replica;
+        std::int32_t broker;
+    };
+
+    static std::int64_t end_of_whole_batches(const Place& place, std::int64_t cut_at);
+    static void cut_gaps(const Place& place, std::int64_t cut_at);
+
+    void on(const model::LogCreated& fact, Place place);
+    void on(const model::LogLoaded& fact, Place place);
+    void on(const model::BatchAppended& fact, Place place);
+    void on(const model::DuplicateRecognized& fact, Place place);
+    void on(const model::LeaderEpochAssigned& fact, Place place);
+    void on(const model::LogTruncated& fact, Place place);
+    void on(const model::LogTruncationFlushed& fact, Place place);
+    void on(const model::LogRestarted& fact, Place place);
+    void on(const model::SegmentRolled& fact, Place place);
+    void on(const model::SegmentDeleted& fact, Place place);
+    void on(const model::LogCleaned& fact, Place place);
+    void on(const model::LogStartMoved& fact, Place place);
+    void on(const model::HighWatermarkMoved& fact, Place place);
+    void on(const model::RecoveryPointMoved& fact, Place place);
+    void on(const model::LogClosed& fact, Place place);
+    void on(const model::LogSetAside& fact, Place place);
+    void on(const model::TruncationDecided& fact, Place place);
+
+    void check_recovered(const model::LogLoaded& fact, const Place& place);
+    void check_bounds(const Place& place);
+    void write(const model::BatchAppended& fact, const Place& place);
+    void copy(const model::BatchAppended& fact, const Place& place);
+    static void skip(const model::BatchAppended& fact, const Place& place);
+    void fork(const Place& place, std::int64_t from);
+    void violate(std::string_view invariant, const Place& place, std::string expected,
+                 std::string observed, std::vector<sim::EventId> witnesses = {});
+
+    Shadows& shadows_;
+    const LogDamage& damage_;
+    Violations& violations_;
+    CompactionRule may_compact_;
+};
+
+}  // namespace assize::checkers

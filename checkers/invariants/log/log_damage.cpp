@@ -1,0 +1,337 @@
+#include "checkers/invariants/log/log_damage.h"
+
+#include <algorithm>
+#include <charconv>
+#include <type_traits>
+#include <utility>
+
+#include "checkers/core/field.h"
+
+namespace assize::checkers {
+
+namespace {
+
+std::string_view parent_of(std::string_view path) {
+    const std::size_t slash = path.rfind('/');
+    return slash == std::string_view::npos ? std::string_view() : path.substr(0, slash);
+}
+
+std::string_view file_name_of(std::string_view path) {
+    return path.substr(path.rfind('/') + 1);
+}
+
+/// Returns the base offset of a segment's log file: "00000000000000000040.log".
+std::optional<std::int64_t> segment_of(std::string_view path) {
+    const std::string_view name = file_name_of(path);
+    if (name.find(".log") == std::string_view::npos) return std::nullopt;
+    std::int64_t base = 0;
+    const auto parsed = std::from_chars(name.data(), name.data() + name.size(), base);
+    return parsed.ec == std::errc() ? std::optional(base) : std::nullopt;
+}
+
+/// Returns true for files that a broker does not need: it rebuilds them from the records, or has
+/// deleted them.
+bool is_expendable(std::string_view path) {
+    for (const std::string_view suffix :
+         {".index", ".timeindex", ".txnindex", ".snapshot", ".deleted"}) {
+        if (path.ends_with(suffix)) return true;
+    }
+    return false;
+}
+
+void lower(std::optional<std::int64_t>& known, std::int64_t offset) {
+    known = std::min(known.value_or(offset), offset);
+}
+
+/// Returns the log end offset after a power failure, if all syncs were effective. If a truncation
+/// is not durable yet, older records may replace all later ones.
+std::int64_t durable_end_of(const ReplicaShadow& shadow) {
+    if (shadow.is_restarting) return 0;
+    return shadow.end_of_records_below(std::min(shadow.recovery_point, shadow.end));
+}
+
+}  // namespace
+
+void LogDamage::begin(sim::EventId event) {
+    hits_.clear();
+    now_ = event.value();
+    if (just_read_) forget_what_was_read();
+}
+
+void LogDamage::on_event(const Events& event) {
+    if (lives_.is_disaster(event)) return on_disaster(event);
+    const std::string_view name = event.name();
+    if (name == "disk_fault_struck") return on_fault(event);
+    if (name == "bytes_corrupted") {
+        return on_damage(event, path_of(event), number_in(event, "offset").value_or(0));
+    }
+    if (name == "write_misdirected") {
+        on_damage(event, path_of(event), number_in(event, "offset").value_or(0));
+        const std::string landed_in = text_in(event, "landed_in").value_or("");
+        if (landed_in.empty()) return;
+        return on_damage(event, landed_in, number_in(event, "landed_at").value_or(0));
+    }
+    if (name == "file_lost_power") return on_lost_pages(event);
+    if (has_lied_ && name == "file_synced") return on_sync(event, path_of(event));
+    if (has_lied_ && name == "directory_synced") return on_sync(event, {});
+    if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
+        had_failed_directory_.insert(failed->broker);
+    }
+    on_log(event);
+}
+
+/// Resets the faults of a log that was read: its state is known now. Damage below its end remains.
+void LogDamage::forget_what_was_read() {
+    Log& log = logs_[just_read_->first];
+    log.lost_from.reset();
+    log.undone_from.reset();
+    if (log.damaged_from && *log.damaged_from >= just_read_->second) log.damaged_from.reset();
+    just_read_.reset();
+}
+
+void LogDamage::on_log(const sim::Event& event) {
+    const auto read = [&](const auto& fact, const PartitionShadow& partition, std::int64_t end) {
+        const ReplicaKey key(partition.number, fact.broker);
+        logs_[key].directory = fact.path;
+        logs_[key].loaded_end = end;
+        just_read_ = {key, end};
+    };
+    const auto cut = [&](const auto& fact, const PartitionShadow& partition, std::int64_t end) {
+        std::optional<std::int64_t>& damaged = logs_[{partition.number, fact.broker}].damaged_from;
+        if (damaged && *damaged >= end) damaged.reset();
+    };
+    with_partition<model::LogCreated, model::LogLoaded, model::LogTruncated, model::LogRestarted>(
+        shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
+            if constexpr (std::is_same_v<F, model::LogCreated>) {
+                Log& log = logs_[{partition.number, fact.broker}];
+                if (is_in_failed_directory(log, fact.broker, fact.path)) log.lost_from = 0;
+                const std::pair place(lives_.host_of(fact.broker).value_or(-1),
+                                      std::string(fact.path));
+                if (without_topic_id_.erase(place) > 0) log.lost_pages_from = 0;
+                read(fact, partition, 0);
+            }
+            if constexpr (std::is_same_v<F, model::LogLoaded>) {
+                note_silent_difference(fact, partition);
+                read(fact, partition, fact.log_end);
+            }
+            if constexpr (std::is_same_v<F, model::LogTruncated>) cut(fact, partition, fact.to);
+            if constexpr (std::is_same_v<F, model::LogRestarted>) cut(fact, partition, 0);
+        });
+    with_partition<model::LogTruncationFlushed>(
+        shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
+            Log& log = logs_[{partition.number, fact.broker}];
+            log.has_unsynced_truncation = !log.unsynced.empty();
+        });
+}
+
+/// Returns true if a broker with a failed directory has another log than the known one at `path`.
+bool LogDamage::is_in_failed_directory(const Log& log, std::int32_t broker,
+                                       std::string_view path) const {
+    return !log.directory.empty() && log.directory != path &&
+           had_failed_directory_.contains(broker);
+}
+
+/// Recovery trusts the segments below the recovery point, so it does not end the log at lost ones.
+void LogDamage::note_silent_difference(const model::LogLoaded& fact,
+                                       const PartitionShadow& partition) {
+    const auto add = [&](SilentDifference::Cause cause, std::int64_t from) {
+        differences_.add(partition, fact.broker, cause, from, sim::EventId(now_));
+    };
+    const Log& log = logs_[{partition.number, fact.broker}];
+    if (log.undone_from && *log.undone_from < fact.log_end) {
+        add(SilentDifference::Cause::kFalseSync, *log.undone_from);
+    }
+    const ReplicaShadow* shadow = partition.find(fact.broker);
+    const bool was_emptied = shadow && fact.log_end < std::min(shadow->end, partition.cleaned_end);
+    if (was_emptied && shadow->end_of_records_below(shadow->end) <= fact.log_end) {
+        add(SilentDifference::Cause::kEmptyEnd, fact.log_end);
+    }
+    if (is_in_failed_directory(log, fact.broker, fact.path)) {
+        add(SilentDifference::Cause::kSecondLog, 0);
+    }
+}
+
+// --- Faults --------------------------------------------------------------------------------
+
+void LogDamage::on_disaster(const sim::Event& event) {
+    shadows_.for_each([&](const PartitionShadow& partition) {
+        for (const auto& [broker, shadow] : partition.replicas) {
+            if (!shadow.exists) continue;
+            const Lives::Node& node = lives_.node(broker);
+            const Place place{partition, broker, shadow, logs_[{partition.number, broker}]};
+            if (node.wiped_at == event.id.value()) {
+                place.log = {.directory = place.log.directory, .lost_from = 0};
+                hit(place, 0, true);
+            } else if (node.lost_power_at == event.id.value()) {
+                lose_power(place);
+            }
+        }
+    });
+}
+
+void LogDamage::lose_power(const Place& place) {
+    const bool is_unsynced =
+        std::exchange(place.log.has_unsynced_truncation, false) && !place.log.unsynced.empty();
+    const bool undoes_truncation =
+        std::exchange(place.log.has_lost_truncation, false) || is_unsynced;
+    const std::int64_t durable_end = durable_end_of(place.shadow);
+    std::int64_t from = durable_end;
+    bool has_records = place.log.lost_pages_from.has_value();
+    for (const auto& [path, offset] : std::exchange(place.log.unsynced, {})) {
+        from = std::min(from, offset);
+        has_records = has_records || path.find("checkpoint") == std::string::npos;
+    }
+    from = std::min(from, std::exchange(place.log.lost_pages_from, {}).value_or(from));
+    // A node applies all of its metadata log, so it notices a gap there.
+    const bool leaves_gap =
+        has_records && from < durable_end && place.partition.label != kMetadataLabel;
+    if (undoes_truncation || leaves_gap) lower(place.log.undone_from, from);
+    if (from >= std::max(place.shadow.end, durable_end)) return;
+    lower(place.log.lost_from, from);
+    // A restart forgets the recovery point, but not the records whose sync had no effect.
+    hit(place, from, from < durable_end || (has_records && from < place.log.loaded_end));
+}
+
+void LogDamage::hit(const Place& place, std::int64_t from, bool was_durable) {
+    place.log.struck_at = now_;
+    hits_.push_back({&place.partition, place.broker, from, was_durable});
+}
+
+/// Handles syncs without effect. Other faults of operations lose no records, and bit rot and
+/// misdirected writes have their own events.
+void LogDamage::on_fault(const sim::Event& event) {
+    const std::string effect = text_in(event, "effect").value_or("");
+    const bool lies = effect == "lies";
+    if (!lies && effect != "loses_pages") return;
+    const std::string path = text_in(event, "path").value_or("");
+    if (is_expendable(path)) return;
+    const std::int64_t host = number_in(event, "host").value_or(-1);
+    if (path.ends_with("partition.metadata.tmp")) without_topic_id_.emplace(host, parent_of(path));
+    for_logs_with(host, path, [&](const Place& place) {
+        const auto segment = segment_of(path);
+        const ReplicaShadow& shadow = place.shadow;
+        const bool is_own_directory = path == place.log.directory && !shadow.segments.empty();
+        const std::int64_t from = segment            ? std::max(*segment, shadow.recovery_point)
+                                  : is_own_directory ? shadow.segments.back()
+                                                     : shadow.log_start;
+        if (!lies) {
+            if (segment && shadow.before_cut) place.log.has_lost_truncation = true;
+            // The pages of earlier syncs without effect are lost, too.
+            const auto earlier = place.log.unsynced.find(path);
+            if (earlier != place.log.unsynced.end())
+                lower(place.log.lost_pages_from, earlier->second);
+            return lower(place.log.lost_pages_from, from);
+        }
+        has_lied_ = true;
+        const auto known = place.log.unsynced.try_emplace(path, from).first;
+        known->second = std::min(known->second, from);
+    });
+}
+
+void LogDamage::on_damage(const sim::Event& event, std::string_view path, std::int64_t position) {
+    if (is_expendable(path)) return;
+    for_logs_with(number_in(event, "host").value_or(-1), path, [&](const Place& place) {
+        const auto segment = segment_of(path);
+        const ReplicaKey key(place.partition.number, place.broker);
+        const auto offset = segment ? indexes_.offset_at(key, *segment, position) : std::nullopt;
+        const std::int64_t from = std::max(offset.value_or(segment.value_or(0)),  //
+                                           place.shadow.log_start);
+        lower(place.log.damaged_from, from);
+        hit(place, from, true);
+    });
+}
+
+/// Recovery scans no segment below the recovery point, so it leaves the torn batches there.
+void LogDamage::on_lost_pages(const sim::Event& event) {
+    const auto number = [&](std::string_view field) { return number_in(event, field).value_or(0); };
+    const std::string_view path = path_of(event);
+    const auto segment = is_expendable(path) ? std::nullopt : segment_of(path);
+    if (!segment || number("size") == 0 || number("pages_torn") + number("pages_lost") == 0) return;
+    for_logs_with(number("host"), path, [&](const Place& place) {
+        // The segments are unknown after a restart.
+        const std::vector<std::int64_t>& bases = place.shadow.segments;
+        const std::int64_t end = *segment + 1;
+        const auto next = std::ranges::lower_bound(bases, end);
+        const bool is_last = !bases.empty() && next == bases.end();
+        const bool is_scanned =
+            is_last || (bases.empty() ? end : *next) > place.shadow.recovery_point;
+        if (is_scanned || !place.log.undone_from) return;
+        lower(place.log.damaged_from, std::max(*segment, *place.log.undone_from));
+    });
+}
+
+/// Handles an effective sync, which also writes the data of earlier ineffective ones. The sync of a
+/// directory has no path and covers all directories.
+void LogDamage::on_sync(const sim::Event& event, std::string_view path) {
+    for_logs_with(number_in(event, "host").value_or(-1), path, [&](const Place& place) {
+        std::erase_if(place.log.unsynced, [&](const auto& entry) {
+            const std::string& own = place.log.directory;
+            const bool is_directory = entry.first == own || entry.first == parent_of(own);
+            return path.empty() ? is_directory : entry.first == path;
+        });
+    });
+}
+
+// --- Logs of a file ------------------------------------------------------------------------
+
+/// Returns the path that an event about a file has in its subject, "broker-1:/data/orders-0/...".
+std::string_view LogDamage::path_of(const sim::Event& event) const {
+    for (const sim::Subject& subject : event.about.subjects) {
+        if (subject.kind != "file") continue;
+        const std::string_view name = trace_.name(subject.name);
+        return name.substr(name.find(':') + 1);
+    }
+    return {};
+}
+
+template <class Visit>
+void LogDamage::for_logs_with(std::int64_t host, std::string_view path, Visit visit) {
+    shadows_.for_each([&](const PartitionShadow& partition) {
+        for (const auto& [broker, shadow] : partition.replicas) {
+            if (!shadow.exists || lives_.host_of(broker) != host) continue;
+            Log& log = logs_[{partition.number, broker}];
+            // A checkpoint, or the parent directory of all logs, affects each of them.
+            const std::string_view all = parent_of(log.directory);
+            const bool has_it = path.empty() || path == log.directory || path == all ||
+                                parent_of(path) == log.directory ||
+                                (parent_of(path) == all && path.ends_with("checkpoint"));
+            if (has_it) visit(Place{partition, broker, shadow, log});
+        }
+    });
+}
+
+const LogDamage::Log* LogDamage::find(const PartitionShadow& partition, std::int32_t broker) const {
+    const auto found = logs_.find({partition.number, broker});
+    return found == logs_.end() ? nullptr : &found->second;
+}
+
+// --- Results -------------------------------------------------------------------------------
+
+std::optional<std::int64_t> LogDamage::lost_from(const PartitionShadow& partition,
+                                                 std::int32_t broker) const {
+    const Log* log = find(partition, broker);
+    if (!log) return std::nullopt;
+    if (!log->lost_from || !log->damaged_from) {
+        return log->lost_from ? log->lost_from : log->damaged_from;
+    }
+    return std::min(*log->lost_from, *log->damaged_from);
+}
+
+std::optional<std::int64_t> LogDamage::damaged_at(const PartitionShadow& partition,
+                                                  std::int32_t broker) const {
+    const Log* log = find(partition, broker);
+    return log ? log->damaged_from : std::nullopt;
+}
+
+std::string_view LogDamage::directory_of(const PartitionShadow& partition,
+                                         std::int32_t broker) const {
+    const Log* log = find(partition, broker);
+    return log ? std::string_view(log->directory) : std::string_view();
+}
+
+std::uint64_t LogDamage::struck_at(const PartitionShadow& partition, std::int32_t broker) const {
+    const Log* log = find(partition, broker);
+    return log ? log->struck_at : 0;
+}
+
+}  // namespace assize::checkers

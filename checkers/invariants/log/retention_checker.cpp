@@ -1,0 +1,190 @@
+#include "checkers/invariants/log/retention_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <limits>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+using namespace model;
+
+namespace {
+
+// The wall clock at the start of a run: 2026-01-01T00:00:00Z.
+constexpr std::int64_t kWallMsAtStart = 1'767'225'600'000;
+
+std::int64_t true_ms(sim::Instant at) {
+    return kWallMsAtStart + at.since_origin() / sim::Duration::milliseconds(1);
+}
+
+/// Formats a number of milliseconds in a suitable unit: "8 days", "90 s".
+std::string span_in_words(std::int64_t ms) {
+    constexpr std::int64_t kDay = 86'400'000;
+    if (ms >= 2 * kDay) return fmt::format("{} days", ms / kDay);
+    if (ms >= 10'000) return fmt::format("{} s", ms / 1000);
+    return fmt::format("{} ms", ms);
+}
+
+std::string clock_in_words(std::int32_t broker, std::int64_t ahead_ms) {
+    return fmt::format("the wall clock of broker {} was {} {}", broker,
+                       span_in_words(std::abs(ahead_ms)), ahead_ms < 0 ? "behind" : "ahead");
+}
+
+}  // namespace
+
+std::string_view to_string(Deletion::Limit limit) {
+    switch (limit) {
+        case Deletion::Limit::kTime: return "retention.ms";
+        case Deletion::Limit::kSize: return "retention.bytes";
+        case Deletion::Limit::kRequest: return "DeleteRecords";
+    }
+    return "?";
+}
+
+void RetentionChecker::on_event(const Events& event) {
+    if (const auto* deleted = event.as<TopicDeleted>()) {
+        std::erase_if(deletions_,
+                      [&](const auto& entry) { return topic_of(entry.first) == deleted->topic; });
+        return;
+    }
+    with_partition<SegmentDeleted, LogStartMoved>(
+        shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
+            on(fact, ReplicaPlace(partition, fact.broker), event.at);
+        });
+}
+
+const std::vector<Deletion>& RetentionChecker::of(std::string_view partition) const {
+    static const std::vector<Deletion> kNone;
+    const auto found = deletions_.find(partition);
+    return found == deletions_.end() ? kNone : found->second;
+}
+
+void RetentionChecker::violate(const ReplicaPlace& place, std::string expected,
+                               std::string observed) {
+    violations_.add("L7",
+                    {.partition = place.partition.label,
+                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
+                     .expected = std::move(expected),
+                     .observed = std::move(observed),
+                     .witnesses = {place.replica ? place.replica->appended_at : sim::EventId(0)}});
+}
+
+// --- Segments ------------------------------------------------------------------------------
+
+void RetentionChecker::on(const SegmentDeleted& fact, const ReplicaPlace& place, sim::Instant at) {
+    check_place(fact, place);
+    segments_.insert_or_assign(place.key, judge(fact, place, at));
+}
+
+void RetentionChecker::check_place(const SegmentDeleted& fact, const ReplicaPlace& place) {
+    if (!place.replica) return;
+    const ReplicaShadow& replica = *place.replica;
+    const auto segment = [&] { return fmt::format("segment [{}, {})", fact.base, fact.end); };
+    if (fact.end > replica.high_watermark) {
+        violate(place,
+                fmt::format("no deletion above the high watermark {}", replica.high_watermark),
+                segment());
+    }
+    const auto& segments = replica.segments;  // Empty if they are not known.
+    const bool is_first = segments.empty() || (segments.front() == fact.base &&
+                                               (segments.size() == 1 || segments[1] == fact.end));
+    if (!is_first) {
+        violate(place, fmt::format("the first segment, from {}", segments.front()), segment());
+    }
+    if (fact.reason == RetentionReason::kLogStart && fact.end > replica.log_start) {
+        violate(place, fmt::format("only segments below the log start {}", replica.log_start),
+                segment());
+    }
+}
+
+Deletion RetentionChecker::judge(const SegmentDeleted& fact, const ReplicaPlace& place,
+                                 sim::Instant at) {
+    const bool by_size = fact.reason == RetentionReason::kSize;
+    Deletion deletion{.broker = place.broker,
+                      .begin = fact.base,
+                      .end = fact.end,
+                      .limit = by_size ? Deletion::Limit::kSize : Deletion::Limit::kTime};
+    if (fact.reason == RetentionReason::kLogStart || !rule_) return deletion;
+    const auto terms = rule_(place.partition.label, place.broker, at);
+    if (!terms) return deletion;
+    if (by_size) {
+        judge_size(deletion, place, *terms);
+    } else {
+        judge_age(deletion, place, *terms, at);
+    }
+    return deletion;
+}
+
+/// Checks the age of a deleted segment. Kafka deletes it if its largest timestamp is more than
+/// retention.ms before the wall clock of the broker.
+void RetentionChecker::judge_age(Deletion& deletion, const ReplicaPlace& place,
+                                 const RetentionTerms& terms, sim::Instant at) {
+    if (!terms.ms) {
+        deletion.is_due = false;
+        return violate(place, "no deletion by time: retention.ms has no limit",
+                       fmt::format("[{}, {}) deleted", deletion.begin, deletion.end));
+    }
+    const auto batches = indexes_.sum(place.key, {deletion.begin, deletion.end});
+    if (!batches || batches->largest_timestamp_ms < 0) return;  // Unknown age.
+    const std::int64_t age_ms = true_ms(at + terms.date_shift) - batches->largest_timestamp_ms;
+    // A clock error of less than a hundredth of the limit is ignored.
+    deletion.is_due = age_ms >= *terms.ms - *terms.ms / 100;
+    if (age_ms + terms.clock_ahead_ms + 1 >= *terms.ms) {
+        if (!deletion.is_due) {
+            deletion.early_because = clock_in_words(place.broker, terms.clock_ahead_ms);
+        }
+        return;
+    }
+    violate(
+        place, fmt::format("records to stay for retention.ms={}", *terms.ms),
+        fmt::format("[{}, {}) deleted at an age of {} ms", deletion.begin, deletion.end, age_ms));
+}
+
+/// Checks the size. Kafka deletes a segment if the others still have at least retention.bytes.
+void RetentionChecker::judge_size(Deletion& deletion, const ReplicaPlace& place,
+                                  const RetentionTerms& terms) {
+    if (!terms.bytes) {
+        deletion.is_due = false;
+        return violate(place, "no deletion by size: retention.bytes has no limit",
+                       fmt::format("[{}, {}) deleted", deletion.begin, deletion.end));
+    }
+    const auto others =
+        indexes_.sum(place.key, {deletion.end, std::numeric_limits<std::int64_t>::max()});
+    if (!others || others->bytes >= *terms.bytes) return;
+    deletion.is_due = false;
+    violate(place, fmt::format("the last retention.bytes={} to stay", *terms.bytes),
+            fmt::format("[{}, {}) deleted, which leaves {} bytes", deletion.begin, deletion.end,
+                        others->bytes));
+}
+
+// --- Log start offsets ---------------------------------------------------------------------
+
+void RetentionChecker::on(const LogStartMoved& fact, const ReplicaPlace& place, sim::Instant) {
+    const bool by_request = fact.reason == LogStartReason::kDeleteRecords;
+    if (!by_request && fact.reason != LogStartReason::kRetention) return;
+    Deletion deletion{.broker = place.broker,
+                      .begin = fact.from,
+                      .end = fact.to,
+                      .limit = Deletion::Limit::kRequest,
+                      .event = violations_.event()};
+    if (!by_request) {
+        const auto segment = segments_.find(place.key);
+        if (segment != segments_.end() && fact.to <= segment->second.end) {
+            deletion.limit = segment->second.limit;
+            deletion.is_due = segment->second.is_due;
+            deletion.early_because = segment->second.early_because;
+        } else {
+            deletion.limit = Deletion::Limit::kTime;
+            deletion.is_due = false;
+            violate(place, "a log start at the end of the segment that retention deleted",
+                    fmt::format("a log start at {}", fact.to));
+        }
+    }
+    deletions_[place.partition.label].push_back(std::move(deletion));
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,159 @@
+#include "checkers/invariants/log/retention_settings.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "checkers/core/field.h"
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+namespace {
+
+// Between the moment at which a broker applies metadata and the one at which its logs follow.
+constexpr sim::Duration kSettling = sim::Duration::seconds(10);
+
+/// Returns a limit as the settings have it, where -1 is none.
+std::optional<std::int64_t> limit_of(std::string_view text) {
+    std::int64_t number = -1;
+    std::from_chars(text.data(), text.data() + text.size(), number);
+    return number < 0 ? std::nullopt : std::optional(number);
+}
+
+std::optional<std::int64_t> lower_of(std::optional<std::int64_t> one,
+                                     std::optional<std::int64_t> other) {
+    if (!one || !other) return one ? one : other;
+    return std::min(*one, *other);
+}
+
+}  // namespace
+
+void RetentionSettings::on_event(const Events& event) {
+    if (const auto* changed = event.as<model::ConfigChanged>()) return on(*changed);
+    if (const auto* applied = event.as<model::MetadataApplied>()) return on(*applied, event.at);
+    const std::string_view name = event.name();
+    if (name == "process_started") return note_host(event);
+    const bool jumped = name == "wall_clock_jumped";
+    if (!jumped && name != "wall_drift_changed") return;
+    Clock& clock = clocks_[number_in(event, "host").value_or(-1)];
+    clock.ahead = clock.ahead_at(event.at);
+    clock.since = event.at;
+    if (jumped) {
+        clock.ahead =
+            clock.ahead + sim::Duration::nanoseconds(number_in(event, "by_ns").value_or(0));
+    } else {
+        clock.drift_ppb = number_in(event, "parts_per_billion").value_or(0);
+    }
+}
+
+// --- Clocks --------------------------------------------------------------------------------
+
+void RetentionSettings::note_host(const sim::Event& event) {
+    if (!event.emitter) return;
+    const std::string_view process = trace_.name(event.emitter->process);
+    const auto node = std::ranges::find(setup_.nodes, process, &NodeSetup::name);
+    if (node == setup_.nodes.end()) return;
+    const std::int64_t host = number_in(event, "host").value_or(-1);
+    host_of_[node->id] = host;
+    clocks_.try_emplace(host,
+                        Clock{.ahead = node->clock_ahead, .drift_ppb = node->clock_drift_ppb});
+}
+
+sim::Duration RetentionSettings::Clock::ahead_at(sim::Instant at) const {
+    // In microseconds, since drift times nanoseconds may not fit.
+    const std::int64_t elapsed_us = (at - since) / sim::Duration::microseconds(1);
+    return ahead + sim::Duration::microseconds(elapsed_us / 1000 * drift_ppb / 1'000'000);
+}
+
+std::int64_t RetentionSettings::clock_ahead_ms(std::int32_t broker, sim::Instant at) const {
+    const auto host = host_of_.find(broker);
+    const auto clock = host == host_of_.end() ? clocks_.end() : clocks_.find(host->second);
+    if (clock == clocks_.end()) return 0;
+    return clock->second.ahead_at(at) / sim::Duration::milliseconds(1);
+}
+
+// --- Settings ------------------------------------------------------------------------------
+
+void RetentionSettings::on(const model::ConfigChanged& fact) {
+    const bool matters =
+        fact.key.find("retention.") != std::string::npos || fact.key.ends_with("cleanup.policy");
+    if (!matters) return;
+    changes_.push_back({.offset = fact.offset,
+                        .epoch = fact.epoch,
+                        .topic = fact.resource_type == "topic" ? fact.resource : "",
+                        .key = fact.key,
+                        .value = fact.value});
+    std::ranges::stable_sort(changes_, {}, &Change::offset);
+}
+
+void RetentionSettings::on(const model::MetadataApplied& fact, sim::Instant at) {
+    // Decisions of a controller that was replaced before they were committed never take effect.
+    for (std::size_t i = 0; i < fact.epochs.size() && i < fact.epoch_begins.size(); ++i) {
+        const std::int64_t end =
+            i + 1 < fact.epoch_begins.size() ? fact.epoch_begins[i + 1] : fact.end;
+        std::erase_if(changes_, [&](const Change& change) {
+            return change.offset >= fact.epoch_begins[i] && change.offset < end &&
+                   change.epoch != fact.epochs[i];
+        });
+    }
+    Applied& applied = applied_[fact.node];
+    const bool changes_any = std::ranges::any_of(changes_, [&](const Change& change) {
+        return change.offset >= applied.end && change.offset < fact.end;
+    });
+    if (changes_any) {
+        applied.end_before = applied.end;
+        applied.changed_at = at;
+    }
+    applied.end = fact.end;
+}
+
+void RetentionSettings::apply(const Change& change, std::string_view topic, Limits& limits) const {
+    const std::string value = change.value.value_or("");
+    const ClusterSetup& cluster = setup_.cluster;
+    if (change.topic == topic) {
+        if (change.key == "cleanup.policy") {
+            limits.deletes = !change.value || value.find("delete") != std::string::npos;
+        } else if (change.key == "retention.ms") {
+            limits.ms = change.value ? limit_of(value) : cluster.retention_ms;
+        } else if (change.key == "retention.bytes") {
+            limits.bytes = change.value ? limit_of(value) : cluster.retention_bytes;
+        }
+    } else if (change.topic.empty() && change.value) {
+        // The default of all topics: whether this one has its own is not known.
+        const auto number = limit_of(value);
+        if (change.key == "log.retention.ms") limits.ms = lower_of(limits.ms, number);
+        if (change.key == "log.retention.bytes") limits.bytes = lower_of(limits.bytes, number);
+        if (change.key == "log.cleanup.policy") {
+            limits.deletes = limits.deletes || value.find("delete") != std::string::npos;
+        }
+    }
+}
+
+std::optional<RetentionTerms> RetentionSettings::terms(std::string_view partition,
+                                                       std::int32_t broker, sim::Instant at) const {
+    const std::string_view topic = topic_of(partition);
+    const TopicSetup* setup = setup_.topic_at(broker, topic);
+    if (!setup) return std::nullopt;
+    const auto found = applied_.find(broker);
+    const Applied applied = found == applied_.end() ? Applied() : found->second;
+    const bool settles = at - applied.changed_at < kSettling;
+
+    Limits limits{setup->retention_ms, setup->retention_bytes, setup->deletes};
+    RetentionTerms in_force{.clock_ahead_ms = clock_ahead_ms(broker, at),
+                            .date_shift = setup_.date_shift};
+    const auto allow = [&] {
+        if (!limits.deletes) return;
+        in_force.ms = lower_of(in_force.ms, limits.ms);
+        in_force.bytes = lower_of(in_force.bytes, limits.bytes);
+    };
+    for (const Change& each : changes_) {
+        if (each.offset >= applied.end) break;
+        if (settles && each.offset >= applied.end_before) allow();
+        apply(each, topic, limits);
+    }
+    allow();
+    return in_force;
+}
+
+}  // namespace assize::checkers

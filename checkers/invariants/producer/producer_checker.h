@@ -1,0 +1,103 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/producer/producer_fold.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/node_tracker.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Checks L6: the producer state of a log follows from its batches, after each batch and after each
+/// rebuild. The same rule applies to all replicas, so they agree at equal offsets.
+///
+/// A state that was rebuilt after a load or a truncation may lack batches that are no longer on the
+/// disk: those below an earlier log start offset, those before the producer expired, and, if the
+/// log was truncated within its compacted part, any batch there. From then on, the checker uses the
+/// state that the log reported. It does the same after damage to the disk, and for a log that is
+/// older than the trace.
+///
+/// Memory: 24 bytes for each batch of an idempotent producer in each log.
+class ProducerChecker {
+public:
+    using Events =
+        EventOf<model::BatchAppended, model::TxnMarkerAppended, model::ProducerStateChanged,
+                model::ProducerStatesRebuilt, model::ProducersExpired, model::LogCreated,
+                model::LogLoaded, model::LogTruncated, model::LogTruncationFlushed,
+                model::LogRestarted, model::LogStartMoved, model::LogCleaned, model::LogClosed,
+                model::LogSetAside>;
+
+    ProducerChecker(Shadows& shadows, const Lives& lives, Violations& violations)
+        : shadows_(shadows), lives_(lives), violations_(violations) {}
+
+    /// Requires: called before the shadows are updated for this event.
+    void on_event(const Events& event);
+
+private:
+    struct Producer {
+        ProducerHistory history = {};
+        std::optional<ProducerMemory> memory = std::nullopt;  // Reported by the log, then updated.
+        std::int64_t expired_below = 0;                       // The log end offset when it expired.
+        std::int64_t compacted_below = 0;  // Any of its batches below may be missing.
+        std::int64_t cleaned_to = 0;       // The log end offset at the last compaction.
+        sim::EventId appended_at{0};
+    };
+    struct Known {
+        std::map<std::int64_t, Producer> producers = {};
+        std::int64_t log_start_max = 0;
+        std::int64_t cleaned_end = 0;
+    };
+    struct Log {
+        Known known = {};
+        /// The state before a truncation that is not durable yet. A restart may undo the
+        /// truncation.
+        std::optional<Known> before_cut = std::nullopt;
+        bool complete = true;     // True if all its batches are known.
+        bool is_rebuilt = false;  // The new state has not been reported yet.
+        sim::EventId rebuilt_at{0};
+    };
+    using Place = ReplicaPlace;
+
+    void on(const model::BatchAppended& fact, const Place& place);
+    void on(const model::TxnMarkerAppended& fact, const Place& place);
+    void on(const model::ProducerStateChanged& fact, const Place& place);
+    void on(const model::ProducerStatesRebuilt& fact, const Place& place);
+    void on(const model::ProducersExpired& fact, const Place& place);
+    void on(const model::LogCreated& fact, const Place& place);
+    void on(const model::LogLoaded& fact, const Place& place);
+    void on(const model::LogTruncated& fact, const Place& place);
+    void on(const model::LogTruncationFlushed& fact, const Place& place);
+    void on(const model::LogRestarted& fact, const Place& place);
+    void on(const model::LogStartMoved& fact, const Place& place);
+    void on(const model::LogCleaned& fact, const Place& place);
+    void on(const model::LogClosed& fact, const Place& place);
+    void on(const model::LogSetAside& fact, const Place& place);
+
+    using Memories = std::map<std::int64_t, ProducerMemory>;
+    Log* find(const Place& place);
+    static void cut(Known& known, std::int64_t end);
+    void begin_rebuild(Log& log, const Place& place);
+    void settle(const Place& place);
+    void judge_rebuilt(Log& log, const Memories& told, const Place& place);
+    void violate(const Place& place, std::int64_t producer,
+                 const std::optional<ProducerMemory>& expected,
+                 const std::optional<ProducerMemory>& observed, sim::EventId witness);
+
+    Shadows& shadows_;
+    const Lives& lives_;
+    Violations& violations_;
+    std::map<ReplicaKey, Log> logs_;  // Only logs with idempotent producers.
+    std::set<ReplicaKey> open_;       // Logs that were rebuilt since their last batch.
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,67 @@
+#include "checkers/invariants/producer/session_checker.h"
+
+#include <fmt/format.h>
+
+namespace assize::checkers {
+
+namespace {
+
+constexpr std::int32_t kBatchesKnownToLogs = 5;
+
+std::pair<sim::ProcessId, std::uint32_t> session_of(const sim::Event& event) {
+    return {event.emitter->process, event.emitter->incarnation.value()};
+}
+
+}  // namespace
+
+void SessionChecker::on_event(const Events& event) {
+    if (!event.emitter) return;
+    if (const auto* sent = event.as<model::ProducerBatchSent>()) {
+        if (sent->producer_id) begin(*sent, event);
+    } else if (const auto* told = event.as<model::ProducerBatchAcknowledged>()) {
+        end(told->partition, event);
+    } else if (const auto* retried = event.as<model::ProducerBatchRetried>()) {
+        end(retried->partition, event);
+    } else if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
+        end(failed->partition, event);
+    } else if (const auto* split = event.as<model::ProducerBatchSplit>()) {
+        end(split->partition, event);
+    } else if (const auto* obtained = event.as<model::ProducerIdObtained>()) {
+        on(*obtained, event);
+    }
+}
+
+void SessionChecker::on(const model::ProducerIdObtained& fact, const sim::Event& event) {
+    const auto [owner, is_new] = owners_.try_emplace({fact.producer_id, fact.producer_epoch},
+                                                     Owner{session_of(event), event.id});
+    if (is_new || owner->second.session == session_of(event)) return;
+    violations_.add("P5", {.about = fmt::format("producer id {}", fact.producer_id),
+                           .expected = fmt::format("another epoch than {}", fact.producer_epoch),
+                           .observed = "two producers have it",
+                           .witnesses = {owner->second.event}});
+}
+
+void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Event& event) {
+    UnderWay& all = under_way_[session_of(event)];
+    auto found = all.find(fact.partition);
+    if (found == all.end()) {
+        found = all.emplace(std::string(fact.partition), ToLeader{fact.broker.value()}).first;
+    }
+    ToLeader& known = found->second;
+    if (known.broker != fact.broker.value()) known = {.broker = fact.broker.value()};
+    known.batches += 1;
+    if (known.batches <= kBatchesKnownToLogs) return;
+    violations_.add(
+        "P9", {.about = std::string(fact.partition),
+               .expected = fmt::format("at most {} batches", kBatchesKnownToLogs),
+               .observed = fmt::format("{} of producer id {}", known.batches, *fact.producer_id)});
+}
+
+void SessionChecker::end(std::string_view partition, const sim::Event& event) {
+    const auto session = under_way_.find(session_of(event));
+    if (session == under_way_.end()) return;
+    const auto found = session->second.find(partition);
+    if (found != session->second.end() && found->second.batches > 0) found->second.batches -= 1;
+}
+
+}  // namespace assize::checkers

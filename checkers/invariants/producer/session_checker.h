@@ -1,0 +1,51 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/violation.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// Checks P5 and P9: a producer id and epoch belong to one producer, and an idempotent producer has
+/// at most five batches of a partition in flight to a leader, since a log only stores the last
+/// five.
+class SessionChecker {
+public:
+    using Events = EventOf<model::ProducerBatchSent, model::ProducerBatchAcknowledged,
+                           model::ProducerBatchRetried, model::ProducerBatchFailed,
+                           model::ProducerBatchSplit, model::ProducerIdObtained>;
+
+    explicit SessionChecker(Violations& violations) : violations_(violations) {}
+
+    void on_event(const Events& event);
+
+private:
+    using Session = std::pair<sim::ProcessId, std::uint32_t>;  // Process and incarnation.
+    struct Owner {
+        Session session;
+        sim::EventId event;
+    };
+    /// The batches of a partition in flight to the last broker that was sent one.
+    struct ToLeader {
+        std::int32_t broker;
+        std::int32_t batches = 0;
+    };
+    using UnderWay = std::map<std::string, ToLeader, std::less<>>;  // By partition.
+
+    void on(const model::ProducerIdObtained& fact, const sim::Event& event);
+    void begin(const model::ProducerBatchSent& fact, const sim::Event& event);
+    void end(std::string_view partition, const sim::Event& event);
+
+    Violations& violations_;
+    std::map<std::pair<std::int64_t, std::int64_t>, Owner> owners_;  // By producer id and epoch.
+    std::map<Session, UnderWay> under_way_;
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,45 @@
+#include "checkers/invariants/replication/directory_checker.h"
+
+#include <fmt/format.h>
+
+#include "checkers/core/broker_number.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+using namespace model;
+
+void DirectoryChecker::on_event(const Events& event) {
+    if (const auto* failed = event.as<LogDirectoryFailed>()) {
+        failures_[failed->broker].push_back(
+            {.directory = std::string(failed->path), .event = event.id, .at = event.at});
+    }
+    if (failures_.empty()) return;
+    with_partition<BecameLeader, BecameFollower, FollowerStateUpdated, FollowerReadServed,
+                   IsrChangeProposed>(shadows_, event,
+                                      [&](const auto& fact, const PartitionShadow& partition) {
+                                          on_activity(event, partition, number_of(fact.broker));
+                                      });
+}
+
+/// Allows activity at the time of the failure, since it may have begun before.
+void DirectoryChecker::on_activity(const sim::Event& event, const PartitionShadow& partition,
+                                   std::int32_t broker) {
+    const auto found = failures_.find(broker);
+    if (found == failures_.end()) return;
+    const std::string_view log = damage_.directory_of(partition, broker);
+    for (const Failure& failure : found->second) {
+        const bool has_restarted = lives_.node(broker).died_at > failure.event.value();
+        if (has_restarted || event.at <= failure.at) continue;
+        if (log.substr(0, log.rfind('/')) != failure.directory) continue;
+        violations_.add("R19",
+                        {.partition = partition.label,
+                         .about = fmt::format("{} at {}", partition.label, broker),
+                         .expected = fmt::format("no activity after {} failed", failure.directory),
+                         .observed = std::string(event.kind.name),
+                         .witnesses = {failure.event}});
+        return;
+    }
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,50 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/log/log_damage.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/node_tracker.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// Checks R19: a replica in a failed log directory has no role until its broker restarts.
+/// Source: Kafka, ReplicaManager.handleLogDirFailure.
+class DirectoryChecker {
+public:
+    using Events =
+        EventOf<model::LogDirectoryFailed, model::BecameLeader, model::BecameFollower,
+                model::FollowerStateUpdated, model::FollowerReadServed, model::IsrChangeProposed>;
+
+    /// Requires: the arguments outlive this object.
+    DirectoryChecker(Shadows& shadows, const Lives& lives, const LogDamage& damage,
+                     Violations& violations)
+        : shadows_(shadows), lives_(lives), damage_(damage), violations_(violations) {}
+
+    void on_event(const Events& event);
+
+private:
+    struct Failure {
+        std::string directory;
+        sim::EventId event;
+        sim::Instant at;
+    };
+
+    void on_activity(const sim::Event& event, const PartitionShadow& partition,
+                     std::int32_t broker);
+
+    Shadows& shadows_;
+    const Lives& lives_;
+    const LogDamage& damage_;
+    Violations& violations_;
+    std::map<std::int32_t, std::vector<Failure>> failures_;  // By broker.
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,34 @@
+#include "checkers/invariants/replication/eligible_replicas.h"
+
+#include <utility>
+
+namespace assize::checkers {
+
+void EligibleReplicas::on_change(const Change& change) {
+    const std::uint64_t now = change.decided_at.value();
+    const auto before = std::exchange(in_sync_, {});
+    for (const std::int32_t broker : change.isr) {
+        const auto known = before.find(broker);
+        in_sync_.emplace(broker, known == before.end() ? Member{.joined_at = now} : known->second);
+    }
+    const bool is_full = static_cast<std::int32_t>(change.isr.size()) >= change.min_isr;
+    if (is_full || change.unclean) return left_.clear();
+    for (const auto& [broker, member] : before) {
+        left_.insert_or_assign(broker, Member{.joined_at = member.joined_at, .left_at = now});
+    }
+    std::erase_if(left_, [&](const auto& entry) {
+        return change.isr.contains(entry.first) || !change.replicas.contains(entry.first);
+    });
+}
+
+EligibleReplicas::Brokers EligibleReplicas::find(const Lives& lives,
+                                                 sim::EventId valid_since) const {
+    Brokers eligible;
+    for (const auto& [broker, member] : left_) {
+        const bool has_died = lives.node(broker).died_at > member.joined_at;
+        if (!has_died && member.left_at > valid_since.value()) eligible.insert(broker);
+    }
+    return eligible;
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,46 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checkers/invariants/log/undetected_divergence.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// Committed records that a new leader does not have: they are gone.
+/// An unclean election is recorded even if no record is missing (begin == end): a leader of an
+/// earlier epoch that has not heard of it may still acknowledge records, which are lost then.
+struct Loss {
+    enum class Excuse : std::uint8_t {
+        kNone,             // The records had to be there.
+        kUncleanElection,  // The new leader was neither in the ISR nor in the ELR.
+        kStaleMinIsr,   // The new leader was in the ELR, but its predecessor did not wait for it.
+        kAllLost,       // Faults took records from the logs of all members of ISR and ELR.
+        kMetadataLost,  // The quorum had lost committed metadata, so the ISR may be wrong.
+        kSilentDifference,  // The log of the new leader may differ, and it does not know that.
+    };
+    std::string partition;  // "orders-0"
+    std::int64_t begin;     // The first missing offset ...
+    std::int64_t end;       // ... of those committed below this one.
+    std::int32_t leader;
+    std::int32_t leader_epoch;
+    sim::EventId elected_at;  // When the new leader began to lead.
+    Excuse excuse;
+    std::vector<sim::EventId> because = {};  // The election, or the faults.
+    std::optional<SilentDifference> difference = std::nullopt;
+
+    bool is_legal() const { return excuse != Excuse::kNone; }
+    /// Returns why it is allowed. Empty if it is not.
+    std::string excuse_in_words() const;
+    /// Returns true if the loss takes a record that a leader of that epoch acknowledged.
+    bool takes(std::string_view from, std::int64_t offset, std::int32_t epoch) const {
+        return partition == from && offset >= begin && epoch < leader_epoch &&
+               (!difference || offset < difference->end);
+    }
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,182 @@
+#include "checkers/invariants/replication/loss_oracle.h"
+
+#include <algorithm>
+#include <type_traits>
+#include <utility>
+
+#include "checkers/core/witness.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+namespace {
+
+std::int32_t min_isr_in(const model::BecameLeader& fact) {
+    return fact.min_isr;
+}
+std::int32_t min_isr_in(const model::MinIsrChanged& fact) {
+    return fact.to;
+}
+
+}  // namespace
+
+LossOracle::Ghost& LossOracle::ghost_of(const PartitionShadow& partition) {
+    if (partition.number >= ghosts_.size()) ghosts_.resize(partition.number + 1);
+    Ghost& ghost = ghosts_[partition.number];
+    ghost.partition = &partition;
+    return ghost;
+}
+
+const LossOracle::Ghost* LossOracle::latest_ghost(std::string_view partition) const {
+    const Ghost* latest = nullptr;
+    for (const Ghost& ghost : ghosts_) {
+        if (!ghost.partition || ghost.partition->label != partition || !ghost.in_force) continue;
+        if (!latest || latest->in_force->decided_at < ghost.in_force->decided_at) latest = &ghost;
+    }
+    return latest;
+}
+
+// --- Taint ---------------------------------------------------------------------------------
+
+void LossOracle::on_event(const Events& event) {
+    with_partition<model::BecameLeader, model::MinIsrChanged>(
+        shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
+            Ghost& ghost = ghost_of(partition);
+            if constexpr (std::is_same_v<F, model::BecameLeader>) {
+                add_loss_of_late_leader(partition, fact);
+                if (metadata_lost_) add_loss_by_old_metadata(partition, fact, event.id);
+            }
+            if (!ghost.in_force || ghost.in_force->leader != fact.broker.value()) return;
+            ghost.stale_min_isr.on_leader(fact.broker.value(), min_isr_in(fact));
+            update_stale_min_isr(ghost);
+        });
+    for (const LogDamage::Hit& hit : damage_.hits()) {
+        Ghost& ghost = ghost_of(*hit.partition);
+        const Taint taint{.from = hit.from, .since = event.id};
+        const auto [known, is_new] = ghost.tainted.try_emplace(hit.broker, taint);
+        if (!is_new) known->second = {std::min(known->second.from, hit.from), event.id};
+        const auto found = ghost.all_lost ? ghost.all_lost->find(hit.broker) : Taints::iterator();
+        if (ghost.all_lost && found != ghost.all_lost->end()) found->second = known->second;
+    }
+    for (const LogDamage::Hit& hit : damage_.hits()) {
+        note_whether_all_lost(*hit.partition, ghost_of(*hit.partition));
+    }
+    if (const auto* moved = event.as<model::LogStartMoved>()) {
+        const PartitionShadow* partition = shadows_.find(event, moved->topic_id);
+        if (partition) on_log_start(*partition, *moved);
+    } else if (const auto* config = event.as<model::ConfigChanged>()) {
+        if (config->key != "min.insync.replicas") return;
+        min_isr_changed_at_ = event.id;
+        min_isr_offset_ = config->offset;
+    } else if (const auto* applied = event.as<model::MetadataApplied>()) {
+        metadata_begins_[applied->node] = applied->from;
+    } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
+        deleted_.insert_or_assign(deleted->topic, event.id);
+        // The losses of a deleted topic allow nothing in a later topic of the same name.
+        std::erase_if(losses_,
+                      [&](const Loss& loss) { return topic_of(loss.partition) == deleted->topic; });
+    }
+}
+
+/// Deleted records are no longer committed. They can come back: a replica that has not heard of the
+/// leader's log start may lead next.
+void LossOracle::on_log_start(const PartitionShadow& partition, const model::LogStartMoved& fact) {
+    Ghost& ghost = ghost_of(partition);
+    if (ghost.latest_leader == fact.broker) ghost.committed.cut_begin(fact.to);
+}
+
+bool LossOracle::is_tainted(const PartitionShadow& partition, std::int32_t broker) {
+    Ghost& ghost = ghost_of(partition);
+    if (!ghost.tainted.contains(broker)) return false;
+    if (damage_.damaged_at(partition, broker)) return true;
+    const ReplicaShadow* shadow = partition.find(broker);
+    const bool was_read = shadow && shadow->exists &&
+                          shadow->loaded_at.value() > damage_.struck_at(partition, broker);
+    if (!was_read || shadow->end < std::max(ghost.committed_end, ghost.late_end) ||
+        first_committed_missing(partition, broker))
+        return true;
+    ghost.tainted.erase(broker);
+    return false;
+}
+
+std::optional<std::int64_t> LossOracle::first_committed_missing(const PartitionShadow& partition,
+                                                                std::int32_t broker) {
+    const Ghost& ghost = ghost_of(partition);
+    const ReplicaShadow* shadow = partition.find(broker);
+    if (!shadow || !shadow->exists) {
+        if (ghost.committed.empty()) return std::nullopt;
+        return ghost.committed.begin();
+    }
+    const auto missing =
+        partition.removed.first_missing(ghost.committed, shadow->runs, shadow->log_start,
+                                        std::min(shadow->end, ghost.committed_end));
+    // A log must not end among removed records either: their offsets would be used again.
+    return missing
+               ? missing
+               : ghost.committed.first_missing_in(shadow->runs, shadow->end, ghost.committed_end);
+}
+
+// --- What is committed, and lost -----------------------------------------------------------
+
+void LossOracle::commit(const PartitionShadow& partition, std::int32_t leader, std::int64_t to) {
+    Ghost& ghost = ghost_of(partition);
+    const ReplicaShadow* shadow = partition.find(leader);
+    if (!shadow || to <= ghost.committed_end) return;
+    ghost.committed.append_from(shadow->runs, ghost.committed_end, to);
+    ghost.committed_end = to;
+}
+
+const EpochRuns& LossOracle::committed(const PartitionShadow& partition) {
+    return ghost_of(partition).committed;
+}
+
+std::int64_t LossOracle::committed_end(const PartitionShadow& partition) {
+    return ghost_of(partition).committed_end;
+}
+
+/// O2. A loss stays allowed until the next replica leads, whatever happens to the logs until then.
+/// If a broker from outside was elected, its own damage allows nothing: E is what it was before.
+void LossOracle::note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost) {
+    if (ghost.is_led_from_outside) return;
+    Taints all;
+    for (const std::int32_t broker : all_eligible_in(ghost)) {
+        if (!is_tainted(partition, broker)) return;
+        all.emplace(broker, ghost.tainted.at(broker));
+    }
+    // An ISR change that was under way can add a member later.
+    if (!ghost.all_lost) ghost.all_lost.emplace();
+    ghost.all_lost->merge(all);
+}
+
+bool LossOracle::is_loss_legal(const PartitionShadow& partition) {
+    Ghost& ghost = ghost_of(partition);
+    note_whether_all_lost(partition, ghost);
+    return ghost.unclean || ghost.all_lost || metadata_lost_;
+}
+
+std::optional<std::int64_t> LossOracle::may_be_gone_from(std::string_view partition) const {
+    const Ghost* ghost = latest_ghost(partition);
+    if (!ghost || !ghost->all_lost) return std::nullopt;
+    if (ghost->all_lost->empty()) {
+        // E is empty after a change of min.insync.replicas has cleared the ELR.
+        const auto& leader = ghost->latest_leader;
+        const bool was_struck = leader && damage_.struck_at(*ghost->partition, *leader) > 0;
+        return was_struck ? std::optional<std::int64_t>(0) : std::nullopt;
+    }
+    std::int64_t from = ghost->committed_end;
+    for (const auto& [broker, taint] : *ghost->all_lost) from = std::min(from, taint.from);
+    return from;
+}
+
+const PartitionShadow* LossOracle::logs_of(std::string_view partition) const {
+    const Ghost* ghost = latest_ghost(partition);
+    return ghost ? ghost->partition : nullptr;
+}
+
+std::optional<std::int64_t> LossOracle::damaged_at(std::string_view partition,
+                                                   std::int32_t broker) const {
+    const Ghost* ghost = latest_ghost(partition);
+    return ghost ? damage_.damaged_at(*ghost->partition, broker) : std::nullopt;
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,147 @@
+#include <algorithm>
+#include <utility>
+
+#include "checkers/core/witness.h"
+#include "checkers/invariants/replication/loss_oracle.h"
+
+// Which replicas may be elected, and which elections are unclean.
+
+namespace assize::checkers {
+
+LossOracle::Brokers LossOracle::InForce::eligible() const {
+    Brokers both = isr;
+    both.insert(elr.begin(), elr.end());
+    return both;
+}
+
+LossOracle::Brokers LossOracle::eligible_in(const Ghost& ghost) {
+    return ghost.in_force ? ghost.in_force->eligible() : ghost.leader_isr;
+}
+
+LossOracle::Brokers LossOracle::all_eligible_in(const Ghost& ghost) const {
+    Brokers all = eligible_in(ghost);
+    if (has_elr_) all.merge(ghost.elr.find(lives_, min_isr_changed_at_));
+    return all;
+}
+
+LossOracle::Brokers LossOracle::eligible(const PartitionShadow& partition) {
+    return eligible_in(ghost_of(partition));
+}
+
+void LossOracle::on_leader_isr(const PartitionShadow& partition, Brokers isr) {
+    ghost_of(partition).leader_isr = std::move(isr);
+}
+
+void LossOracle::on_isr_proposed(const PartitionShadow& partition, std::int32_t partition_epoch,
+                                 const Brokers& isr) {
+    ghost_of(partition).proposed[partition_epoch].insert(isr.begin(), isr.end());
+}
+
+/// Returns true if another leader is elected that was in neither ISR nor ELR. The replica that
+/// joins the ISR last, and so ends a reassignment, is elected by the change that lets it join.
+/// Source: Kafka, PartitionChangeBuilder.isValidNewLeader, which looks at the target ISR.
+bool LossOracle::is_from_outside(const Ghost& ghost, const InForce& state) {
+    const InForce& before = *ghost.in_force;
+    // A reassignment that is cancelled can leave an ISR of a fenced replica, which leads later.
+    if (!state.leader) return !std::ranges::includes(before.eligible(), state.isr);
+    if (state.leader == before.leader) return false;
+    if (eligible_in(ghost).contains(*state.leader)) return false;
+    if (!before.leader || state.replicas.contains(*before.leader)) return true;
+    const auto proposed = ghost.proposed.find(before.partition_epoch);
+    return proposed == ghost.proposed.end() || !proposed->second.contains(*state.leader);
+}
+
+namespace {
+
+/// KIP-966: when ISR and ELR are empty, but for a broker that leaves just now, the last known
+/// leader is elected. It has all committed records, but for those that faults took.
+bool elects_last_known_leader(const LossOracle::InForce& before, const LossOracle::InForce& now) {
+    return now.leader && before.isr.empty() && before.elr.size() <= 1 &&
+           before.last_known_elr == LossOracle::Brokers{*now.leader};
+}
+
+}  // namespace
+
+/// Returns true if an unclean election was allowed, or asked for.
+bool LossOracle::is_permitted(const Ghost& ghost, const InForce& state) const {
+    return state.by_operator || !may_elect_uncleanly_ ||
+           may_elect_uncleanly_(ghost.partition->label);
+}
+
+void LossOracle::update_stale_min_isr(Ghost& ghost) const {
+    const InForce& state = *ghost.in_force;
+    const auto applied = metadata_begins_.find(state.leader.value_or(-1));
+    ghost.stale_min_isr.update(
+        {.leader = state.leader,
+         .isr = state.isr,
+         .elr = state.elr,
+         .min_isr = state.min_isr,
+         .committed_end = ghost.committed_end,
+         .leader_lags = applied != metadata_begins_.end() && applied->second <= min_isr_offset_});
+}
+
+/// Notes what the leader in the next state may lack. Requires: there is a state before it.
+void LossOracle::note_election(const PartitionShadow& partition, const InForce& state) {
+    Ghost& ghost = ghost_of(partition);
+    const auto note_unclean = [&](Loss::Excuse excuse, std::int64_t from) {
+        ghost.unclean = Unclean{.at = state.decided_at, .excuse = excuse, .from = from};
+        ghost.last_unclean_epoch = state.leader_epoch;
+    };
+    if (const auto from = ghost.stale_min_isr.may_lack_from(state.leader.value_or(-1))) {
+        return note_unclean(Loss::Excuse::kStaleMinIsr, *from);
+    }
+    if (!is_from_outside(ghost, state)) return;
+    ghost.is_led_from_outside = true;
+    if (!elects_last_known_leader(*ghost.in_force, state)) {
+        if (is_permitted(ghost, state)) note_unclean(Loss::Excuse::kUncleanElection, 0);
+    } else if (is_tainted(partition, *state.leader)) {
+        if (!ghost.all_lost) ghost.all_lost.emplace();
+        ghost.all_lost->insert_or_assign(*state.leader, ghost.tainted.at(*state.leader));
+    }
+}
+
+void LossOracle::on_in_force(PartitionShadow& partition, InForce state) {
+    Ghost& ghost = ghost_of(partition);
+    if (metadata_lost_) add_loss_by_metadata(partition, state);
+    if (ghost.in_force) {
+        note_whether_all_lost(partition, ghost);
+        note_election(partition, state);
+    }
+    ghost.elr.on_change({.replicas = state.replicas,
+                         .isr = state.isr,
+                         .min_isr = state.min_isr,
+                         .unclean = ghost.is_led_from_outside,
+                         .decided_at = state.decided_at});
+    ghost.proposed.erase(ghost.proposed.begin(), ghost.proposed.lower_bound(state.partition_epoch));
+    ghost.in_force = std::move(state);
+    update_stale_min_isr(ghost);
+    Brokers now = all_eligible_in(ghost);
+    now.insert(ghost.in_force->last_known_elr.begin(), ghost.in_force->last_known_elr.end());
+    // A damaged record stays on the disk while its replica leaves the ISR and returns.
+    std::erase_if(ghost.tainted, [&](const auto& entry) {
+        return !now.contains(entry.first) && !damage_.damaged_at(partition, entry.first);
+    });
+    note_whether_all_lost(partition, ghost);
+}
+
+const LossOracle::InForce* LossOracle::in_force(const PartitionShadow& partition) {
+    const Ghost& ghost = ghost_of(partition);
+    return ghost.in_force ? &*ghost.in_force : nullptr;
+}
+
+const LossOracle::InForce* LossOracle::in_force(std::string_view partition) const {
+    const Ghost* ghost = latest_ghost(partition);
+    if (!ghost) return nullptr;
+    // A topic that is created again may have fewer partitions.
+    const auto deleted = deleted_.find(topic_of(partition));
+    const bool is_deleted =
+        deleted != deleted_.end() && ghost->in_force->decided_at < deleted->second;
+    return is_deleted ? nullptr : &*ghost->in_force;
+}
+
+bool LossOracle::was_uncleanly_replaced(const PartitionShadow& partition,
+                                        std::int32_t leader_epoch) {
+    return leader_epoch < ghost_of(partition).last_unclean_epoch;
+}
+
+}  // namespace assize::checkers

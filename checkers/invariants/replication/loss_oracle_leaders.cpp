@@ -1,0 +1,219 @@
+#include <algorithm>
+#include <utility>
+
+#include "checkers/invariants/replication/loss_oracle.h"
+
+// The records that a new leader lacks, and whether it may lack them.
+
+namespace assize::checkers {
+
+namespace {
+
+/// Returns the offset of the first batch of a log that begins with a part that compaction emptied.
+/// Such a leader knows no epochs before that batch, and followers may keep uncommitted records
+/// there. Source: docs/kafka/rules.md#compaction.
+std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
+    const bool begins_empty = !log.gaps.empty() && log.gaps.front().begin <= log.log_start;
+    return begins_empty ? log.gaps.front().end : log.log_start;
+}
+
+}  // namespace
+
+/// Returns the offset at which the new leader's log and that of the leader before it part. Until it
+/// hears of the election, the old leader acknowledges records from there on that nobody keeps.
+std::int64_t LossOracle::parting_of(const PartitionShadow& partition,
+                                    std::optional<std::int32_t> old_leader, std::int32_t leader) {
+    const ReplicaShadow* now = partition.find(leader);
+    const ReplicaShadow* old = old_leader ? partition.find(*old_leader) : nullptr;
+    if (!now) return 0;
+    if (!old || !old->exists || old == now) return now->end;
+    const std::int64_t begin = std::max(end_of_empty_beginning(*old), end_of_empty_beginning(*now));
+    const auto parting = old->runs.first_missing_in(now->runs, begin, old->end).value_or(old->end);
+    // Without a common record the logs may also differ among the deleted or compacted ones.
+    return parting > begin ? parting : 0;
+}
+
+/// The shadow of the leader does not show which records differ, so none is known to be missing.
+void LossOracle::add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,
+                                        std::int32_t leader_epoch, sim::EventId at) {
+    const SilentDifference* difference = differences_.find(partition, leader);
+    if (!difference) return;
+    losses_.push_back({.partition = partition.label,
+                       .begin = difference->from,
+                       .end = difference->from,
+                       .leader = leader,
+                       .leader_epoch = leader_epoch,
+                       .elected_at = at,
+                       .excuse = Loss::Excuse::kSilentDifference,
+                       .because = {difference->since},
+                       .difference = *difference});
+}
+
+/// O3.
+std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, std::int32_t leader,
+                                              std::int32_t leader_epoch, sim::EventId at) {
+    Ghost& ghost = ghost_of(partition);
+    add_loss_by_difference(partition, leader, leader_epoch, at);
+    auto missing = first_committed_missing(partition, leader);
+    const ReplicaShadow* log = partition.find(leader);
+    const std::int64_t log_end = log ? log->end : 0;
+    if (log) ghost.committed.cut_begin(end_of_empty_beginning(*log));
+    if (!ghost.in_force && !eligible_in(ghost).contains(leader)) ghost.unclean = Unclean{.at = at};
+    note_whether_all_lost(partition, ghost);
+    const std::optional<Unclean> unclean = ghost.unclean;
+    // A broker may begin to lead after a later election has replaced it.
+    if (leader_epoch >= ghost.last_unclean_epoch) ghost.unclean.reset();
+    const std::optional<Taints> all_lost = std::exchange(ghost.all_lost, std::nullopt);
+    const auto old_leader = std::exchange(ghost.latest_leader, leader);
+    ghost.is_led_from_outside = false;
+    ghost.late_end = std::min(ghost.late_end, log_end);
+    // A fault took only deleted records: their offsets will be used again all the same.
+    if (!missing && all_lost && all_lost->contains(leader)) {
+        const std::int64_t from = std::max(log_end, all_lost->at(leader).from);
+        if (from < ghost.committed_end) missing = from;
+    }
+
+    Loss loss{.partition = partition.label,
+              .begin = missing.value_or(0),
+              .end = ghost.committed_end,
+              .leader = leader,
+              .leader_epoch = leader_epoch,
+              .elected_at = at,
+              .excuse = Loss::Excuse::kNone};
+    if (!missing && !unclean) {
+        if (!all_lost || !all_lost->contains(leader)) return std::nullopt;
+        loss.begin = loss.end = std::max(log_end, all_lost->at(leader).from);
+        loss.excuse = Loss::Excuse::kAllLost;
+        loss.because = {all_lost->at(leader).since};
+        ghost.uncommitted_losses.push_back(std::move(loss));
+        for (const auto& [epoch, to] : ghost.late_high_watermarks) {
+            on_late_commit(partition, to - 1, epoch);
+        }
+        return std::nullopt;
+    }
+    // Compaction may have removed the first records that differ, which are not missing then.
+    const auto differs =
+        log ? log->runs.first_conflict_with(ghost.committed, log_end) : std::nullopt;
+    ghost.committed_end = std::min(missing.value_or(ghost.committed_end), log_end);
+    ghost.committed.cut_end(ghost.committed_end);
+    if (!unclean || missing.value_or(unclean->from) < unclean->from) {
+        return add_loss_by_faults(std::move(loss), log_end, all_lost);
+    }
+    const std::int64_t parting = parting_of(partition, old_leader, leader);
+    loss.begin = std::min({missing.value_or(parting), differs.value_or(parting), parting, log_end});
+    loss.begin = std::max(loss.begin, std::min(unclean->from, log_end));
+    if (!missing) loss.end = loss.begin;
+    loss.excuse = unclean->excuse;
+    loss.because = {unclean->at};
+    losses_.push_back(std::move(loss));
+    return missing ? std::optional(losses_.back()) : std::nullopt;
+}
+
+void LossOracle::on_late_high_watermark(const PartitionShadow& partition, std::int64_t to,
+                                        std::int32_t leader_epoch) {
+    Ghost& ghost = ghost_of(partition);
+    ghost.late_high_watermarks[leader_epoch] = to;
+    ghost.late_end = std::max(ghost.late_end, to);
+    on_late_commit(partition, to - 1, leader_epoch);
+}
+
+bool LossOracle::on_late_commit(const PartitionShadow& partition, std::int64_t offset,
+                                std::int32_t leader_epoch) {
+    const auto takes_it = [&](const Loss& loss) {
+        return loss.is_legal() && loss.takes(partition.label, offset, leader_epoch);
+    };
+    if (std::ranges::any_of(losses_, takes_it)) return true;
+    const std::vector<Loss>& possible = ghost_of(partition).uncommitted_losses;
+    const auto found = std::ranges::find_if(possible, takes_it);
+    if (found == possible.end()) return false;
+    losses_.push_back(*found);
+    return true;
+}
+
+/// Splits a loss at the offset from which faults may have taken the new leader's records.
+std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_end,
+                                                   const std::optional<Taints>& all_lost) {
+    const auto taint = all_lost ? all_lost->find(loss.leader) : Taints::const_iterator();
+    if (all_lost && taint != all_lost->end() && taint->second.from < loss.end) {
+        Loss allowed = loss;
+        const bool is_all_allowed = taint->second.from <= loss.begin;
+        // The log can end below the first committed record, among deleted or compacted ones.
+        allowed.begin = is_all_allowed ? std::min(loss.begin, log_end) : taint->second.from;
+        allowed.excuse = Loss::Excuse::kAllLost;
+        for (const auto& [broker, each] : *all_lost) allowed.because.push_back(each.since);
+        std::ranges::sort(allowed.because);
+        losses_.push_back(allowed);
+        if (is_all_allowed) return allowed;
+        loss.end = allowed.begin;
+    } else if (metadata_lost_) {
+        loss.excuse = Loss::Excuse::kMetadataLost;
+        loss.because = {*metadata_lost_};
+    }
+    losses_.push_back(loss);
+    return loss;
+}
+
+// --- Leaders with old metadata -------------------------------------------------------------
+
+/// Called for each change after metadata was lost. If that included the topic or an election, the
+/// records of the forgotten leaders are gone, although no new epoch begins.
+void LossOracle::add_loss_by_metadata(const PartitionShadow& partition, const InForce& state) {
+    const Ghost* lost = latest_ghost(partition.label);
+    if (!lost) return;
+    const InForce& before = *lost->in_force;
+    const bool is_new_topic = !ghost_of(partition).in_force;
+    if (!is_new_topic && state.partition_epoch > before.partition_epoch) return;
+    const bool has_leader = !is_new_topic && state.leader;
+    losses_.push_back(
+        {.partition = partition.label,
+         .begin = has_leader ? parting_of(partition, lost->latest_leader, *state.leader) : 0,
+         .end = lost->committed_end,
+         .leader = state.leader.value_or(-1),
+         .leader_epoch = before.leader_epoch + 1,
+         .elected_at = state.decided_at,
+         .excuse = Loss::Excuse::kMetadataLost,
+         .because = {*metadata_lost_}});
+}
+
+/// Called for each new leader after metadata was lost. A broker that starts may apply its own old
+/// copy of the metadata, and lead in an epoch that is over, or in a topic that was created again.
+/// A controller that has forgotten an election gives its epoch to another broker.
+void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
+                                          const model::BecameLeader& fact, sim::EventId at) {
+    const Ghost* latest = latest_ghost(partition.label);
+    const ReplicaShadow* log = partition.find(fact.broker.value());
+    if (!latest || !log) return;
+    const std::int32_t led = partition.leaders.empty() ? -1 : partition.leaders.rbegin()->first;
+    const std::int32_t epoch = std::max(latest->in_force->leader_epoch, led);
+    const bool is_new_epoch = fact.leader_epoch.value() >= epoch && fact.leader_epoch.value() > led;
+    const bool is_old_topic = latest->partition != &partition;
+    const std::int64_t begin = is_old_topic ? 0 : log->end;
+    if (!is_old_topic && (is_new_epoch || begin >= latest->committed_end)) return;
+    losses_.push_back({.partition = partition.label,
+                       .begin = begin,
+                       .end = latest->committed_end,
+                       .leader = fact.broker.value(),
+                       .leader_epoch = epoch + 1,
+                       .elected_at = at,
+                       .excuse = Loss::Excuse::kMetadataLost,
+                       .because = {*metadata_lost_}});
+}
+
+/// A broker may begin to lead when the leader of a later, unclean election already does. That loss
+/// also takes the records that it acknowledges.
+void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
+                                         const model::BecameLeader& fact) {
+    for (Loss& loss : losses_) {
+        const bool is_unclean = loss.excuse == Loss::Excuse::kUncleanElection ||
+                                loss.excuse == Loss::Excuse::kStaleMinIsr;
+        if (!is_unclean || loss.partition != partition.label ||
+            loss.leader_epoch <= fact.leader_epoch.value())
+            continue;
+        // A broker that starts may still have the metadata of an epoch that it has led before.
+        if (partition.leaders.contains(fact.leader_epoch.value())) return;
+        loss.begin = std::min(loss.begin, parting_of(partition, fact.broker.value(), loss.leader));
+        return;
+    }
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,137 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/replication/loss_oracle.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/node_tracker.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Checks R1, R2 (for brokers), R4, R5, and R7 to R17: leaders, followers, and committed records.
+///
+/// The loss oracle determines which records are committed, and which losses are allowed.
+class ReplicationChecker {
+public:
+    using Events =
+        EventOf<model::BatchAppended, model::HighWatermarkMoved, model::FollowerStateUpdated,
+                model::ProduceCommitted, model::BecameLeader, model::BecameFollower,
+                model::ReplicaStopped, model::IsrChangeProposed, model::IsrCommitted,
+                model::IsrChangeReverted, model::FetcherStarted, model::FetcherStopped,
+                model::ProduceFailed, model::LogTruncated, model::LogRestarted,
+                model::MinIsrChanged, model::FollowerReadServed, model::BrokerRegistered>;
+
+    ReplicationChecker(Shadows& shadows, const Lives& lives, const LogDamage& damage,
+                       LossOracle& losses, Violations& violations)
+        : shadows_(shadows),
+          lives_(lives),
+          damage_(damage),
+          losses_(losses),
+          violations_(violations) {}
+
+    /// Requires: called before the LogChecker handles this event.
+    void on_event(const Events& event);
+
+    /// Called when the committed metadata of a partition has changed.
+    void on_in_force(PartitionShadow& partition, LossOracle::InForce state);
+
+private:
+    using Brokers = std::set<std::int32_t>;
+    enum class Role : std::uint8_t { kNone, kLeader, kFollower };
+    /// The last fetch of a follower that its leader counted.
+    struct CountedFetch {
+        sim::EventId event{0};
+        bool is_of_earlier_life = false;
+    };
+    struct Replica {
+        Role role = Role::kNone;
+        std::uint64_t since = 0;  // Event id.
+        std::int32_t epoch = -1;
+        // As a leader.
+        Brokers isr = {};
+        Brokers maximal = {};
+        std::int32_t min_isr = 0;
+        std::int64_t high_watermark = 0;
+        std::uint64_t proposed_at = 0;
+        std::map<std::int32_t, CountedFetch> fetches = {};  // By follower.
+        // As a follower.
+        std::optional<std::int32_t> fetches_from;
+        std::uint64_t fetches_since = 0;
+    };
+    struct Known {
+        std::optional<std::int32_t> leader;
+        sim::EventId said_at;
+    };
+    struct Ghost {
+        std::map<std::int32_t, Replica> replicas;
+        std::map<std::int32_t, Known> leaders;  // By epoch.
+        std::int32_t latest_epoch = -1;         // Of any leader.
+        std::int32_t latest_leader = -1;
+        std::int64_t high_watermark_max = -1;  // Of any leader; -1: none yet.
+    };
+    struct Place {
+        PartitionShadow& partition;
+        Ghost& ghost;
+        std::int32_t broker;
+    };
+
+    void on(const model::BecameLeader& fact, Place place);
+    void on(const model::BecameFollower& fact, Place place);
+    void on(const model::ReplicaStopped& fact, Place place);
+    void on(const model::IsrChangeProposed& fact, Place place);
+    void on(const model::IsrCommitted& fact, Place place);
+    void on(const model::IsrChangeReverted& fact, Place place);
+    void on(const model::FollowerStateUpdated& fact, Place place);
+    void on(const model::FetcherStarted& fact, Place place);
+    void on(const model::FetcherStopped& fact, Place place);
+    void on(const model::MinIsrChanged& fact, Place place);
+    void on(const model::FollowerReadServed& fact, Place place);
+    void on(const model::ProduceCommitted& fact, Place place);
+    void on(const model::ProduceFailed& fact, Place place);
+    void on(const model::BatchAppended& fact, Place place);
+    void on(const model::HighWatermarkMoved& fact, Place place);
+    void on(const model::LogTruncated& fact, Place place);
+    void on(const model::LogRestarted& fact, Place place);
+
+    Ghost& ghost_of(const PartitionShadow& partition);
+    /// Returns the role of the broker since the last start of its process.
+    Replica& replica_of(const Place& place);
+    void set_isr(const Place& place, Replica& replica, Brokers isr);
+
+    void check_leader_of_epoch(const Place& place, std::int32_t epoch,
+                               std::optional<std::int32_t> leader);
+    void check_epoch_goes_up(const Place& place, const Replica& replica, std::int32_t epoch);
+    void check_new_leader(const Place& place, std::int32_t epoch);
+    void check_covered(const Place& place, const Replica& leader, std::int64_t from,
+                       std::int64_t to, const Brokers& except = {});
+    Brokers struck_since(const Place& place, std::uint64_t event) const;
+    bool was_struck_since_fetch(const Place& place, const Replica& leader,
+                                std::int32_t follower) const;
+    bool is_sent_after(const model::FollowerStateUpdated& fact, std::uint64_t event) const;
+    static std::vector<WitnessStep> append_by_leader(const Place& place, std::int64_t offset);
+    void check_maximal(const Place& place, const Replica& leader);
+    void check_dropped(const Place& place, std::int64_t from, std::int64_t to);
+    void check_joined(const Place& place, const Replica& leader, const Brokers& isr);
+    void violate(std::string_view invariant, const Place& place, std::string expected,
+                 std::string observed, std::vector<sim::EventId> witnesses = {},
+                 std::vector<WitnessStep> causes = {});
+
+    Shadows& shadows_;
+    const Lives& lives_;
+    const LogDamage& damage_;
+    LossOracle& losses_;
+    Violations& violations_;
+    std::vector<Ghost> ghosts_;                            // By the partition's number.
+    std::map<std::int32_t, std::uint64_t> registered_at_;  // By broker: the latest event.
+    std::map<std::int32_t, std::int64_t> registered_as_;   // By broker: its broker epoch.
+};
+
+}  // namespace assize::checkers

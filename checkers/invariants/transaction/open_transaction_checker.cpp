@@ -1,0 +1,209 @@
+#include "checkers/invariants/transaction/open_transaction_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace assize::checkers {
+
+using namespace model;
+
+namespace {
+
+bool writes_in_transaction(const BatchAppended& fact) {
+    return fact.transactional && !fact.control && fact.producer_id;
+}
+
+/// A leader that does not know yet that it was replaced may append records whose transaction was
+/// verified before, and has ended since. They cannot be committed: it will truncate them.
+bool is_of_replaced_leader(const BatchAppended& fact, const PartitionShadow& partition) {
+    return !partition.epochs.empty() && fact.leader_epoch < partition.epochs.rbegin()->first;
+}
+
+}  // namespace
+
+void OpenTransactionChecker::on_event(const Events& event) {
+    if (event.as<LogCleaned>()) has_cleaned_ = true;
+    if (const auto* appended = event.as<BatchAppended>()) {
+        const bool may_miss_marker = has_cleaned_ && !markers_.empty();
+        if (!writes_in_transaction(*appended) && before_cut_.empty() && !may_miss_marker) return;
+    } else if (logs_.empty() && before_cut_.empty()) {
+        return;
+    }
+    with_partition<BatchAppended, TxnMarkerAppended, LastStableOffsetChanged, LogCleaned,
+                   LogTruncated, LogTruncationFlushed, LogLoaded, LogCreated, LogRestarted>(
+        shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
+            on(fact, ReplicaPlace(partition, fact.broker));
+        });
+}
+
+OpenTransactionChecker::InLog* OpenTransactionChecker::find_open(Transactions& transactions,
+                                                                 std::int64_t producer_id) {
+    const auto found = std::ranges::find_if(transactions, [&](const InLog& each) {
+        return each.producer_id == producer_id && each.marker == kNoMarker;
+    });
+    return found == transactions.end() ? nullptr : &*found;
+}
+
+/// Removes transactions whose markers are committed.
+void OpenTransactionChecker::forget_committed(Transactions& transactions,
+                                              const ReplicaPlace& place) {
+    const std::int64_t committed = place.replica ? place.replica->high_watermark : 0;
+    std::erase_if(transactions, [&](const InLog& each) {
+        return each.marker != kNoMarker && each.marker < committed;
+    });
+}
+
+void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& place) {
+    before_cut_.erase(place.key);
+    note_missed_markers(fact, place);
+    if (!writes_in_transaction(fact)) return;
+    Transactions& transactions = logs_[place.key];
+    const std::int64_t epoch = fact.producer_epoch.value_or(0);
+    InLog* const open = find_open(transactions, *fact.producer_id);
+    if (open && !open->may_be_gone) {
+        open->last_epoch = epoch;
+        return;
+    }
+    // Whether the log goes on with it or begins a new one, it has a transaction from here on.
+    const bool may_continue = open != nullptr;
+    if (open) transactions.erase(transactions.begin() + (open - transactions.data()));
+    forget_committed(transactions, place);
+    transactions.push_back({.producer_id = *fact.producer_id,
+                            .first = fact.base,
+                            .last_epoch = epoch,
+                            .marker = kNoMarker,
+                            .began = violations_.event()});
+    if (may_continue || fact.origin == AppendedBy::kReplication) return;
+    if (is_of_replaced_leader(fact, place.partition)) return;
+    const auto wrong = coordinators_.why_not_open(*fact.producer_id, place.partition.label);
+    if (!wrong) return;
+    violations_.add("T10", {.partition = place.partition.label,
+                            .about = fmt::format("{}@{}", place.partition.label, fact.base),
+                            .expected = fmt::format("a transaction of producer id {} (epoch {}) "
+                                                    "that includes the partition",
+                                                    *fact.producer_id, epoch),
+                            .observed = *wrong,
+                            .causes = {{coordinators_.last_change(*fact.producer_id),
+                                        std::string(kBatchIsLateFromHere)}}});
+}
+
+/// A marker is removed delete.retention.ms after the records of its transaction. A replica that
+/// copies the log later may still have these records.
+void OpenTransactionChecker::note_missed_markers(const BatchAppended& fact,
+                                                 const ReplicaPlace& place) {
+    const std::int64_t passed = std::min(fact.base, place.partition.cleaned_end);
+    const auto log = passed > 0 ? logs_.find(place.key) : logs_.end();
+    if (log == logs_.end()) return;
+    for (const InLog& each : log->second) {
+        const auto markers = markers_.find({place.partition.number, each.producer_id});
+        if (each.marker != kNoMarker || markers == markers_.end()) continue;
+        const auto was_compacted = [&](const Markers::value_type& marker) {
+            const auto& [offset, epoch] = marker;
+            const EpochRuns* runs = place.partition.runs_before_cleaning(offset, offset + 1);
+            return runs && runs->epoch_at(offset) == epoch;
+        };
+        const auto first = markers->second.lower_bound({each.first, 0});
+        const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
+        if (std::none_of(first, end, was_compacted)) continue;
+        // If it takes aborted records for committed ones, its cleaner removes earlier records.
+        differences_.add(place.partition, place.broker, SilentDifference::Cause::kMissedMarker, 0,
+                         violations_.event());
+    }
+}
+
+void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlace& place) {
+    if (const auto epoch = place.replica ? place.replica->runs.epoch_at(fact.base) : std::nullopt) {
+        markers_[{place.partition.number, fact.producer_id}].emplace(fact.base, *epoch);
+    }
+    const auto log = logs_.find(place.key);
+    if (log == logs_.end()) return;
+    InLog* open = find_open(log->second, fact.producer_id);
+    if (!open) return;
+    open->marker = fact.base;
+    const bool is_late = fact.producer_epoch <= open->last_epoch;
+    if (!is_late || !coordinators_.has_own_epoch(fact.producer_id, fact.producer_epoch)) return;
+    violations_.add("T11", {.partition = place.partition.label,
+                            .about = fmt::format("{}@{}", place.partition.label, fact.base),
+                            .expected = fmt::format("an epoch above {}, which the records have",
+                                                    open->last_epoch),
+                            .observed = fmt::format("epoch {}", fact.producer_epoch),
+                            .witnesses = {open->began}});
+}
+
+void OpenTransactionChecker::on(const LastStableOffsetChanged& fact, const ReplicaPlace& place) {
+    const auto log = logs_.find(place.key);
+    if (log == logs_.end()) return;
+    for (InLog& each : log->second) {
+        if (each.marker != kNoMarker && each.marker < fact.high_watermark) each.is_stable = true;
+    }
+    const auto unstable = std::ranges::find_if(
+        log->second, [](const InLog& each) { return !each.is_stable && !each.may_be_gone; });
+    const bool is_begun = unstable != log->second.end() && unstable->first < fact.high_watermark;
+    const std::int64_t most = is_begun ? unstable->first : fact.high_watermark;
+    const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
+    if (fact.last_stable_offset <= std::max(most, log_start)) return;
+    violations_.add("T8", {.partition = place.partition.label,
+                           .about = fmt::format("{} at {}", place.partition.label, place.broker),
+                           .expected = fmt::format("a last stable offset of {} at most", most),
+                           .observed = fmt::format("{}, with the high watermark at {}",
+                                                   fact.last_stable_offset, fact.high_watermark),
+                           .witnesses = {is_begun ? unstable->began : sim::EventId(0)}});
+}
+
+// --- Truncation.
+
+/// Compaction may remove the records of a transaction. If a truncation then removes its marker, it
+/// is not necessarily open again.
+void OpenTransactionChecker::on(const LogCleaned&, const ReplicaPlace& place) {
+    const auto log = logs_.find(place.key);
+    if (log != logs_.end()) forget_committed(log->second, place);
+}
+
+/// Called when a log was truncated or loaded. It then rebuilds its state from the remaining files,
+/// which may lack transactions that began below the log start offset.
+void OpenTransactionChecker::cut(const ReplicaPlace& place, std::int64_t end) {
+    const auto log = logs_.find(place.key);
+    if (log == logs_.end()) return;
+    const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
+    // A damaged batch may name another producer, or hide the batches behind it.
+    const bool is_damaged = damage_.damaged_at(place.partition, place.broker).has_value();
+    std::erase_if(log->second, [&](const InLog& each) {
+        if (each.first < log_start) return each.marker != kNoMarker && each.marker < end;
+        return each.first >= end || is_damaged;
+    });
+    for (InLog& each : log->second) {
+        each.may_be_gone = each.first < log_start;
+        if (each.marker >= end) each.marker = kNoMarker;
+        if (each.marker == kNoMarker) each.is_stable = false;
+        each.last_epoch = kNoEpoch;  // Its last records may be lost.
+    }
+}
+
+void OpenTransactionChecker::on(const LogTruncated& fact, const ReplicaPlace& place) {
+    const auto log = logs_.find(place.key);
+    if (log != logs_.end()) before_cut_[place.key] = log->second;
+    // A truncation into a batch removes all of it.
+    cut(place, place.replica ? place.replica->end_of_records_below(fact.to) : fact.to);
+}
+
+void OpenTransactionChecker::on(const LogTruncationFlushed&, const ReplicaPlace& place) {
+    before_cut_.erase(place.key);
+}
+
+void OpenTransactionChecker::on(const LogLoaded& fact, const ReplicaPlace& place) {
+    if (auto before = before_cut_.extract(place.key)) logs_[place.key] = std::move(before.mapped());
+    cut(place, fact.log_end);
+}
+
+void OpenTransactionChecker::on(const LogCreated&, const ReplicaPlace& place) {
+    logs_.erase(place.key);
+    before_cut_.erase(place.key);
+}
+
+void OpenTransactionChecker::on(const LogRestarted&, const ReplicaPlace& place) {
+    if (auto log = logs_.extract(place.key)) before_cut_[place.key] = std::move(log.mapped());
+}
+
+}  // namespace assize::checkers

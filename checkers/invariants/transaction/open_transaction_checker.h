@@ -1,0 +1,87 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/log/log_damage.h"
+#include "checkers/invariants/log/undetected_divergence.h"
+#include "checkers/invariants/transaction/transaction_checker.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// Checks T8, T10 and T11: the transactions in each log, from their first record to their marker.
+///
+/// Transactions are kept until their markers are committed. A replica that misses a marker has a
+/// SilentDifference.
+class OpenTransactionChecker {
+public:
+    using Events =
+        EventOf<model::BatchAppended, model::TxnMarkerAppended, model::LastStableOffsetChanged,
+                model::LogCleaned, model::LogTruncated, model::LogTruncationFlushed,
+                model::LogLoaded, model::LogCreated, model::LogRestarted>;
+
+    /// Requires: the arguments outlive this object.
+    OpenTransactionChecker(Shadows& shadows, const LogDamage& damage,
+                           const TransactionChecker& coordinators, SilentDifferences& differences,
+                           Violations& violations)
+        : shadows_(shadows),
+          damage_(damage),
+          coordinators_(coordinators),
+          differences_(differences),
+          violations_(violations) {}
+
+    void on_event(const Events& event);
+
+private:
+    struct InLog {
+        std::int64_t producer_id;
+        std::int64_t first;
+        std::int64_t last_epoch;  // Of its records; kNoEpoch if unknown.
+        std::int64_t marker;      // Its offset; kNoMarker if the transaction is open.
+        sim::EventId began;
+        bool is_stable = false;  // Stays true if the high watermark of a follower goes back.
+        /// Its begin is deleted, and the log has rebuilt its state since: it may not know it.
+        bool may_be_gone = false;
+    };
+    using Transactions = std::vector<InLog>;  // By their first offsets.
+    static constexpr std::int64_t kNoMarker = -1;
+    static constexpr std::int64_t kNoEpoch = -1;
+
+    void on(const model::BatchAppended& fact, const ReplicaPlace& place);
+    void on(const model::TxnMarkerAppended& fact, const ReplicaPlace& place);
+    void on(const model::LastStableOffsetChanged& fact, const ReplicaPlace& place);
+    void on(const model::LogCleaned& fact, const ReplicaPlace& place);
+    void on(const model::LogTruncated& fact, const ReplicaPlace& place);
+    void on(const model::LogTruncationFlushed& fact, const ReplicaPlace& place);
+    void on(const model::LogLoaded& fact, const ReplicaPlace& place);
+    void on(const model::LogCreated& fact, const ReplicaPlace& place);
+    void on(const model::LogRestarted& fact, const ReplicaPlace& place);
+
+    void note_missed_markers(const model::BatchAppended& fact, const ReplicaPlace& place);
+    static void forget_committed(Transactions& transactions, const ReplicaPlace& place);
+    void cut(const ReplicaPlace& place, std::int64_t end);
+    static InLog* find_open(Transactions& transactions, std::int64_t producer_id);
+
+    Shadows& shadows_;
+    const LogDamage& damage_;
+    const TransactionChecker& coordinators_;
+    SilentDifferences& differences_;
+    Violations& violations_;
+    using Markers = std::set<std::pair<std::int64_t, std::int32_t>>;  // Offsets and leader epochs.
+    /// The markers of each producer, by the number of the partition and its id.
+    std::map<std::pair<std::size_t, std::int64_t>, Markers> markers_;
+    bool has_cleaned_ = false;                 // True after the first compaction of any log.
+    std::map<ReplicaKey, Transactions> logs_;  // Only logs with transactions.
+    /// The transactions before a truncation that is not durable yet. A power failure may undo it.
+    std::map<ReplicaKey, Transactions> before_cut_;
+};
+
+}  // namespace assize::checkers

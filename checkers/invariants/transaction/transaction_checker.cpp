@@ -1,0 +1,410 @@
+#include "checkers/invariants/transaction/transaction_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <iterator>
+
+#include "checkers/core/field.h"
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+using namespace model;
+
+namespace {
+
+using StateStep = std::pair<std::string_view, std::string_view>;
+
+/// The state changes of a transactional id. PrepareEpochFence is never written.
+/// Source: docs/kafka/rules.md#transactions.
+constexpr auto kTransactionSteps = std::to_array<StateStep>({
+    {"Empty", "Empty"},
+    {"Empty", "Ongoing"},
+    {"Empty", "PrepareAbort"},
+    {"Empty", "Dead"},
+    {"Ongoing", "Ongoing"},
+    {"Ongoing", "PrepareCommit"},
+    {"Ongoing", "PrepareAbort"},
+    {"PrepareCommit", "CompleteCommit"},
+    {"PrepareAbort", "CompleteAbort"},
+    {"CompleteCommit", "Empty"},
+    {"CompleteCommit", "Ongoing"},
+    {"CompleteCommit", "PrepareAbort"},
+    {"CompleteCommit", "Dead"},
+    {"CompleteAbort", "Empty"},
+    {"CompleteAbort", "Ongoing"},
+    {"CompleteAbort", "PrepareAbort"},
+    {"CompleteAbort", "Dead"},
+});
+
+constexpr std::size_t kStepsKept = 8;
+
+/// Returns the written state from which a coordinator takes a step.
+std::string_view state_before(std::string_view from) {
+    return from == "PrepareEpochFence" ? "Ongoing" : from;
+}
+
+std::string decision_in_words(bool commit) {
+    return commit ? "a commit" : "an abort";
+}
+
+}  // namespace
+
+void TransactionChecker::on_event(const Events& event) {
+    if (const auto* moved = event.as<HighWatermarkMoved>()) {
+        on(*moved, event);
+    } else if (const auto* appended = event.as<BatchAppended>()) {
+        on(*appended);
+    } else if (const auto* marker = event.as<TxnMarkerAppended>()) {
+        on(*marker, event);
+    } else if (const auto* changed = event.as<TransactionStateChanged>()) {
+        on(*changed);
+    } else if (const auto* sent = event.as<TransactionMarkersSent>()) {
+        on(*sent);
+    } else if (const auto* loaded = event.as<TransactionCoordinatorLoaded>()) {
+        on(*loaded, event);
+    } else if (const auto* failed = event.as<ProduceFailed>()) {
+        on(*failed, event);
+    } else if (const auto* verified = event.as<TransactionVerified>()) {
+        const Step* last = last_step(verified->producer_id);
+        const bool lacks_it = last && !last->partitions.contains(verified->partition);
+        using enum ForgottenRecords::Latest;
+        forgotten_.on(*verified, event.id, lacks_it ? kLacksIt : kHasIt);
+    } else {
+        topic_.on_event(event);
+    }
+}
+
+void TransactionChecker::violate(std::string_view invariant, std::string about,
+                                 std::string expected, std::string observed, sim::EventId witness) {
+    violations_.add(invariant, {.about = std::move(about),
+                                .expected = std::move(expected),
+                                .observed = std::move(observed),
+                                .witnesses = {witness}});
+}
+
+// --- Commits.
+
+void TransactionChecker::on(const HighWatermarkMoved& fact, const sim::Event& event) {
+    if (fact.reason != HighWatermarkReason::kLeader || known_.empty()) return;
+    const auto partition = partition_of(event);
+    if (!partition) return;
+    const std::uint32_t name = partition->value();
+    if (committed_ends_.size() <= name) committed_ends_.resize(name + 1, -1);
+    std::int64_t& end = committed_ends_[name];
+    if (end < 0) names_.emplace(std::string(trace_.name(*partition)), name);
+    end = std::max(end, fact.to);
+}
+
+std::int64_t TransactionChecker::committed_end(std::string_view partition) const {
+    const auto found = names_.find(partition);
+    return found == names_.end() ? 0 : committed_ends_[found->second];
+}
+
+void TransactionChecker::on(const ProduceFailed& fact, const sim::Event& event) {
+    const auto partition = partition_of(event);
+    if (!partition || !fact.first_offset || !fact.leader_epoch) return;
+    for (auto& [id, known] : known_) {
+        if (known.log != trace_.name(*partition)) continue;
+        for (Step& step : known.steps.present) {
+            if (step.written_at == fact.first_offset->value() &&
+                step.coordinator_epoch == fact.leader_epoch->value()) {
+                step.has_failed = true;
+            }
+        }
+    }
+}
+
+// --- Coordinators.
+
+void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim::Event& event) {
+    std::int32_t& epoch = loaded_epochs_[std::string(fact.partition)];
+    epoch = std::max(epoch, fact.coordinator_epoch);
+    for (auto& [id, known] : known_) {
+        if (known.log != fact.partition || fact.coordinator_epoch < epoch) continue;
+        known.steps.on_loaded(shadows_.log_of_leader(known.log, epoch), fact.end);
+        known.loaded = event.id;
+        note_uncommitted(known);
+    }
+    if (!event.emitter) return;
+    const auto [found, is_new] = coordinators_.try_emplace(
+        {std::string(fact.partition), fact.coordinator_epoch}, event.emitter->process, event.id);
+    if (is_new || found->second.first == event.emitter->process) return;
+    violate("T2", std::string(fact.partition),
+            fmt::format("{} as the coordinator in leader epoch {}",
+                        trace_.name(found->second.first), fact.coordinator_epoch),
+            std::string(trace_.name(event.emitter->process)), found->second.second);
+}
+
+void TransactionChecker::note_uncommitted(const Known& known) {
+    const sim::EventId loaded = known.loaded;
+    const std::int64_t committed = committed_end(known.log);
+    for (const Step& step : known.steps.absent) {
+        if (step.written_at >= committed) forgotten_.on_absent(step.event, loaded);
+    }
+    const Step* safe = nullptr;
+    for (const Step& step : known.steps.present) {
+        // The last one may be committed, and yet be overwritten in the log of another replica.
+        const bool is_safe = step.written_at < committed && &step != &known.steps.present.back();
+        if (is_safe) safe = &step;
+        if (is_safe || step.state != "Ongoing") continue;
+        for (const std::string& partition : step.partitions) {
+            if (safe && safe->state == "Ongoing" && safe->partitions.contains(partition)) continue;
+            forgotten_.add({.kind = UncommittedRecord::Kind::kAddition,
+                            .id = known.id,
+                            .written = step.event,
+                            .producer_epoch = step.producer_epoch,
+                            .partition = partition,
+                            .loaded = loaded});
+        }
+    }
+    // A coordinator whose write timed out goes on from the state before it.
+    const std::vector<Step>& steps = known.steps.present;
+    for (std::size_t i = 1; i < steps.size(); ++i) {
+        const bool is_overwritten =
+            steps[i - 1].state == "Ongoing" &&
+            steps[i].coordinator_epoch == steps[i - 1].coordinator_epoch &&
+            !std::ranges::includes(steps[i].partitions, steps[i - 1].partitions);
+        if (is_overwritten) forgotten_.on_absent(steps[i - 1].event, loaded);
+    }
+}
+
+void TransactionChecker::on(const TransactionStateChanged& fact) {
+    Known& known = known_[std::string(fact.transactional_id)];
+    if (known.id.empty()) {
+        known.id = fact.transactional_id;
+        known.log = topic_.partition_of(known.id);
+    }
+    // A broker that is elected again writes in the new epoch before it has reloaded its
+    // coordinator.
+    const std::int32_t epoch =
+        last_record_.base <= fact.written_at && fact.written_at < last_record_.end
+            ? std::max(fact.coordinator_epoch, last_record_.leader_epoch)
+            : fact.coordinator_epoch;
+    Step now{.state = std::string(fact.to),
+             .producer_id = fact.producer_id,
+             .producer_epoch = fact.producer_epoch,
+             .coordinator_epoch = epoch,
+             .written_at = fact.written_at,
+             .partitions = names_in(fact.partitions),
+             .event = violations_.event()};
+    const auto loaded = loaded_epochs_.find(known.log);
+    const bool is_replaced = loaded != loaded_epochs_.end() && epoch < loaded->second;
+    if (now.is_prepared()) note_decision(known, now);
+    if (!is_replaced) check_step(known, now, fact.from);
+    std::vector<Step>& steps = is_replaced ? known.steps.absent : known.steps.present;
+    if (steps.size() >= kStepsKept) {
+        // A coordinator that cannot commit takes all steps from the same state.
+        const auto is_origin = [&](const Step& each) {
+            return each.state == state_before(fact.from);
+        };
+        const bool is_needed =
+            is_origin(steps.front()) && std::ranges::count_if(steps, is_origin) == 1;
+        const auto oldest = steps.begin() + (is_needed ? 1 : 0);
+        // The next coordinator may go on from any step whose successor is not committed.
+        if (std::next(oldest)->written_at < committed_end(known.log)) steps.erase(oldest);
+    }
+    steps.push_back(std::move(now));
+}
+
+void TransactionChecker::note_decision(const Known& known, const Step& now) {
+    const std::vector<Step>& steps = known.steps.present;
+    const bool raised = !steps.empty() && steps.back().producer_id == now.producer_id &&
+                        steps.back().producer_epoch < now.producer_epoch;
+    decisions_[now.producer_id].push_back({.epoch = now.producer_epoch,
+                                           .commit = now.state == "PrepareCommit",
+                                           .raised_epoch = raised,
+                                           .event = now.event});
+}
+
+void TransactionChecker::check_step(const Known& known, const Step& now, std::string_view from) {
+    const std::string about = fmt::format("transactional id {}", known.id);
+    const auto [owner, is_new] = ids_.try_emplace(now.producer_id, known.id);
+    if (!is_new && owner->second != known.id) {
+        violate("T3", about, "a producer id of its own",
+                fmt::format("producer id {} of {}", now.producer_id, owner->second),
+                sim::EventId(0));
+    }
+    if (known.steps.present.empty()) return;
+    // The coordinator ignores a record that was not committed in time.
+    const std::string_view former = state_before(from);
+    const auto last = std::ranges::find(known.steps.present.rbegin(), known.steps.present.rend(),
+                                        former, &Step::state);
+    const bool is_legal = std::ranges::find(kTransactionSteps, StateStep{former, now.state}) !=
+                          kTransactionSteps.end();
+    const bool is_removed = from.empty() || known.steps.present.back().state == "Dead";
+    if (is_removed) return;
+    if (last == known.steps.present.rend() || !is_legal) {
+        violate("T1", about,
+                fmt::format("a state that follows {}", known.steps.present.back().state),
+                fmt::format("{} -> {}", from, now.state), known.steps.present.back().event);
+        return;
+    }
+    const auto origin = std::find_if(last, known.steps.present.rend(), [&](const Step& step) {
+        const bool is_ignored = step.has_failed && step.coordinator_epoch == now.coordinator_epoch;
+        return step.state == former && !is_ignored;
+    });
+    if (origin != known.steps.present.rend() && now.producer_id == origin->producer_id &&
+        now.producer_epoch < origin->producer_epoch) {
+        violate("T9", about, fmt::format("epoch {} or later", origin->producer_epoch),
+                fmt::format("epoch {}", now.producer_epoch), origin->event);
+    }
+    if (last->is_prepared() && now.state.starts_with("Complete")) check_complete(known, *last);
+}
+
+/// Checks that each partition of the transaction has a committed marker.
+void TransactionChecker::check_complete(const Known& known, const Step& decision) {
+    const auto markers = markers_.find(decision.producer_id);
+    for (const std::string& partition : decision.partitions) {
+        if (committed_end(partition) == 0) continue;  // The partition is deleted or unknown.
+        const Marker* marker = nullptr;
+        if (markers != markers_.end()) {
+            const auto found = markers->second.find(partition);
+            if (found != markers->second.end()) marker = &found->second;
+        }
+        const bool is_written = marker && marker->event > decision.event;
+        if (is_written && marker->at < committed_end(partition)) continue;
+        violate("T4", fmt::format("transactional id {}", known.id),
+                fmt::format("a committed marker in {}", partition),
+                is_written ? fmt::format("it is at {}, and the high watermark is {}", marker->at,
+                                         committed_end(partition))
+                           : std::string("there is none"),
+                decision.event);
+    }
+}
+
+// --- Markers.
+
+/// Also called for decisions that a new coordinator finds in its log. It sends their markers
+/// without waiting for the high watermark, even if it is replaced already.
+void TransactionChecker::on(const TransactionMarkersSent& fact) {
+    const auto found = known_.find(fact.transactional_id);
+    if (found == known_.end() || found->second.steps.present.empty()) return;
+    const Known& known = found->second;
+    note_early_markers(known, fact);
+    const Step& last = known.steps.present.back();
+    if (fact.coordinator_epoch < last.coordinator_epoch) return;
+    const bool is_of_replaced = fact.coordinator_epoch < loaded_epochs_[known.log];
+    const auto is_decision = [&](const Step& step) { return step.is_decision_of(fact); };
+    if (is_of_replaced && known.steps.find(is_decision).record) return;
+    const std::string about = fmt::format("transactional id {}", known.id);
+    if (!last.is_prepared()) {
+        violate("T4", about, "a decision before its markers",
+                fmt::format("{} while it is {}", decision_in_words(fact.commit), last.state),
+                last.event);
+    } else if (fact.commit != (last.state == "PrepareCommit")) {
+        violate("T5", about, last.state, decision_in_words(fact.commit), last.event);
+    } else if (fact.coordinator_epoch == last.coordinator_epoch &&
+               last.written_at >= committed_end(known.log) && committed_end(known.log) > 0) {
+        violate("T4", about,
+                fmt::format("a high watermark of {} above {}, where the decision is", known.log,
+                            last.written_at),
+                fmt::format("{}", committed_end(known.log)), last.event);
+    }
+}
+
+void TransactionChecker::note_early_markers(const Known& known,
+                                            const TransactionMarkersSent& fact) {
+    const auto is_decision = [&](const Step& step) {
+        return step.is_decision_of(fact) && step.coordinator_epoch <= fact.coordinator_epoch;
+    };
+    const auto [step, is_present] = known.steps.find(is_decision);
+    if (!step || step->coordinator_epoch == fact.coordinator_epoch) return;
+    if (is_present && step->written_at < committed_end(known.log)) return;
+    forgotten_.add({.kind = UncommittedRecord::Kind::kDecision,
+                    .id = known.id,
+                    .written = step->event,
+                    .used = violations_.event()});
+    if (!is_present) forgotten_.on_absent(step->event, known.loaded);
+}
+
+void TransactionChecker::on(const BatchAppended& fact) {
+    if (!fact.control) {
+        if (fact.origin == AppendedBy::kCoordinator)
+            last_record_ = {fact.base, fact.end, fact.leader_epoch};
+        return;
+    }
+    written_in_.reset();
+    if (fact.origin != AppendedBy::kReplication) written_in_ = fact.leader_epoch;
+}
+
+void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& event) {
+    const auto partition = partition_of(event);
+    if (!written_in_ || !partition || !ids_.contains(fact.producer_id)) return;
+    const std::string label(trace_.name(*partition));
+    Marker& marker = markers_[fact.producer_id][label];
+    const bool has_marker = marker.event > last_change(fact.producer_id);
+    if (has_marker && *written_in_ < marker.leader_epoch) return;
+    marker = {.at = fact.base, .leader_epoch = *written_in_, .event = event.id};
+    // An operator can abort a hanging transaction without a coordinator.
+    if (fact.coordinator_epoch < 0) return;
+    const auto decisions = decisions_.find(fact.producer_id);
+    const Decision* other = nullptr;
+    if (decisions != decisions_.end()) {
+        // Backwards: a marker is nearly always of the latest decision.
+        for (auto each = decisions->second.rbegin(); each != decisions->second.rend(); ++each) {
+            if (each->epoch != fact.producer_epoch) continue;
+            if (each->commit == fact.commit) return;
+            if (!other) other = &*each;
+        }
+    }
+    const std::string about = fmt::format("{}@{} (producer id {}, epoch {})", label, fact.base,
+                                          fact.producer_id, fact.producer_epoch);
+    if (other) {
+        violate("T5", about, decision_in_words(other->commit), decision_in_words(fact.commit),
+                other->event);
+    } else {
+        violate("T4", about, "a decision of its coordinator before",
+                decision_in_words(fact.commit) + " without one", sim::EventId(0));
+    }
+}
+
+// --- Queries.
+
+const TransactionChecker::Step* TransactionChecker::last_step(std::int64_t producer_id) const {
+    const auto id = ids_.find(producer_id);
+    const auto known = id == ids_.end() ? known_.end() : known_.find(id->second);
+    if (known == known_.end() || known->second.steps.present.empty()) return nullptr;
+    return &known->second.steps.present.back();
+}
+
+sim::EventId TransactionChecker::last_change(std::int64_t producer_id) const {
+    const Step* last = last_step(producer_id);
+    return last ? last->event : sim::EventId(0);
+}
+
+std::optional<std::string> TransactionChecker::why_not_open(std::int64_t producer_id,
+                                                            std::string_view partition) const {
+    const Step* found = last_step(producer_id);
+    if (!found) return std::nullopt;
+    const Step& last = *found;
+    if (last.producer_id != producer_id) return "its transactional id has another producer id";
+    if (last.state != "Ongoing" && !last.is_prepared()) {
+        return fmt::format("its coordinator has it as {}", last.state);
+    }
+    if (!last.partitions.contains(partition)) return "its coordinator has it without the partition";
+    if (!last.is_prepared()) return std::nullopt;
+    const auto markers = markers_.find(producer_id);
+    if (markers == markers_.end()) return std::nullopt;
+    const auto marker = markers->second.find(partition);
+    if (marker == markers->second.end() || marker->second.event < last.event) return std::nullopt;
+    return "its marker is written already";
+}
+
+bool TransactionChecker::has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const {
+    const auto decisions = decisions_.find(producer_id);
+    if (decisions == decisions_.end()) return false;
+    // A replaced coordinator may have raised the epoch in a decision that was truncated.
+    bool is_raised = false;
+    for (const Decision& each : decisions->second) {
+        if (each.epoch != marker_epoch) continue;
+        if (!each.raised_epoch) return false;
+        is_raised = true;
+    }
+    return is_raised;
+}
+
+}  // namespace assize::checkers

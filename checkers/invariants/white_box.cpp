@@ -1,0 +1,103 @@
+#include "checkers/invariants/white_box.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace assize::checkers {
+
+WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
+    : trace_(trace),
+      violations_(std::move(on_violation)),
+      shadows_(trace),
+      differences_(shadows_),
+      damage_(trace, shadows_, lives_, indexes_, differences_),
+      losses_(shadows_, lives_, damage_, differences_),
+      quorum_(violations_),
+      producers_(shadows_, lives_, violations_),
+      indexes_(shadows_, lives_, violations_),
+      retention_(shadows_, indexes_, violations_),
+      logs_(shadows_, damage_, violations_),
+      replication_(shadows_, lives_, damage_, losses_, violations_),
+      controllers_(shadows_, quorum_, replication_, violations_),
+      groups_(violations_),
+      offsets_(shadows_, violations_),
+      transactions_(trace, shadows_, violations_),
+      open_transactions_(shadows_, damage_, transactions_, differences_, violations_),
+      sessions_(violations_),
+      directories_(shadows_, lives_, damage_, violations_) {
+    add_checkers();
+    trace_.subscribe(*this);
+}
+
+WhiteBox::~WhiteBox() {
+    trace_.unsubscribe(*this);
+}
+
+void WhiteBox::add_checkers() {
+    router_.add<&WhiteBox::note_lives>(*this);
+    router_.add(lives_);
+    router_.add(differences_);
+    router_.add(damage_);
+    router_.add<&WhiteBox::note_losses_of_quorum>(*this);
+    // The loss oracle must handle an event before the checkers that need it.
+    router_.add(losses_);
+    router_.add(replication_);
+    router_.add(producers_);
+    router_.add(retention_);
+    router_.add(indexes_);
+    router_.add(logs_);
+    router_.add<&WhiteBox::judge_quorum>(*this);
+    router_.add(controllers_);
+    router_.add(groups_);
+    router_.add(offsets_);
+    router_.add(open_transactions_);
+    router_.add(transactions_);
+    router_.add(sessions_);
+    router_.add(directories_);
+}
+
+void WhiteBox::on_event(const sim::Event& event) {
+    violations_.set_event(event.id);
+    damage_.begin(event.id);
+    router_.on_event(event);
+}
+
+void WhiteBox::judge_quorum(const KraftChecker::Events& event) {
+    const bool had_metadata = !quorum_.metadata_lost();
+    quorum_.on_event(event);
+    if (had_metadata && quorum_.metadata_lost()) losses_.on_metadata_lost(event.id);
+}
+
+void WhiteBox::note_losses_of_quorum(const EventOf<WorldFacts>& event) {
+    if (lives_.is_disaster(event)) {
+        for (const std::int32_t node : lives_.wiped_by(event)) quorum_.wiped(node);
+    }
+    for (const LogDamage::Hit& hit : damage_.hits()) {
+        const bool is_metadata = hit.partition->label == kMetadataLabel;
+        const bool is_wiped = lives_.node(hit.broker).wiped_at == event.id.value();
+        if (!is_metadata || is_wiped) continue;
+        // A single voter also counts records that it has not synced yet.
+        const auto voters = std::ranges::count_if(
+            hit.partition->replicas, [&](const auto& log) { return quorum_.is_voter(log.first); });
+        if (hit.was_durable || voters == 1) quorum_.lost_synced(hit.broker);
+    }
+}
+
+/// Finds the node of a process in facts about logs, roles and starts.
+void WhiteBox::note_lives(const NodeFacts& event) {
+    if (const auto* appended = event.as<model::BatchAppended>()) {
+        lives_.note(appended->broker, event);
+    } else if (const auto* created = event.as<model::LogCreated>()) {
+        lives_.note(created->broker, event);
+    } else if (const auto* loaded = event.as<model::LogLoaded>()) {
+        lives_.note(loaded->broker, event);
+    } else if (const auto* leader = event.as<model::BecameLeader>()) {
+        lives_.note(leader->broker.value(), event);
+    } else if (const auto* follower = event.as<model::BecameFollower>()) {
+        lives_.note(follower->broker.value(), event);
+    } else if (const auto* started = event.as<model::KraftStarted>()) {
+        lives_.note(started->node, event);
+    }
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,113 @@
+#pragma once
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/core/router.h"
+#include "checkers/invariants/group/group_checker.h"
+#include "checkers/invariants/group/offsets_checker.h"
+#include "checkers/invariants/kraft/controller_checker.h"
+#include "checkers/invariants/kraft/kraft_checker.h"
+#include "checkers/invariants/log/index_checker.h"
+#include "checkers/invariants/log/log_checker.h"
+#include "checkers/invariants/log/log_damage.h"
+#include "checkers/invariants/log/retention_checker.h"
+#include "checkers/invariants/log/undetected_divergence.h"
+#include "checkers/invariants/producer/producer_checker.h"
+#include "checkers/invariants/producer/session_checker.h"
+#include "checkers/invariants/replication/directory_checker.h"
+#include "checkers/invariants/replication/loss_oracle.h"
+#include "checkers/invariants/replication/replication_checker.h"
+#include "checkers/invariants/transaction/open_transaction_checker.h"
+#include "checkers/invariants/transaction/transaction_checker.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/node_tracker.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Checks each fact of a run with the invariants of logs (L), replication (R), the metadata quorum
+/// (K), consumer groups (G), producers (P) and transactions (T). Must get all facts from the first
+/// one on.
+///
+/// Memory: 24 bytes for each batch that a leader wrote. For each replica, the epochs of its
+/// offsets, 32 bytes for the position of each batch, and 24 bytes for each batch of an idempotent
+/// producer. A fact takes O(log n) time.
+class WhiteBox final : public sim::TraceSubscriber {
+public:
+    /// Subscribes to the trace. `on_violation` is called at once, and may stop the run. Requires:
+    /// `trace` outlives this object.
+    explicit WhiteBox(sim::Trace& trace, Violations::Callback on_violation = {});
+    ~WhiteBox() override;
+    WhiteBox(const WhiteBox&) = delete;
+    WhiteBox& operator=(const WhiteBox&) = delete;
+
+    void on_event(const sim::Event& event) override;
+
+    /// Returns all violations, ordered by time.
+    const std::vector<Violation>& violations() const { return violations_.all(); }
+    /// Returns null if all invariants held.
+    const Violation* first_violation() const {
+        return violations().empty() ? nullptr : &violations().front();
+    }
+
+    /// Sets the rule for allowed unclean elections. Without one, all are allowed.
+    void set_unclean_rule(LossOracle::UncleanRule rule) {
+        losses_.set_unclean_rule(std::move(rule));
+    }
+    /// Calls LossOracle::enable_elr().
+    void enable_elr() { losses_.enable_elr(); }
+    /// Sets the rule for topics that may be compacted. Without one, all may.
+    void set_compaction_rule(LogChecker::CompactionRule rule) {
+        logs_.set_compaction_rule(std::move(rule));
+    }
+    /// Returns the committed and the lost records, as of the last event.
+    const LossOracle& losses() const { return losses_; }
+    /// Returns the logs of all replicas, as of the last event.
+    const Shadows& shadows() const { return shadows_; }
+    const KraftChecker& quorum() const { return quorum_; }
+    const TransactionChecker& transactions() const { return transactions_; }
+    /// Returns the records that faults may have removed from logs, as of the last event.
+    const LogDamage& damage() const { return damage_; }
+    const SilentDifferences& differences() const { return differences_; }
+    /// Sets the retention limits. Without them, brokers may delete any old records.
+    void set_retention_rule(RetentionChecker::Rule rule) { retention_.set_rule(std::move(rule)); }
+    /// Returns the records that retention and DeleteRecords have deleted.
+    const RetentionChecker& retention() const { return retention_; }
+
+private:
+    using NodeFacts = EventOf<model::BatchAppended, model::LogCreated, model::LogLoaded,
+                              model::BecameLeader, model::BecameFollower, model::KraftStarted>;
+
+    void add_checkers();
+    void note_lives(const NodeFacts& event);
+    void note_losses_of_quorum(const EventOf<WorldFacts>& event);
+    void judge_quorum(const KraftChecker::Events& event);
+
+    sim::Trace& trace_;
+    Violations violations_;
+    Lives lives_;
+    Shadows shadows_;
+    SilentDifferences differences_;
+    LogDamage damage_;
+    LossOracle losses_;
+    KraftChecker quorum_;
+    ProducerChecker producers_;
+    IndexChecker indexes_;
+    RetentionChecker retention_;
+    LogChecker logs_;
+    ReplicationChecker replication_;
+    ControllerChecker controllers_;
+    GroupChecker groups_;
+    OffsetsChecker offsets_;
+    TransactionChecker transactions_;
+    OpenTransactionChecker open_transactions_;
+    SessionChecker sessions_;
+    DirectoryChecker directories_;
+    Router router_;
+};
+
+}  // namespace assize::checkers

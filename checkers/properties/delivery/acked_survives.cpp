@@ -1,0 +1,324 @@
+#include "checkers/properties/delivery/acked_survives.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <ranges>
+
+#include "checkers/caveats/reused_sequences.h"
+#include "checkers/core/witness.h"
+#include "checkers/properties/ledger_property.h"
+#include "checkers/properties/loss_witness.h"
+#include "checkers/properties/unchecked_records.h"
+
+namespace assize::checkers {
+
+namespace {
+
+std::string acks_in_words(std::int8_t acks) {
+    return acks < 0 ? "acks=all" : fmt::format("acks={}", acks);
+}
+
+}  // namespace
+
+// --- Acknowledgements ------------------------------------------------------------------------
+
+void AckedSurvives::on_event(const Events& event) {
+    stories_.on_event(event);
+    if (const auto* invoked = event.as<model::SendInvoked>()) {
+        if (event.emitter) {
+            open_[{event.emitter->process, invoked->send}] = {invoked->acks, invoked->key};
+        }
+    } else if (const auto* ended = event.as<model::SendEnded>()) {
+        if (event.emitter) on(*ended, event);
+    } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
+        forget_topic(deleted->topic);
+    } else {
+        on_batch(event);
+        on_read(event);
+    }
+}
+
+/// Stores which broker appended which offsets. Two leaders at a time may write the same ones.
+void AckedSurvives::on_batch(const Events& event) {
+    if (!event.emitter) return;
+    const sim::ProcessId producer = event.emitter->process;
+    if (const auto* sent = event.as<model::ProducerBatchSent>()) {
+        sent_to_[{{producer, std::string(sent->partition)}, sent->batch}] = sent->broker.value();
+    } else if (const auto* told = event.as<model::ProducerBatchAcknowledged>()) {
+        const ByProducerAndPartition key{producer, std::string(told->partition)};
+        const auto sent_to = sent_to_.find({key, told->batch});
+        if (sent_to == sent_to_.end()) return;
+        if (told->base_offset) {
+            const std::int64_t begin = told->base_offset->value();
+            answers_.insert_or_assign(key, Answer{begin, begin + told->records, sent_to->second});
+        }
+        sent_to_.erase(sent_to);
+    } else if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
+        sent_to_.erase({{producer, std::string(failed->partition)}, failed->batch});
+    }
+}
+
+void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
+    const sim::ProcessId producer = event.emitter->process;
+    auto node = open_.extract({producer, fact.send});
+    Open open = node.empty() ? Open() : std::move(node.mapped());
+    if (fact.outcome != model::SendOutcome::kOk) return;
+    if (!fact.offset) {
+        without_offset_ += 1;
+        return;
+    }
+    const auto answer = answers_.find({producer, std::string(fact.partition)});
+    std::optional<std::int32_t> broker;
+    if (answer != answers_.end() && answer->second.begin <= *fact.offset &&
+        *fact.offset < answer->second.end) {
+        broker = answer->second.broker;
+    }
+    const PartitionStories::Story& story = stories_.find(fact.partition);
+    const auto* append = story.append_of(*fact.offset, broker);
+    // The topic was deleted before the producer got the response.
+    if (!append && story.was_deleted) return;
+    std::optional<PartitionStories::Append> known;
+    if (append) known = *append;
+    partitions_[std::string(fact.partition)].acked.push_back({.offset = *fact.offset,
+                                                              .send = fact.send,
+                                                              .value = std::string(fact.value),
+                                                              .key = std::move(open.key),
+                                                              .producer = producer,
+                                                              .acks = open.acks,
+                                                              .event = event.id,
+                                                              .at = event.at,
+                                                              .append = known});
+}
+
+void AckedSurvives::on_read(const Events& event) {
+    if (!event.emitter) return;
+    const std::string_view name = trace_.name(event.emitter->process);
+    if (const auto* delivered = event.as<model::RecordDelivered>()) {
+        if (!name.starts_with("reader-")) return;
+        partitions_[std::string(delivered->partition)].read.insert_or_assign(
+            delivered->offset, Read{std::string(delivered->value), delivered->key});
+    } else if (const auto* ended = event.as<model::FinalReadEnded>()) {
+        partitions_[std::string(ended->partition)].final_read = FinalRead{
+            .from = ended->from, .end = ended->end, .event = event.id, .reader = std::string(name)};
+    }
+}
+
+/// Removes the acknowledged records of a deleted topic: their loss is allowed.
+void AckedSurvives::forget_topic(std::string_view topic) {
+    for (auto& [name, partition] : partitions_) {
+        if (topic_of(name) != topic) continue;
+        of_deleted_topics_.emplace(name, std::move(partition.acked));
+        partition = Partition();
+    }
+}
+
+// --- Verdict ---------------------------------------------------------------------------------
+
+Clause AckedSurvives::clause_of(const std::string& partition, const Acked& acked,
+                                const Contract& contract) const {
+    const Clause clause =
+        contract.of(property::kAckedSurvives,
+                    {.name = std::string(trace_.name(acked.producer)), .acks = acked.acks});
+    if (clause.promise == Promise::kNone) return clause;
+    const auto epoch = acked.append ? std::optional(acked.append->leader_epoch) : std::nullopt;
+    if (auto excuse = contract.excuse_for_loss(partition, acked.offset, epoch)) {
+        return {.promise = Promise::kNone, .reason = std::move(*excuse)};
+    }
+    return clause;
+}
+
+/// Returns the last offset of each key, among records that exist or should exist.
+AckedSurvives::OffsetsByKey AckedSurvives::last_offsets(const std::string& name,
+                                                        const Partition& partition) const {
+    OffsetsByKey last;
+    const auto note = [&](const std::optional<std::string>& key, std::int64_t offset) {
+        if (!key || is_aborted(name, offset)) return;
+        std::int64_t& known = last[*key];
+        known = std::max(known, offset);
+    };
+    for (const auto& [offset, read] : partition.read) note(read.key, offset);
+    for (const Acked& acked : partition.acked) {
+        if (acked.acks < 0) note(acked.key, acked.offset);
+    }
+    return last;
+}
+
+const ledger::OffsetRow* AckedSurvives::row_at(const std::string& partition,
+                                               std::int64_t offset) const {
+    const std::uint32_t number = ledger_.find_partition(partition);
+    return number == ledger::kNoNumber ? nullptr : ledger_.account().offsets(number).find(offset);
+}
+
+bool AckedSurvives::is_aborted(const std::string& partition, std::int64_t offset) const {
+    const ledger::OffsetRow* row = row_at(partition, offset);
+    return row && ledger_.fate_of(*row) == ledger::TransactionFate::kAborted;
+}
+
+void AckedSurvives::judge(const std::string& name, const Partition& partition,
+                          const Contract& contract, Findings& findings) const {
+    const bool is_compacted = contract.may_compact(name);
+    const OffsetsByKey last = is_compacted ? last_offsets(name, partition) : OffsetsByKey();
+    const auto is_replaced = [&](const Acked& acked) {
+        if (!is_compacted) return false;
+        const ledger::OffsetRow* row = row_at(name, acked.offset);
+        if (is_aborted(name, acked.offset) || (row && row->compacted_before_loss)) return true;
+        const auto found = acked.key ? last.find(*acked.key) : last.end();
+        return found != last.end() && found->second > acked.offset;
+    };
+    const std::int64_t deleted_below = contract.deleted_below(name);
+    bool awaited = false;
+    for (const Acked& acked : partition.acked) {
+        Clause clause = clause_of(name, acked, contract);
+        const bool promised = clause.promise == Promise::kPromised;
+        findings.promised += promised ? 1 : 0;
+        if (acked.offset < deleted_below) {
+            if (!add_if_lost_earlier(name, acked, contract, findings)) findings.deleted += 1;
+            continue;
+        }
+        if (!partition.final_read) {
+            findings.unknown += 1;
+            awaited = awaited || promised;
+            continue;
+        }
+        if (acked.offset >= partition.final_read->end &&
+            contract.is_too_late_to_check(acked.event)) {
+            const ledger::OffsetRow* row = row_at(name, acked.offset);
+            if (row && row->fate == ledger::OffsetFate::kNotCommitted) {
+                findings.unknown += 1;
+                continue;
+            }
+        }
+        const auto found = partition.read.find(acked.offset);
+        if (found != partition.read.end() && found->second.value == acked.value) {
+            findings.survived += 1;
+        } else if (found == partition.read.end() && is_replaced(acked)) {
+            findings.deleted += 1;
+        } else {
+            clause = unless_renumbered(std::move(clause), contract, ledger_,
+                                       ledger_.sends().find(acked.value));
+            std::optional<std::string> instead;
+            if (found != partition.read.end()) instead = found->second.value;
+            findings.lost.push_back(
+                {&name, &acked, &*partition.final_read, std::move(instead), std::move(clause)});
+        }
+    }
+    if (awaited) findings.unread.push_back(&name);
+}
+
+bool AckedSurvives::add_if_lost_earlier(const std::string& name, const Acked& acked,
+                                        const Contract& contract, Findings& findings) const {
+    if (!contract.setup().has_real_clients) return false;
+    const ledger::SendRef send = ledger_.sends().find(acked.value);
+    if (!send.known()) return false;
+    const ledger::Logs& logs = ledger_.logs();
+    const ledger::Logs::Election* election = nullptr;
+    Clause clause = clause_of(name, acked, contract);
+    for (const ledger::Place& place : ledger_.account().places_of(send)) {
+        if (place.written == ledger::kNoNumber) return false;
+        const ledger::Logs::Partition& log = logs.partitions()[place.partition];
+        election = log.election_without(place.offset, logs.written()[place.written].leader_epoch);
+        const auto* deletion = log.deletion_of(place.offset);
+        if (!election || !deletion || deletion->event < election->event) return false;
+        // The excuses for losses are removed with their topic.
+        if (clause.promise == Promise::kPromised && log.deletion_of(INT64_MAX - 1)) {
+            clause = {.promise = Promise::kNone, .reason = "its topic was deleted afterwards"};
+        }
+    }
+    if (!election) return false;
+    findings.lost.push_back(
+        {&name, &acked, nullptr, std::nullopt, std::move(clause), election->event});
+    return true;
+}
+
+PropertyVerdict AckedSurvives::finish(const Contract& contract) {
+    Findings found;
+    std::int64_t acknowledged = 0;
+    for (const auto& [name, partition] : partitions_) {
+        acknowledged += static_cast<std::int64_t>(partition.acked.size());
+        judge(name, partition, contract, found);
+    }
+    for (const auto& [name, all] : of_deleted_topics_) {
+        for (const Acked& acked : all) add_if_lost_earlier(name, acked, contract, found);
+    }
+    const auto order = [](const Lost& lost) {
+        return std::pair(lost.clause.promise == Promise::kNone, lost.acked->event);
+    };
+    std::ranges::sort(found.lost, {}, order);
+    const auto lost_promised = std::ranges::count_if(
+        found.lost, [](const Lost& lost) { return lost.clause.promise == Promise::kPromised; });
+
+    Clause clause = contract.of(property::kAckedSurvives);
+    if (acknowledged > 0 && found.promised == 0 && clause.promise == Promise::kPromised) {
+        clause = {.promise = Promise::kNone, .reason = "nothing was acknowledged with acks=all"};
+    }
+    PropertyVerdict verdict{.name = std::string(property::kAckedSurvives),
+                            .promise = clause.promise,
+                            .reason = clause.reason,
+                            .status = acknowledged > 0 ? Status::kHeld : Status::kVacuous};
+    verdict.exposure = {{"acknowledged", acknowledged},
+                        {"promised", found.promised},
+                        {"survived", found.survived},
+                        {"deleted", found.deleted},
+                        {"lost", static_cast<std::int64_t>(found.lost.size())},
+                        {"lost_promised", lost_promised},
+                        {"without_offset", without_offset_}};
+    verdict.cases = static_cast<std::int64_t>(found.lost.size());
+    const bool is_broken = lost_promised > 0;
+    if (is_broken || (!found.lost.empty() && found.unread.empty())) {
+        explain(found.lost.front(), contract, verdict);
+    } else if (found.unknown > 0) {
+        verdict.status = Status::kUndecided;
+        verdict.cases = found.unknown;
+        verdict.summary = could_not_be_checked(
+            found.unknown, found.unread.empty() ? "" : why_unread(*found.unread.front(), contract));
+    }
+    return verdict;
+}
+
+// --- Text ------------------------------------------------------------------------------------
+
+void AckedSurvives::explain(const Lost& lost, const Contract& contract,
+                            PropertyVerdict& verdict) const {
+    const Acked& acked = *lost.acked;
+    const std::string& where = *lost.partition;
+    const TopicSetup* topic = contract.setup().topic(topic_of(where));
+    std::string setting = acks_in_words(acked.acks);
+    if (acked.acks < 0 && topic) {
+        setting += fmt::format(", min.insync.replicas={}", topic->min_insync_replicas);
+    }
+    verdict.status = Status::kViolated;
+    verdict.promise = lost.clause.promise;
+    verdict.reason = lost.clause.reason;
+    verdict.summary =
+        fmt::format("record {} of {} was acknowledged and then lost", acked.value, where);
+    verdict.expected = fmt::format("{}@{} = {}, readable from {} on ({})", where, acked.offset,
+                                   acked.value, in_ms(acked.at), setting);
+    verdict.subjects = {
+        {"records", where, acked.offset, acked.offset + 1},
+        {"send", std::string(trace_.name(acked.producer)), acked.send, acked.send + 1}};
+    if (!lost.read) {
+        verdict.observed = "a broker without it became the leader, before its offset was deleted";
+        verdict.witness = {{acked.event, std::string(kThePromise)},
+                           {lost.election, "violated here"}};
+        keep_few(verdict.witness);
+        return;
+    }
+    if (lost.instead) {
+        verdict.observed = fmt::format("{} read {} at {}@{}", lost.read->reader, *lost.instead,
+                                       where, acked.offset);
+    } else {
+        verdict.observed =
+            fmt::format("{} read {} from {} up to {}: nothing at {}", lost.read->reader, where,
+                        lost.read->from, lost.read->end, acked.offset);
+    }
+    verdict.witness = witness_of_loss({.partition = where,
+                                       .offset = acked.offset,
+                                       .append = acked.append,
+                                       .acked_at = acked.event,
+                                       .missed_at = lost.read->event},
+                                      stories_, contract);
+}
+
+}  // namespace assize::checkers

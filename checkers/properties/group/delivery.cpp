@@ -1,0 +1,199 @@
+#include "checkers/properties/group/delivery.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "checkers/properties/group/describe_incident.h"
+#include "checkers/properties/group/pipeline_causes.h"
+#include "checkers/properties/group/promises.h"
+
+namespace assize::checkers {
+
+using ledger::kNoEvent;
+using ledger::kNoNumber;
+using ledger::Ledger;
+using ledger::OffsetFate;
+using ledger::OffsetRow;
+
+namespace {
+
+const ledger::Reading* owner_in(const PartitionHistory& history) {
+    const ledger::Reading* owner = nullptr;
+    for (const ledger::Reading* reading : history.readings) {
+        if (reading->over == kNoEvent) owner = reading;
+    }
+    return owner;
+}
+
+/// A group that commits nothing repeats for that reason, whatever ended the consumer.
+void settle(Incident& incident, const Contract& contract, const Ledger& ledger) {
+    const bool has_no_commit = incident.kind == CauseKind::kCrashBeforeCommit ||
+                               incident.kind == CauseKind::kMovedBeforeCommit;
+    const std::string& name =
+        incident.one ? ledger.readings().reader_name(incident.one->reader) : std::string();
+    const ConsumerSetup* consumer = contract.setup().consumer(name);
+    if (has_no_commit && consumer && consumer->membership &&
+        consumer->membership->commits == CommitTime::kNever) {
+        incident.kind = CauseKind::kNeverCommits;
+    }
+    incident.clause = clause_of(incident, contract, ledger);
+}
+
+/// A reset explains only the inputs that no committed offset had passed before it.
+void settle_in_pipeline(Incident& incident, const PartitionHistory& history,
+                        const PipelineSetup& pipeline, const Contract& contract,
+                        const Ledger& ledger) {
+    const bool was_passed = incident.anomaly == GroupAnomaly::kSkipped && incident.written &&
+                            incident.written->offset > incident.first;
+    auto why = excuse_by_removed_offset(incident);
+    if (!why && !was_passed) why = excuse_for_reset(incident, contract, ledger);
+    if (why) {
+        incident.clause = {.promise = Promise::kNone, .reason = std::move(*why)};
+        return;
+    }
+    explain_by_transaction(incident, history, ledger);
+    incident.clause =
+        clause_of_pipeline(contract, pipeline, ledger.partition_name(incident.partition));
+}
+
+/// Whether the members of a group get no records of aborted transactions.
+bool reads_committed(const TrialSetup& setup, const std::string& group) {
+    return std::ranges::any_of(setup.consumers, [&](const ConsumerSetup& consumer) {
+        return consumer.membership && consumer.membership->group == group &&
+               consumer.reads_committed;
+    });
+}
+
+/// Whether a pipeline has seen all records that the partition ever had.
+bool has_seen_all(const GroupDelivery::Part& part, const PartitionHistory& history,
+                  const Contract& contract) {
+    const std::int64_t first = history.stretches.empty() ? 0 : history.stretches.front().begin;
+    if (first > 0 && first <= contract.deleted_below(part.partition)) return false;
+    const auto begins_late = [&](const std::string& worker) {
+        const ConsumerSetup* consumer = contract.setup().consumer(worker);
+        return consumer && !consumer->from_earliest;
+    };
+    return part.skips.never_seen == 0 && !contract.may_compact(part.partition) &&
+           std::ranges::none_of(part.pipeline->workers, begins_late);
+}
+
+}  // namespace
+
+std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
+                                  const Ledger& ledger) {
+    std::map<std::pair<GroupAnomaly, CauseKind>, GroupCause> by_kind;
+    for (const Incident* incident : incidents) {
+        const auto [found, is_new] = by_kind.try_emplace({incident->anomaly, incident->kind});
+        GroupCause& cause = found->second;
+        if (is_new) {
+            cause = {.anomaly = incident->anomaly,
+                     .records = 0,
+                     .cause = cause_in_words(*incident, ledger),
+                     .witness = witness_of(*incident),
+                     .kind = std::string(to_string(incident->kind)),
+                     .promise = incident->clause.promise};
+        }
+        cause.records += incident->records;
+        if (incident->clause.promise == Promise::kPromised) cause.promise = Promise::kPromised;
+    }
+    std::vector<GroupCause> causes;
+    for (auto& [key, cause] : by_kind) {
+        if (cause.records > 0) causes.push_back(std::move(cause));
+    }
+    std::ranges::stable_sort(causes, std::ranges::greater(), &GroupCause::records);
+    return causes;
+}
+
+const std::vector<GroupDelivery::Part>& GroupDelivery::parts(const Contract& contract) const {
+    if (!is_analysed_) analyse(contract);
+    is_analysed_ = true;
+    return parts_;
+}
+
+void GroupDelivery::analyse(const Contract& contract) const {
+    std::vector<PartitionHistory> histories = histories_of(ledger_);
+    for (PartitionHistory& history : histories) parts_.push_back(analyse(history, contract));
+    add_unread(contract);
+}
+
+GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history,
+                                           const Contract& contract) const {
+    Part part{.group = ledger_.group_name(history.group),
+              .partition = ledger_.partition_name(history.partition)};
+    part.pipeline = contract.setup().pipeline(part.group);
+    history.reads_committed = reads_committed(contract.setup(), part.group);
+    if (part.pipeline) take_results(history, ledger_);
+    part.repeats = find_repeats(history);
+    if (const ledger::Reading* owner = owner_in(history)) {
+        part.owner = ledger_.readings().reader_name(owner->reader);
+        part.owned_since = owner->assigned;
+    }
+    part.skips = find_skips(ledger_, history, part.repeats.offsets);
+    part.repeats.offsets = {};  // It refers to the history.
+    for (std::vector<Incident>* all : {&part.repeats.incidents, &part.skips.incidents}) {
+        for (Incident& each : *all) {
+            if (part.pipeline) {
+                settle_in_pipeline(each, history, *part.pipeline, contract, ledger_);
+            } else {
+                settle(each, contract, ledger_);
+            }
+        }
+    }
+    if (part.pipeline && has_seen_all(part, history, contract)) {
+        part.wrong_folds = find_wrong_folds(history, ledger_);
+    }
+    return part;
+}
+
+/// Adds the partitions that no consumer of the group was ever assigned.
+void GroupDelivery::add_unread(const Contract& contract) const {
+    std::set<std::pair<std::string, std::string>> known;
+    for (const Part& part : parts_) known.emplace(part.group, part.partition);
+    for (const ConsumerSetup& consumer : contract.setup().consumers) {
+        if (!consumer.membership || !consumer.from_earliest) continue;
+        for (const std::string& topic : consumer.topics) {
+            const TopicSetup* setup = contract.setup().topic(topic);
+            for (std::int32_t i = 0; setup && i < setup->partitions; ++i) {
+                Part part{.group = consumer.membership->group,
+                          .partition = fmt::format("{}-{}", topic, i)};
+                part.pipeline = contract.setup().pipeline(part.group);
+                const std::uint32_t number = ledger_.find_partition(part.partition);
+                if (number == kNoNumber || number >= ledger_.account().partitions()) continue;
+                if (!known.emplace(part.group, part.partition).second) continue;
+                ledger_.account().offsets(number).for_each([&](std::int64_t, const OffsetRow& row) {
+                    part.skips.behind += row.fate == OffsetFate::kRead ? 1 : 0;
+                });
+                parts_.push_back(std::move(part));
+            }
+        }
+    }
+}
+
+std::vector<GroupAccount> GroupDelivery::accounts(const Contract& contract) const {
+    std::map<std::string, GroupAccount> accounts;
+    std::map<std::string, std::vector<const Incident*>> incidents;
+    for (const Part& part : parts(contract)) {
+        if (part.pipeline) continue;
+        GroupAccount& account = accounts[part.group];
+        account.group = part.group;
+        account.processed_once += part.repeats.records - part.repeats.repeated;
+        account.repeated += part.repeats.repeated;
+        account.skipped += part.skips.skipped;
+        account.never_seen += part.skips.never_seen;
+        account.behind += part.skips.behind;
+        for (const Incident& each : part.repeats.incidents) incidents[part.group].push_back(&each);
+        for (const Incident& each : part.skips.incidents) incidents[part.group].push_back(&each);
+    }
+    std::vector<GroupAccount> all;
+    for (auto& [group, account] : accounts) {
+        account.causes = causes_of(incidents[group], ledger_);
+        all.push_back(std::move(account));
+    }
+    return all;
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,80 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checkers/contract/contract.h"
+#include "checkers/properties/group/duplicates.h"
+#include "checkers/properties/group/pipeline_results.h"
+#include "checkers/properties/group/skips.h"
+#include "checkers/state/group_positions.h"
+#include "checkers/state/ledger.h"
+#include "checkers/verdict.h"
+
+namespace assize::checkers {
+
+/// The records that consumer groups had to process, counted at the end of a run: those processed
+/// once, repeated and skipped, with the causes.
+///
+/// The position at which a consumer takes a partition over is compared with the commits that may
+/// have been in force then: acknowledged ones, and those whose answer is not known. A record counts
+/// as processed when the application says so (record_processed).
+/// Time and memory are linear in the records processed, but for sorting.
+class GroupDelivery {
+public:
+    /// Requires: the ledger outlives this.
+    explicit GroupDelivery(const ledger::Ledger& ledger) : ledger_(ledger) {}
+
+    /// The result of one group in one partition.
+    struct Part {
+        std::string group;
+        std::string partition;
+        Repeats repeats = {};
+        Skips skips = {};
+        /// Null if the group is of no pipeline. Of a pipeline the committed results count: an input
+        /// is repeated if it has two, and skipped if it has none.
+        const PipelineSetup* pipeline = nullptr;
+        WrongFolds wrong_folds = {};
+        /// The consumer that has the partition at the end, and since when. Empty if none does.
+        std::string owner = {};
+        sim::EventId owned_since = ledger::kNoEvent;
+    };
+    /// Returns a result for each partition that a group had to read, even if it never read it.
+    /// Requires: no fact comes after the first call.
+    const std::vector<Part>& parts(const Contract& contract) const;
+    /// Returns the sums of each group, but for those of pipelines.
+    std::vector<GroupAccount> accounts(const Contract& contract) const;
+
+private:
+    void analyse(const Contract& contract) const;
+    Part analyse(PartitionHistory& history, const Contract& contract) const;
+    void add_unread(const Contract& contract) const;
+
+    const ledger::Ledger& ledger_;
+    mutable bool is_analysed_ = false;
+    mutable std::vector<Part> parts_;
+};
+
+/// Sums up the causes of incidents by their kinds, the one of most records first.
+std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
+                                  const ledger::Ledger& ledger);
+
+/// Adds to the verdict on delivery.at-least-once what groups skipped, or to that on
+/// delivery.at-most-once what they repeated. The verdict describes a broken promise first.
+void judge_groups(PropertyVerdict& verdict, GroupAnomaly anomaly, const GroupDelivery& delivery,
+                  const ledger::Ledger& ledger, const Contract& contract);
+
+/// Adds to the verdict on delivery.exactly-once the inputs of pipelines that have not exactly one
+/// committed result, and the results with a wrong fold.
+void judge_pipelines(PropertyVerdict& verdict, const GroupDelivery& delivery,
+                     const ledger::Ledger& ledger, const Contract& contract);
+
+/// Returns the sums of each pipeline, in the order of TrialSetup::pipelines.
+std::vector<PipelineAccount> accounts_of_pipelines(const GroupDelivery& delivery,
+                                                   const ledger::Ledger& ledger,
+                                                   const Contract& contract);
+
+}  // namespace assize::checkers

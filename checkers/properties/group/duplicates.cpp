@@ -1,0 +1,205 @@
+#include "checkers/properties/group/duplicates.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <tuple>
+#include <utility>
+
+namespace assize::checkers {
+
+using ledger::CommitRequest;
+using ledger::CommittedOffset;
+using ledger::kNoEvent;
+using ledger::Processing;
+using ledger::Reading;
+using ledger::ReadingEnd;
+using model::PositionReason;
+
+namespace {
+
+/// The commits that could have kept the next owner from beginning so early.
+struct CommitsBetween {
+    const CommitRequest* in_force = nullptr;    // The last one that was acknowledged in time.
+    const CommitRequest* highest = nullptr;     // The highest that was.
+    const CommitRequest* refused = nullptr;     // Of the consumer that had processed the records:
+    const CommitRequest* unanswered = nullptr;  // the highest of each.
+    const CommittedOffset* written = nullptr;   // The last one that a coordinator had written.
+};
+
+void keep_higher(const CommitRequest*& highest, const CommitRequest& request) {
+    if (!highest || request.offset >= highest->offset) highest = &request;
+}
+
+CommitsBetween commits_between(const PartitionHistory& history, const Stretch& former,
+                               const Stretch& later) {
+    const sim::EventId decided = later.decided();
+    CommitsBetween found{.written = history.commits->in_force_at(decided)};
+    for (const CommitRequest& request : history.commits->requests) {
+        if (request.began > later.began) break;
+        if (request.ok() && request.ended < decided) {
+            found.in_force = &request;
+            keep_higher(found.highest, request);
+        }
+        const Reading& reading = *former.reading;
+        if (request.reader != reading.reader || request.life != reading.life) continue;
+        if (request.refused()) keep_higher(found.refused, request);
+        if (!request.refused() && (!request.ok() || request.ended > decided)) {
+            keep_higher(found.unanswered, request);
+        }
+    }
+    return found;
+}
+
+class RepeatSearch {
+public:
+    explicit RepeatSearch(const PartitionHistory& history) : history_(history) {}
+
+    Repeats search() {
+        struct InReading {
+            const Processing* processing;
+            std::size_t reading;
+        };
+        std::vector<InReading> entries;
+        for (std::size_t i = 0; i < history_.readings.size(); ++i) {
+            for (const Processing& each : history_.processed[i]) {
+                entries.push_back({&each, i});
+            }
+        }
+        std::ranges::stable_sort(entries, {},
+                                 [](const InReading& each) { return each.processing->event; });
+        for (const InReading& each : entries) take(*each.processing, each.reading);
+        for (auto& [key, incident] : incidents_) found_.incidents.push_back(incident);
+        return std::move(found_);
+    }
+
+private:
+    void take(const Processing& now, std::size_t reading) {
+        const Stretch* stretch = history_.stretch_with(reading, now.offset, now.event);
+        if (!stretch) return;
+        Processed& known = found_.offsets.at(now.offset);
+        if (known.times == 0 || known.send != now.send) {  // Another record, after a truncation.
+            known = {.send = now.send, .times = 0};
+            found_.records += 1;
+        } else {
+            add(known, now, *stretch);
+        }
+        known.times += 1;
+        known.last = now.event;
+        known.stretch = stretch;
+    }
+
+    void add(const Processed& known, const Processing& now, const Stretch& stretch) {
+        Incident found = explain(known, now, stretch);
+        const auto number = [&](const Stretch& each) { return &each - history_.stretches.data(); };
+        const Key key{number(*known.stretch), number(stretch), static_cast<int>(found.kind)};
+        Incident& incident = incidents_.try_emplace(key, found).first->second;
+        incident.first = std::min(incident.first, now.offset);
+        incident.last = std::max(incident.last, now.offset);
+        if (known.times > 1) return;
+        incident.records += 1;
+        found_.repeated += 1;
+    }
+
+    Incident explain(const Processed& known, const Processing& now, const Stretch& stretch) {
+        const Stretch& former = *known.stretch;
+        Incident found{.anomaly = GroupAnomaly::kRepeated,
+                       .kind = CauseKind::kReadAgain,
+                       .group = history_.group,
+                       .partition = history_.partition,
+                       .first = now.offset,
+                       .last = now.offset,
+                       .send = now.send,
+                       .one = former.reading,
+                       .other = stretch.reading,
+                       .processed = known.last,
+                       .again = now.event,
+                       .began = stretch.began,
+                       .began_at = stretch.begin,
+                       .position_by = stretch.set_by()};
+        if (&former == &stretch) return found;
+        const bool overlaps =
+            former.began < stretch.began ? known.last > stretch.began : now.event > former.began;
+        if (overlaps && former.reading != stretch.reading) {
+            found.kind = CauseKind::kZombie;
+            const Stretch& next = former.began > stretch.began ? former : stretch;
+            if (&next == &former) std::swap(found.one, found.other);
+            found.began = next.began;
+            found.written = history_.commits->in_force_at(next.decided());
+            return found;
+        }
+        Incident by_commit = found;
+        blame_commit(by_commit, former, stretch);
+        // An offset that went back may be out of range. Then the reset only follows from that.
+        const bool went_back = by_commit.kind == CauseKind::kOffsetWentBack &&
+                               stretch.set_by() == PositionReason::kReset && stretch.replaces_turn;
+        if (went_back || !was_moved(stretch)) return by_commit;
+        found.kind = CauseKind::kPositionSetBack;
+        return found;
+    }
+
+    static bool was_moved(const Stretch& stretch) {
+        if (!stretch.turn) return false;
+        const PositionReason reason = stretch.turn->reason;
+        if (reason == PositionReason::kSeek || reason == PositionReason::kTruncation) return true;
+        const bool out_of_range = stretch.replaces_turn || stretch.turn->index > 0;
+        return reason == PositionReason::kReset && out_of_range;
+    }
+
+    void blame_commit(Incident& found, const Stretch& former, const Stretch& later) {
+        const std::int64_t offset = found.first;
+        const auto passes = [&](const CommitRequest* request) {
+            return request && request->offset > offset;
+        };
+        const CommitsBetween commits = commits_between_cached(former, later);
+        found.written = commits.written;
+        const bool was_removed = commits.written && commits.written->removed != kNoEvent &&
+                                 commits.written->removed < later.began;
+        if (passes(commits.highest) && was_removed) {
+            found.request = commits.highest;
+            const bool expired = commits.written->removal == model::OffsetRemoval::kExpired;
+            found.kind = expired ? CauseKind::kOffsetExpired : CauseKind::kOffsetDeleted;
+        } else if (passes(commits.highest)) {
+            const bool is_lower =
+                !passes(commits.in_force) || (commits.written && commits.written->offset <= offset);
+            found.request = commits.highest;
+            found.kind = is_lower ? CauseKind::kOffsetWentBack : CauseKind::kOffsetLost;
+        } else if (passes(commits.refused)) {
+            found.request = commits.refused;
+            found.kind = CauseKind::kCommitRefused;
+        } else if (passes(commits.unanswered)) {
+            found.request = commits.unanswered;
+            found.kind = CauseKind::kCommitUnanswered;
+        } else {
+            const ReadingEnd end = former.reading->end;
+            const bool died = end == ReadingEnd::kDied || end == ReadingEnd::kStopped;
+            found.kind = died ? CauseKind::kCrashBeforeCommit : CauseKind::kMovedBeforeCommit;
+        }
+    }
+
+    CommitsBetween commits_between_cached(const Stretch& former, const Stretch& later) {
+        if (former_ != &former || later_ != &later) {
+            former_ = &former;
+            later_ = &later;
+            between_ = commits_between(history_, former, later);
+        }
+        return between_;
+    }
+
+    using Key = std::tuple<std::ptrdiff_t, std::ptrdiff_t, int>;
+
+    const PartitionHistory& history_;
+    Repeats found_;
+    std::map<Key, Incident> incidents_;  // By the two stretches, and the kind of the cause.
+    const Stretch* former_ = nullptr;    // The stretches that `between_` is about.
+    const Stretch* later_ = nullptr;
+    CommitsBetween between_;
+};
+
+}  // namespace
+
+Repeats find_repeats(const PartitionHistory& history) {
+    return RepeatSearch(history).search();
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,144 @@
+#include "checkers/properties/group/offsets_survive.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/core/witness.h"
+#include "checkers/properties/ledger_property.h"
+#include "checkers/properties/white_box_property.h"
+
+namespace assize::checkers {
+
+using ledger::CommittedOffset;
+using ledger::kNoEvent;
+
+namespace {
+
+std::string in_words(const std::optional<std::int64_t>& offset) {
+    return offset ? fmt::format("offset {}", *offset) : "no committed offset";
+}
+
+/// Returns the last acknowledged commit, if it is newer than all commits of the fetched offset.
+/// Returns null if the response is correct.
+const CommittedOffset* missed_by(const std::optional<std::int64_t>& fetched,
+                                 const std::vector<CommittedOffset>& written) {
+    for (auto each = written.rbegin(); each != written.rend(); ++each) {
+        if (each->removed != kNoEvent || each->offset == fetched) return nullptr;
+        if (each->acknowledged != kNoEvent) return &*each;
+    }
+    return nullptr;
+}
+
+void tell(PropertyVerdict& verdict, std::string_view group, std::string_view partition,
+          std::string_view coordinator, const std::optional<std::int64_t>& fetched,
+          const CommittedOffset& committed, sim::EventId event) {
+    verdict.summary =
+        fmt::format("the committed offset of group {} for {} went back from {} to {}", group,
+                    partition, committed.offset, fetched ? std::to_string(*fetched) : "none");
+    verdict.expected = fmt::format("offset {}, which was acknowledged", committed.offset);
+    verdict.observed = fmt::format("{} returned {}", coordinator, in_words(fetched));
+    verdict.witness = {{committed.written, fmt::format("{} is committed", committed.offset)},
+                       {committed.acknowledged, "the consumer is told so"},
+                       {event, "violated here"}};
+    keep_few(verdict.witness);
+    const std::int64_t generation = committed.generation;
+    verdict.subjects = {
+        {"group", std::string(group), generation, generation + 1},
+        {"records", std::string(partition), committed.offset, committed.offset + 1}};
+}
+
+}  // namespace
+
+void OffsetsSurvive::on_event(const Events& event) {
+    topic_.on_event(event);
+    if (const auto* fetched = event.as<model::CommittedOffsetFetched>()) {
+        on(*fetched, event);
+    } else if (const auto* moved = event.as<model::HighWatermarkMoved>()) {
+        move_high_watermark(event, moved->to);
+    } else if (const auto* loaded = event.as<model::LogLoaded>()) {
+        move_high_watermark(event, loaded->high_watermark);
+    } else if (event.as<model::CoordinatorLoaded>()) {
+        loaded_ += 1;
+    }
+}
+
+void OffsetsSurvive::move_high_watermark(const sim::Event& event, std::int64_t to) {
+    const auto partition = partition_of(event);
+    if (!partition || !event.emitter) return;
+    const std::string_view name = trace_.name(*partition);
+    if (!name.starts_with("__consumer_offsets-")) return;
+    HighWatermark& known = high_watermarks_[{event.emitter->process, std::string(name)}];
+    if (known.since < event.at) known.before = known.now;
+    known.now = to;
+    known.since = event.at;
+}
+
+std::int64_t OffsetsSurvive::high_watermark_of(std::string_view group,
+                                               const sim::Event& event) const {
+    if (!event.emitter) return 0;
+    const auto found = high_watermarks_.find({event.emitter->process, topic_.partition_of(group)});
+    if (found == high_watermarks_.end()) return 0;
+    return found->second.since < event.at ? found->second.now : found->second.before;
+}
+
+void OffsetsSurvive::on(const model::CommittedOffsetFetched& fact, const sim::Event& event) {
+    fetched_ += 1;
+    const std::uint32_t group = ledger_.find_group(fact.group);
+    const std::uint32_t partition = ledger_.find_partition(fact.partition);
+    if (group == ledger::kNoNumber || partition == ledger::kNoNumber) return;
+    const auto* missed = missed_by(fact.offset, ledger_.commits().find(group, partition).written);
+    if (!missed) return;
+    stale_.push_back({.group = std::string(fact.group),
+                      .partition = std::string(fact.partition),
+                      .committed = *missed,
+                      .fetched = fact.offset,
+                      .coordinator_epoch = fact.coordinator_epoch,
+                      .require_stable = fact.require_stable,
+                      .high_watermark = high_watermark_of(fact.group, event),
+                      .coordinator = event.emitter
+                                         ? std::string(trace_.name(event.emitter->process))
+                                         : std::string("the coordinator"),
+                      .event = event.id});
+}
+
+Clause OffsetsSurvive::clause_of(const Stale& stale, const Contract& contract) const {
+    const CommittedOffset& committed = stale.committed;
+    if (auto excuse = contract.excuse_for_committed_offset(stale.group, committed.written_at,
+                                                           committed.coordinator_epoch)) {
+        return {.promise = Promise::kNone, .reason = std::move(*excuse)};
+    }
+    if (stale.coordinator_epoch < committed.coordinator_epoch) {
+        return {.promise = Promise::kNone,
+                .reason = stale.coordinator +
+                          " had been replaced as the coordinator, and did not know it yet"};
+    }
+    const bool is_known = stale.high_watermark > committed.written_at;
+    if (!stale.require_stable && !is_known) {
+        return {.promise = Promise::kNone,
+                .reason =
+                    "without requireStable, Kafka 4.4 answers an OffsetFetch from the offsets "
+                    "below the high watermark, which lags behind at a new coordinator"};
+    }
+    return {.promise = Promise::kPromised,
+            .reason = "an offset that was acknowledged is returned until it expires or is deleted"};
+}
+
+PropertyVerdict OffsetsSurvive::finish(const Contract& contract) {
+    PropertyVerdict verdict = verdict_of(property::kOffsetsSurvive, box_, contract, fetched_ > 0);
+    Cases<const Stale*> cases;
+    for (const Stale& each : stale_) cases.add(clause_of(each, contract), &each);
+    const bool is_worse = cases.clause().promise == Promise::kPromised;
+    if (cases.first() && (verdict.status != Status::kViolated || is_worse)) {
+        const std::int64_t others = verdict.cases;
+        condemn(verdict, cases);
+        verdict.cases += others;
+        const Stale& first = **cases.first();
+        tell(verdict, first.group, first.partition, first.coordinator, first.fetched,
+             first.committed, first.event);
+    }
+    verdict.exposure = {{"offsets_fetched", fetched_}, {"coordinators_loaded", loaded_}};
+    return verdict;
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,127 @@
+#include "checkers/properties/group/pipeline_results.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <vector>
+
+#include "checkers/state/clients/provenance.h"
+#include "checkers/state/transaction_outcomes.h"
+
+namespace assize::checkers {
+
+using ledger::Ledger;
+using ledger::OffsetFate;
+using ledger::OffsetRow;
+using ledger::Place;
+using ledger::Reading;
+using ledger::SendRef;
+using ledger::TransactionFate;
+using ledger::Transformation;
+
+namespace {
+
+/// Returns the send that has a result; unknown if there is no such send.
+SendRef result_of(const Ledger& ledger, const Reading& reading, const Transformation& made) {
+    const ledger::Sends& sends = ledger.sends();
+    const std::uint32_t producer =
+        sends.find_producer(ledger.readings().reader_name(reading.reader));
+    if (producer == ledger::kNoNumber || made.output >= sends.of(producer).size()) return {};
+    return {producer, made.output};
+}
+
+struct CommittedResult {
+    const Transformation* made;
+    SendRef result;
+};
+
+/// Returns the committed results, by the offset of their input.
+std::vector<CommittedResult> committed_results(const PartitionHistory& history,
+                                               const Ledger& ledger) {
+    std::vector<CommittedResult> results;
+    for (const Reading* reading : history.readings) {
+        for (const Transformation& made : reading->transformed) {
+            const SendRef result = result_of(ledger, *reading, made);
+            if (committed_copies(ledger, result) > 0) results.push_back({&made, result});
+        }
+    }
+    std::ranges::stable_sort(results, {},
+                             [](const CommittedResult& each) { return each.made->offset; });
+    return results;
+}
+
+bool is_input(const PartitionHistory& history, const Ledger& ledger, std::int64_t offset,
+              const OffsetRow& row) {
+    const bool is_there = row.fate == OffsetFate::kRead || row.fate == OffsetFate::kUnread ||
+                          row.fate == OffsetFate::kDeleted;
+    if (!is_there || !row.send.known()) return false;
+    return !history.reads_committed ||
+           ledger.is_for_committed_readers(history.partition, offset, row);
+}
+
+}  // namespace
+
+std::int64_t committed_copies(const Ledger& ledger, SendRef result) {
+    if (!result.known()) return 0;
+    std::int64_t copies = 0;
+    ledger.account().for_each_place(result, [&](const Place& place) {
+        if (!place.survives && !place.deleted) return;
+        const TransactionFate fate =
+            place.written == ledger::kNoNumber
+                ? TransactionFate::kNone
+                : ledger.logs().fate_of(ledger.logs().written()[place.written]);
+        const bool is_visible =
+            fate == TransactionFate::kNone || fate == TransactionFate::kCommitted;
+        copies += is_visible ? 1 : 0;
+    });
+    return copies;
+}
+
+void take_results(PartitionHistory& history, const Ledger& ledger) {
+    history.inputs.resize(history.readings.size());
+    for (std::size_t i = 0; i < history.readings.size(); ++i) {
+        const Reading& reading = *history.readings[i];
+        for (const Transformation& made : reading.transformed) {
+            const SendRef result = result_of(ledger, reading, made);
+            std::int64_t copies = committed_copies(ledger, result);
+            if (copies == 0 && result.known() &&
+                fate_of_send(ledger, result) == TransactionFate::kOpen) {
+                history.undecided.insert(made.offset);
+            }
+            for (; copies > 0; --copies) {
+                history.inputs[i].push_back(
+                    {.offset = made.offset, .event = made.event, .send = made.input});
+            }
+        }
+        history.processed[i] = history.inputs[i];
+    }
+}
+
+WrongFolds find_wrong_folds(const PartitionHistory& history, const Ledger& ledger) {
+    const std::vector<CommittedResult> results = committed_results(history, ledger);
+    std::map<std::uint32_t, ledger::Fold> folds;  // By key.
+    WrongFolds wrong;
+    auto next = results.begin();
+    const auto& rows = ledger.account().offsets(history.partition);
+    rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
+        if (next == results.end() || !is_input(history, ledger, offset, row)) return;
+        ledger::Fold& fold = folds[ledger.sends().at(row.send).key];
+        fold.add(ledger.name_of(row.send));
+        while (next != results.end() && next->made->offset < offset) ++next;
+        for (; next != results.end() && next->made->offset == offset; ++next) {
+            const Transformation& made = *next->made;
+            if (made.count == fold.count() && made.fold == fold.value()) continue;
+            wrong.count += 1;
+            if (wrong.first) continue;
+            wrong.first = {.offset = offset,
+                           .input = row.send,
+                           .result = next->result,
+                           .expected = ledger::in_digits(fold.count(), fold.value()),
+                           .observed = ledger::in_digits(made.count, made.fold),
+                           .event = made.event};
+        }
+    });
+    return wrong;
+}
+
+}  // namespace assize::checkers

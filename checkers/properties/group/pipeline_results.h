@@ -1,0 +1,39 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "checkers/state/group_positions.h"
+#include "checkers/state/ledger.h"
+
+namespace assize::checkers {
+
+/// Returns how many copies of a result its readers get: those in the log that are in no transaction
+/// or in a committed one.
+std::int64_t committed_copies(const ledger::Ledger& ledger, ledger::SendRef result);
+
+/// Sets which inputs the application of a pipeline processed: those that have a committed result,
+/// once for each copy of it.
+void take_results(PartitionHistory& history, const ledger::Ledger& ledger);
+
+/// The committed results of a partition whose fold is not that of all inputs of their key, in the
+/// order of the log.
+struct WrongFolds {
+    struct Case {
+        std::int64_t offset;  // Of the input.
+        ledger::SendRef input;
+        ledger::SendRef result;
+        std::string expected;  // "3/00c0ffee00c0ffee"
+        std::string observed;
+        sim::EventId event;  // When the result was made.
+    };
+    std::int64_t count = 0;
+    std::optional<Case> first = std::nullopt;
+};
+
+/// Requires: the pipeline began with the first record of the partition, and has seen all that was
+/// deleted since.
+WrongFolds find_wrong_folds(const PartitionHistory& history, const ledger::Ledger& ledger);
+
+}  // namespace assize::checkers

@@ -1,0 +1,242 @@
+#include "checkers/properties/group/skips.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <ranges>
+#include <tuple>
+#include <utility>
+
+namespace assize::checkers {
+
+using ledger::CommitRequest;
+using ledger::Delivery;
+using ledger::kNoEvent;
+using ledger::OffsetFate;
+using ledger::OffsetRow;
+using ledger::Reading;
+using model::PositionReason;
+
+namespace {
+
+/// The first delivery of the record at an offset to a member of the group.
+struct FirstDelivery {
+    sim::EventId event = kNoEvent;
+    const Reading* reading = nullptr;
+};
+
+class SkippedRecords {
+public:
+    SkippedRecords(const ledger::Ledger& ledger, const PartitionHistory& history,
+                   const ProcessedOffsets& processed)
+        : ledger_(ledger), history_(history), processed_(processed) {}
+
+    Skips search() {
+        if (history_.stretches.empty()) return {};
+        note_last_stretches();
+        note_deliveries();
+        note_processed();
+        note_last_commit();
+        const auto& rows = ledger_.account().offsets(history_.partition);
+        rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
+            if (is_processed(offset, row)) return;
+            const bool is_hidden = history_.reads_committed && !ledger_.is_for_committed_readers(
+                                                                   history_.partition, offset, row);
+            if (is_hidden) return;
+            if (row.may_be_left_out(history_.reads_committed) && !given_.find(offset)) return;
+            const auto last = std::ranges::find_if(last_, [&](std::size_t stretch) {
+                return history_.stretches[stretch].begin <= offset;
+            });
+            if (last == last_.end()) return;  // The group began behind it.
+            if (row.fate != OffsetFate::kRead && row.fate != OffsetFate::kDeleted) return;
+            const ledger::Logs::Deletion* deletion = deletion_of(offset);
+            // Without a deletion it was compacted: a later record has its key.
+            if (row.fate == OffsetFate::kDeleted && !deletion) return;
+            if (deletion && !was_passed(offset, *last, *deletion)) {
+                found_.never_seen += 1;
+                found_.expired += deletion->is_by_retention() ? 1 : 0;
+            } else {
+                look_at(offset, row, *last);
+            }
+        });
+        for (auto& [key, incident] : incidents_) found_.incidents.push_back(incident);
+        return std::move(found_);
+    }
+
+private:
+    /// Notes the stretches after which no other began as low, the last one first.
+    void note_last_stretches() {
+        for (std::size_t i = history_.stretches.size(); i-- > 0;) {
+            const std::int64_t begin = history_.stretches[i].begin;
+            if (last_.empty() || begin < history_.stretches[last_.back()].begin) last_.push_back(i);
+        }
+    }
+
+    void note_deliveries() {
+        for (const Reading* reading : history_.readings) {
+            for (const Delivery& delivery : reading->deliveries) {
+                FirstDelivery& given = given_.at(delivery.offset);
+                if (given.event != kNoEvent && given.event < delivery.event) continue;
+                given = {delivery.event, reading};
+            }
+        }
+    }
+
+    bool is_processed(std::int64_t offset, const OffsetRow& row) const {
+        const Processed* known = processed_.find(offset);
+        return known && known->times > 0 && (!row.send.known() || known->send == row.send);
+    }
+
+    /// Returns the stretch with which the group went on behind the offset, or null. A former owner
+    /// may still have set its position back when the next owner had begun.
+    const Stretch* after(std::size_t stretch, std::int64_t offset) const {
+        const std::vector<Stretch>& all = history_.stretches;
+        if (stretch + 1 < all.size()) return &all[stretch + 1];
+        const Reading& own = *all[stretch].reading;
+        if (own.over == kNoEvent) return nullptr;
+        for (const Stretch& each : all | std::views::reverse) {
+            if (own.assigned < each.reading->assigned) return each.begin > offset ? &each : nullptr;
+        }
+        return nullptr;
+    }
+
+    const ledger::Logs::Deletion* deletion_of(std::int64_t offset) const {
+        const auto& logs = ledger_.logs().partitions();
+        if (history_.partition >= logs.size()) return nullptr;
+        return logs[history_.partition].deletion_of(offset);
+    }
+
+    /// Whether the group had been given a record, or had gone on behind it, before it was deleted.
+    bool was_passed(std::int64_t offset, std::size_t last,
+                    const ledger::Logs::Deletion& deletion) const {
+        const Stretch* next = after(last, offset);
+        return given_.find(offset) || (next && next->began < deletion.event);
+    }
+
+    void look_at(std::int64_t offset, const OffsetRow& row, std::size_t last) {
+        const Stretch& stretch = history_.stretches[last];
+        const FirstDelivery* given = given_.find(offset);
+        Incident found{.anomaly = GroupAnomaly::kSkipped,
+                       .kind = CauseKind::kNotDelivered,
+                       .group = history_.group,
+                       .partition = history_.partition,
+                       .first = offset,
+                       .last = offset,
+                       .send = row.send,
+                       .one = given ? given->reading : stretch.reading};
+        if (given) found.processed = given->event;
+        const Stretch* next = after(last, offset);
+        if (next) explain(found, *next, given);
+        if (history_.undecided.contains(offset) ||
+            (!next && !explain_last(found, stretch, given))) {
+            // A delayed request can write a record while the final read runs.
+            if (final_read_ && offset >= final_read_->final_end) return;
+            if (found_.behind == 0) found_.behind_from = offset;
+            found_.behind += 1;
+            return;
+        }
+        found_.skipped += 1;
+        const Key key{last, static_cast<int>(found.kind)};
+        Incident& incident = incidents_.try_emplace(key, found).first->second;
+        incident.last = offset;
+        incident.records += 1;
+    }
+
+    /// No consumer began again behind the record. It is still to come if its consumer reads on, or
+    /// if the next one will begin before it.
+    bool explain_last(Incident& found, const Stretch& stretch, const FirstDelivery* given) const {
+        const Reading& reading = *stretch.reading;
+        if (reading.over != kNoEvent) {
+            if (!last_commit_ || last_commit_->offset <= found.first) return false;
+            found.request = last_commit_;
+            found.kind = given ? CauseKind::kCommitBeforeProcessing : CauseKind::kCommitAhead;
+            return true;
+        }
+        if (!given) return found.first < stretch.end;
+        const ledger::Processing* later = highest_[stretch.reading_index];
+        if (!later || later->offset < found.first) return false;
+        found.kind = CauseKind::kNotProcessed;
+        found.again = later->event;
+        return true;
+    }
+
+    void explain(Incident& found, const Stretch& next, const FirstDelivery* given) {
+        found.other = next.reading;
+        found.began = next.began;
+        found.began_at = next.begin;
+        found.position_by = next.set_by();
+        const auto reason = next.turn ? next.turn->reason : PositionReason::kCommitted;
+        if (reason == PositionReason::kSeek || reason == PositionReason::kTruncation) {
+            found.kind = CauseKind::kPositionMoved;
+        } else if (reason == PositionReason::kReset) {
+            const bool out_of_range = next.replaces_turn || next.turn->index > 0;
+            found.kind = out_of_range ? CauseKind::kOutOfRange : CauseKind::kNoCommittedOffset;
+            found.written = history_.commits->in_force_at(next.decided());
+        } else {
+            found.request = request_before(next, found.first);
+            found.written = history_.commits->in_force_at(next.began);
+            const bool in_time = found.request && given && given->event < found.request->began;
+            found.kind = !found.request ? CauseKind::kCommittedFromOutside
+                         : in_time      ? CauseKind::kCommitBeforeProcessing
+                                        : CauseKind::kCommitAhead;
+        }
+    }
+
+    /// Returns the commit that had the next consumer begin where it did, if it was one of the
+    /// group: the last one of that offset, or else the last one above the record.
+    const CommitRequest* request_before(const Stretch& next, std::int64_t offset) {
+        if (request_of_ != &next) {
+            request_of_ = &next;
+            request_ = nullptr;
+            for (const CommitRequest& request : history_.commits->requests) {
+                if (request.began > next.began) break;
+                if (!request.refused() && request.offset == next.begin) request_ = &request;
+            }
+        }
+        if (request_) return request_;
+        const CommitRequest* found = nullptr;
+        for (const CommitRequest& request : history_.commits->requests) {
+            if (request.began > next.began) break;
+            if (!request.refused() && request.offset > offset) found = &request;
+        }
+        return found;
+    }
+
+    void note_last_commit() {
+        for (const CommitRequest& request : history_.commits->requests) {
+            if (request.ok()) last_commit_ = &request;
+        }
+    }
+
+    void note_processed() {
+        for (const auto& processed : history_.processed) {
+            const auto highest =
+                std::ranges::max_element(processed, {}, &ledger::Processing::offset);
+            highest_.push_back(highest == processed.end() ? nullptr : &*highest);
+        }
+    }
+
+    using Key = std::tuple<std::size_t, int>;
+
+    const ledger::Ledger& ledger_;
+    const PartitionHistory& history_;
+    const ProcessedOffsets& processed_;
+    const Reading* const final_read_ = ledger_.readings().final_of(history_.partition);
+    Skips found_;
+    std::map<Key, Incident> incidents_;  // By the last stretch, and the kind of the cause.
+    std::vector<std::size_t> last_;      // Stretches, whose begins get lower.
+    ledger::OffsetMap<FirstDelivery> given_;
+    std::vector<const ledger::Processing*> highest_;  // By reading. Null: it processed nothing.
+    const CommitRequest* last_commit_ = nullptr;      // That was acknowledged.
+    const Stretch* request_of_ = nullptr;             // The stretch that `request_` is about.
+    const CommitRequest* request_ = nullptr;
+};
+
+}  // namespace
+
+Skips find_skips(const ledger::Ledger& ledger, const PartitionHistory& history,
+                 const ProcessedOffsets& processed) {
+    return SkippedRecords(ledger, history, processed).search();
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,201 @@
+#include "checkers/properties/liveness/group_stabilises.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "checkers/caveats/stuck_consumers.h"
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+GroupStabilises::GroupStabilises(const sim::Trace& trace, const TrialSetup& setup,
+                                 const RunClock& clock, const LossOracle& losses)
+    : trace_(trace), setup_(setup), clock_(clock), losses_(losses) {
+    for (const TopicSetup& topic : setup.topics) {
+        topics_[topic.name].added.resize(static_cast<std::size_t>(topic.partitions));
+    }
+    for (const ConsumerSetup& consumer : setup.consumers) {
+        if (!consumer.membership) continue;
+        Group& group = groups_[consumer.membership->group];
+        group.topics.insert(consumer.topics.begin(), consumer.topics.end());
+        group.metadata_max_age =
+            std::max(group.metadata_max_age, consumer.membership->metadata_max_age);
+    }
+}
+
+void GroupStabilises::on_event(const Events& event) {
+    if (groups_.empty()) return;
+    states_.on_event(event);
+    if (const auto* changed = event.as<model::GroupStateChanged>()) {
+        on(*changed, event);
+    } else if (event.as<model::BecameLeader>()) {
+        look_at_groups(event);
+    } else if (const auto* assigned = event.as<model::PartitionAssigned>()) {
+        if (!event.emitter) return;
+        Group& group = groups_[std::string(assigned->group)];
+        group.owners[std::string(assigned->partition)].emplace(trace_.name(event.emitter->process));
+        look_at_groups(event);
+    } else if (const auto* revoked = event.as<model::PartitionRevoked>()) {
+        if (!event.emitter) return;
+        groups_[std::string(revoked->group)].owners[std::string(revoked->partition)].erase(
+            std::string(trace_.name(event.emitter->process)));
+    } else if (const auto* partition = event.as<model::PartitionChanged>()) {
+        add_partition(*partition, event.at);
+    } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
+        topics_.erase(deleted->topic);
+    } else if (const auto* phase = event.as<model::PhaseBegan>()) {
+        clients_run_ = true;
+        const bool is_healed =
+            phase->phase == model::Phase::kHealing || phase->phase == model::Phase::kFinalCheck;
+        if (!is_healed || healed_at_) return;
+        healed_at_ = event.id;
+        look_at_groups(event);
+    } else if (const auto* healed = event.as<model::HealingEnded>()) {
+        if (!healed->whole) not_whole_ = healed->lacks.empty() ? "not whole" : healed->lacks;
+    } else if (event.as<model::ConsumersAwaited>()) {
+        waited_until_ = event.id;
+        look_at_groups(event);
+    } else if (event.name() == "process_died") {
+        on_process_died(event);
+    }
+}
+
+void GroupStabilises::on(const model::GroupStateChanged& fact, const sim::Event& event) {
+    Group& group = groups_[std::string(fact.group)];
+    // The changes of a broker that was paused may not take effect: its records are rejected.
+    if (fact.coordinator_epoch < states_.of(fact.group).coordinator_epoch) return;
+    const bool is_stable = fact.to == "Stable";
+    if (!is_stable && !group.unstable_since) {
+        group.unstable_since = event.at;
+        group.rebalances += 1;
+    } else if (is_stable && group.unstable_since) {
+        group.longest = std::max(group.longest, event.at - *group.unstable_since);
+        group.unstable_since.reset();
+    }
+    look_at_groups(event);
+}
+
+void GroupStabilises::on_process_died(const sim::Event& event) {
+    if (!event.emitter) return;
+    const std::string name(trace_.name(event.emitter->process));
+    for (auto& [id, group] : groups_) {
+        for (auto& [partition, owners] : group.owners) owners.erase(name);
+    }
+}
+
+void GroupStabilises::add_partition(const model::PartitionChanged& fact, sim::Instant at) {
+    const auto count = static_cast<std::size_t>(fact.partition) + 1;
+    Topic& topic = topics_[fact.topic];
+    if (count <= topic.created) return;
+    topic.created = count;
+    const bool is_known = count <= topic.added.size();
+    topic.added.resize(std::max(topic.added.size(), count));
+    if (clients_run_ || !is_known) topic.added[count - 1] = at;
+}
+
+std::vector<std::string> GroupStabilises::unowned(const Group& group, sim::Instant at) const {
+    std::vector<std::string> all;
+    for (const std::string& topic : group.topics) {
+        const auto known = topics_.find(topic);
+        if (known == topics_.end()) continue;
+        for (std::size_t i = 0; i < known->second.count(); ++i) {
+            const std::optional<sim::Instant>& added = known->second.added[i];
+            if (added && at - *added < group.metadata_max_age) continue;
+            std::string partition = fmt::format("{}-{}", topic, i);
+            if (added && !losses_.in_force(partition)) continue;  // It was never committed.
+            const auto owners = group.owners.find(partition);
+            if (owners == group.owners.end() || owners->second.empty()) {
+                all.push_back(std::move(partition));
+            }
+        }
+    }
+    return all;
+}
+
+/// Stores the time at which a group is stable and complete for the first time after the faults.
+void GroupStabilises::look_at_groups(const sim::Event& event) {
+    if (!healed_at_) return;
+    for (auto& [id, group] : groups_) {
+        if (group.stable_at || states_.of(id).name != "Stable") continue;
+        if (unowned(group, event.at).empty()) group.stable_at = event.at;
+    }
+}
+
+bool GroupStabilises::has_running_member(const std::string& id, const Contract& contract) const {
+    return std::ranges::any_of(setup_.consumers, [&](const ConsumerSetup& each) {
+        return each.membership && each.membership->group == id &&
+               contract.processes().is_running(each.name);
+    });
+}
+
+bool GroupStabilises::is_pending(const Contract& contract) const {
+    return not_whole_.empty() && std::ranges::any_of(groups_, [&](const auto& group) {
+               // It can lose members again, whose JoinGroup waits for a dead coordinator.
+               const bool is_stable =
+                   group.second.stable_at && states_.of(group.first).name == "Stable";
+               return !is_stable && has_running_member(group.first, contract);
+           });
+}
+
+PropertyVerdict GroupStabilises::finish(const Contract& contract) {
+    Clause clause = contract.of(property::kGroupStabilises);
+    PropertyVerdict verdict{.name = std::string(property::kGroupStabilises),
+                            .promise = clause.promise,
+                            .reason = std::move(clause.reason)};
+    std::optional<std::string> excuse;
+    std::int64_t rebalances = 0, judged = 0;
+    sim::Duration longest = sim::Duration::zero();
+    for (const auto& [id, group] : groups_) {
+        rebalances += group.rebalances;
+        longest = std::max(longest, group.longest);
+        if (!has_running_member(id, contract)) continue;
+        judged += 1;
+        if (group.stable_at) continue;
+        verdict.cases += 1;
+        // The verdict describes the first group without an excuse, if there is one.
+        if (verdict.cases > 1 && !excuse) continue;
+        excuse = contract.stuck_consumers().excuse_for_stuck_group(id);
+        explain(id, group, verdict);
+    }
+    verdict.exposure = {{"groups", judged},
+                        {"rebalances", rebalances},
+                        {"longest_rebalance_ms", longest.nanoseconds() / 1'000'000}};
+    verdict.status = judged > 0 ? Status::kHeld : Status::kVacuous;
+    if (verdict.cases == 0) return verdict;
+    verdict.status = waited_until_ ? Status::kViolated : Status::kUndecided;
+    if (!not_whole_.empty()) {
+        verdict.status = Status::kUndecided;
+        verdict.promise = Promise::kNone;
+        verdict.reason = "the cluster did not recover: " + not_whole_;
+    } else if (excuse) {
+        verdict.promise = Promise::kNone;
+        verdict.reason = std::move(*excuse);
+    }
+    return verdict;
+}
+
+void GroupStabilises::explain(const std::string& id, const Group& group,
+                              PropertyVerdict& verdict) const {
+    std::vector<std::string> missing = unowned(group, clock_.now());
+    const std::size_t count = missing.size();
+    if (count > 3) missing.resize(3);
+    verdict.summary = fmt::format("group {} did not become stable after the faults", id);
+    verdict.expected = "a stable group, and a running owner for each partition";
+    const GroupStates::State& state = states_.of(id);
+    verdict.observed = state.name.empty() ? "no coordinator has the group"
+                                          : fmt::format("it is {} ({})", state.name, state.reason);
+    if (count > 0) {
+        verdict.observed += fmt::format("; no consumer reads {}{}", fmt::join(missing, " "),
+                                        count > 3 ? fmt::format(" and {} more", count - 3) : "");
+    }
+    const sim::EventId none{0};
+    verdict.witness = {{healed_at_.value_or(none), "the faults are over"},
+                       {state.changed_at, "its last change of state"},
+                       {waited_until_.value_or(none), "violated here"}};
+    keep_few(verdict.witness);
+    verdict.subjects = {{"group", id, 0, INT32_MAX}};
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,64 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "checkers/contract/property.h"
+#include "checkers/core/event_of.h"
+#include "checkers/core/run_clock.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// liveness.sends-end: each send succeeds or fails within max.block.ms plus delivery.timeout.ms of
+/// its producer, and one more second.
+///
+/// The time in which the producer's process is paused does not count. A crash of the producer ends
+/// its sends. Undecided if the run ended while a send was still within its time.
+class SendsEnd final : public PropertyChecker {
+public:
+    using Events = EventOfAll<Processes::Events, EventOf<model::SendInvoked, model::SendEnded>>;
+
+    /// Requires: all outlive this.
+    SendsEnd(const sim::Trace& trace, const TrialSetup& setup, const RunClock& clock)
+        : trace_(trace), setup_(setup), clock_(clock) {}
+
+    void on_event(const Events& event);
+    PropertyVerdict finish(const Contract& contract) override;
+
+private:
+    struct Send {
+        sim::EventId invoked_at;
+        sim::Instant invoked;
+        sim::Duration paused_before;  // Total pause of its producer until then.
+        std::string value;
+    };
+    struct Late {
+        Send send;
+        std::string producer;
+        std::int64_t number;
+        std::optional<sim::EventId> ended_at;
+        sim::Duration took;
+    };
+    using Key = std::pair<std::string, std::int64_t>;  // Producer and send.
+
+    sim::Duration bound_of(const std::string& producer) const;
+    sim::Duration paused(const std::string& producer) const;
+    sim::Duration took(const std::string& producer, const Send& send) const;
+    void note_late(Late late);
+    void explain(PropertyVerdict& verdict) const;
+
+    const sim::Trace& trace_;
+    const TrialSetup& setup_;
+    const RunClock& clock_;
+    Processes processes_{trace_};
+    std::map<Key, Send> open_;
+    std::optional<Late> first_late_;
+    std::int64_t late_ = 0;
+    std::int64_t ended_ = 0;
+};
+
+}  // namespace assize::checkers

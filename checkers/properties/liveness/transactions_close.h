@@ -1,0 +1,81 @@
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "checkers/contract/property.h"
+#include "checkers/core/event_of.h"
+#include "checkers/core/run_clock.h"
+#include "checkers/invariants/transaction/transaction_checker.h"
+#include "checkers/state/ledger.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// liveness.transactions-close: no transaction stays open in a partition forever.
+///
+/// A transaction is open in a partition until its marker is written. It hangs if its coordinator
+/// does not have the partition in an open transaction: then no marker will be written, and
+/// read_committed consumers wait forever. It is also a violation if the coordinator does not end
+/// the transaction within transaction.timeout.ms and the interval of its checks. Vacuous without
+/// transactions. Source: T10; docs/kafka/rules.md#transactions.
+class TransactionsClose final : public PropertyChecker {
+public:
+    using Events = EventOf<model::TransactionStateChanged, model::HealingEnded>;
+
+    /// Requires: all outlive this; the ledger sees each event.
+    TransactionsClose(const TransactionChecker& coordinators, const ledger::Ledger& ledger,
+                      const RunClock& clock)
+        : coordinators_(coordinators), ledger_(ledger), clock_(clock) {}
+
+    void on_event(const Events& event);
+    PropertyVerdict finish(const Contract& contract) override;
+
+private:
+    /// The state of a transactional id at its coordinator.
+    struct Known {
+        std::string id;
+        std::string state = {};
+        std::int64_t epoch = 0;
+        std::set<std::string, std::less<>> partitions = {};
+        sim::Duration timeout = sim::Duration::zero();
+        sim::Instant since = sim::Instant::origin();  // Start of the transaction.
+        sim::EventId changed_at{0};
+
+        bool is_under_way() const {
+            return state == "Ongoing" || state == "PrepareCommit" || state == "PrepareAbort";
+        }
+    };
+    /// A transaction that stays open.
+    struct Hanging {
+        std::string partition;  // Empty if it has no records in a log.
+        std::int64_t first = 0;
+        std::int64_t producer_id;
+        const Known* known;  // Null if no coordinator has its producer id.
+        sim::EventId written{0};
+    };
+
+    void on(const model::TransactionStateChanged& fact, const sim::Event& event);
+    void forget_truncated();
+    sim::Duration overdue_by(const Known& known) const;
+    bool is_overdue(const Known& known) const;
+    std::optional<Hanging> judge(std::uint32_t partition,
+                                 const ledger::Logs::OpenedTransaction& open) const;
+    std::optional<std::string> excuse_for(const Hanging& hanging, const Contract& contract) const;
+    void tell(PropertyVerdict& verdict, const Hanging& hanging) const;
+
+    const TransactionChecker& coordinators_;
+    const ledger::Ledger& ledger_;
+    const RunClock& clock_;
+    std::map<std::int64_t, Known> known_;               // By producer id.
+    std::map<std::int64_t, std::deque<Known>> before_;  // Its most recent states before that.
+    sim::Instant healed_ = sim::Instant::origin();
+    std::string not_whole_;  // The missing parts of the cluster after healing.
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,177 @@
+#include "checkers/properties/order/no_skip.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <limits>
+#include <string>
+
+#include "checkers/properties/witness_builder.h"
+#include "checkers/state/clients/segments.h"
+
+namespace assize::checkers {
+namespace {
+
+using ledger::Delivery;
+using ledger::kNoEvent;
+using ledger::kNoNumber;
+using ledger::Ledger;
+using ledger::OffsetFate;
+using ledger::OffsetRow;
+using ledger::Place;
+using ledger::Reading;
+using ledger::SendRef;
+
+struct Skip {
+    const Reading* reading;
+    std::optional<Delivery> before;
+    Delivery after;
+    std::int64_t offset;
+    SendRef send;  // The record at this offset, if known.
+};
+
+class SkipSearch {
+public:
+    SkipSearch(const Ledger& ledger, const Contract& contract)
+        : ledger_(ledger), contract_(contract) {}
+
+    Cases<Skip> search() {
+        for (const Reading& reading : ledger_.readings().all()) {
+            // If the first position is unknown, any is correct.
+            bool known = reading.from != ledger::kNoOffset || begins_with_turn(reading);
+            hides_aborted_ = reads_committed(contract_, ledger_, reading);
+            for_each_delivery(reading, [&](const Delivery& delivery, std::int64_t at_least,
+                                           const Delivery* before) {
+                if (known) look_between(reading, before, delivery, at_least);
+                known = true;
+            });
+        }
+        return std::move(found_);
+    }
+
+private:
+    static bool begins_with_turn(const Reading& reading) {
+        return !reading.turns.empty() && reading.turns.front().index == 0;
+    }
+
+    void look_between(const Reading& reading, const Delivery* before, const Delivery& after,
+                      std::int64_t from) {
+        const auto& rows = ledger_.account().offsets(reading.partition);
+        rows.for_each_in(from, after.offset, [&](std::int64_t offset, const OffsetRow& row) {
+            if (!was_there(reading.partition, offset, row, after.event)) return;
+            const bool is_hidden =
+                hides_aborted_ && !ledger_.is_for_committed_readers(reading.partition, offset, row);
+            if (is_hidden || (hides_aborted_ && row.aborted_before_loss)) return;
+            const bool was_compacted =
+                row.compacted_elsewhere &&
+                ledger_.logs().was_cleaned(reading.partition, offset, after.event);
+            if (was_compacted) return;
+            Skip skip{.reading = &reading,
+                      .before = std::nullopt,
+                      .after = after,
+                      .offset = offset,
+                      .send = row.send};
+            if (before) skip.before = *before;
+            found_.add(clause(skip, row), skip);
+        });
+    }
+
+    /// A leader that cannot read a commit marker when it rebuilds its state lists the transaction
+    /// as aborted if the next marker is an abort.
+    Clause clause(const Skip& skip, const OffsetRow& row) const {
+        if (hides_aborted_) {
+            auto why = excuse_by_unread_commit(contract_, ledger_, row, skip.after.event);
+            if (why) return {.promise = Promise::kNone, .reason = std::move(*why)};
+        }
+        return clause_for_offset(contract_, property::kNoSkip, ledger_, skip.reading->partition,
+                                 skip.offset,
+                                 std::min(epoch_of(ledger_, row.written), epoch_read(skip)));
+    }
+
+    /// Returns the leader epoch of the record after the gap. If it is older than the record in the
+    /// gap, it came from the log of a replaced leader.
+    std::optional<std::int32_t> epoch_read(const Skip& skip) const {
+        std::int32_t epoch = std::numeric_limits<std::int32_t>::max();
+        if (!skip.after.send.known()) return epoch;
+        ledger_.account().for_each_place(skip.after.send, [&](const Place& place) {
+            if (place.partition != skip.reading->partition || place.offset != skip.after.offset)
+                return;
+            epoch = epoch_of(ledger_, place.written).value_or(epoch);
+        });
+        return epoch;
+    }
+
+    /// Returns true if a reader that passes the offset at that event should get a record there.
+    bool was_there(std::uint32_t partition, std::int64_t offset, const OffsetRow& row,
+                   sim::EventId event) const {
+        // A later leader can write another record at the offset of a lost one.
+        if (row.written != kNoNumber && event < ledger_.logs().written()[row.written].written) {
+            return false;
+        }
+        if (row.fate == OffsetFate::kRead || row.fate == OffsetFate::kUnread) {
+            return is_visible(row);
+        }
+        if (row.fate != OffsetFate::kDeleted || !is_visible(row)) return false;
+        const auto* deletion = ledger_.logs().partitions()[partition].deletion_of(offset);
+        return deletion && event < deletion->event;
+    }
+    bool is_visible(const OffsetRow& row) const {
+        if (row.seen != kNoEvent || row.fate == OffsetFate::kRead) return true;
+        if (row.written == kNoNumber) return false;
+        // Readers do not get the markers of transactions.
+        const ledger::WrittenBatch& batch = ledger_.logs().written()[row.written];
+        return !batch.control && batch.committed != kNoEvent;
+    }
+
+    const Ledger& ledger_;
+    const Contract& contract_;
+    bool hides_aborted_ = false;  // True if the current reader has read_committed.
+    Cases<Skip> found_;
+};
+
+void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
+    Story story(verdict, ledger);
+    const std::string& reader = story.reader(*found.reading);
+    const std::string place = story.place(found.reading->partition, found.offset);
+    const std::string name = found.send.known() ? story.name(found.send) : "a record";
+    verdict.summary = fmt::format("{} passed over {}, where {} is", reader, place, name);
+    verdict.expected = fmt::format("{} = {} for each reader that passes it", place, name);
+    if (found.before) {
+        verdict.observed =
+            fmt::format("{} read {} and then {}", reader, found.before->offset, found.after.offset);
+        story.step(found.before->event,
+                   fmt::format("{} is given {}", reader, found.before->offset));
+    } else {
+        verdict.observed = fmt::format("{} read {} first", reader, found.after.offset);
+        story.step(found.reading->assigned, fmt::format("{} begins to read", reader));
+    }
+    story.step(found.after.event, fmt::format("{} is given {}", reader, found.after.offset));
+    if (found.send.known()) {
+        story.invoked(found.send);
+        for (const Place& at : ledger.account().places_of(found.send)) {
+            if (at.partition != found.reading->partition || at.offset != found.offset) continue;
+            story.written(found.send, at);
+            story.delivered(found.send, at);
+        }
+        story.about(found.send);
+    }
+    story.about(found.reading->partition, found.offset);
+    story.close();
+}
+
+}  // namespace
+
+PropertyVerdict NoSkip::finish(const Contract& contract) {
+    const auto cases = SkipSearch(ledger_, contract).search();
+    PropertyVerdict verdict =
+        calm_verdict(property::kNoSkip, contract, ledger_.readings().delivered() > 0);
+    verdict.exposure["delivered"] = ledger_.readings().delivered();
+    if (cases.first()) {
+        condemn(verdict, cases);
+        tell(verdict, ledger_, *cases.first());
+    }
+    return verdict;
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,144 @@
+#include "checkers/properties/order/producer_sequence.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "checkers/core/witness.h"
+#include "checkers/properties/white_box_property.h"
+
+namespace assize::checkers {
+
+namespace {
+
+constexpr std::int64_t kSequences = std::int64_t{1} << 31;  // Followed by 0.
+
+}  // namespace
+
+void ProducerSequence::on_event(const Events& event) {
+    if (const auto* appended = event.as<model::BatchAppended>()) {
+        const bool is_data = appended->producer_id && appended->base_sequence && !appended->control;
+        if (is_data) append(*appended, event);
+        if (appended->control) follow_lower_epoch(*appended, event);
+    } else if (const auto* marker = event.as<model::TxnMarkerAppended>()) {
+        raise_epoch(*marker, event);
+    } else if (event.as<model::DuplicateRecognized>()) {
+        duplicates_ += 1;
+    } else if (const auto* truncated = event.as<model::LogTruncated>()) {
+        logs_.erase(log_of(event, truncated->topic_id, truncated->broker));
+    } else if (const auto* loaded = event.as<model::LogLoaded>()) {
+        logs_.erase(log_of(event, loaded->topic_id, loaded->broker));
+    } else if (const auto* created = event.as<model::LogCreated>()) {
+        logs_.erase(log_of(event, created->topic_id, created->broker));
+    } else if (const auto* restarted = event.as<model::LogRestarted>()) {
+        logs_.erase(log_of(event, restarted->topic_id, restarted->broker));
+    } else if (const auto* rebuilt = event.as<model::ProducerStatesRebuilt>()) {
+        rebuild(*rebuilt, event);
+    } else if (const auto* expired = event.as<model::ProducersExpired>()) {
+        const auto log = logs_.find(log_of(event, expired->topic_id, expired->broker));
+        if (log == logs_.end()) return;
+        for (const std::int64_t id : expired->producer_ids) log->second.erase(id);
+    }
+}
+
+ProducerSequence::Log ProducerSequence::log_of(const sim::Event& event, std::string_view topic_id,
+                                               std::int32_t broker) const {
+    const auto partition = partition_of(event);
+    return {std::string(partition ? trace_.name(*partition) : std::string_view()),
+            std::string(topic_id), broker};
+}
+
+void ProducerSequence::rebuild(const model::ProducerStatesRebuilt& fact, const sim::Event& event) {
+    Producers& producers = logs_[log_of(event, fact.topic_id, fact.broker)];
+    for (std::size_t i = 0; i < fact.producer_ids.size(); ++i) {
+        producers.insert_or_assign(fact.producer_ids[i], Batch{.base = fact.at,
+                                                               .epoch = fact.producer_epochs.at(i),
+                                                               .first = fact.last_sequences.at(i),
+                                                               .count = 1,
+                                                               .event = event.id});
+    }
+}
+
+void ProducerSequence::append(const model::BatchAppended& fact, const sim::Event& event) {
+    const Log log = log_of(event, fact.topic_id, fact.broker);
+    const Batch now{.base = fact.base,
+                    .epoch = fact.producer_epoch.value_or(0),
+                    .first = *fact.base_sequence,
+                    .count = fact.end - fact.base,
+                    .event = event.id};
+    batches_ += 1;
+    const auto [last, is_first] = logs_[log].try_emplace(*fact.producer_id, now);
+    const Batch before = std::exchange(last->second, now);
+    // A follower may copy a log that has been compacted in the meantime.
+    if (!is_first && fact.origin != model::AppendedBy::kReplication) {
+        const std::int64_t next = (before.first + before.count) % kSequences;
+        if (now.epoch < before.epoch) {
+            violate(log, fmt::format("an epoch of at least {}", before.epoch), before, now,
+                    *fact.producer_id);
+        } else if (now.epoch > before.epoch && now.first != 0) {
+            violate(log, fmt::format("sequence number 0 in epoch {}", now.epoch), before, now,
+                    *fact.producer_id);
+        } else if (now.epoch == before.epoch && now.first != next) {
+            violate(log, fmt::format("sequence number {} in epoch {}", next, now.epoch), before,
+                    now, *fact.producer_id);
+        }
+    }
+}
+
+/// A follower takes the epoch of a marker even if it is lower: its leader may have let the producer
+/// expire. Source: Kafka, ProducerAppendInfo.checkProducerEpoch.
+void ProducerSequence::follow_lower_epoch(const model::BatchAppended& marker,
+                                          const sim::Event& event) {
+    if (marker.origin != model::AppendedBy::kReplication || !marker.producer_id) return;
+    Producers& producers = logs_[log_of(event, marker.topic_id, marker.broker)];
+    const auto last = producers.find(*marker.producer_id);
+    if (last != producers.end() && marker.producer_epoch < last->second.epoch)
+        producers.erase(last);
+}
+
+/// Handles a marker with a later epoch, which ends the sequence numbers of the previous epoch.
+void ProducerSequence::raise_epoch(const model::TxnMarkerAppended& fact, const sim::Event& event) {
+    const Batch marker{
+        .base = fact.base, .epoch = fact.producer_epoch, .first = 0, .count = 0, .event = event.id};
+    Producers& producers = logs_[log_of(event, fact.topic_id, fact.broker)];
+    Batch& last = producers.try_emplace(fact.producer_id, marker).first->second;
+    if (last.epoch < marker.epoch) last = marker;
+}
+
+void ProducerSequence::violate(const Log& log, std::string expected, const Batch& before,
+                               const Batch& now, std::int64_t producer) {
+    cases_ += 1;
+    raise(property::kProducerSequence);
+    if (first_) return;
+    const auto& [partition, topic_id, broker] = log;
+    const bool again = now.epoch == before.epoch && now.first <= before.first;
+    PropertyVerdict verdict{.name = std::string(property::kProducerSequence), .reason = {}};
+    verdict.status = Status::kViolated;
+    verdict.summary =
+        again ? fmt::format("{} has a batch of producer id {} twice", partition, producer)
+              : fmt::format("{} has a gap in the batches of producer id {}", partition, producer);
+    verdict.expected = std::move(expected);
+    verdict.observed = fmt::format("sequence number {} in epoch {}, in the log of broker {}",
+                                   now.first, now.epoch, broker);
+    verdict.witness = {{before.event, "the batch before"}, {now.event, "violated here"}};
+    verdict.subjects = {{"records", partition, before.base, now.base + now.count}};
+    first_ = std::move(verdict);
+}
+
+PropertyVerdict ProducerSequence::finish(const Contract& contract) {
+    // Violations of the white box take precedence.
+    PropertyVerdict verdict =
+        verdict_of(property::kProducerSequence, box_, contract, batches_ + duplicates_ > 0);
+    if (first_) {
+        first_->promise = verdict.promise;
+        first_->reason = std::move(verdict.reason);
+        first_->cases = verdict.cases;
+        verdict = std::move(*first_);
+    }
+    verdict.cases += cases_;
+    verdict.exposure = {{"batches", batches_}, {"duplicates_recognized", duplicates_}};
+    return verdict;
+}
+
+}  // namespace assize::checkers

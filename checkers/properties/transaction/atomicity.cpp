@@ -1,0 +1,229 @@
+#include "checkers/properties/transaction/atomicity.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checkers/properties/witness_builder.h"
+#include "checkers/state/transaction_outcomes.h"
+
+namespace assize::checkers {
+namespace {
+
+using ledger::EndRequest;
+using ledger::kNoEvent;
+using ledger::kNoNumber;
+using ledger::Ledger;
+using ledger::Place;
+using ledger::SendRef;
+using ledger::Transaction;
+using ledger::WrittenBatch;
+
+/// Violations of the atomicity of a transaction.
+enum class Breach : std::uint8_t {
+    kTorn,            // Only some of its records are committed.
+    kNotCommitted,    // The producer was told that it is committed.
+    kNotAborted,      // The producer was told that it is aborted.
+    kFalselyRefused,  // The producer was told that it is certainly not committed.
+};
+
+struct BrokenTransaction {
+    std::uint32_t number;  // Index in Transactions.
+    TransactionTally tally;
+    Breach breach;
+};
+
+std::optional<Breach> breach_of(const Transaction& transaction, const TransactionTally& tally) {
+    if (tally.is_torn()) return Breach::kTorn;
+    if (transaction.is_told(Transaction::End::kCommit) && tally.is_aborted()) {
+        return Breach::kNotCommitted;
+    }
+    if (!tally.is_committed()) return std::nullopt;
+    if (transaction.is_told(Transaction::End::kAbort)) return Breach::kNotAborted;
+    const bool is_refused = transaction.asked == Transaction::End::kCommit &&
+                            transaction.outcome == model::TransactionOutcome::kRefused;
+    return is_refused ? std::optional(Breach::kFalselyRefused) : std::nullopt;
+}
+
+bool is_broken_without_offsets(const Transaction& transaction, TransactionTally tally) {
+    tally.offset_committed.reset();
+    tally.offset_aborted.reset();
+    return breach_of(transaction, tally).has_value();
+}
+
+/// Returns the records of its coordinators that can have affected a transaction: none that was
+/// written after the transaction had ended.
+ForgottenRecords::Query records_of(const Transaction& transaction, const Ledger& ledger) {
+    ForgottenRecords::Query query{.id = ledger.word(transaction.id)};
+    if (transaction.outcome == model::TransactionOutcome::kDone)
+        query.written_before = transaction.ended;
+    return query;
+}
+
+/// Returns the promise for a transaction. None if an allowed loss affected the topics of its
+/// records, or the state of coordinators.
+Clause clause_of(const BrokenTransaction& broken, const Ledger& ledger, const Contract& contract) {
+    const Clause clause = contract.of(property::kAtomicity);
+    if (clause.promise == Promise::kNone) return clause;
+    const Transaction& transaction = ledger.transactions().all()[broken.number];
+    const ForgottenRecords::Query records = records_of(transaction, ledger);
+    auto excuse = is_broken_without_offsets(transaction, broken.tally)
+                      ? contract.excuse_for_transaction_state(records)
+                      : contract.excuse_for_coordinators(records);
+    for (const SendRef send :
+         {broken.tally.first_committed, broken.tally.first_aborted, broken.tally.first_missing}) {
+        if (excuse || !send.known()) continue;
+        const std::uint32_t topic = ledger.sends().at(send).topic;
+        if (topic != kNoNumber) excuse = contract.excuse_for_topic(ledger.word(topic));
+    }
+    if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
+    return clause;
+}
+
+class AtomicityStory {
+public:
+    AtomicityStory(PropertyVerdict& verdict, const Ledger& ledger, const BrokenTransaction& broken)
+        : verdict_(verdict),
+          ledger_(ledger),
+          broken_(broken),
+          transaction_(ledger.transactions().all()[broken.number]),
+          story_(verdict, ledger) {}
+
+    void tell() {
+        const std::string name = fmt::format("transaction {} of {}", transaction_.number,
+                                             ledger_.transactions().producer_name(transaction_));
+        verdict_.subjects.push_back({"transaction", ledger_.word(transaction_.id),
+                                     transaction_.producer_epoch, transaction_.producer_epoch + 1});
+        verdict_.summary = fmt::format("{}{}", name, in_words(broken_.breach));
+        verdict_.expected = fmt::format("all or nothing of {} (producer id {}, epoch {})", name,
+                                        transaction_.producer_id, transaction_.producer_epoch);
+        story_.step(transaction_.began, "it begins");
+        const TransactionTally& tally = broken_.tally;
+        describe(tally.first_committed, "committed");
+        describe(tally.first_aborted, "aborted");
+        describe(tally.first_missing, "in no log");
+        describe(tally.offset_committed, "committed");
+        describe(tally.offset_aborted, "not committed");
+        if (transaction_.ended != kNoEvent) {
+            story_.step(transaction_.ended, told());
+            verdict_.observed += "; its producer was told: " + told();
+        }
+        tell_of_late_request();
+        story_.close();
+    }
+
+private:
+    static std::string_view in_words(Breach breach) {
+        switch (breach) {
+            case Breach::kTorn: return " is committed in part only";
+            case Breach::kNotCommitted: return " was reported as committed, but is aborted";
+            case Breach::kNotAborted: return " was reported as aborted, but is committed";
+            case Breach::kFalselyRefused: return " was refused, but is committed";
+        }
+        return "?";
+    }
+
+    std::string told() const {
+        const bool is_commit = transaction_.asked == Transaction::End::kCommit;
+        const std::string_view asked = is_commit ? "commit" : "abort";
+        std::string text = fmt::format("{} {}", asked, to_string(*transaction_.outcome));
+        if (transaction_.error != kNoNumber) text += " (" + ledger_.word(transaction_.error) + ")";
+        return text;
+    }
+
+    void observe(std::string_view what) {
+        verdict_.observed += verdict_.observed.empty() ? "" : ", ";
+        verdict_.observed += what;
+    }
+
+    void describe(SendRef send, std::string_view fate) {
+        if (!send.known()) return;
+        const std::string name = story_.name(send);
+        std::optional<Place> where;
+        for (const Place& place : ledger_.account().places_of(send)) {
+            if (place.survives || place.deleted) where = place;
+        }
+        observe(fmt::format("{}{} is {}", name, where ? " at " + story_.place(*where) : "", fate));
+        story_.about(send);
+        if (!where) return tell_of_loss(send);
+        story_.written(send, *where);
+        story_.about(where->partition, where->offset);
+        if (where->written == kNoNumber) return;
+        const WrittenBatch& batch = ledger_.logs().written()[where->written];
+        if (batch.closed_by == kNoNumber) return;
+        const sim::EventId marker = ledger_.logs().written()[batch.closed_by].written;
+        story_.step(marker, fmt::format("the marker there: {}", fate));
+        first_marker_ = first_marker_ == kNoEvent ? marker : std::min(first_marker_, marker);
+    }
+
+    void tell_of_loss(SendRef send) {
+        for (const Place& place : ledger_.account().places_of(send)) {
+            story_.lost(send, place);
+            story_.about(place.partition, place.offset);
+        }
+    }
+
+    void describe(const std::optional<TransactionTally::Offset>& offset, std::string_view fate) {
+        if (!offset) return;
+        observe(fmt::format("offset {} of group {} for {} is {}", offset->request->offset,
+                            ledger_.group_name(offset->group),
+                            ledger_.partition_name(offset->partition), fate));
+        story_.step(offset->request->began, "its offset");
+    }
+
+    /// Adds the late request if there is one: a decision from before the producer's request comes
+    /// from a request to end an earlier transaction.
+    void tell_of_late_request() {
+        const bool is_early = transaction_.end_began == kNoEvent ||
+                              (first_marker_ != kNoEvent && first_marker_ < transaction_.end_began);
+        if (first_marker_ == kNoEvent || !is_early) return;
+        const EndRequest* request =
+            ledger_.transactions().end_request_before(transaction_.producer, first_marker_);
+        if (!request || request->sent > transaction_.began) return;
+        story_.step(request->sent, "the EndTxn of an earlier transaction");
+        story_.step(request->received, "it arrives late, and ends this one");
+        observe("after a late EndTxn of an earlier transaction");
+    }
+
+    PropertyVerdict& verdict_;
+    const Ledger& ledger_;
+    const BrokenTransaction& broken_;
+    const Transaction& transaction_;
+    Story story_;
+    sim::EventId first_marker_ = kNoEvent;
+};
+
+}  // namespace
+
+PropertyVerdict Atomicity::finish(const Contract& contract) {
+    const std::vector<TransactionTally> tallies = tally_transactions(ledger_);
+    PropertyVerdict verdict = calm_verdict(property::kAtomicity, contract, !tallies.empty());
+    Cases<BrokenTransaction> cases;
+    verdict.exposure = {{"transactions", std::ssize(tallies)}, {"committed", 0}, {"aborted", 0}};
+    for (std::uint32_t number = 0; number < tallies.size(); ++number) {
+        const TransactionTally& tally = tallies[number];
+        verdict.exposure["committed"] += tally.is_committed() ? 1 : 0;
+        verdict.exposure["aborted"] += tally.is_aborted() ? 1 : 0;
+        const auto breach = breach_of(ledger_.transactions().all()[number], tally);
+        if (!breach) continue;
+        const BrokenTransaction broken{number, tally, *breach};
+        cases.add(clause_of(broken, ledger_, contract), broken);
+    }
+    if (cases.first()) {
+        condemn(verdict, cases);
+        AtomicityStory(verdict, ledger_, *cases.first()).tell();
+        const Transaction& transaction = ledger_.transactions().all()[cases.first()->number];
+        ForgottenRecords::Query records = records_of(transaction, ledger_);
+        records.kind = UncommittedRecord::Kind::kDecision;
+        if (const auto* lost = contract.forgotten().find(records)) lost->add_to(verdict.witness);
+    }
+    return verdict;
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,221 @@
+#include "checkers/properties/transaction/read_committed.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <limits>
+#include <string>
+#include <vector>
+
+#include "checkers/core/witness.h"
+#include "checkers/properties/witness_builder.h"
+
+namespace assize::checkers {
+namespace {
+
+using ledger::Delivery;
+using ledger::kNoEvent;
+using ledger::kNoNumber;
+using ledger::Ledger;
+using ledger::OffsetRow;
+using ledger::Reading;
+using ledger::Transaction;
+using ledger::TransactionFate;
+using ledger::WrittenBatch;
+
+constexpr sim::EventId kNever{std::numeric_limits<std::uint64_t>::max()};
+
+/// The events at which the offsets of a partition become stable.
+class StableOffsets {
+public:
+    StableOffsets(const ledger::Logs& logs, const ledger::Logs::Partition& partition)
+        : partition_(partition) {
+        sim::EventId stable = kNoEvent;
+        for (const ledger::Logs::OpenedTransaction& each : partition.transactions) {
+            sim::EventId closed = kNever;
+            if (each.marker != kNoNumber) closed = logs.written()[each.marker].committed;
+            stable = std::max(stable, closed == kNoEvent ? kNever : closed);
+            stable_from_.push_back(stable);
+        }
+    }
+
+    /// Returns the open transaction that kept an offset from being stable at an event, or null.
+    const ledger::Logs::OpenedTransaction* open_at(const ledger::Logs& logs, std::int64_t offset,
+                                                   sim::EventId event) const {
+        const auto& all = partition_.transactions;
+        const auto next =
+            std::ranges::upper_bound(all, offset, {}, &ledger::Logs::OpenedTransaction::first);
+        auto index = std::distance(all.begin(), next) - 1;
+        if (index < 0 || stable_from_[static_cast<std::size_t>(index)] < event) return nullptr;
+        for (; index >= 0; --index) {
+            const ledger::Logs::OpenedTransaction& each = all[static_cast<std::size_t>(index)];
+            if (each.marker == kNoNumber) return &each;
+            const sim::EventId committed = logs.written()[each.marker].committed;
+            if (committed == kNoEvent || committed > event) return &each;
+        }
+        return nullptr;
+    }
+
+private:
+    const ledger::Logs::Partition& partition_;
+    std::vector<sim::EventId> stable_from_;  // For offsets from each transaction on.
+};
+
+struct DirtyRead {
+    const Reading* reading;
+    Delivery delivery;
+    TransactionFate fate;                 // Of the record itself.
+    std::uint32_t opened_by = kNoNumber;  // The first batch of the open transaction, if any.
+};
+
+class DirtyReadSearch {
+public:
+    DirtyReadSearch(const Ledger& ledger, const Contract& contract)
+        : ledger_(ledger), contract_(contract) {
+        static_cast<void>(ledger.account());
+        for (const ledger::Logs::Partition& partition : ledger.logs().partitions()) {
+            stable_.emplace_back(ledger.logs(), partition);
+        }
+    }
+
+    Cases<DirtyRead> search() {
+        for (const Reading& reading : ledger_.readings().all()) {
+            const std::string& reader = ledger_.readings().reader_name(reading.reader);
+            if (!contract_.setup().consumer(reader)) continue;
+            delivered_ += std::ssize(reading.deliveries);
+            if (reading.partition >= stable_.size()) continue;
+            for (const Delivery& delivery : reading.deliveries) look_at(reading, delivery);
+        }
+        return std::move(found_);
+    }
+    std::int64_t delivered() const { return delivered_; }
+    std::int64_t aborted() const { return aborted_; }
+
+private:
+    void look_at(const Reading& reading, const Delivery& delivery) {
+        const OffsetRow* row = ledger_.account().offsets(reading.partition).find(delivery.offset);
+        // Another record is there now: the one that was read is lost.
+        if (!row || row->written == kNoNumber || row->send != delivery.send) return;
+        const TransactionFate fate = ledger_.fate_of(*row);
+        DirtyRead found{.reading = &reading, .delivery = delivery, .fate = fate};
+        if (fate != TransactionFate::kAborted) {
+            const auto* open =
+                stable_[reading.partition].open_at(ledger_.logs(), delivery.offset, delivery.event);
+            if (!open || is_hidden_by_deletion(*open, *row, found)) {
+                return;
+            }
+            found.opened_by = open->opened_by;
+        }
+        aborted_ += fate == TransactionFate::kAborted ? 1 : 0;
+        found_.add(clause(found), found);
+    }
+
+    /// A replica that begins behind the records of an open transaction does not know it, and serves
+    /// those of other producers.
+    bool is_hidden_by_deletion(const ledger::Logs::OpenedTransaction& open, const OffsetRow& row,
+                               const DirtyRead& read) const {
+        const ledger::Logs& logs = ledger_.logs();
+        const auto* deletion = logs.partitions()[read.reading->partition].deletion_of(open.first);
+        return deletion && deletion->event < read.delivery.event &&
+               logs.written()[row.written].producer_id !=
+                   logs.written()[open.opened_by].producer_id;
+    }
+
+    Clause clause(const DirtyRead& found) const {
+        const Reading& reading = *found.reading;
+        const sim::EventId read = found.delivery.event;
+        if (!reads_committed(contract_, ledger_, reading)) {
+            return {.promise = Promise::kNone,
+                    .reason =
+                        "with isolation.level=read_uncommitted a consumer gets the records of all "
+                        "transactions"};
+        }
+        const std::string& partition = ledger_.partition_name(reading.partition);
+        auto excuse = contract_.excuse_for_topic(topic_of(partition));
+        // A leader that cannot read a marker after a restart does not wait for its replication.
+        if (!excuse && found.opened_by != kNoNumber)
+            excuse = excuse_by_unread_end(contract_, ledger_, found.opened_by, read);
+        if (!excuse) excuse = contract_.excuse_for_transaction_state({.written_before = read});
+        if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
+        return contract_.of(property::kReadCommitted);
+    }
+
+    const Ledger& ledger_;
+    const Contract& contract_;
+    std::vector<StableOffsets> stable_;  // By partition.
+    Cases<DirtyRead> found_;
+    std::int64_t delivered_ = 0;
+    std::int64_t aborted_ = 0;  // Delivered though their transactions are aborted.
+};
+
+/// Adds the transaction of a send to the subjects of the verdict. Returns its name.
+std::string about_transaction(PropertyVerdict& verdict, const Ledger& ledger,
+                              ledger::SendRef send) {
+    const std::uint32_t number =
+        send.known() ? ledger.sends().at(send).transaction : ledger::kNoNumber;
+    if (number == kNoNumber) return "a transaction";
+    const Transaction& transaction = ledger.transactions().all()[number];
+    verdict.subjects.push_back({"transaction", ledger.word(transaction.id),
+                                transaction.producer_epoch, transaction.producer_epoch + 1});
+    return fmt::format("transaction {} of {} (epoch {})", transaction.number,
+                       ledger.transactions().producer_name(transaction),
+                       transaction.producer_epoch);
+}
+
+void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found) {
+    Story story(verdict, ledger);
+    const Reading& reading = *found.reading;
+    const std::string& reader = story.reader(reading);
+    const std::string place = story.place(reading.partition, found.delivery.offset);
+    const std::string record =
+        found.delivery.send.known() ? story.name(found.delivery.send) : std::string("a record");
+    const OffsetRow& row = *ledger.account().offsets(reading.partition).find(found.delivery.offset);
+    const auto& written = ledger.logs().written();
+    const WrittenBatch& batch = written[row.written];
+    story.step(batch.written, record + " is written");
+    if (found.fate == TransactionFate::kAborted) {
+        const std::string name = about_transaction(verdict, ledger, found.delivery.send);
+        verdict.summary = fmt::format("{} was given record {} of {}, which is aborted", reader,
+                                      record, story.partition(reading.partition));
+        verdict.expected = fmt::format("no record of {}", name);
+        story.step(written[batch.closed_by].written, "its transaction is aborted there");
+    } else {
+        const WrittenBatch& opened = written[found.opened_by];
+        const OffsetRow* first = ledger.account().offsets(reading.partition).find(opened.base);
+        const std::string name =
+            about_transaction(verdict, ledger, first ? first->send : ledger::SendRef{});
+        verdict.summary = fmt::format("{} was given {} before {} had ended", reader, place, name);
+        verdict.expected = fmt::format("nothing from {} on, the last stable offset",
+                                       story.place(reading.partition, opened.base));
+        story.step(opened.written, "the transaction begins there");
+        if (opened.closed_by != kNoNumber) {
+            story.step(written[opened.closed_by].written, "it ends there");
+        }
+        story.about(reading.partition, opened.base);
+    }
+    verdict.observed = fmt::format("{} = {}", place, record);
+    story.step(found.delivery.event, fmt::format("{} is given it", reader));
+    if (found.delivery.send.known()) story.about(found.delivery.send);
+    story.about(reading.partition, found.delivery.offset);
+    story.close();
+}
+
+}  // namespace
+
+PropertyVerdict ReadCommitted::finish(const Contract& contract) {
+    DirtyReadSearch search(ledger_, contract);
+    const auto cases = search.search();
+    PropertyVerdict verdict =
+        calm_verdict(property::kReadCommitted, contract,
+                     search.delivered() > 0 && !ledger_.transactions().all().empty());
+    verdict.exposure["delivered"] = search.delivered();
+    if (cases.first()) {
+        verdict.exposure["aborted"] = search.aborted();
+        condemn(verdict, cases);
+        tell(verdict, ledger_, *cases.first());
+    }
+    return verdict;
+}
+
+}  // namespace assize::checkers

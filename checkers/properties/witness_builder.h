@@ -1,0 +1,64 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "checkers/state/ledger.h"
+#include "checkers/verdict.h"
+
+namespace assize::checkers {
+
+/// Describes the content of the ledger for users, and collects the events that prove it.
+class Story {
+public:
+    /// Requires: the arguments outlive this object.
+    Story(PropertyVerdict& verdict, const ledger::Ledger& ledger)
+        : verdict_(verdict), ledger_(ledger) {}
+
+    // --- Text.
+
+    /// Returns a name such as "producer-1/41".
+    std::string name(ledger::SendRef send) const { return ledger_.name_of(send); }
+    /// Returns a place such as "orders-0@57".
+    std::string place(std::uint32_t partition, std::int64_t offset) const;
+    std::string place(const ledger::Place& place) const {
+        return this->place(place.partition, place.offset);
+    }
+    const std::string& partition(std::uint32_t partition) const {
+        return ledger_.partition_name(partition);
+    }
+    /// Returns a name such as "orders-0", or "" if unknown.
+    std::string partition_of(ledger::SendRef send) const;
+    const std::string& reader(const ledger::Reading& reading) const {
+        return ledger_.readings().reader_name(reading.reader);
+    }
+    /// Returns "ok", "fail (NOT_ENOUGH_REPLICAS)", "info (...)" or "not ended".
+    std::string outcome(ledger::SendRef send) const;
+
+    // --- The witness, and the subjects for the timeline.
+
+    void step(sim::EventId event, std::string role);
+    /// Adds the call to send().
+    void invoked(ledger::SendRef send);
+    /// Adds the first request with the record, and its first failure.
+    void first_sent(ledger::SendRef send);
+    void retried(ledger::SendRef send);
+    /// Adds the result that the producer returned.
+    void ended(ledger::SendRef send);
+    /// Adds the append by a leader, or the first delivery if the append is unknown.
+    void written(ledger::SendRef send, const ledger::Place& place);
+    void delivered(ledger::SendRef send, const ledger::Place& place);
+    /// Adds the events that removed the record from its place.
+    void lost(ledger::SendRef send, const ledger::Place& place);
+    void about(ledger::SendRef send);
+    void about(std::uint32_t partition, std::int64_t offset);
+    /// Called last. Sorts the witness and limits it to seven steps.
+    void close();
+
+private:
+    PropertyVerdict& verdict_;
+    const ledger::Ledger& ledger_;
+};
+
+}  // namespace assize::checkers

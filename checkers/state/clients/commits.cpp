@@ -1,0 +1,241 @@
+#include "checkers/state/clients/commits.h"
+
+#include <algorithm>
+#include <iterator>
+#include <ranges>
+#include <string_view>
+
+namespace assize::checkers::ledger {
+namespace {
+
+/// Returns the record that a successful request was answered for, or null. Several requests may
+/// have the same offset. A coordinator commits their records in order, so only the first one that
+/// is not acknowledged yet is sure to be committed.
+CommittedOffset* answered_by(const CommitRequest& request, std::vector<CommittedOffset>& written) {
+    CommittedOffset* found = nullptr;
+    for (CommittedOffset& each : written | std::views::reverse) {
+        if (each.written < request.began) break;
+        if (each.offset != request.offset) continue;
+        const bool is_earlier = found && each.coordinator_epoch == found->coordinator_epoch &&
+                                each.acknowledged == kNoEvent;
+        if (!found || is_earlier) found = &each;
+    }
+    return found;
+}
+
+}  // namespace
+
+const CommittedOffset* Commits::OfPartition::in_force_at(sim::EventId event) const {
+    const auto later = std::ranges::lower_bound(written, event, {}, &CommittedOffset::written);
+    const auto found = std::find_if(std::make_reverse_iterator(later), written.rend(),
+                                    [&](const auto& each) { return !each.is_void_at(event); });
+    return found == written.rend() ? nullptr : &*found;
+}
+
+const CommitRequest* Commits::OfPartition::request_of(const CommittedOffset& offset) const {
+    const CommitRequest* found = nullptr;
+    for (const CommitRequest& request : requests) {
+        if (request.began > offset.written) break;
+        if (request.offset != offset.offset || request.refused()) continue;
+        // A former owner may commit the same offset, in vain.
+        const bool is_surer = found && found->generation == offset.generation;
+        if (!is_surer || request.generation == offset.generation) found = &request;
+    }
+    return found;
+}
+
+bool Commits::OfPartition::is_overtaken(const CommittedOffset& offset,
+                                        const CommitRequest* other) const {
+    const CommitRequest* own = request_of(offset);
+    return own && other && own->reader == other->reader && own->life == other->life &&
+           own->began < other->began && other->began < offset.written;
+}
+
+void Commits::on(const model::OffsetCommitBegan& fact, const sim::Event& event) {
+    if (!event.emitter) return;
+    of(fact.group, fact.partition)
+        .requests.push_back({.reader = readers_.of(trace_.name(event.emitter->process)),
+                             .life = event.emitter->incarnation.value(),
+                             .number = fact.commit,
+                             .offset = fact.offset,
+                             .generation = fact.generation,
+                             .began = event.id});
+}
+
+void Commits::on(const model::OffsetCommitEnded& fact, const sim::Event& event) {
+    if (!event.emitter) return;
+    OfPartition& commits = of(fact.group, fact.partition);
+    const std::uint32_t reader = readers_.of(trace_.name(event.emitter->process));
+    const std::uint32_t life = event.emitter->incarnation.value();
+    const auto request = std::ranges::find_if(
+        commits.requests.rbegin(), commits.requests.rend(), [&](const CommitRequest& each) {
+            return each.reader == reader && each.life == life && each.number == fact.commit;
+        });
+    if (request == commits.requests.rend()) return;
+    request->ended = event.id;
+    request->outcome = fact.outcome;
+    if (!fact.error.empty()) request->error = words_.of(fact.error);
+    if (!request->ok()) return;
+    if (auto* written = answered_by(*request, commits.written)) written->acknowledged = event.id;
+}
+
+void Commits::on(const model::OffsetCommitted& fact, const sim::Event& event) {
+    of(fact.group, fact.partition)
+        .written.push_back({.offset = fact.offset,
+                            .generation = fact.generation,
+                            .coordinator_epoch = fact.coordinator_epoch,
+                            .written_at = fact.written_at,
+                            .written = event.id});
+}
+
+void Commits::on(const model::CommittedOffsetRemoved& fact, const sim::Event& event) {
+    OfPartition& commits = of(fact.group, fact.partition);
+    // Offsets that wait for the end of a transaction are removed, too.
+    const std::uint32_t group = groups_.of(fact.group);
+    for (auto entry = pending_.lower_bound({group, INT64_MIN});
+         entry != pending_.end() && entry->first.first == group; ++entry) {
+        std::erase_if(entry->second, [&](const Pending& each) { return each.commits == &commits; });
+    }
+    std::vector<CommittedOffset>& written = commits.written;
+    for (auto each = written.rbegin(); each != written.rend(); ++each) {
+        if (each->removed != kNoEvent) break;
+        each->removed = event.id;
+        each->removal = fact.reason;
+    }
+}
+
+// --- In transactions.
+
+void Commits::on(const model::TransactionOffsetSent& fact, const sim::Event& event) {
+    const std::uint32_t transaction = transactions_.find(event, fact.transaction);
+    if (transaction == kNoNumber) return;
+    OfPartition& commits = of(fact.group, fact.partition);
+    in_transaction_[transaction].push_back({&commits, commits.requests.size()});
+    // Commits of the consumer itself count from 1.
+    commits.requests.push_back({.reader = readers_.of(trace_.name(event.emitter->process)),
+                                .life = event.emitter->incarnation.value(),
+                                .number = -fact.transaction,
+                                .offset = fact.offset,
+                                .began = event.id,
+                                .transaction = transaction});
+}
+
+void Commits::on(const model::TransactionEnded& fact, const sim::Event& event) {
+    const auto found = in_transaction_.find(transactions_.find(event, fact.transaction));
+    if (found == in_transaction_.end()) return;
+    const bool is_done = fact.outcome == model::TransactionOutcome::kDone;
+    const bool is_unknown = fact.outcome == model::TransactionOutcome::kUnknown;
+    for (const RequestRef& each : found->second) {
+        CommitRequest& request = each.get();
+        request.ended = event.id;
+        request.outcome = is_unknown               ? model::CommitOutcome::kUnknown
+                          : is_done && fact.commit ? model::CommitOutcome::kOk
+                                                   : model::CommitOutcome::kFail;
+        if (!fact.error.empty()) request.error = words_.of(fact.error);
+    }
+    if (!is_unknown) in_transaction_.erase(found);
+}
+
+void Commits::on(const model::OffsetPending& fact, const sim::Event& event) {
+    OfPartition& commits = of(fact.group, fact.partition);
+    const auto request = request_of(commits, fact);
+    if (request) request->get().fate = TransactionFate::kOpen;
+    pending_[{groups_.of(fact.group), fact.producer_id}].push_back(
+        {.commits = &commits,
+         .request = request,
+         .offset = {.offset = fact.offset,
+                    .generation = fact.generation,
+                    .coordinator_epoch = fact.coordinator_epoch,
+                    .written_at = fact.written_at,
+                    .written = event.id}});
+}
+
+/// Returns the latest request of that producer for that offset.
+std::optional<Commits::RequestRef> Commits::request_of(OfPartition& commits,
+                                                       const model::OffsetPending& fact) const {
+    constexpr std::size_t kMostUnderWay = 100;  // Requests of other members come in between.
+    const std::size_t count = commits.requests.size();
+    for (std::size_t i = count; i > 0 && count - i < kMostUnderWay; --i) {
+        const CommitRequest& request = commits.requests[i - 1];
+        if (request.transaction == kNoNumber || request.offset != fact.offset) continue;
+        const Transaction& transaction = transactions_.all()[request.transaction];
+        if (transaction.producer_id == fact.producer_id) return RequestRef{&commits, i - 1};
+    }
+    return std::nullopt;
+}
+
+void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& event) {
+    const auto found = pending_.find({groups_.of(fact.group), fact.producer_id});
+    if (found == pending_.end()) return;
+    if (is_truncated(fact.group, fact.coordinator_epoch, fact.written_at)) return;
+    std::erase_if(found->second, [&](const Pending& each) {
+        return is_truncated(fact.group, each.offset.coordinator_epoch, each.offset.written_at) ||
+               is_displaced(each.offset, fact);
+    });
+    // A marker decides only the offsets below it.
+    const auto is_later = [&](const Pending& each) {
+        return each.offset.written_at > fact.written_at;
+    };
+    for (Pending& each : found->second) {
+        if (is_later(each)) continue;
+        if (each.request) {
+            each.request->get().fate =
+                fact.commit ? TransactionFate::kCommitted : TransactionFate::kAborted;
+        }
+        std::vector<CommittedOffset>& written = each.commits->written;
+        // An offset that was committed since then stays.
+        const bool is_replaced =
+            !written.empty() && written.back().coordinator_epoch == each.offset.coordinator_epoch &&
+            written.back().written_at > each.offset.written_at;
+        if (!fact.commit || is_replaced) continue;
+        each.offset.written = event.id;
+        written.push_back(each.offset);
+    }
+    std::erase_if(found->second, [&](const Pending& each) { return !is_later(each); });
+    if (found->second.empty()) pending_.erase(found);
+}
+
+void Commits::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
+    loaded_ends_[std::string(fact.partition)][fact.coordinator_epoch] = fact.end;
+    for (auto& [key, commits] : all_) {
+        const std::string& group = groups_[key.first];
+        if (topic_.partition_of(group) != fact.partition) continue;
+        for (CommittedOffset& each : commits.written) {
+            if (each.truncated != kNoEvent) continue;
+            if (is_truncated(group, each.coordinator_epoch, each.written_at))
+                each.truncated = event.id;
+        }
+    }
+}
+
+void Commits::on(const model::PartitionChanged&, const sim::Event& event) {
+    topic_.on_event(event);
+}
+
+bool Commits::is_truncated(std::string_view group, std::int32_t coordinator_epoch,
+                           std::int64_t written_at) const {
+    const auto ends = loaded_ends_.find(topic_.partition_of(group));
+    return ends != loaded_ends_.end() &&
+           std::any_of(ends->second.upper_bound(coordinator_epoch), ends->second.end(),
+                       [&](const auto& loaded) { return loaded.second <= written_at; });
+}
+
+bool Commits::is_displaced(const CommittedOffset& offset,
+                           const model::PendingOffsetsDecided& marker) const {
+    if (!epoch_in_log_ || offset.coordinator_epoch >= marker.coordinator_epoch) return false;
+    const auto epoch = epoch_in_log_(topic_.partition_of(marker.group), marker.coordinator_epoch,
+                                     offset.written_at);
+    return epoch && *epoch < offset.coordinator_epoch;
+}
+
+const Commits::OfPartition& Commits::find(std::uint32_t group, std::uint32_t partition) const {
+    static const OfPartition kNothing;
+    const auto found = all_.find({group, partitions_.first_of(partition)});
+    return found == all_.end() ? kNothing : found->second;
+}
+
+Commits::OfPartition& Commits::of(std::string_view group, std::string_view partition) {
+    return all_[{groups_.of(group), partitions_.first_of(partitions_.of(partition))}];
+}
+
+}  // namespace assize::checkers::ledger

@@ -1,0 +1,115 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checkers/core/offsets_topic.h"
+#include "checkers/state/clients/entries.h"
+#include "checkers/state/clients/names.h"
+#include "checkers/state/clients/transactions.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers::ledger {
+
+/// The offsets that consumer groups committed: as consumers asked and were answered, and as
+/// coordinators wrote them. Offsets in a transaction count as written when it is committed.
+class Commits {
+public:
+    /// Commits of one group and partition. Successive topics with the same name share them.
+    struct OfPartition {
+        std::vector<CommitRequest> requests = {};   // In the order in which they began.
+        std::vector<CommittedOffset> written = {};  // In the order in which they were written.
+
+        /// Returns the last offset that was written before an event and is not void then, or null.
+        const CommittedOffset* in_force_at(sim::EventId event) const;
+        /// Returns the request that an offset was written for, or null if it is unknown.
+        const CommitRequest* request_of(const CommittedOffset& offset) const;
+        /// Returns true if the same consumer asked for this offset before the other request.
+        bool is_overtaken(const CommittedOffset& offset, const CommitRequest* other) const;
+    };
+
+    /// Requires: all outlive this.
+    Commits(const sim::Trace& trace, Names& partitions, Names& words, Names& groups, Names& readers,
+            const Transactions& transactions)
+        : trace_(trace),
+          partitions_(partitions),
+          words_(words),
+          groups_(groups),
+          readers_(readers),
+          transactions_(transactions) {}
+
+    /// Returns the epoch of the record at an offset, in the log of the leader of `leader_epoch` of
+    /// a partition, "__consumer_offsets-12". None if it is unknown.
+    using EpochLookup = std::function<std::optional<std::int32_t>(
+        std::string_view partition, std::int32_t leader_epoch, std::int64_t offset)>;
+    /// Without it only the ends of logs show that a record of a coordinator was truncated.
+    void set_epoch_lookup(EpochLookup lookup) { epoch_in_log_ = std::move(lookup); }
+
+    void on(const model::OffsetCommitBegan& fact, const sim::Event& event);
+    void on(const model::OffsetCommitEnded& fact, const sim::Event& event);
+    void on(const model::OffsetCommitted& fact, const sim::Event& event);
+    void on(const model::CommittedOffsetRemoved& fact, const sim::Event& event);
+    void on(const model::TransactionOffsetSent& fact, const sim::Event& event);
+    void on(const model::TransactionEnded& fact, const sim::Event& event);
+    void on(const model::OffsetPending& fact, const sim::Event& event);
+    void on(const model::PendingOffsetsDecided& fact, const sim::Event& event);
+    void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
+    void on(const model::PartitionChanged& fact, const sim::Event& event);
+
+    /// Returns what is known of a partition by any of its numbers. Nothing: an empty entry.
+    const OfPartition& find(std::uint32_t group, std::uint32_t partition) const;
+    /// Calls visit(group, partition, what is known of it), in the order of their numbers.
+    template <class Visit>
+    void for_each(Visit visit) const {
+        for (const auto& [key, commits] : all_) visit(key.first, key.second, commits);
+    }
+
+private:
+    /// A request in `all_`.
+    struct RequestRef {
+        OfPartition* commits;
+        std::size_t index;
+
+        CommitRequest& get() const { return commits->requests[index]; }
+    };
+    /// An offset that waits for the end of its transaction.
+    struct Pending {
+        OfPartition* commits;
+        std::optional<RequestRef> request;
+        CommittedOffset offset;
+    };
+
+    /// Returns true if a later coordinator of the group loaded a log without this record.
+    bool is_truncated(std::string_view group, std::int32_t coordinator_epoch,
+                      std::int64_t written_at) const;
+    /// Returns true if the log with the marker has a record of an earlier epoch in its place.
+    bool is_displaced(const CommittedOffset& offset,
+                      const model::PendingOffsetsDecided& marker) const;
+    OfPartition& of(std::string_view group, std::string_view partition);
+    std::optional<RequestRef> request_of(OfPartition& commits,
+                                         const model::OffsetPending& fact) const;
+
+    const sim::Trace& trace_;
+    Names& partitions_;
+    Names& words_;
+    Names& groups_;
+    Names& readers_;
+    const Transactions& transactions_;
+    OffsetsTopic topic_;
+    EpochLookup epoch_in_log_;
+    /// The ends of the logs that coordinators loaded, by partition and coordinator epoch.
+    std::map<std::string, std::map<std::int32_t, std::int64_t>> loaded_ends_;
+    std::map<std::pair<std::uint32_t, std::uint32_t>, OfPartition> all_;  // By group and partition.
+    std::map<std::uint32_t, std::vector<RequestRef>> in_transaction_;     // Until it has ended.
+    std::map<std::pair<std::uint32_t, std::int64_t>, std::vector<Pending>>
+        pending_;  // By group and producer id.
+};
+
+}  // namespace assize::checkers::ledger

@@ -1,0 +1,103 @@
+#include "checkers/state/clients/transactions.h"
+
+#include <algorithm>
+#include <cstddef>
+
+namespace assize::checkers::ledger {
+
+namespace {
+
+constexpr std::string_view kEndTxn = "EndTxn";
+/// Transactions are numbered from 1 without gaps; a number far beyond is none of ours.
+constexpr std::int64_t kLargestGapOfTransactions = 1 << 20;
+
+}  // namespace
+
+std::string_view to_string(TransactionFate fate) {
+    switch (fate) {
+        case TransactionFate::kNone: return "in no transaction";
+        case TransactionFate::kOpen: return "open";
+        case TransactionFate::kCommitted: return "committed";
+        case TransactionFate::kAborted: return "aborted";
+    }
+    return "?";
+}
+
+void Transactions::on(const model::TransactionBegan& fact, const sim::Event& event) {
+    if (!event.emitter || fact.transaction < 0) return;
+    auto& known = of_session_[{event.emitter->process, event.emitter->incarnation.value()}];
+    if (fact.transaction > std::ssize(known) + kLargestGapOfTransactions) return;
+    const auto number = static_cast<std::size_t>(fact.transaction);
+    if (known.size() <= number) known.resize(number + 1, kNoNumber);
+    known[number] = static_cast<std::uint32_t>(all_.size());
+    all_.push_back({.producer = event.emitter->process,
+                    .id = words_.of(fact.transactional_id),
+                    .number = static_cast<std::uint32_t>(number),
+                    .producer_id = fact.producer_id,
+                    .producer_epoch = fact.producer_epoch,
+                    .began = event.id});
+}
+
+void Transactions::on(const model::TransactionEndBegan& fact, const sim::Event& event) {
+    Transaction* transaction = slot(event, fact.transaction);
+    if (!transaction) return;
+    if (transaction->end_began == kNoEvent) transaction->end_began = event.id;
+    transaction->asked = fact.commit ? Transaction::End::kCommit : Transaction::End::kAbort;
+}
+
+void Transactions::on(const model::TransactionEnded& fact, const sim::Event& event) {
+    Transaction* transaction = slot(event, fact.transaction);
+    if (!transaction) return;
+    transaction->ended = event.id;
+    transaction->asked = fact.commit ? Transaction::End::kCommit : Transaction::End::kAbort;
+    transaction->outcome = fact.outcome;
+    transaction->error = fact.error.empty() ? kNoNumber : words_.of(fact.error);
+}
+
+void Transactions::on(const model::MessageSent& fact, const sim::Event& event) {
+    if (fact.side != model::MessageSide::kRequest || fact.api != kEndTxn) return;
+    if (!event.emitter || !event.about.message) return;
+    under_way_[*event.about.message] = static_cast<std::uint32_t>(requests_.size());
+    const sim::ProcessId producer = event.emitter->process;
+    const auto last =
+        std::ranges::find(all_.rbegin(), all_.rend(), producer, &Transaction::producer);
+    const auto transaction =
+        last == all_.rend() ? kNoNumber : static_cast<std::uint32_t>(all_.rend() - last - 1);
+    requests_.push_back({.producer = producer, .transaction = transaction, .sent = event.id});
+}
+
+void Transactions::on(const model::MessageReceived& fact, const sim::Event& event) {
+    if (fact.side != model::MessageSide::kRequest || fact.api != kEndTxn) return;
+    if (!event.about.message) return;
+    const auto found = under_way_.find(*event.about.message);
+    if (found == under_way_.end()) return;
+    requests_[found->second].received = event.id;
+    under_way_.erase(found);
+}
+
+std::uint32_t Transactions::find(const sim::Event& event, std::int64_t number) const {
+    if (!event.emitter || number < 0) return kNoNumber;
+    const auto session =
+        of_session_.find({event.emitter->process, event.emitter->incarnation.value()});
+    if (session == of_session_.end() || number >= std::ssize(session->second)) return kNoNumber;
+    return session->second[static_cast<std::size_t>(number)];
+}
+
+Transaction* Transactions::slot(const sim::Event& event, std::int64_t number) {
+    const std::uint32_t found = find(event, number);
+    return found == kNoNumber ? nullptr : &all_[found];
+}
+
+const EndRequest* Transactions::end_request_before(sim::ProcessId producer,
+                                                   sim::EventId event) const {
+    const EndRequest* last = nullptr;
+    for (const EndRequest& request : requests_) {
+        if (request.sent > event) break;
+        const bool has_arrived = request.received != kNoEvent && request.received < event;
+        if (request.producer != producer || !has_arrived) continue;
+        if (!last || request.received > last->received) last = &request;
+    }
+    return last;
+}
+
+}  // namespace assize::checkers::ledger

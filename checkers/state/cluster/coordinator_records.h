@@ -1,0 +1,56 @@
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "checkers/state/cluster/epoch_runs.h"
+
+namespace assize::checkers {
+
+/// Records that coordinators wrote, split by whether the log of the latest coordinator has them.
+///
+/// An uncommitted record that one coordinator lacks can return with the next one, if its replica
+/// has not truncated it meanwhile. `Record` has `written_at`, its offset, and `coordinator_epoch`.
+template <class Record>
+struct CoordinatorRecords {
+    std::vector<Record> present = {};  // By offset.
+    std::vector<Record> absent = {};
+
+    /// Called when a coordinator writes a record. `is_replaced`: a later one has loaded its log.
+    void add(Record record, bool is_replaced) {
+        (is_replaced ? absent : present).push_back(std::move(record));
+    }
+    /// Called when a coordinator has loaded its log up to `end`. `log` may be unknown: empty.
+    void on_loaded(const EpochRuns& log, std::int64_t end) {
+        const auto sort_in = [&](Record& record, std::optional<std::int32_t> epoch_in_log) {
+            const bool is_there =
+                record.written_at < end && epoch_in_log == record.coordinator_epoch;
+            (is_there ? present : absent).push_back(std::move(record));
+        };
+        CoordinatorRecords before = std::exchange(*this, {});
+        for (Record& each : before.present) {
+            sort_in(each, log.epoch_at(each.written_at).value_or(each.coordinator_epoch));
+        }
+        for (Record& each : before.absent) sort_in(each, log.epoch_at(each.written_at));
+        std::ranges::stable_sort(present, {}, &Record::written_at);
+    }
+
+    struct Found {
+        const Record* record;  // Null if there is none.
+        bool is_present;
+    };
+    /// Returns the first record that matches; an absent one only if no present one does.
+    template <class Predicate>
+    Found find(Predicate matches) const {
+        for (const std::vector<Record>* records : {&present, &absent}) {
+            const auto found = std::ranges::find_if(*records, matches);
+            if (found != records->end()) return {&*found, records == &present};
+        }
+        return {nullptr, false};
+    }
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "checkers/core/event_of.h"
+#include "checkers/core/offsets_topic.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// Tracks the state of each group at each broker that has coordinated it.
+///
+/// Several brokers can have a group at once. One that was replaced without knowing it, and is
+/// elected again, keeps its own state: it does not load the log.
+/// Source: Kafka, CoordinatorRuntime.scheduleLoadOperation.
+class GroupStates {
+public:
+    using Events =
+        EventOfAll<OffsetsTopic::Events, EventOf<WorldFacts, model::GroupStateChanged,
+                                                 model::CoordinatorUnloaded, model::BecameLeader>>;
+
+    struct State {
+        std::string name = {};  // Kafka's name. Empty if the broker no longer has the group.
+        std::string reason = {};
+        std::int32_t coordinator_epoch = -1;
+        sim::EventId changed_at{0};
+    };
+
+    /// Requires: `trace` outlives this object.
+    explicit GroupStates(const sim::Trace& trace) : trace_(trace) {}
+
+    void on_event(const Events& event);
+
+    /// Returns the state at the coordinator with the highest epoch.
+    const State& of(std::string_view group) const;
+
+private:
+    using ByBroker = std::map<sim::ProcessId, State>;
+
+    void on(const model::CoordinatorUnloaded& fact, const sim::Event& event);
+    void on(const model::BecameLeader& fact, const sim::Event& event);
+    void on_process_died(const sim::Event& event);
+
+    const sim::Trace& trace_;
+    OffsetsTopic topic_;
+    std::map<std::string, ByBroker, std::less<>> groups_;
+};
+
+}  // namespace assize::checkers

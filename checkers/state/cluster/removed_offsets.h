@@ -1,0 +1,35 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+
+#include "checkers/state/cluster/epoch_runs.h"
+
+namespace assize::checkers {
+
+/// The offsets of a partition that a replica has deleted, or never got because compaction had
+/// removed them. As a leader it knows no epochs for them, so its followers may keep uncommitted
+/// records there: logs need not match at these offsets.
+/// Invariant: the ranges are half-open, not empty, and neither overlap nor touch.
+/// Source: docs/kafka/rules.md#promises-after-faults.
+class RemovedOffsets {
+public:
+    void add(std::int64_t begin, std::int64_t end);
+    /// Forgets the offsets at or above `end`: after a loss, a leader uses them again.
+    void cut_end(std::int64_t end);
+
+    /// Returns the first offset at or above this one that is not removed.
+    std::int64_t next_kept(std::int64_t offset) const;
+    bool contains(std::int64_t offset) const { return next_kept(offset) != offset; }
+
+    /// Returns the first offset of [begin, end) that is not removed, and whose record is in
+    /// `wanted` but not in `log`.
+    std::optional<std::int64_t> first_missing(const EpochRuns& wanted, const EpochRuns& log,
+                                              std::int64_t begin, std::int64_t end) const;
+
+private:
+    std::map<std::int64_t, std::int64_t> begins_;  // By the end of the range.
+};
+
+}  // namespace assize::checkers

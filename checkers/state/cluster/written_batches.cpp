@@ -1,0 +1,394 @@
+#include "checkers/state/cluster/written_batches.h"
+
+#include <algorithm>
+#include <iterator>
+#include <limits>
+#include <utility>
+
+namespace assize::checkers::ledger {
+
+namespace {
+
+constexpr std::int64_t kEverything = std::numeric_limits<std::int64_t>::max();
+
+}  // namespace
+
+const Logs::Deletion* Logs::Partition::deletion_of(std::int64_t offset) const {
+    const auto found = std::ranges::upper_bound(deletions, offset, {}, &Deletion::below);
+    return found == deletions.end() ? nullptr : &*found;
+}
+
+bool Logs::Partition::has_expired(std::int64_t producer_id, sim::EventId from,
+                                  sim::EventId to) const {
+    return std::ranges::any_of(expired, [&](const Expiry& expiry) {
+        return expiry.producer_id == producer_id && from < expiry.event && expiry.event < to;
+    });
+}
+
+const Logs::Election* Logs::Partition::election_without(std::int64_t offset,
+                                                        std::int32_t epoch) const {
+    const auto found = std::ranges::find_if(elections, [&](const Election& election) {
+        return election.leader_epoch > epoch && election.log_end <= offset;
+    });
+    return found == elections.end() ? nullptr : &*found;
+}
+
+bool Logs::was_elected_without(const WrittenBatch& batch, const WrittenBatch& older) const {
+    return older.leader_epoch < batch.leader_epoch &&
+           std::ranges::any_of(partitions()[batch.partition].elections, [&](const Election& each) {
+               return each.leader_epoch == batch.leader_epoch && each.log_end <= older.base;
+           });
+}
+
+void Logs::on(const model::LogCreated& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    Replica& replica = partition->replicas[fact.broker];
+    replica = Replica{.log_start = fact.log_start, .created = event.id};
+}
+
+void Logs::on(const model::LogLoaded& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    partition->loads.push_back({fact.broker, event.id});
+    Replica& replica = partition->replicas[fact.broker];
+    // A loss of power may undo a truncation that was not flushed.
+    while (!replica.cut.empty() && written_[replica.cut.back()].end() <= fact.log_end) {
+        replica.held.push_back(replica.cut.back());
+        replica.cut.pop_back();
+    }
+    cut(replica, fact.log_end, event.id);
+    replica.cut.clear();
+    replica.log_start = fact.log_start;
+    replica.has_led = false;
+}
+
+void Logs::on(const model::BatchAppended& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    const bool copied = fact.origin == model::AppendedBy::kReplication;
+    std::uint32_t batch = copied ? original_of(*partition, fact) : kNoNumber;
+    if (batch == kNoNumber) batch = write(*partition, fact, event);
+    Replica& replica = partition->replicas[fact.broker];
+    cut(replica, fact.base, event.id);
+    replica.cut.clear();
+    if (copied) inherit_removed(*partition, replica, fact.base);
+    replica.held.push_back(batch);
+}
+
+void Logs::on(const model::TxnMarkerAppended& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    const Replica& replica = partition->replicas[fact.broker];
+    if (replica.held.empty()) return;
+    WrittenBatch& marker = written_[replica.held.back()];
+    if (marker.base != fact.base) return;
+    marker.part = fact.commit ? TransactionPart::kCommitMarker : TransactionPart::kAbortMarker;
+    marker.producer_id = fact.producer_id;
+    marker.producer_epoch = static_cast<std::int16_t>(fact.producer_epoch);
+}
+
+void Logs::on(const model::ProducersExpired& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    for (const std::int64_t id : fact.producer_ids) partition->expired.push_back({id, event.id});
+}
+
+void Logs::on(const model::LogTruncated& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    partition->truncations += 1;
+    partition->loads.push_back({fact.broker, event.id});
+    cut(partition->replicas[fact.broker], fact.to, event.id);
+}
+
+void Logs::on(const model::LogTruncationFlushed& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (partition) partition->replicas[fact.broker].cut.clear();
+}
+
+void Logs::on(const model::LogRestarted& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    Replica& replica = partition->replicas[fact.broker];
+    cut(replica, 0, event.id);
+    replica = Replica{.log_start = fact.at, .created = event.id};
+    inherit_removed(*partition, replica, fact.at);
+}
+
+void Logs::on(const model::SegmentDeleted& fact, const sim::Event& event) {
+    if (fact.reason == model::RetentionReason::kLogStart) return;
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    const bool by_size = fact.reason == model::RetentionReason::kSize;
+    partition->replicas[fact.broker].retention =
+        by_size ? DeletedBy::kRetentionBytes : DeletedBy::kRetentionMs;
+}
+
+Logs::DeletedBy Logs::deleted_by(const Replica& replica, model::LogStartReason reason) {
+    return reason == model::LogStartReason::kRetention ? replica.retention
+                                                       : DeletedBy::kDeleteRecords;
+}
+
+void Logs::on(const model::LogStartMoved& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    Replica& replica = partition->replicas[fact.broker];
+    replica.log_start = std::max(replica.log_start, fact.to);
+    if (fact.reason == model::LogStartReason::kLeader) replace_deleted(*partition, replica);
+    if (fact.to <= partition->deleted_below()) return;
+    partition->deletions.push_back(
+        {.below = fact.to, .event = event.id, .by = deleted_by(replica, fact.reason)});
+}
+
+void Logs::on(const model::LogCleaned& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition || fact.end <= partition->cleaned_end) return;
+    partition->cleaned_end = fact.end;
+    partition->cleanings.emplace(fact.end, event.id);
+}
+
+bool Logs::was_cleaned(std::uint32_t partition, std::int64_t offset, sim::EventId before) const {
+    if (partition >= partitions().size()) return false;
+    const auto& cleanings = partitions()[partition].cleanings;
+    const auto first = cleanings.upper_bound(offset);
+    return first != cleanings.end() && first->second < before;
+}
+
+void Logs::on(const model::HighWatermarkMoved& fact, const sim::Event& event) {
+    if (fact.reason != model::HighWatermarkReason::kLeader) return;
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    Replica& replica = partition->replicas[fact.broker];
+    while (replica.committed < replica.held.size()) {
+        WrittenBatch& batch = written_[replica.held[replica.committed]];
+        if (batch.end() > fact.to) break;
+        if (batch.committed == kNoEvent) batch.committed = event.id;
+        replica.committed += 1;
+    }
+}
+
+void Logs::on(const model::BecameLeader& fact, const sim::Event& event) {
+    Partition* partition = partition_of(event, fact.topic_id);
+    if (!partition) return;
+    partition->elections.push_back({.leader = fact.broker.value(),
+                                    .leader_epoch = fact.leader_epoch.value(),
+                                    .log_end = fact.start_offset.value(),
+                                    .event = event.id});
+    // After lost metadata the last leader may lead again in an earlier epoch.
+    const bool is_last = fact.broker.value() == partition->leader;
+    if (fact.leader_epoch.value() < partition->leader_epoch && !is_last) return;
+    partition->leader_epoch = std::max(partition->leader_epoch, fact.leader_epoch.value());
+    partition->leader = fact.broker.value();
+    partition->replicas[partition->leader].has_led = true;
+}
+
+void Logs::on(const model::TopicDeleted& fact, const sim::Event& event) {
+    const std::uint32_t id = words_.of(fact.topic_id);
+    deleted_topics_.emplace(id, event.id);
+    for (Partition& partition : all_) {
+        if (partition.topic_id == id) {
+            partition.deletions.push_back({kEverything, event.id, DeletedBy::kTopicDeletion});
+        }
+    }
+}
+
+/// Returns the broker whose log counts at the end: the last leader. If it restarted and no replica
+/// has led since, records that it lost are not gone as long as a longer log has them.
+std::int32_t Logs::final_replica(const Partition& partition) const {
+    const auto leader = partition.replicas.find(partition.leader);
+    if (leader == partition.replicas.end() || leader->second.has_led) return partition.leader;
+    const auto position = [&](const auto& entry) {
+        const auto& held = entry.second.held;
+        if (held.empty()) return std::pair<std::int32_t, std::int64_t>(-1, 0);
+        return std::pair(written_[held.back()].leader_epoch, written_[held.back()].end());
+    };
+    return std::ranges::max_element(partition.replicas, {}, position)->first;
+}
+
+void Logs::close() {
+    for (Partition& partition : all_) {
+        const std::int32_t last = final_replica(partition);
+        // Without a word on who leads, what any replica holds counts.
+        for (const auto& [broker, replica] : partition.replicas) {
+            if (!partition.elections.empty() && broker != last) continue;
+            for (const std::uint32_t batch : replica.held) written_[batch].survives = true;
+            close_transactions(partition, replica);
+        }
+    }
+}
+
+/// A marker ends the transaction that its producer has open in the log.
+void Logs::close_transactions(Partition& partition, const Replica& replica) {
+    struct Open {
+        std::size_t transaction;
+        std::vector<std::uint32_t> batches;
+    };
+    std::map<std::int64_t, Open> open;  // By producer id.
+    partition.transactions.clear();
+    for (const std::uint32_t number : replica.held) {
+        const WrittenBatch& batch = written_[number];
+        if (batch.part == TransactionPart::kRecords) {
+            const auto [found, is_new] =
+                open.try_emplace(batch.producer_id, Open{partition.transactions.size(), {}});
+            if (is_new) {
+                partition.transactions.push_back({.first = batch.base, .opened_by = number});
+            }
+            found->second.batches.push_back(number);
+        } else if (batch.is_marker()) {
+            const auto found = open.find(batch.producer_id);
+            if (found == open.end()) continue;
+            OpenedTransaction& closed = partition.transactions[found->second.transaction];
+            closed.marker = number;
+            if (batch.committed == kNoEvent) {
+                partition.stable_end = std::min(partition.stable_end, closed.first);
+            }
+            for (const std::uint32_t each : found->second.batches) {
+                written_[each].closed_by = number;
+            }
+            open.erase(found);
+        }
+    }
+    for (const auto& [producer_id, transaction] : open) {
+        const std::int64_t first = partition.transactions[transaction.transaction].first;
+        partition.stable_end = std::min(partition.stable_end, first);
+    }
+}
+
+TransactionFate Logs::fate_of(const WrittenBatch& batch) const {
+    if (batch.part != TransactionPart::kRecords) return TransactionFate::kNone;
+    if (batch.closed_by == kNoNumber) return TransactionFate::kOpen;
+    return written_[batch.closed_by].part == TransactionPart::kCommitMarker
+               ? TransactionFate::kCommitted
+               : TransactionFate::kAborted;
+}
+
+Logs::Partition* Logs::partition_of(const sim::Event& event, std::string_view topic_id) {
+    for (const sim::Subject& subject : event.about.subjects) {
+        if (subject.kind != "records" && subject.kind != "leader_epoch") continue;
+        const std::size_t name = subject.name.value();
+        if (number_of_name_.size() <= name) number_of_name_.resize(name + 1, kNoNumber);
+        std::uint32_t& number = number_of_name_[name];
+        if (number == kNoNumber) {
+            const std::string_view label = trace_.name(subject.name);
+            number = label.starts_with("__") ? kInternal : partitions_.of(label);
+        }
+        if (number == kInternal) continue;
+        if (topic_id.empty()) return &partition(number);
+        return &partition_of_topic(number, words_.of(topic_id));
+    }
+    return nullptr;
+}
+
+Logs::Partition& Logs::partition_of_topic(std::uint32_t& latest, std::uint32_t topic_id) {
+    for (std::uint32_t number = latest; number != kNoNumber; number = partition(number).before) {
+        Partition& known = partition(number);
+        if (known.topic_id == kNoNumber) known.topic_id = topic_id;
+        if (known.topic_id == topic_id) return known;
+    }
+    const std::uint32_t before = std::exchange(latest, partitions_.renew(latest));
+    Partition& made = partition(latest);
+    made.topic_id = topic_id;
+    made.before = before;
+    // A broker that has not applied the deletion yet may still create a log.
+    const auto deleted = deleted_topics_.find(topic_id);
+    if (deleted != deleted_topics_.end()) {
+        made.deletions.push_back({kEverything, deleted->second, DeletedBy::kTopicDeletion});
+    }
+    return made;
+}
+
+Logs::Partition& Logs::partition(std::uint32_t number) {
+    if (all_.size() <= number) all_.resize(number + 1);
+    return all_[number];
+}
+
+std::uint32_t Logs::write(Partition& partition, const model::BatchAppended& fact,
+                          const sim::Event& event) {
+    const auto number = static_cast<std::uint32_t>(written_.size());
+    const bool by_client = fact.origin == model::AppendedBy::kClient && !fact.control;
+    WrittenBatch& batch = written_.emplace_back(
+        WrittenBatch{.base = fact.base,
+                     .count = static_cast<std::uint32_t>(fact.end - fact.base),
+                     .leader_epoch = fact.leader_epoch,
+                     .crc = fact.crc,
+                     .partition = number_of(partition),
+                     .broker = fact.broker,
+                     .written = event.id,
+                     .control = fact.control,
+                     .by_client = by_client,
+                     .part = fact.transactional && !fact.control ? TransactionPart::kRecords
+                                                                 : TransactionPart::kNone,
+                     .producer_epoch = static_cast<std::int16_t>(fact.producer_epoch.value_or(-1)),
+                     .producer_id = fact.producer_id.value_or(-1),
+                     .base_sequence = fact.base_sequence.value_or(-1)});
+    if (by_client) {
+        const std::uint32_t sent_crc = fact.sent_crc.value_or(fact.crc);
+        batch.sent = sends_.note_append(batch.partition, sent_crc, batch.count);
+    }
+    auto& epoch = partition.by_epoch[fact.leader_epoch];
+    // A leader that lost the end of its log may write in its epoch anew.
+    while (!epoch.empty() && written_[epoch.back()].end() > fact.base) epoch.pop_back();
+    epoch.push_back(number);
+    return number;
+}
+
+std::uint32_t Logs::original_of(const Partition& partition,
+                                const model::BatchAppended& fact) const {
+    const auto epoch = partition.by_epoch.find(fact.leader_epoch);
+    if (epoch == partition.by_epoch.end()) return kNoNumber;
+    const auto base_of = [&](std::uint32_t batch) { return written_[batch].base; };
+    const auto found = std::ranges::lower_bound(epoch->second, fact.base, {}, base_of);
+    if (found == epoch->second.end()) return kNoNumber;
+    const WrittenBatch& batch = written_[*found];
+    // Compaction takes records out of a batch, whose offsets stay.
+    const bool may_differ = fact.end <= partition.cleaned_end;
+    const bool same =
+        batch.base == fact.base && batch.end() == fact.end && (batch.crc == fact.crc || may_differ);
+    return same ? *found : kNoNumber;
+}
+
+/// Gives a follower the batches that it passes because the leader has deleted or compacted them.
+/// They are part of its log's history, with their transactions, as in the logs that once had them.
+void Logs::inherit_removed(const Partition& partition, Replica& replica, std::int64_t below) const {
+    const std::int64_t from = replica.held.empty() ? 0 : written_[replica.held.back()].end();
+    below = std::min(below, std::max(partition.cleaned_end, partition.deleted_below()));
+    if (from >= below) return;
+    const auto leader = partition.replicas.find(partition.leader);
+    if (leader == partition.replicas.end() || &leader->second == &replica) return;
+    const std::vector<std::uint32_t>& all = leader->second.held;
+    const auto base_of = [&](std::uint32_t batch) { return written_[batch].base; };
+    for (auto each = std::ranges::lower_bound(all, from, {}, base_of);
+         each != all.end() && written_[*each].end() <= below; ++each) {
+        replica.held.push_back(*each);
+    }
+}
+
+/// Gives a follower the history of its leader below the log start. It does not truncate diverging
+/// batches there, because the leader no longer knows their epochs; no client can read them.
+void Logs::replace_deleted(const Partition& partition, Replica& replica) const {
+    const auto leader = partition.replicas.find(partition.leader);
+    if (leader == partition.replicas.end()) return;
+    const auto end_of = [&](std::uint32_t batch) { return written_[batch].end(); };
+    std::vector<std::uint32_t>& own = replica.held;
+    const auto own_end = std::ranges::upper_bound(own, replica.log_start, {}, end_of);
+    if (own_end == own.begin()) return;
+    const std::uint32_t last = *std::prev(own_end);
+    const std::vector<std::uint32_t>& all = leader->second.held;
+    const auto other = std::ranges::lower_bound(all, end_of(last), {}, end_of);
+    if (other == all.end() || *other == last || end_of(*other) != end_of(last)) return;
+    own.erase(own.begin(), own_end);
+    own.insert(own.begin(), all.begin(), std::next(other));
+    replica.committed = 0;
+}
+
+void Logs::cut(Replica& replica, std::int64_t to, sim::EventId event) {
+    while (!replica.held.empty() && written_[replica.held.back()].end() > to) {
+        written_[replica.held.back()].cut = event;
+        replica.cut.push_back(replica.held.back());
+        replica.held.pop_back();
+    }
+    replica.committed = std::min(replica.committed, replica.held.size());
+}
+
+}  // namespace assize::checkers::ledger

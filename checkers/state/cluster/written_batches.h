@@ -1,0 +1,168 @@
+#pragma once
+
+#include <cstdint>
+#include <limits>
+#include <map>
+#include <string_view>
+#include <vector>
+
+#include "checkers/state/clients/entries.h"
+#include "checkers/state/clients/names.h"
+#include "checkers/state/clients/sends.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers::ledger {
+
+/// The batches that leaders wrote, and the replicas that still have them. Internal topics, whose
+/// names begin with "__", are left out. If a topic is deleted and created again, its partitions get
+/// new numbers.
+class Logs {
+public:
+    /// The limit or request for which records are deleted.
+    enum class DeletedBy : std::uint8_t {
+        kRetentionMs,
+        kRetentionBytes,
+        kDeleteRecords,
+        kTopicDeletion,
+    };
+    /// A deletion of records: a log start that increased, or the deletion of the topic.
+    struct Deletion {
+        std::int64_t below;
+        sim::EventId event;
+        DeletedBy by;
+
+        bool is_by_retention() const {
+            return by == DeletedBy::kRetentionMs || by == DeletedBy::kRetentionBytes;
+        }
+    };
+    struct Election {
+        std::int32_t leader;
+        std::int32_t leader_epoch;
+        std::int64_t log_end;  // Of the new leader.
+        sim::EventId event;
+    };
+    /// A replica forgot a producer that had been idle for producer.id.expiration.ms.
+    struct Expiry {
+        std::int64_t producer_id;
+        sim::EventId event;
+    };
+    /// A broker loaded the log of a replica when it started.
+    struct Load {
+        std::int32_t broker;
+        sim::EventId event;
+    };
+    /// The log of one replica.
+    struct Replica {
+        std::vector<std::uint32_t> held = {};  // Of written(): by offset.
+        std::vector<std::uint32_t> cut = {};   // What a truncation dropped, from the end on.
+        std::size_t committed = 0;             // How many of `held` are known to be committed.
+        std::int64_t log_start = 0;
+        sim::EventId created = kNoEvent;                // Or begun anew.
+        DeletedBy retention = DeletedBy::kRetentionMs;  // That deleted its last segment.
+        bool has_led = false;  // True if it became the leader since its log was loaded or created.
+    };
+    /// A transaction in one partition.
+    struct OpenedTransaction {
+        std::int64_t first;                // Its first offset there.
+        std::uint32_t opened_by;           // Its first batch, in written().
+        std::uint32_t marker = kNoNumber;  // The same; none: it is open.
+    };
+    struct Partition {
+        std::map<std::int32_t, Replica> replicas = {};
+        std::map<std::int32_t, std::vector<std::uint32_t>> by_epoch = {};  // By offset.
+        std::vector<Deletion> deletions = {};  // Each below more than the one before.
+        std::uint32_t topic_id = kNoNumber;
+        std::uint32_t before = kNoNumber;  // The same partition of the topic deleted before.
+        std::int32_t leader = -1;          // The leader of the highest known epoch.
+        std::int32_t leader_epoch = -1;
+        std::vector<Election> elections = {};
+        std::vector<Expiry> expired = {};
+        std::vector<Load> loads = {};  // Restarts and truncations: both rebuild producer states.
+        std::uint64_t truncations = 0;
+        std::int64_t cleaned_end = 0;  // Below, a replica has compacted its log.
+        /// Each value that `cleaned_end` had, and the event that set it.
+        std::map<std::int64_t, sim::EventId> cleanings = {};
+        /// In the log of the last leader, by their first offsets.
+        std::vector<OpenedTransaction> transactions = {};
+        /// The first offset of those that are open at the end, or the largest number.
+        std::int64_t stable_end = std::numeric_limits<std::int64_t>::max();
+
+        /// The first leader after that epoch whose log ended at or before the offset. Null: none.
+        const Election* election_without(std::int64_t offset, std::int32_t epoch) const;
+        /// Returns true if a replica forgot the producer between two events.
+        bool has_expired(std::int64_t producer_id, sim::EventId from, sim::EventId to) const;
+        /// Returns the deletion of an offset, null if it is not known to be deleted.
+        const Deletion* deletion_of(std::int64_t offset) const;
+        std::int64_t deleted_below() const {
+            return deletions.empty() ? 0 : deletions.back().below;
+        }
+    };
+
+    /// Requires: all outlive this.
+    Logs(const sim::Trace& trace, Names& partitions, Names& words, Sends& sends)
+        : trace_(trace), partitions_(partitions), words_(words), sends_(sends) {}
+
+    void on(const model::LogCreated& fact, const sim::Event& event);
+    void on(const model::LogLoaded& fact, const sim::Event& event);
+    void on(const model::BatchAppended& fact, const sim::Event& event);
+    void on(const model::LogTruncated& fact, const sim::Event& event);
+    void on(const model::LogTruncationFlushed& fact, const sim::Event& event);
+    void on(const model::LogRestarted& fact, const sim::Event& event);
+    void on(const model::SegmentDeleted& fact, const sim::Event& event);
+    void on(const model::LogStartMoved& fact, const sim::Event& event);
+    void on(const model::LogCleaned& fact, const sim::Event& event);
+    void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
+    void on(const model::ProducersExpired& fact, const sim::Event& event);
+    void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
+    void on(const model::BecameLeader& fact, const sim::Event& event);
+    void on(const model::TopicDeleted& fact, const sim::Event& event);
+
+    /// After the last event: marks what is in the log of each partition's last leader, and which
+    /// marker ends the transaction of each batch.
+    void close();
+
+    const std::vector<WrittenBatch>& written() const { return written_; }
+    /// Returns true if the leader that wrote `batch` lacked an older one when it was elected.
+    bool was_elected_without(const WrittenBatch& batch, const WrittenBatch& older) const;
+    /// Requires: close() was called.
+    TransactionFate fate_of(const WrittenBatch& batch) const;
+    /// By the numbers of the partitions' names; there may be fewer than names.
+    const std::vector<Partition>& partitions() const { return all_; }
+
+    /// Returns true if a replica had compacted its log beyond an offset before an event.
+    bool was_cleaned(std::uint32_t partition, std::int64_t offset, sim::EventId before) const;
+
+private:
+    /// Returns what increased a log start. A follower adopts the deletions of its leader.
+    static DeletedBy deleted_by(const Replica& replica, model::LogStartReason reason);
+    Partition* partition_of(const sim::Event& event, std::string_view topic_id);
+    Partition& partition(std::uint32_t number);
+    /// Returns the partition of that topic among those with the same name, and makes it the latest
+    /// if it is new.
+    Partition& partition_of_topic(std::uint32_t& latest, std::uint32_t topic_id);
+    std::uint32_t number_of(const Partition& partition) const {
+        return static_cast<std::uint32_t>(&partition - all_.data());
+    }
+    std::uint32_t write(Partition& partition, const model::BatchAppended& fact,
+                        const sim::Event& event);
+    std::uint32_t original_of(const Partition& partition, const model::BatchAppended& fact) const;
+    void replace_deleted(const Partition& partition, Replica& replica) const;
+    void inherit_removed(const Partition& partition, Replica& replica, std::int64_t below) const;
+    void cut(Replica& replica, std::int64_t to, sim::EventId event);
+    std::int32_t final_replica(const Partition& partition) const;
+    void close_transactions(Partition& partition, const Replica& replica);
+
+    const sim::Trace& trace_;
+    Names& partitions_;
+    Names& words_;
+    Sends& sends_;
+    static constexpr std::uint32_t kInternal = kNoNumber - 1;
+
+    std::vector<std::uint32_t> number_of_name_;  // By NameId: a partition, kInternal, or kNoNumber.
+    std::vector<Partition> all_;
+    std::map<std::uint32_t, sim::EventId> deleted_topics_;  // The deletions, by topic id.
+    std::vector<WrittenBatch> written_;
+};
+
+}  // namespace assize::checkers::ledger

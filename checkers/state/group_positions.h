@@ -1,0 +1,60 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <span>
+#include <vector>
+
+#include "checkers/state/ledger.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// A part of a reading in which the consumer went on from record to record.
+struct Stretch {
+    const ledger::Reading* reading;
+    std::uint32_t reading_index;                  // In PartitionHistory::readings.
+    const ledger::Reading::Turn* turn = nullptr;  // Set its position. Null: that is not known.
+    bool replaces_turn = false;    // Another position was set just before, and was out of range.
+    sim::EventId began;            // When it got its position.
+    sim::EventId first_delivered;  // `began` if no record was.
+    std::int64_t begin;            // That position.
+    std::int64_t end;              // After the last record that was delivered.
+
+    std::optional<model::PositionReason> set_by() const {
+        return turn ? std::optional(turn->reason) : std::nullopt;
+    }
+    /// The time at which the offsets were in force that decided on its position.
+    sim::EventId decided() const;
+};
+
+/// The course of one consumer group in one partition: who read which records, in order of time.
+/// Invariant: `stretches` are in the order in which they began.
+struct PartitionHistory {
+    std::uint32_t group;
+    std::uint32_t partition;
+    const ledger::Commits::OfPartition* commits;
+    std::vector<const ledger::Reading*> readings = {};
+    std::vector<Stretch> stretches = {};
+    std::vector<std::vector<std::uint32_t>> stretches_of = {};  // By the index of the reading.
+    /// The records that its application processed, in order of time; by the index of the reading.
+    std::vector<std::span<const ledger::Processing>> processed = {};
+    /// The same of a pipeline, if `processed` refers to it.
+    std::vector<std::vector<ledger::Processing>> inputs = {};
+    /// The inputs of a pipeline with a result whose transaction has no marker yet.
+    std::set<std::int64_t> undecided = {};
+    /// True if its consumers do not get the records of aborted transactions.
+    bool reads_committed = false;
+
+    /// Returns the latest stretch of a reading that has the offset and began before the event, or
+    /// else its first. Null if it has none. `reading` is an index in `readings`.
+    const Stretch* stretch_with(std::size_t reading, std::int64_t offset,
+                                sim::EventId before) const;
+};
+
+/// Returns the histories of all groups, by group and partition.
+std::vector<PartitionHistory> histories_of(const ledger::Ledger& ledger);
+
+}  // namespace assize::checkers

@@ -1,0 +1,123 @@
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "checkers/core/event_of.h"
+#include "checkers/state/clients/commits.h"
+#include "checkers/state/clients/entries.h"
+#include "checkers/state/clients/names.h"
+#include "checkers/state/clients/readings.h"
+#include "checkers/state/clients/sends.h"
+#include "checkers/state/clients/transactions.h"
+#include "checkers/state/cluster/written_batches.h"
+#include "checkers/state/record_index.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers::ledger {
+
+/// Every send and every offset, accounted for: what users asked and were told, what leaders wrote
+/// and replicas dropped, what readers were given, what consumer groups processed and committed; and
+/// what all that adds up to.
+///
+/// Facts name batches by checksum, where logs speak, and by their users' numbers, where producers
+/// do: producer_batch_sent has both, and so connects them. Values connect records with sends. Where
+/// a leader alters a batch (LogAppendTime) batch_appended says which checksum it came with. Should
+/// it not, offsets that users were told and records that were delivered have to do, and a send of
+/// which neither is known remains an open question.
+///
+/// Memory and time are linear in the records: about 350 bytes for each, with three readers.
+/// Source: docs/kafka/invariants.md#histories-of-clients, C1 to C7.
+class Ledger {
+public:
+    using FactsOfLogs =
+        EventOf<model::BatchAppended, model::HighWatermarkMoved, model::LogStartMoved,
+                model::LogTruncated, model::BecameLeader, model::LogCreated, model::LogLoaded,
+                model::LogTruncationFlushed, model::LogRestarted, model::LogCleaned,
+                model::TxnMarkerAppended, model::ProducersExpired, model::SegmentDeleted>;
+    using FactsOfSends = EventOf<model::SendInvoked, model::SendEnded, model::ProducerBatchSent,
+                                 model::ProducerBatchAcknowledged, model::ProducerBatchRetried,
+                                 model::ProducerBatchFailed, model::ProducerBatchSplit>;
+    using FactsOfReadings =
+        EventOf<model::RecordDelivered, model::ReaderAssigned, model::ConsumerPositionSet,
+                model::FinalReadEnded, model::RecordProcessed, model::RecordTransformed,
+                model::PartitionAssigned, model::PartitionRevoked>;
+    using FactsOfTransactions =
+        EventOf<model::TransactionBegan, model::TransactionEndBegan, model::TransactionEnded,
+                model::MessageSent, model::MessageReceived>;
+    using FactsOfCommits =
+        EventOf<model::OffsetCommitBegan, model::OffsetCommitEnded, model::OffsetCommitted,
+                model::CommittedOffsetRemoved, model::TransactionOffsetSent,
+                model::TransactionEnded, model::OffsetPending, model::PendingOffsetsDecided,
+                model::CoordinatorLoaded, model::PartitionChanged>;
+    using Events = EventOfAll<FactsOfLogs, FactsOfSends, FactsOfReadings, FactsOfTransactions,
+                              FactsOfCommits, EventOf<WorldFacts, model::TopicDeleted>>;
+
+    /// Requires: the trace outlives this.
+    explicit Ledger(const sim::Trace& trace) : trace_(trace) {}
+    Ledger(const Ledger&) = delete;
+    Ledger& operator=(const Ledger&) = delete;
+
+    /// Returns true if the topic of a partition, "orders-0", may be compacted: its records give way
+    /// to later ones of the same key. Without a rule no topic may.
+    using CompactionRule = std::function<bool(std::string_view partition)>;
+    void set_compaction_rule(CompactionRule rule) { may_compact_ = std::move(rule); }
+
+    /// Calls Commits::set_epoch_lookup().
+    void set_epoch_lookup(Commits::EpochLookup lookup) {
+        commits_.set_epoch_lookup(std::move(lookup));
+    }
+
+    /// It must see the run from its first fact on.
+    void on_event(const Events& event);
+
+    const Sends& sends() const { return sends_; }
+    const Logs& logs() const { return logs_; }
+    const Readings& readings() const { return readings_; }
+    const Commits& commits() const { return commits_; }
+    const Transactions& transactions() const { return transactions_; }
+    /// Added up when it is first asked for: no fact may come afterwards.
+    const Account& account() const;
+
+    /// Returns the outcome of the transaction that a record was in. Requires: as account().
+    TransactionFate fate_of(const OffsetRow& row) const;
+    /// Whether a consumer that reads only committed transactions gets the record of an offset, now
+    /// or later. Requires: as account().
+    bool is_for_committed_readers(std::uint32_t partition, std::int64_t offset,
+                                  const OffsetRow& row) const;
+
+    const std::string& partition_name(std::uint32_t partition) const {
+        return partitions_[partition];
+    }
+    std::uint32_t find_partition(std::string_view name) const { return partitions_.find(name); }
+    std::uint32_t partitions() const { return partitions_.size(); }
+    const std::string& group_name(std::uint32_t group) const { return groups_[group]; }
+    std::uint32_t find_group(std::string_view name) const { return groups_.find(name); }
+    /// A topic, a key, or an error.
+    const std::string& word(std::uint32_t word) const { return words_[word]; }
+    /// As in facts: "producer-1/41".
+    std::string name_of(SendRef send) const;
+
+private:
+    const sim::Trace& trace_;
+    Names partitions_;
+    Names words_;
+    Names groups_;
+    Names readers_;
+    Transactions transactions_{trace_, words_};
+    Sends sends_{trace_, partitions_, words_, transactions_};
+    mutable Logs logs_{trace_, partitions_, words_, sends_};
+    Readings readings_{trace_, partitions_, words_, sends_, groups_, readers_};
+    Commits commits_{trace_, partitions_, words_, groups_, readers_, transactions_};
+    CompactionRule may_compact_;
+    mutable std::unique_ptr<Account> account_;
+};
+
+}  // namespace assize::checkers::ledger

@@ -1,0 +1,77 @@
+#include "checkers/state/transaction_outcomes.h"
+
+namespace assize::checkers {
+
+using ledger::CommitRequest;
+using ledger::kNoNumber;
+using ledger::Ledger;
+using ledger::Place;
+using ledger::SendFate;
+using ledger::SendRef;
+using ledger::TransactionFate;
+
+namespace {
+
+bool is_in_no_log(const Ledger& ledger, SendRef send) {
+    const SendFate fate = ledger.account().row_of(send).fate;
+    return fate == SendFate::kLost || fate == SendFate::kCut || fate == SendFate::kNeverWritten;
+}
+
+void count_send(TransactionTally& tally, const Ledger& ledger, SendRef send) {
+    const auto note = [&](std::int64_t& count, SendRef& first) {
+        count += 1;
+        if (!first.known()) first = send;
+    };
+    const auto fate = fate_of_send(ledger, send);
+    if (!fate) {
+        if (is_in_no_log(ledger, send)) note(tally.missing, tally.first_missing);
+    } else if (*fate == TransactionFate::kCommitted) {
+        note(tally.committed, tally.first_committed);
+    } else if (*fate == TransactionFate::kAborted) {
+        note(tally.aborted, tally.first_aborted);
+    }
+}
+
+void count_offsets(std::vector<TransactionTally>& tallies, const Ledger& ledger) {
+    ledger.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
+                                  const ledger::Commits::OfPartition& commits) {
+        for (const CommitRequest& request : commits.requests) {
+            if (request.transaction == kNoNumber) continue;
+            TransactionTally& tally = tallies[request.transaction];
+            const TransactionTally::Offset offset{group, partition, &request};
+            if (request.fate == TransactionFate::kCommitted) tally.offset_committed = offset;
+            if (request.fate == TransactionFate::kAborted) tally.offset_aborted = offset;
+        }
+    });
+}
+
+}  // namespace
+
+std::optional<TransactionFate> fate_of_send(const Ledger& ledger, SendRef send) {
+    std::optional<TransactionFate> found;
+    ledger.account().for_each_place(send, [&](const Place& place) {
+        if (!place.survives && !place.deleted) return;
+        if (found == TransactionFate::kCommitted) return;
+        found = place.written == kNoNumber
+                    ? TransactionFate::kNone
+                    : ledger.logs().fate_of(ledger.logs().written()[place.written]);
+    });
+    return found;
+}
+
+std::vector<TransactionTally> tally_transactions(const Ledger& ledger) {
+    std::vector<TransactionTally> tallies(ledger.transactions().all().size());
+    if (tallies.empty()) return tallies;
+    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
+        const auto& sends = ledger.sends().of(producer);
+        for (std::uint32_t number = 0; number < sends.size(); ++number) {
+            const std::uint32_t transaction = sends[number].transaction;
+            if (transaction == kNoNumber) continue;
+            count_send(tallies[transaction], ledger, {producer, number});
+        }
+    }
+    count_offsets(tallies, ledger);
+    return tallies;
+}
+
+}  // namespace assize::checkers

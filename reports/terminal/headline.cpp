@@ -1,0 +1,195 @@
+#include "reports/terminal/headline.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cctype>
+#include <utility>
+
+#include "reports/trace/timeline.h"
+
+namespace assize::reports {
+
+namespace {
+
+using checkers::Expectation;
+using checkers::Harm;
+using checkers::HarmAccount;
+using checkers::Lead;
+using checkers::Promise;
+using checkers::PropertyVerdict;
+using checkers::Status;
+using checkers::Verdict;
+
+bool is_promised(const PropertyVerdict& property) {
+    return property.promise == Promise::kPromised;
+}
+
+std::int64_t count(const Verdict& verdict, const PropertyVerdict* about, Status status) {
+    return std::ranges::count_if(verdict.properties, [&](const PropertyVerdict& each) {
+        return &each != about && is_promised(each) && each.status == status;
+    });
+}
+
+// "it held", "nothing put it at risk"
+std::string_view outcome(Status status) {
+    switch (status) {
+        case Status::kHeld: return "it held";
+        case Status::kViolated: return "it is violated";
+        case Status::kVacuous: return "nothing put it at risk";
+        case Status::kUndecided: return "it cannot be told";
+    }
+    return "?";
+}
+
+std::string upper(std::string_view word) {
+    std::string letters(word);
+    std::ranges::transform(letters, letters.begin(),
+                           [](unsigned char each) { return std::toupper(each); });
+    return letters;
+}
+
+// "113 of 205 acknowledged records"
+std::string amount_of(const HarmAccount& harm) {
+    return fmt::format("{} of {} {}", grouped(harm.records), grouped(harm.of), harm.what);
+}
+
+std::string in_capitals(const HarmAccount& harm) {
+    return fmt::format("{} {}", upper(to_string(harm.harm)), amount_of(harm));
+}
+
+// --- A headline for each kind of lead.
+
+Headline not_as_expected(const Lead& lead) {
+    if (!lead.property) {
+        return {Tone::kBad, "NOT AS EXPECTED", nullptr,
+                fmt::format("the scenario expects something of {}, which nobody judged",
+                            lead.expectation->property)};
+    }
+    return {Tone::kBad, "NOT AS EXPECTED", lead.property,
+            fmt::format("the scenario expects it {}, and {}", to_string(lead.expectation->expected),
+                        outcome(lead.property->status)),
+            lead.property->summary};
+}
+
+// With the number of records that were harmed, if there is one.
+Headline violated(const Lead& lead) {
+    const bool is_expected = lead.expectation && lead.expectation->met;
+    std::string label = "VIOLATED";
+    if (is_expected) label += ", as expected";
+    if (!is_promised(*lead.property)) label += ", not promised";
+    Headline headline{is_expected ? Tone::kGood : Tone::kBad, std::move(label), lead.property,
+                      lead.property->summary};
+    if (!lead.harm) return headline;
+    headline.sentence = in_capitals(*lead.harm);
+    headline.detail = lead.property->summary;
+    return headline;
+}
+
+Headline harmed(const Lead& lead) {
+    const HarmAccount& harm = *lead.harm;
+    const bool is_expected = lead.expectation && lead.expectation->met;
+    return {.tone = is_expected ? Tone::kGood : Tone::kUnsure,
+            .label = upper(to_string(harm.harm)),
+            .about = lead.property,
+            .sentence = amount_of(harm) + (is_expected ? ", as expected" : ""),
+            .detail = lead.property ? lead.property->summary : harm.sentence,
+            .is_harm = true};
+}
+
+Headline undecided(const Lead& lead) {
+    if (!lead.property) return {Tone::kUnsure, "UNDECIDED", nullptr, "the run does not show it"};
+    return {Tone::kUnsure, "UNDECIDED", lead.property,
+            lead.property->summary.empty() ? lead.property->reason : lead.property->summary};
+}
+
+Headline held(const Verdict& verdict) {
+    const std::int64_t held = count(verdict, nullptr, Status::kHeld);
+    return {Tone::kGood, "HELD", nullptr,
+            held == 1 ? "the one promised guarantee held"
+                      : fmt::format("all {} promised guarantees held", held)};
+}
+
+Headline headline_for(const Lead& lead, const Verdict& verdict) {
+    switch (lead.kind) {
+        case Lead::Kind::kBroken:
+        case Lead::Kind::kExpected: return violated(lead);
+        case Lead::Kind::kNotAsExpected: return not_as_expected(lead);
+        case Lead::Kind::kRecords:
+        case Lead::Kind::kHarm: return harmed(lead);
+        case Lead::Kind::kUndecided: return undecided(lead);
+        case Lead::Kind::kNothing: break;
+    }
+    return held(verdict);
+}
+
+// Harms that are worse than the one that leads, those that no number of the account shows, and the
+// reason for an exit code that the headline does not give.
+std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
+    std::vector<std::string> also;
+    for (const HarmAccount& each : verdict.account.harms) {
+        const bool is_worse = !lead.harm || each.harm < lead.harm->harm;
+        const bool is_counted_nowhere = each.harm == Harm::kTorn || each.harm == Harm::kStuck;
+        const bool is_told =
+            &each == lead.harm || (lead.property && each.property == lead.property->name);
+        if (!is_told && (is_worse || is_counted_nowhere)) also.push_back(in_capitals(each));
+    }
+    const bool is_undecided = verdict.result == checkers::Result::kUndecided;
+    if (!is_undecided || lead.kind == Lead::Kind::kUndecided) return also;
+    for (const PropertyVerdict& each : verdict.properties) {
+        if (each.status != Status::kUndecided || !is_promised(each)) continue;
+        also.push_back("UNDECIDED " + each.summary);
+        break;
+    }
+    return also;
+}
+
+std::vector<std::string> names(const Verdict& verdict, const PropertyVerdict* about,
+                               Promise promise, Status status) {
+    std::vector<std::string> found;
+    for (const PropertyVerdict& each : verdict.properties) {
+        if (&each != about && each.promise == promise && each.status == status) {
+            found.push_back(each.name);
+        }
+    }
+    return found;
+}
+
+}  // namespace
+
+Headline headline_of(const Verdict& verdict) {
+    const Lead lead = checkers::lead_of(verdict);
+    Headline headline = headline_for(lead, verdict);
+    headline.also = others(lead, verdict);
+    return headline;
+}
+
+std::vector<std::string> rest_of(const Verdict& verdict, const PropertyVerdict* about) {
+    std::vector<std::string> phrases;
+    const std::int64_t held = count(verdict, about, Status::kHeld);
+    if (about) {
+        phrases.push_back(
+            fmt::format("{} other promised guarantee{} held", held, held == 1 ? "" : "s"));
+    } else if (!verdict.account.harms.empty()) {
+        phrases.push_back(fmt::format("{} promised guarantee{} held", held, held == 1 ? "" : "s"));
+    }
+    if (const std::int64_t vacuous = count(verdict, about, Status::kVacuous)) {
+        phrases.push_back(fmt::format("{} never at risk", vacuous));
+    }
+    const auto name = [&](std::string_view words, Promise promise, Status status) {
+        constexpr std::size_t kNamed = 2;
+        const auto found = names(verdict, about, promise, status);
+        if (found.size() > kNamed) {
+            phrases.push_back(fmt::format("{} {} others", words, found.size()));
+        } else if (!found.empty()) {
+            phrases.push_back(fmt::format("{} {}", words, fmt::join(found, ", ")));
+        }
+    };
+    name("also violated:", Promise::kPromised, Status::kViolated);
+    name("undecided:", Promise::kPromised, Status::kUndecided);
+    name("violated, but not promised:", Promise::kNone, Status::kViolated);
+    return phrases;
+}
+
+}  // namespace assize::reports

@@ -1,0 +1,322 @@
+#include "reports/terminal/terminal.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "reports/terminal/account_words.h"
+#include "reports/terminal/headline.h"
+#include "reports/terminal/run_account_words.h"
+#include "reports/terminal/text_wrapper.h"
+#include "reports/terminal/witness_lines.h"
+#include "reports/timeline/make_timeline.h"
+#include "reports/timeline/text.h"
+#include "reports/trace/timeline.h"
+
+namespace assize::reports {
+
+namespace {
+
+constexpr std::size_t kColumns = 100;
+constexpr std::size_t kTimelineRows = 12;
+constexpr std::size_t kNotes = 3;
+constexpr std::size_t kAdvice = 2;
+constexpr std::size_t kAccountLines = 8;
+constexpr std::string_view kIndent = "          ";  // As wide as "expected  ".
+constexpr std::size_t kFootMargin = 11;             // As wide as "reproduce  ".
+
+// --- Colours: of words in finished lines, so that they never count as columns.
+
+constexpr std::string_view kRed = "\x1b[1;31m";
+constexpr std::string_view kGreenCode = "\x1b[1;32m";
+constexpr std::string_view kYellow = "\x1b[1;33m";
+constexpr std::string_view kBoldCode = "\x1b[1m";
+constexpr std::string_view kPlain = "\x1b[0m";
+
+std::string_view color_of(Tone tone) {
+    switch (tone) {
+        case Tone::kGood: return kGreenCode;
+        case Tone::kBad: return kRed;
+        case Tone::kUnsure: return kYellow;
+    }
+    return kPlain;
+}
+
+// Paints a line from the column `from` on, `length` columns of ASCII.
+void paint(std::string& line, std::size_t from, std::size_t length, std::string_view color) {
+    length = std::min(length, line.size() - std::min(from, line.size()));
+    if (length == 0) return;
+    line.insert(from + length, kPlain);
+    line.insert(from, color);
+}
+
+// --- The parts, from top to bottom.
+
+class Report {
+public:
+    Report(const RunSummary& run, const EventLog& log, const TerminalOptions& options)
+        : run_(run), log_(log), options_(options), headline_(headline_of(run.verdict)) {}
+
+    std::string text() {
+        write_head();
+        if (headline_.is_calm()) {
+            write_short_headline();
+        } else {
+            paper_.blank();
+            write_headline();
+            write_story();
+            paper_.blank();
+        }
+        write_foot();
+        std::string text;
+        for (const std::string& line : paper_.lines()) text += line + "\n";
+        return text;
+    }
+
+private:
+    // Without the cluster when all held: that is to be short.
+    void write_head() {
+        std::vector<std::string> phrases{run_.path.empty() ? run_.scenario : run_.path,
+                                         fmt::format("seed {}", run_.seed)};
+        if (!headline_.is_calm() && !run_.cluster.empty()) phrases.push_back(run_.cluster);
+        phrases.push_back(fmt::format("faults: {}", run_.faults.empty() ? "none" : run_.faults));
+        if (!run_.variant.empty()) phrases.push_back("planted bug: " + run_.variant);
+        paper_.phrases(fmt::format("assize {} ({})  ", run_.version, run_.git), phrases, "  ",
+                       kIndent.size());
+    }
+
+    void write_headline() {
+        const std::size_t first = paper_.lines().size();
+        const std::string name = headline_.about ? "  " + headline_.about->name : "";
+        std::vector<std::string> phrases{headline_.label + name, headline_.sentence};
+        if (headline_.is_harm) phrases = {headline_.label + " " + headline_.sentence + name};
+        paper_.phrases("", phrases, "   ", kIndent.size());
+        color(first, 0, headline_.label.size(), color_of(headline_.tone));
+        write_explanation();
+        if (!headline_.also.empty()) {
+            paper_.phrases(padded("also", kIndent.size()), headline_.also, ", ", kIndent.size());
+        }
+    }
+
+    // The reason why it was not promised, then the first case.
+    void write_explanation() {
+        const checkers::PropertyVerdict* about = headline_.about;
+        const bool is_promised = !about || about->promise == checkers::Promise::kPromised;
+        if (!is_promised && !about->reason.empty()) {
+            paper_.text(std::string(kIndent) + "not promised: ", about->reason);
+        }
+        const bool is_first = about && about->cases > 1;
+        if (!headline_.detail.empty()) {
+            paper_.text(std::string(kIndent) + (is_first ? "first     " : ""), headline_.detail);
+        }
+        if (about && !about->expected.empty()) {
+            paper_.text(std::string(kIndent) + "expected  ", about->expected);
+            paper_.text(std::string(kIndent) + "observed  ", about->observed);
+        }
+        if (is_first && headline_.detail.empty() && !about->expected.empty()) {
+            paper_.line(
+                fmt::format("{}This is the first of {} cases.", kIndent, grouped(about->cases)));
+        }
+    }
+
+    void write_short_headline() {
+        const std::size_t first = paper_.lines().size();
+        std::vector<std::string> phrases{headline_.sentence};
+        std::ranges::copy(rest_of(run_.verdict, nullptr), std::back_inserter(phrases));
+        phrases.push_back(run_in_numbers());
+        paper_.phrases(padded(headline_.label, kIndent.size()), phrases, "   ", kIndent.size());
+        color(first, 0, headline_.label.size(), color_of(headline_.tone));
+    }
+
+    // The steps and the picture. Where the picture would have no room, each step takes one line;
+    // where that does not help, there is none.
+    void write_story() {
+        const Paper before = paper_;
+        for (const StepLines lines : {StepLines::kAsItTakes, StepLines::kOneEach}) {
+            paper_ = before;
+            write_witness(lines);
+            if (write_timeline()) return;
+        }
+        paper_ = before;
+        write_witness(StepLines::kAsItTakes);
+    }
+
+    void write_witness(StepLines lines) {
+        if (!headline_.about || headline_.about->witness.empty()) return;
+        const auto& witness = headline_.about->witness;
+        paper_.blank();
+        const std::size_t heading = paper_.lines().size();
+        paper_.line(fmt::format("How it happened   ({} of {} events; details: assize show {} <#>)",
+                                witness.size(), grouped(run_.stats.events), folder()));
+        color(heading, 0, 15, kBoldCode);
+        write_witness_steps(paper_, witness, log_, lines);
+    }
+
+    // The number of lines that a text takes if it is written next.
+    template <class Write>
+    std::size_t lines_of(const Write& write) {
+        const Paper before = paper_;
+        write();
+        const std::size_t lines = paper_.lines().size() - before.lines().size();
+        paper_ = before;
+        return lines;
+    }
+
+    // As many rows as there is room for, with the whole witness or not at all. Returns which.
+    bool write_timeline() {
+        constexpr std::size_t kAround = 3;  // A heading, and blank lines above and below.
+        const std::size_t steps = headline_.about ? headline_.about->witness.size() : 0;
+        const std::size_t taken =
+            paper_.lines().size() + kAround + lines_of([this] { write_foot(); });
+        if (steps == 0 || log_.empty() || taken > options_.lines) return false;
+        const std::size_t room = options_.lines - taken;
+        const std::vector<std::string> lines = timeline_within(room, steps);
+        if (lines.empty()) return false;
+        paper_.blank();
+        paper_.line(run_.folder.empty() ? "Timeline (folded)"
+                                        : "Timeline (folded; full: report.html)");
+        color(paper_.lines().size() - 1, 0, 8, kBoldCode);
+        for (const std::string& line : lines) paper_.line(line);
+        return true;
+    }
+
+    // Some more than the steps, as every other line says what was left out; or the steps alone.
+    // A timeline takes its time, so that more is not tried.
+    std::vector<std::string> timeline_within(std::size_t room, std::size_t steps) const {
+        const std::size_t wished = std::clamp(room * 2 / 3, steps, std::max(steps, kTimelineRows));
+        for (const std::size_t rows : {wished, steps}) {
+            auto pages = make_timelines(log_, run_.verdict,
+                                        {.brief = true, .rows_most = rows, .lanes_most = 8});
+            if (pages.size() != 1) continue;
+            Timeline& page = pages.front();
+            // What each step is about stands above already.
+            for (Timeline::Row& row : page.rows) row.note.clear();
+            if (auto lines = lines_of(page); lines.size() <= room) return lines;
+            page.breaks.clear();
+            if (auto lines = lines_of(page); lines.size() <= room) return lines;
+        }
+        return {};
+    }
+
+    std::vector<std::string> lines_of(const Timeline& page) const {
+        const std::string text =
+            to_text(page, {.ascii = options_.ascii, .width = kColumns, .heading = false});
+        std::vector<std::string> lines;
+        for (std::size_t at = 0; at < text.size(); at = text.find('\n', at) + 1) {
+            lines.push_back(text.substr(at, text.find('\n', at) - at));
+        }
+        return lines;
+    }
+
+    // What the users saw of the run, in numbers.
+    void write_run_account() {
+        for (const AccountLine& line : in_lines(run_.verdict.account)) {
+            paper_.phrases(padded(line.of, kIndent.size()), line.phrases, ", ", kIndent.size());
+        }
+    }
+
+    // The records that each group and pipeline processed, repeated and missed, in the lines left.
+    void write_accounts() {
+        const std::size_t taken =
+            paper_.lines().size() + lines_of([this] { write_rest_of_foot(); });
+        const std::size_t room = options_.lines > taken ? options_.lines - taken : 0;
+        const auto lines = accounts_in_lines(accounts_of(run_.verdict), kIndent.size(), kColumns,
+                                             std::clamp<std::size_t>(room, 2, kAccountLines));
+        for (const std::string& line : lines) paper_.line(line);
+    }
+
+    void write_foot() {
+        write_run_account();
+        write_some("advice", in_words(run_.verdict.advice), kAdvice, kIndent.size());
+        write_accounts();
+        write_rest_of_foot();
+    }
+
+    void write_rest_of_foot() {
+        if (!headline_.is_calm()) {
+            std::vector<std::string> phrases = rest_of(run_.verdict, headline_.about);
+            phrases.push_back(trace_in_words());
+            paper_.phrases("", phrases, "   ", kIndent.size());
+        }
+        write_some("note", run_.notes, kNotes, kFootMargin);
+        const std::string reproduce = "reproduce  " + run_.reproduce;
+        if (!run_.folder.empty()) {
+            const std::string wrote = fmt::format("wrote      {}/", run_.folder);
+            if (headline_.is_calm() && columns_of(wrote) + 3 + columns_of(reproduce) <= kColumns) {
+                return write_command(wrote + "   " + reproduce);
+            }
+            paper_.line(with_files(wrote));
+        }
+        write_command(reproduce);
+    }
+
+    // As many files as the line has room for, the best first.
+    std::string with_files(std::string line) const {
+        constexpr std::string_view kMore = " ...";
+        std::string gap = "  ";
+        for (const std::string& file : run_.files) {
+            const bool is_last = &file == &run_.files.back();
+            const std::size_t needed = gap.size() + file.size() + (is_last ? 0 : kMore.size());
+            if (columns_of(line) + needed > kColumns) return line + std::string(kMore);
+            line += gap + file;
+            gap = " ";
+        }
+        return line;
+    }
+
+    // The first `most` of several texts, each with the same word before it.
+    void write_some(std::string_view word, const std::vector<std::string>& texts, std::size_t most,
+                    std::size_t margin) {
+        const std::size_t shown = std::min(texts.size(), most);
+        for (std::size_t i = 0; i < shown; ++i) paper_.text(padded(word, margin), texts[i]);
+        if (const std::size_t more = texts.size() - shown; more > 0) {
+            paper_.text(padded(word, margin), fmt::format("and {} more in verdict.json", more));
+        }
+    }
+
+    // Whole, whatever its length: it is there to be copied.
+    void write_command(std::string line) {
+        const std::size_t from = line.size() - run_.reproduce.size();
+        paper_.lines().push_back(std::move(line));
+        color(paper_.lines().size() - 1, from, run_.reproduce.size(), kBoldCode);
+    }
+
+    std::string trace_in_words() const {
+        return fmt::format("{}trace {}",
+                           run_.determinism == Determinism::kChecked ? "determinism checked, " : "",
+                           hash_text(run_.trace_hash));
+    }
+
+    std::string run_in_numbers() const {
+        return fmt::format(
+            "{} fault{}{}{}", run_.stats.faults, run_.stats.faults == 1 ? "" : "s",
+            run_.stats.faults_idle > 0 ? fmt::format(" ({} struck nothing)", run_.stats.faults_idle)
+                                       : "",
+            run_.determinism == Determinism::kChecked ? ", determinism checked" : "");
+    }
+
+    std::string folder() const { return run_.folder.empty() ? "RUN" : run_.folder; }
+
+    void color(std::size_t line, std::size_t from, std::size_t length, std::string_view how) {
+        if (options_.color == Color::kYes) paint(paper_.lines()[line], from, length, how);
+    }
+
+    const RunSummary& run_;
+    const EventLog& log_;
+    const TerminalOptions& options_;
+    const Headline headline_;
+    Paper paper_{kColumns};
+};
+
+}  // namespace
+
+std::string terminal_report(const RunSummary& run, const EventLog& log,
+                            const TerminalOptions& options) {
+    return Report(run, log, options).text();
+}
+
+}  // namespace assize::reports

@@ -1,0 +1,91 @@
+#include "reports/timeline/shown_transactions.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <string_view>
+
+namespace assize::reports {
+
+ToldTransactions::ToldTransactions(const Known& known, const std::vector<std::size_t>& steps)
+    : known_(known) {
+    if (!known.focus.names_transactions()) return;
+    learn_spans();
+    choose_spans(steps);
+    learn_openings();
+}
+
+void ToldTransactions::learn_spans() {
+    using Period = TransactionHistory::Period;
+    std::map<std::string_view, std::pair<std::size_t, const Period*>> last;  // By transactional id.
+    for (const Period& period : known_.transactions.periods()) {
+        const bool is_ours = period.party == TransactionHistory::Party::kProducer &&
+                             known_.focus.has_transaction(period.transactional_id);
+        if (!is_ours) continue;
+        const auto before = last.find(period.transactional_id);
+        if (before != last.end()) {
+            auto& [which, told] = before->second;
+            const bool goes_on =
+                told->name == period.name && told->transaction == period.transaction;
+            if (goes_on) continue;
+            spans_[which].end = period.from;
+        }
+        last[period.transactional_id] = {spans_.size(), &period};
+        spans_.push_back({.begin = period.from, .asked = period.to, .end = known_.log.size()});
+    }
+}
+
+// A transaction that is told for its late request alone is told only from its end on.
+void ToldTransactions::choose_spans(const std::vector<std::size_t>& steps) {
+    for (Span& span : spans_) span.is_told = steps.empty();
+    for (const std::size_t step : steps) {
+        if (Span* span = span_at(step)) span->is_told = true;
+    }
+    for (const Message& message : known_.messages.all()) {
+        if (!is_transaction_api(message.api) || !message.received) continue;
+        if (!known_.messages.was_struck(message)) continue;
+        Span* sent = span_at(message.sent);
+        const Span* received = span_at(*message.received);
+        if (!sent || !received || sent == received || !received->is_told) continue;
+        const auto first = std::ranges::lower_bound(steps, sent->begin);
+        if (first == steps.end() || *first >= sent->asked) sent->begin = sent->asked;
+        sent->is_told = true;
+    }
+    std::erase_if(spans_, [](const Span& span) { return !span.is_told; });
+}
+
+void ToldTransactions::learn_openings() {
+    for (const TransactionHistory::Period& period : known_.transactions.periods()) {
+        if (period.party == TransactionHistory::Party::kPartition &&
+            known_.focus.has_transaction(period.transactional_id) && contains(period.from)) {
+            openings_.insert(period.from);
+        }
+    }
+    const EventLog& log = known_.log;
+    const auto moved = log.name_of("last_stable_offset_changed");
+    std::set<std::string> open;  // Partitions.
+    for (std::size_t i = 0; moved && i < log.size(); ++i) {
+        if (openings_.contains(i)) open.insert(known_.messages.partition_of(i));
+        if (log[i].kind != *moved || !known_.messages.is_by_leader(i)) continue;
+        if (log.number(i, "last_stable_offset") == log.number(i, "high_watermark")) continue;
+        if (open.erase(known_.messages.partition_of(i)) > 0) openings_.insert(i);
+    }
+}
+
+ToldTransactions::Span* ToldTransactions::span_at(std::size_t index) {
+    const auto found = std::ranges::find_if(
+        spans_, [&](const Span& span) { return span.begin <= index && index < span.end; });
+    return found == spans_.end() ? nullptr : &*found;
+}
+
+bool ToldTransactions::contains(std::size_t index) const {
+    return std::ranges::any_of(
+        spans_, [&](const Span& span) { return span.begin <= index && index < span.end; });
+}
+
+std::size_t ToldTransactions::begin(std::size_t first) const {
+    for (const Span& span : spans_) first = std::min(first, span.begin);
+    return first;
+}
+
+}  // namespace assize::reports

@@ -1,0 +1,23 @@
+# The events of a run, and the histories that follow from them.
+assize_sources(
+  reports
+  HEADERS
+  event_filter.h
+  event_log.h
+  group_history.h
+  kind_table.h
+  producer_ids.h
+  replica_state.h
+  run_summary.h
+  timeline.h
+  trace_reader.h
+  transaction_history.h
+  SOURCES
+  event_filter.cpp
+  event_log.cpp
+  group_history.cpp
+  producer_ids.cpp
+  replica_state.cpp
+  timeline.cpp
+  trace_reader.cpp
+  transaction_history.cpp)

@@ -1,0 +1,214 @@
+#include "reports/trace/group_history.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+#include <utility>
+
+#include "reports/trace/kind_table.h"
+
+namespace assize::reports {
+
+enum class GroupHistory::Kind : std::uint8_t {
+    kState,
+    kLoaded,
+    kUnloaded,
+    kDied,
+    kAssigned,
+    kRevoked,
+    kOfMember,
+    kOfCoordinator,
+};
+
+namespace {
+
+GroupHistory::Phase phase_of(std::string_view state) {
+    if (state == "Stable") return GroupHistory::Phase::kStable;
+    if (state == "Empty" || state == "Dead") return GroupHistory::Phase::kEmpty;
+    return GroupHistory::Phase::kRebalance;
+}
+
+/// A partition as its topic and number.
+struct NumberedPartition {
+    std::string_view topic;
+    std::int64_t number;
+};
+NumberedPartition numbered(std::string_view partition) {
+    const std::size_t dash = partition.rfind('-');
+    if (dash == partition.npos) return {partition, 0};
+    std::int64_t number = 0;
+    std::from_chars(partition.data() + dash + 1, partition.data() + partition.size(), number);
+    return {partition.substr(0, dash), number};
+}
+
+// "orders-2" before "orders-10".
+bool comes_before(std::string_view a, std::string_view b) {
+    const NumberedPartition one = numbered(a);
+    const NumberedPartition other = numbered(b);
+    return std::pair(one.topic, one.number) < std::pair(other.topic, other.number);
+}
+
+}  // namespace
+
+GroupHistory::GroupHistory(const EventLog& log) : log_(log) {
+    constexpr KindRow<Kind> kKinds[] = {
+        {"group_state_changed", Kind::kState},
+        {"coordinator_loaded", Kind::kLoaded},
+        {"coordinator_unloaded", Kind::kUnloaded},
+        {"process_died", Kind::kDied},
+        {"partition_assigned", Kind::kAssigned},
+        {"partition_revoked", Kind::kRevoked},
+        {"consumer_rebalance_began", Kind::kOfMember},
+        {"group_member_added", Kind::kOfCoordinator},
+        {"member_assigned", Kind::kOfCoordinator},
+        {"offset_committed", Kind::kOfCoordinator},
+        {"committed_offset_fetched", Kind::kOfCoordinator},
+    };
+    const KindTable<Kind> kinds(log, kKinds);
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        if (const auto kind = kinds.of(i)) take(*kind, i);
+    }
+    finish();
+}
+
+void GroupHistory::take(Kind kind, std::size_t index) {
+    switch (kind) {
+        case Kind::kState: return on_state(index);
+        case Kind::kLoaded: return on_coordinator(index, true);
+        case Kind::kUnloaded: return on_coordinator(index, false);
+        case Kind::kDied: return on_death(index);
+        case Kind::kAssigned: return on_partition(index, true);
+        case Kind::kRevoked: return on_partition(index, false);
+        case Kind::kOfMember:
+            members_[log_.process_of(index)] = log_.text(index, "group").value_or("");
+            return;
+        case Kind::kOfCoordinator: return on_served(log_.text(index, "group").value_or(""), index);
+    }
+}
+
+// --- Groups.
+
+void GroupHistory::on_state(std::size_t index) {
+    const std::string_view group = log_.text(index, "group").value_or("");
+    coordinators_[group] = log_.process_of(index);
+    begin(group, index, phase_of(log_.text(index, "to").value_or("")),
+          log_.number(index, "generation").value_or(0));
+}
+
+void GroupHistory::on_coordinator(std::size_t index, bool loaded) {
+    const auto kind = log_.name_of("group");
+    for (const EventLog::Subject& subject : log_.subjects_of(index)) {
+        if (subject.kind != kind) continue;
+        const std::string_view group = log_.text(subject.name);
+        if (loaded) {
+            on_served(group, index);
+        } else if (coordinators_[group] == log_.process_of(index)) {
+            begin(group, index, Phase::kNoCoordinator, subject.begin);
+        }
+    }
+}
+
+/// Learns the coordinator of a group by something that only a coordinator does.
+void GroupHistory::on_served(std::string_view group, std::size_t index) {
+    coordinators_[group] = log_.process_of(index);
+    const auto open = open_periods_.find(group);
+    if (open == open_periods_.end()) return;
+    const Period& last = periods_[open->second];
+    if (last.phase == Phase::kNoCoordinator) begin(group, index, Phase::kStable, last.generation);
+}
+
+void GroupHistory::on_death(std::size_t index) {
+    const std::string_view process = log_.process_of(index);
+    for (const auto& [group, coordinator] : coordinators_) {
+        if (coordinator != process) continue;
+        const auto open = open_periods_.find(group);
+        const std::int64_t generation =
+            open == open_periods_.end() ? 0 : periods_[open->second].generation;
+        begin(group, index, Phase::kNoCoordinator, generation);
+    }
+    hold(process, index, {});
+}
+
+void GroupHistory::begin(std::string_view group, std::size_t index, Phase phase,
+                         std::int64_t generation) {
+    const auto open = open_periods_.find(group);
+    if (open != open_periods_.end()) {
+        Period& last = periods_[open->second];
+        const bool goes_on =
+            last.phase == phase && (phase == Phase::kRebalance || last.generation == generation);
+        if (goes_on) return;
+        last.to = index;
+    }
+    open_periods_[group] = periods_.size();
+    periods_.push_back(
+        {.group = group, .from = index, .to = index, .phase = phase, .generation = generation});
+}
+
+// --- Consumers.
+
+void GroupHistory::on_partition(std::size_t index, bool assigned) {
+    const std::string_view process = log_.process_of(index);
+    members_[process] = log_.text(index, "group").value_or("");
+    const std::string partition(log_.text(index, "partition").value_or(""));
+    const auto open = open_holdings_.find(process);
+    std::vector<std::string> partitions;
+    if (open != open_holdings_.end()) partitions = holdings_[open->second].partitions;
+    std::erase(partitions, partition);
+    if (assigned) {
+        partitions.insert(std::ranges::upper_bound(partitions, partition, comes_before), partition);
+    }
+    hold(process, index, std::move(partitions));
+}
+
+// Partitions that come or go at one moment are one change.
+void GroupHistory::hold(std::string_view process, std::size_t index,
+                        std::vector<std::string> partitions) {
+    if (const auto open = open_holdings_.find(process); open != open_holdings_.end()) {
+        Holding& last = holdings_[open->second];
+        if (log_[last.from].at == log_[index].at && !partitions.empty()) {
+            last.partitions = std::move(partitions);
+            return;
+        }
+        // Partitions that go one after another at one moment leave nothing in between.
+        last.to = log_[last.from].at == log_[index].at ? last.from : index;
+        open_holdings_.erase(open);
+    }
+    if (partitions.empty()) return;
+    open_holdings_[process] = holdings_.size();
+    holdings_.push_back(
+        {.process = process, .from = index, .to = index, .partitions = std::move(partitions)});
+}
+
+void GroupHistory::finish() {
+    for (const auto& [group, which] : open_periods_) periods_[which].to = log_.size();
+    for (const auto& [process, which] : open_holdings_) holdings_[which].to = log_.size();
+    std::erase_if(holdings_, [](const Holding& each) { return each.from == each.to; });
+}
+
+std::string_view GroupHistory::group_of(std::string_view process) const {
+    const auto found = members_.find(process);
+    return found == members_.end() ? std::string_view() : found->second;
+}
+
+// --- Words.
+
+std::string partitions_in_words(const std::vector<std::string>& partitions) {
+    std::string words;
+    for (std::size_t at = 0; at < partitions.size();) {
+        const NumberedPartition first = numbered(partitions[at]);
+        std::int64_t last = first.number;
+        for (++at; at < partitions.size(); ++at, ++last) {
+            const NumberedPartition next = numbered(partitions[at]);
+            if (next.topic != first.topic || next.number != last + 1) break;
+        }
+        if (!words.empty()) words += ' ';
+        words += fmt::format("{}-{}", first.topic, first.number);
+        if (last == first.number + 1) words += fmt::format(",{}", last);
+        if (last > first.number + 1) words += fmt::format("..{}", last);
+    }
+    return words;
+}
+
+}  // namespace assize::reports

@@ -1,0 +1,47 @@
+#include "reports/trace/producer_ids.h"
+
+#include <fmt/format.h>
+
+namespace assize::reports {
+
+ProducerIds::ProducerIds(const EventLog& log) : log_(log) {
+    const auto obtained = log.name_of("producer_id_obtained");
+    const auto changed = log.name_of("transaction_state_changed");
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        if (log[i].kind == obtained || log[i].kind == changed) learn(i);
+    }
+}
+
+void ProducerIds::learn(std::size_t index) {
+    const auto producer_id = log_.number(index, "producer_id");
+    const std::string_view id = log_.text(index, "transactional_id").value_or("");
+    if (!producer_id) return;
+    const bool is_producer = log_.kind_of(index) == "producer_id_obtained";
+    const std::string_view process = log_.process_of(index);
+    if (!id.empty()) transactional_ids_[*producer_id] = id;
+    if (!id.empty() && is_producer) processes_[process] = id;
+    if (!id.empty() || is_producer) names_[*producer_id] = id.empty() ? process : id;
+}
+
+std::string_view ProducerIds::transactional_id(std::int64_t producer_id) const {
+    const auto found = transactional_ids_.find(producer_id);
+    return found == transactional_ids_.end() ? std::string_view() : found->second;
+}
+
+std::string_view ProducerIds::transactional_id_in(std::string_view process) const {
+    const auto found = processes_.find(process);
+    return found == processes_.end() ? std::string_view() : found->second;
+}
+
+std::string_view ProducerIds::transactional_id_of(std::size_t index) const {
+    if (const auto id = log_.text(index, "transactional_id")) return *id;
+    const auto producer_id = log_.number(index, "producer_id");
+    return producer_id ? transactional_id(*producer_id) : std::string_view();
+}
+
+std::string ProducerIds::name(std::int64_t producer_id) const {
+    const auto found = names_.find(producer_id);
+    return found == names_.end() ? fmt::format("producer {}", producer_id) : found->second;
+}
+
+}  // namespace assize::reports

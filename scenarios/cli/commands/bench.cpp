@@ -1,0 +1,83 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/plan/suggest.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+const std::vector<std::string> kBenchmarks{"kernel",   "cluster", "checkers",
+                                           "timeline", "hunt",    "serve"};
+
+struct BenchOptions {
+    std::string benchmark = kBenchmarks.front();
+    std::string out;  // Empty: standard output.
+};
+
+// Finds the separate program with the benchmarks. It is beside this one in a build tree, and in
+// libexec/assize after an installation.
+std::optional<fs::path> find_bench_program() {
+    const fs::path here = fs::read_symlink("/proc/self/exe").parent_path();
+    for (const fs::path& folder : {here, here.parent_path() / "libexec" / "assize"}) {
+        if (fs::exists(folder / "assize-bench")) return folder / "assize-bench";
+    }
+    return std::nullopt;
+}
+
+ExitCode measure_into(const fs::path& path, const std::vector<std::string>& command) {
+    // Opens the file first, so that an invalid path is reported before the long measurement.
+    auto file = OutputFile::create(path);
+    if (!file) return complain(ExitCode::kCannotWrite, file.error());
+
+    const std::optional<Finished> finished = run_and_capture(command);
+    if (!finished || finished->exit_status >= 128) {
+        return complain(ExitCode::kInternal, fmt::format("{} crashed", command.front()));
+    }
+    if (finished->exit_status != 0) return static_cast<ExitCode>(finished->exit_status);
+
+    const auto written = file->write(finished->standard_output);
+    return written ? ExitCode::kHeld : complain(ExitCode::kCannotWrite, written.error());
+}
+
+ExitCode run_bench(const BenchOptions& options, const CommonOptions& common) {
+    if (std::ranges::find(kBenchmarks, options.benchmark) == kBenchmarks.end()) {
+        return complain(ExitCode::kUsage,
+                        unknown_word("benchmark", options.benchmark, kBenchmarks));
+    }
+    const std::optional<fs::path> program = find_bench_program();
+    if (!program) return complain(ExitCode::kInternal, "assize-bench is not installed");
+
+    std::vector<std::string> command{program->string(), options.benchmark};
+    if (common.json) command.emplace_back("--json");
+    if (!options.out.empty()) return measure_into(options.out, command);
+    become(command);
+    return complain(ExitCode::kInternal, fmt::format("cannot start {}", program->string()));
+}
+
+}  // namespace
+
+Command add_bench(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser = line.add_subcommand("bench", "Measure the speed of Assize itself");
+    const auto options = std::make_shared<BenchOptions>();
+    parser->add_option("benchmark", options->benchmark,
+                       "What to measure: kernel, cluster, checkers, timeline, hunt or serve");
+    parser->add_option("--out", options->out, "Write to FILE instead of standard output")
+        ->type_name("FILE");
+    return Command{.parser = parser,
+                   .run = [options, &common] { return run_bench(*options, common); }};
+}
+
+}  // namespace assize::scenarios

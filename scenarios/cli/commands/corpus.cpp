@@ -1,0 +1,223 @@
+#include "scenarios/hunt/results/corpus.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/failing_plan.h"
+#include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/progress.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/hunt/results/plan_comment.h"
+#include "scenarios/hunt/workers/run_plans.h"
+#include "scenarios/os/cores.h"
+#include "scenarios/plan/suggest.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+using CorpusJson = nlohmann::ordered_json;
+
+const std::vector<std::string> kCorpusActions{"add", "list", "verify"};
+
+struct CorpusOptions {
+    std::string action;
+    std::string plan;
+    std::string folder = "corpus";
+    int workers = number_of_cores();
+    bool update = false;
+    Judged judged = Judged::kPromises;
+};
+
+CorpusJson json_of_kept(const KeptFailure& kept) {
+    return {{"path", kept.path},
+            {"property", kept.failure.property},
+            {"signature", kept.failure.signature},
+            {"summary", kept.failure.summary},
+            {"open", kept.is_open()}};
+}
+
+// --- add
+
+/// Returns the file of a smaller plan for the same failure, if the corpus has one.
+std::optional<std::string> find_smaller(const std::string& folder, const FailingPlan& failing) {
+    const auto corpus = read_corpus(folder);
+    const KeptFailure* kept = corpus ? find_open(*corpus, failing.failure) : nullptr;
+    const auto size = [](const Plan& plan) { return to_toml(plan, Defaults::kOmitted).size(); };
+    const bool is_same = kept && kept->plan.cluster.variant == failing.plan.cluster.variant &&
+                         kept->failure.unpromised.empty() == failing.failure.unpromised.empty();
+    if (!is_same || size(kept->plan) >= size(failing.plan)) return std::nullopt;
+    return kept->path;
+}
+
+ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common) {
+    if (options.plan.empty()) {
+        return complain(ExitCode::kUsage, "corpus add: which run or plan? (RUN|PLAN)");
+    }
+    const auto failing = find_failing_plan(options.plan, {}, options.judged);
+    if (!failing) return complain_of_lines(failing.error().code, failing.error().why);
+    const auto text = read_text(failing->path);
+    const std::string note = text ? note_in(comment_at_top(*text)) : "";
+    const auto smaller = find_smaller(options.folder, *failing);
+    const auto path =
+        smaller ? *smaller : keep(options.folder, failing->plan, failing->failure, note);
+    if (!path) return complain(ExitCode::kCannotWrite, path.error());
+    if (common.json) {
+        fmt::print("{}\n", CorpusJson{{"path", *path}}.dump(2));
+    } else if (!common.quiet) {
+        fmt::print("{}: {}\n{}  {}\n", failing->failure.property, failing->failure.summary,
+                   smaller ? "kept the smaller plan" : "wrote", *path);
+    }
+    return ExitCode::kHeld;
+}
+
+// --- list
+
+ExitCode list_corpus(const std::vector<KeptFailure>& corpus, const CommonOptions& common) {
+    if (common.json) {
+        CorpusJson all = CorpusJson::array();
+        for (const KeptFailure& kept : corpus) all.push_back(json_of_kept(kept));
+        fmt::print("{}\n", CorpusJson{{"corpus", all}}.dump(2));
+        return ExitCode::kHeld;
+    }
+    for (const KeptFailure& kept : corpus) {
+        const char* state = !kept.error.empty() ? "stale" : kept.is_open() ? "open" : "fixed";
+        fmt::print("{:<5}  {}\n       {}\n", state, kept.path, kept.failure.summary);
+    }
+    return ExitCode::kHeld;
+}
+
+// --- verify
+
+std::vector<Standing> find_standings(const std::vector<KeptFailure>& corpus,
+                                     const CorpusOptions& options, const CommonOptions& common) {
+    ProgressLine progress(common, "verifying");
+    std::vector<Standing> standings(corpus.size(), Standing::kStale);
+    std::size_t ended = 0;
+    const auto interrupted = [&] {
+        progress.show([&] { return fmt::format("{} of {} plans", ended, corpus.size()); });
+        return InterruptGuard::asked_to_leave_off();
+    };
+    for (const Judged judged : {Judged::kPromises, Judged::kAll}) {
+        std::vector<std::size_t> chosen;
+        std::vector<const Plan*> plans;
+        for (std::size_t i = 0; i < corpus.size(); ++i) {
+            if (corpus[i].judged() != judged) continue;
+            chosen.push_back(i);
+            plans.push_back(&corpus[i].plan);
+        }
+        const RunPlansOptions how{
+            .workers = options.workers, .limits = {.judged = judged}, .interrupted = interrupted};
+        run_plans(plans, how, [&](std::size_t index, const Outcome& outcome) {
+            standings[chosen[index]] = standing_of(corpus[chosen[index]], outcome);
+            ++ended;
+            return plans.size();
+        });
+    }
+    return standings;
+}
+
+ExitCode exit_code_of_standings(const std::vector<Standing>& standings) {
+    const auto has = [&](Standing standing) {
+        return std::ranges::find(standings, standing) != standings.end();
+    };
+    if (has(Standing::kFailsAgain) || has(Standing::kFailsAnew) || has(Standing::kFixed)) {
+        return ExitCode::kViolated;
+    }
+    return has(Standing::kStale) ? ExitCode::kBadInput : ExitCode::kHeld;
+}
+
+void print_standings(const std::vector<KeptFailure>& corpus, const std::vector<Standing>& standings,
+                     const CommonOptions& common) {
+    CorpusJson all = CorpusJson::array();
+    for (std::size_t i = 0; i < corpus.size(); ++i) {
+        const std::string_view standing = to_string(standings[i]);
+        if (common.json) {
+            all.push_back(json_of_kept(corpus[i]));
+            all.back()["standing"] = standing;
+        } else if (!common.quiet || exit_code_of_standings({standings[i]}) != ExitCode::kHeld) {
+            fmt::print("{:<20}  {}\n", standing, corpus[i].path);
+        }
+        if (!corpus[i].error.empty()) complain_of_lines(ExitCode::kBadInput, corpus[i].error);
+    }
+    if (common.json) fmt::print("{}\n", CorpusJson{{"corpus", all}}.dump(2));
+}
+
+/// Turns the failures that were fixed into regression tests.
+ExitCode update_corpus(const std::vector<KeptFailure>& corpus, std::vector<Standing>& standings) {
+    for (std::size_t i = 0; i < corpus.size(); ++i) {
+        if (standings[i] != Standing::kFixed) continue;
+        if (const auto marked = mark_fixed(corpus[i]); !marked) {
+            return complain(ExitCode::kCannotWrite, marked.error());
+        }
+        standings[i] = Standing::kStillHolds;
+    }
+    return exit_code_of_standings(standings);
+}
+
+ExitCode verify_corpus(const std::vector<KeptFailure>& corpus, const CorpusOptions& options,
+                       const CommonOptions& common) {
+    const InterruptGuard interrupt_guard;
+    std::vector<Standing> standings = find_standings(corpus, options, common);
+    if (InterruptGuard::asked_to_leave_off())
+        return complain(ExitCode::kInterrupted, "interrupted");
+    print_standings(corpus, standings, common);
+    if (options.update) return update_corpus(corpus, standings);
+    if (std::ranges::find(standings, Standing::kFixed) != standings.end()) {
+        complain(ExitCode::kViolated,
+                 "some failures are fixed; corpus verify --update makes them regression tests");
+    }
+    return exit_code_of_standings(standings);
+}
+
+ExitCode run_corpus(const CorpusOptions& options, const CommonOptions& common) {
+    if (std::ranges::find(kCorpusActions, options.action) == kCorpusActions.end()) {
+        return complain(ExitCode::kUsage, unknown_word("action", options.action, kCorpusActions));
+    }
+    if (options.action == "add") return add_to_corpus(options, common);
+    const auto corpus = read_corpus(options.folder);
+    if (!corpus) return complain(ExitCode::kBadInput, corpus.error());
+    if (corpus->empty()) {
+        complain(ExitCode::kNothingRan, fmt::format("there are no plans in {}", options.folder));
+    }
+    if (options.action == "list") return list_corpus(*corpus, common);
+    return corpus->empty() ? ExitCode::kNothingRan : verify_corpus(*corpus, options, common);
+}
+
+}  // namespace
+
+Command add_corpus(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser =
+        line.add_subcommand("corpus", "Keep the plans of failures, and run them again");
+    const auto options = std::make_shared<CorpusOptions>();
+    parser
+        ->add_option("action", options->action,
+                     "add: keep the failure of a run; list; verify: whether each still fails")
+        ->type_name("add|list|verify")
+        ->required();
+    parser->add_option("run", options->plan, "For add: the folder of a run, or a plan")
+        ->type_name("RUN|PLAN");
+    parser->add_option("--corpus", options->folder, "The folder of the corpus; default: corpus")
+        ->type_name("DIR");
+    parser->add_option("-j,--jobs", options->workers, "Processes; default: all cores")
+        ->type_name("N")
+        ->check(CLI::Range(1, kWorkersMost));
+    parser->add_flag("--update", options->update,
+                     "For verify: failures that are fixed become regression tests");
+    parser->add_flag_callback(
+        "--strict", [options] { options->judged = Judged::kAll; },
+        "For add: also keep a violation that no promise covers");
+    return Command{.parser = parser,
+                   .run = [options, &common] { return run_corpus(*options, common); }};
+}
+
+}  // namespace assize::scenarios

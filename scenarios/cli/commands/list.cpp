@@ -1,0 +1,202 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "model/variant.h"
+#include "reports/words/property_words.h"
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/options/scenario_library.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/hunt/probes.h"
+#include "scenarios/plan/event_kinds.h"
+#include "scenarios/plan/fault.h"
+#include "scenarios/plan/suggest.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+const std::vector<std::string> kLists{"scenarios", "properties", "faults",
+                                      "variants",  "events",     "probes"};
+
+// --- Events.
+
+void print_events() {
+    for (const sim::LegendEntry& entry : event_kinds()) {
+        fmt::print("{:<28} {}\n", entry.name, entry.meaning);
+        for (const sim::LegendEntry::Field& field : entry.fields) {
+            fmt::print("    {:<24} {}\n", field.name, field.meaning);
+        }
+    }
+}
+
+Json events_json() {
+    Json events = Json::array();
+    for (const sim::LegendEntry& entry : event_kinds()) {
+        Json fields = Json::array();
+        for (const sim::LegendEntry::Field& field : entry.fields) {
+            fields.push_back({{"name", field.name}, {"meaning", field.meaning}});
+        }
+        events.push_back({{"name", entry.name}, {"meaning", entry.meaning}, {"fields", fields}});
+    }
+    return events;
+}
+
+// --- Scenarios.
+
+// Returns the path relative to the current directory, if possible.
+std::string shown(const std::filesystem::path& path) {
+    std::error_code error;
+    const auto near = std::filesystem::proximate(path, error);
+    return error || near.string().starts_with("..") ? path.string() : near.string();
+}
+
+void print_scenarios() {
+    for (const LibraryScenario& scenario : scenario_library()) {
+        fmt::print("{:<28} {}\n", scenario.name, scenario.title);
+        if (!scenario.expect_violated.empty()) {
+            fmt::print("{:<28} expects violations of {}\n", "",
+                       fmt::join(scenario.expect_violated, ", "));
+        }
+    }
+    fmt::print("\nFolder: {}; run one with: assize run leader_crash\n", shown(library_folder()));
+}
+
+Json scenarios_json() {
+    Json all = Json::array();
+    for (const LibraryScenario& scenario : scenario_library()) {
+        all.push_back({{"name", scenario.name},
+                       {"title", scenario.title},
+                       {"path", shown(scenario.path)},
+                       {"expect_violated", scenario.expect_violated}});
+    }
+    return all;
+}
+
+// --- Properties and faults.
+
+void print_properties() {
+    for (const reports::PropertyWords& each : reports::all_properties()) {
+        fmt::print("{:<32} {}\n", each.name, each.meaning);
+    }
+}
+
+Json properties_json() {
+    Json all = Json::array();
+    for (const reports::PropertyWords& each : reports::all_properties()) {
+        all.push_back({{"name", each.name}, {"meaning", each.meaning}});
+    }
+    return all;
+}
+
+void print_faults() {
+    for (const FaultKind& kind : fault_kinds()) {
+        fmt::print("{:<16} {}\n{:<16} {}\n", kind.name, kind.meaning, "", kind.example);
+    }
+}
+
+Json faults_json() {
+    Json all = Json::array();
+    for (const FaultKind& kind : fault_kinds()) {
+        all.push_back({{"name", kind.name},
+                       {"meaning", kind.meaning},
+                       {"example", kind.example},
+                       {"area", to_string(kind.area)},
+                       {"lasting", to_string(kind.lasting)}});
+    }
+    return all;
+}
+
+// --- Variants: historical bugs that can be enabled.
+
+void print_variants() {
+    for (const model::Variant each : model::all_variants()) {
+        const std::string_view source = source_of(each);
+        fmt::print("{:<38} {}{}\n", to_string(each), describe(each),
+                   source.empty() ? "" : fmt::format(" ({})", source));
+    }
+    fmt::print("\nEnable one of these bugs with: assize run SCENARIO --variant NAME\n");
+}
+
+Json variants_json() {
+    Json all = Json::array();
+    for (const model::Variant each : model::all_variants()) {
+        all.push_back(
+            {{"name", to_string(each)}, {"meaning", describe(each)}, {"source", source_of(each)}});
+    }
+    return all;
+}
+
+// --- Probes: rare moments.
+
+void print_probes() {
+    for (const Probe& each : all_probes()) fmt::print("{:<44} {}\n", each.name, each.meaning);
+}
+
+Json probes_json() {
+    Json all = Json::array();
+    for (const Probe& each : all_probes()) {
+        all.push_back({{"name", each.name}, {"meaning", each.meaning}});
+    }
+    return all;
+}
+
+// --- The command.
+
+Json json_of(const std::string& what) {
+    if (what == "scenarios") return scenarios_json();
+    if (what == "properties") return properties_json();
+    if (what == "faults") return faults_json();
+    if (what == "events") return events_json();
+    if (what == "probes") return probes_json();
+    return variants_json();
+}
+
+void print(const std::string& what) {
+    if (what == "scenarios") return print_scenarios();
+    if (what == "properties") return print_properties();
+    if (what == "faults") return print_faults();
+    if (what == "events") return print_events();
+    if (what == "probes") return print_probes();
+    print_variants();
+}
+
+ExitCode run_list(const std::string& what, const CommonOptions& common) {
+    if (what.empty()) {
+        return complain(ExitCode::kUsage, fmt::format("which list? {}", fmt::join(kLists, ", ")));
+    }
+    if (std::ranges::find(kLists, what) == kLists.end()) {
+        return complain(ExitCode::kUsage, unknown_word("list", what, kLists));
+    }
+    if (what == "scenarios" && library_folder().empty()) {
+        return complain(ExitCode::kInternal,
+                        "the folder of the scenario library was moved or deleted");
+    }
+    if (common.json) {
+        fmt::print("{}\n", Json{{what, json_of(what)}}.dump(2));
+    } else {
+        print(what);
+    }
+    return ExitCode::kHeld;
+}
+
+}  // namespace
+
+Command add_list(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser = line.add_subcommand(
+        "list",
+        "List scenarios, guarantees, faults, planted bugs, kinds of events, or rare moments");
+    const auto what = std::make_shared<std::string>();
+    parser->add_option("what", *what, fmt::format("The list: {}", fmt::join(kLists, ", ")));
+    return Command{.parser = parser, .run = [what, &common] { return run_list(*what, common); }};
+}
+
+}  // namespace assize::scenarios

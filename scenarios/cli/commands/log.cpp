@@ -1,0 +1,138 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <charconv>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "reports/trace/event_filter.h"
+#include "reports/words/describe.h"
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/options/moment.h"
+#include "scenarios/cli/output/event_json.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/saved_run.h"
+#include "scenarios/plan/event_kinds.h"
+#include "scenarios/plan/suggest.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+struct LogOptions {
+    std::string run;
+    std::vector<std::string> kinds;
+    std::vector<std::string> processes;
+    std::string about;
+    std::string from;
+    std::string to;
+    bool changed = false;
+};
+
+// Parses "orders-0" or "orders-0@41".
+std::optional<std::string> take_about(const std::string& about, reports::EventFilter& filter) {
+    const std::size_t at = about.rfind('@');
+    filter.about = about.substr(0, at);
+    if (at == about.npos) return std::nullopt;
+    std::int64_t offset = 0;
+    const char* end = about.data() + about.size();
+    const auto [stop, error] = std::from_chars(about.data() + at + 1, end, offset);
+    if (error != std::errc() || stop != end || filter.about.empty()) {
+        return fmt::format("--about is '{}'; use orders-0 or orders-0@41", about);
+    }
+    filter.offset = offset;
+    return std::nullopt;
+}
+
+std::optional<std::string> check_kinds(const std::vector<std::string>& kinds) {
+    const std::vector<std::string>& known = names_of_event_kinds();
+    for (const std::string& kind : kinds) {
+        if (std::ranges::find(known, kind) != known.end()) continue;
+        return fmt::format("unknown event kind '{}'{}; see assize list events", kind,
+                           did_you_mean(kind, known));
+    }
+    return std::nullopt;
+}
+
+std::optional<std::string> check_processes(const std::vector<std::string>& processes,
+                                           const reports::EventLog& log) {
+    std::set<std::string> known;
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        if (log[i].process) known.emplace(log.process_of(i));
+    }
+    for (const std::string& process : processes) {
+        if (known.contains(process)) continue;
+        return fmt::format("no process '{}' has events in this run{}; use one of {}", process,
+                           did_you_mean(process, {known.begin(), known.end()}),
+                           fmt::join(known, ", "));
+    }
+    return std::nullopt;
+}
+
+void print(const reports::EventLog& log, const std::vector<std::size_t>& events) {
+    const reports::Describer describer(log);
+    for (const std::size_t each : events) fmt::print("{}\n", event_line(log, describer, each));
+}
+
+// Prints one document with one event per line.
+void print_json(const reports::EventLog& log, const std::vector<std::size_t>& events) {
+    const reports::Describer describer(log);
+    std::string_view comma = "\n";
+    fmt::print("{{\"events\":[");
+    for (const std::size_t each : events) {
+        const Json json = event_json(log, describer, each);
+        fmt::print("{}{}", comma, json.dump(-1, ' ', false, Json::error_handler_t::replace));
+        comma = ",\n";
+    }
+    fmt::print("\n]}}\n");
+}
+
+ExitCode run_log(const LogOptions& options, const CommonOptions& common) {
+    reports::EventFilter filter{
+        .kinds = options.kinds, .processes = options.processes, .changed = options.changed};
+    for (const auto& failure : {check_kinds(options.kinds), take_about(options.about, filter),
+                                take_moment("--from", options.from, filter.from),
+                                take_moment("--to", options.to, filter.to)}) {
+        if (failure) return complain(ExitCode::kUsage, *failure);
+    }
+    const auto run = read_kept_run(options.run);
+    if (!run) return complain(ExitCode::kBadInput, run.error());
+    if (const auto failure = check_processes(options.processes, run->log)) {
+        return complain(ExitCode::kUsage, *failure);
+    }
+    const auto events = reports::matching(run->log, filter);
+    common.json ? print_json(run->log, events) : print(run->log, events);
+    return ExitCode::kHeld;
+}
+
+}  // namespace
+
+Command add_log(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser = line.add_subcommand("log", "List the events of a run, one per line");
+    const auto options = std::make_shared<LogOptions>();
+    parser->add_option("run", options->run, "The folder of the run: out/latest")
+        ->type_name("RUN")
+        ->required();
+    parser->add_option("--kind", options->kinds, "Only events of this kind (assize list events)")
+        ->type_name("KIND")
+        ->allow_extra_args(false);
+    parser->add_option("--process", options->processes, "Only events of this process: broker-1")
+        ->type_name("NAME")
+        ->allow_extra_args(false);
+    parser->add_option("--about", options->about, "Only events about this: orders-0 or orders-0@41")
+        ->type_name("WHAT");
+    parser->add_option("--from", options->from, "Start time: 2943.190 (in ms), 2.9s")
+        ->type_name("TIME");
+    parser->add_option("--to", options->to, "End time")->type_name("TIME");
+    parser->add_flag("--changed", options->changed, "Only events that changed a state");
+    return Command{.parser = parser,
+                   .run = [options, &common] { return run_log(*options, common); }};
+}
+
+}  // namespace assize::scenarios

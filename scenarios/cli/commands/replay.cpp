@@ -1,0 +1,140 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "reports/json/verdict_json.h"
+#include "reports/terminal/terminal.h"
+#include "reports/trace/trace_reader.h"
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/exit_status.h"
+#include "scenarios/cli/live_run.h"
+#include "scenarios/cli/options/load_plan.h"
+#include "scenarios/cli/output/first_difference.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/run_output.h"
+#include "scenarios/cli/output/summary.h"
+#include "scenarios/cli/saved_session.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/run/run_folder.h"
+
+namespace assize::scenarios {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// A plan with the results of its last run, if they exist.
+struct Kept {
+    std::string plan_path;
+    fs::path folder;
+    std::optional<reports::RunSummary> summary = std::nullopt;
+
+    /// Returns true if the run had real clients, even if their session is missing now.
+    bool is_served() const {
+        return has_session(plan_path) ||
+               (summary && std::ranges::count(summary->files, kSessionFile) > 0);
+    }
+};
+
+sim::Result<Kept, LoadError> find_kept(const std::string& path) {
+    Kept kept{.plan_path = path, .folder = fs::path(path).parent_path()};
+    std::error_code ignored;
+    if (fs::is_directory(path, ignored)) {
+        kept.folder = path;
+        kept.plan_path = (kept.folder / kPlanFile).string();
+    }
+    const std::string verdict = (kept.folder / kVerdictFile).string();
+    // The verdict belongs to plan.toml. A shrunk plan in the same folder has another trace.
+    if (fs::path(kept.plan_path).filename() != kPlanFile) return kept;
+    if (!fs::exists(verdict, ignored)) return kept;
+    const auto text = read_text(verdict);
+    if (!text) return sim::Failure(text.error());
+    auto summary = reports::read_verdict_json(*text, verdict);
+    if (!summary) return sim::Failure(LoadError{ExitCode::kBadInput, summary.error()});
+    kept.summary = std::move(*summary);
+    return kept;
+}
+
+sim::Result<Plan, LoadError> read_kept_plan(const Kept& kept) {
+    const auto text = read_text(kept.plan_path);
+    if (!text) return sim::Failure(text.error());
+    if (!is_plan(*text)) {
+        return sim::Failure(LoadError{
+            ExitCode::kBadInput, fmt::format("{} is not a plan; run a scenario with: assize run {}",
+                                             kept.plan_path, kept.plan_path)});
+    }
+    return load_plan({.path = kept.plan_path});
+}
+
+/// Describes the difference between this run and the last one.
+std::string what_differs(const Kept& kept, const reports::RunSummary& now,
+                         const reports::EventLog& log) {
+    std::string what = fmt::format("the trace differs: {} before, {} now",
+                                   reports::hash_text(kept.summary->trace_hash),
+                                   reports::hash_text(now.trace_hash));
+    if (kept.summary->git != now.git || kept.summary->version != now.version) {
+        what += fmt::format("; the last run used assize {} ({}), this one {} ({})",
+                            kept.summary->version, kept.summary->git, now.version, now.git);
+    }
+    const auto before = reports::read_trace(kept.folder / kTraceFile);
+    if (!before) return what + "\n  its trace cannot be read: " + before.error().what;
+    return what + "\n  " + first_difference(*before, log).value_or("all events are the same");
+}
+
+ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictness strictness,
+                    const CommonOptions& common) {
+    const auto kept = find_kept(path);
+    if (!kept) return complain_of_lines(kept.error().code, kept.error().why);
+    const auto plan = read_kept_plan(*kept);
+    if (!plan) return complain_of_lines(plan.error().code, plan.error().why);
+
+    const std::string reproduce = fmt::format("assize replay {}", path);
+    const bool is_served = kept->is_served();
+    if (!is_served && !as_plan.empty()) {
+        return complain(ExitCode::kUsage,
+                        fmt::format("--as-plan is for runs of assize serve; {} needs no session",
+                                    kept->plan_path));
+    }
+    const auto replayed = is_served ? replay_session(*plan, kept->plan_path, as_plan, common)
+                                    : run_live(*plan, {.reproduce = reproduce}, common);
+    if (!replayed) return complain_of_lines(replayed.error().code, replayed.error().why);
+    const LiveRun& again = *replayed;
+    if (!has_verdict(*plan, again.result)) {
+        return complain_of_run(*plan, kept->plan_path, again.result, reproduce);
+    }
+    reports::RunSummary summary = summary_of(*plan, kept->plan_path, again.result, reproduce);
+    const bool is_same = !kept->summary || kept->summary->trace_hash == summary.trace_hash;
+    if (kept->summary && is_same) summary.determinism = reports::Determinism::kChecked;
+    print_report(summary, again, common);
+    complain_of_errors(kept->plan_path, again.result);
+    if (is_same) return exit_code_of(*plan, again.result, strictness);
+    return complain(ExitCode::kNonDeterminism, what_differs(*kept, summary, again.log));
+}
+
+}  // namespace
+
+Command add_replay(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser =
+        line.add_subcommand("replay", "Run a plan again, and verify that all events are the same");
+    const auto path = std::make_shared<std::string>();
+    const auto strict = std::make_shared<bool>(false);
+    const auto as_plan = std::make_shared<std::string>();
+    parser
+        ->add_option("--as-plan", *as_plan,
+                     "Write a plan with simulated clients in place of the real ones")
+        ->type_name("FILE");
+    add_strict(*parser, *strict);
+    parser->add_option("run", *path, "The folder of a run, such as out/latest, or a plan")
+        ->type_name("RUN|PLAN")
+        ->required();
+    return Command{.parser = parser, .run = [path, as_plan, strict, &common] {
+                       return run_replay(*path, *as_plan, strictness_of(*strict), common);
+                   }};
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,98 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/exit_status.h"
+#include "scenarios/cli/live_run.h"
+#include "scenarios/cli/options/load_plan.h"
+#include "scenarios/cli/options/plan_options.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/run_output.h"
+#include "scenarios/cli/output/summary.h"
+#include "scenarios/cli/second_run.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/run/run_folder.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+struct RunCommandOptions : PlanOptions {
+    bool check_determinism = false;
+};
+
+ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOptions& options,
+                  const CommonOptions& common) {
+    StepTimer phases(common.verbose);
+    const std::string reproduce = command_for(choice, plan.seed);
+    auto folder = RunFolder::create(options.out, run_name(plan.scenario, plan.seed));
+    if (!folder) return complain(ExitCode::kCannotWrite, folder.error());
+    const std::string plan_text = to_toml(plan);
+    if (auto written = folder->write(kPlanFile, plan_text); !written) {
+        return complain(ExitCode::kCannotWrite, written.error());
+    }
+    phases.done("the plan");
+
+    const LiveRun kept = run_live(
+        plan, {.reproduce = reproduce, .trace_file = folder->path_of(kTraceFile).string()}, common);
+    phases.done("the run");
+    if (!kept.result.file_errors.empty()) {
+        return complain_of_run(plan, choice.path, kept.result, reproduce);
+    }
+    if (auto written = write_record(*folder, kept); !written) {
+        return complain(ExitCode::kCannotWrite, written.error());
+    }
+    phases.done("the history");
+    if (!has_verdict(plan, kept.result)) {
+        return complain_of_run(plan, choice.path, kept.result, reproduce);
+    }
+
+    reports::RunSummary summary = summary_of(plan, choice.path, kept.result, reproduce);
+    ExitCode determinism = ExitCode::kHeld;
+    if (options.check_determinism) {
+        const LiveRun second = run_live(plan, {.reproduce = reproduce}, common);
+        determinism = compare_runs(plan, kept, second, reproduce);
+        const bool is_same = determinism == ExitCode::kHeld;
+        if (is_same) summary.determinism = reports::Determinism::kChecked;
+        phases.done("the second run");
+    }
+    if (auto written = write_reports(*folder, summary, kept, plan_text, phases); !written) {
+        return complain(ExitCode::kCannotWrite, written.error());
+    }
+    print_report(summary, kept, common);
+    complain_of_errors(choice.path, kept.result);
+    if (determinism != ExitCode::kHeld) return determinism;
+    return exit_code_of(plan, kept.result, strictness_of(options.strict));
+}
+
+ExitCode run_run(const RunCommandOptions& options, const CommonOptions& common) {
+    const auto choice = choice_of(options);
+    if (!choice) return complain(ExitCode::kUsage, choice.error());
+    const auto plan = load_plan(*choice);
+    if (!plan) return complain_of_lines(plan.error().code, plan.error().why);
+    return run_plan(*plan, *choice, options, common);
+}
+
+}  // namespace
+
+Command add_run(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser = line.add_subcommand("run", "Run a scenario and check which guarantees held");
+    const auto options = std::make_shared<RunCommandOptions>();
+    parser
+        ->add_option("scenario", options->path,
+                     "A scenario or plan file, or a name such as leader_crash")
+        ->type_name("SCENARIO|PLAN")
+        ->required();
+    add_plan_options(*parser, *options);
+    parser->add_flag("--check-determinism", options->check_determinism,
+                     "Run twice, and show the first event that differs, if any");
+    return Command{.parser = parser,
+                   .run = [options, &common] { return run_run(*options, common); }};
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,238 @@
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/exit_status.h"
+#include "scenarios/cli/live_session.h"
+#include "scenarios/cli/options/plan_options.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/run_output.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/format/units.h"
+#include "scenarios/serve/real_clients.h"
+#include "scenarios/serve/served_plan.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+constexpr int kPortMax = 65'535;
+
+/// The scenario of `assize serve` without one.
+constexpr std::string_view kQuietCluster = R"(title = "A cluster for development"
+[cluster]
+brokers = 3
+controllers = 1
+[cluster.config]
+"group.initial.rebalance.delay.ms" = 0
+[cluster.link]
+latency = "20us"
+)";
+
+struct ServeOptions : PlanOptions {
+    int port = 9092;
+    double speed = 1;
+    std::optional<std::string> length = std::nullopt;
+    std::string listen = "127.0.0.1";
+    std::optional<std::string> advertise = std::nullopt;
+    std::vector<std::string> command = {};
+};
+
+std::optional<std::string> check_serve_options(const ServeOptions& options) {
+    constexpr std::size_t kHostBytesMax = 253;
+    if (options.port < 0 || options.port > kPortMax) {
+        return fmt::format("--port is {}; it is at most {}, or 0 for free ports", options.port,
+                           kPortMax);
+    }
+    if (!(options.speed >= 0.01 && options.speed <= 1000)) {
+        return fmt::format("--speed is {}; it is a number from 0.01 to 1000", options.speed);
+    }
+    if (options.length && !(file::read_duration(*options.length) > sim::Duration::zero())) {
+        return fmt::format("--for is '{}'; it is a duration such as 60s or 5m", *options.length);
+    }
+    if (serve::kind_of_address(options.listen) == serve::AddressKind::kInvalid) {
+        return fmt::format("--listen is '{}'; it is an IP address such as 0.0.0.0", options.listen);
+    }
+    if (!options.advertise) return std::nullopt;
+    const std::string& host = *options.advertise;
+    const bool is_name =
+        !host.empty() && host.size() <= kHostBytesMax && host.find_first_of(":/, ") == host.npos;
+    if (is_name || serve::kind_of_address(host) != serve::AddressKind::kInvalid)
+        return std::nullopt;
+    return fmt::format("--advertise is '{}'; it is a host name or an IP address, without a port",
+                       host);
+}
+
+sim::Result<Plan, LoadError> load_quiet_cluster(PlanChoice choice) {
+    choice.path = "serve";
+    auto plan = load_plan(choice, kQuietCluster);
+    if (!plan) return plan;
+    const auto brokers = std::ranges::count_if(plan->cluster.nodes, &model::NodeConfig::is_broker);
+    const auto set_at_most = [&](const char* key, std::ptrdiff_t value) {
+        plan->cluster.settings.try_emplace(key, std::to_string(std::min(brokers, value)));
+    };
+    set_at_most("default.replication.factor", 3);
+    set_at_most("offsets.topic.replication.factor", 3);
+    set_at_most("transaction.state.log.replication.factor", 3);
+    set_at_most("transaction.state.log.min.isr", 2);
+    return plan;
+}
+
+std::string advertised_host(const ServeOptions& options) {
+    if (options.advertise) return *options.advertise;
+    if (serve::kind_of_address(options.listen) != serve::AddressKind::kAllInterfaces) {
+        return options.listen;
+    }
+    std::array<char, 256> name{};
+    gethostname(name.data(), name.size() - 1);
+    return name.data();
+}
+
+/// The open ports of all brokers.
+struct BrokerPorts {
+    serve::SessionHeader header;
+    std::vector<serve::ListeningPort> ports = {};
+    std::string bootstrap_servers = {};
+};
+
+sim::Result<BrokerPorts, LoadError> open_broker_ports(const Plan& plan,
+                                                      const ServeOptions& options) {
+    BrokerPorts all{{.date_shift = serve::date_shift_of_now(), .host = advertised_host(options)}};
+    const auto brokers = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
+    if (options.port + brokers - 1 > kPortMax) {
+        return sim::Failure(
+            LoadError{ExitCode::kUsage, fmt::format("--port is {}; {} brokers need ports above {}",
+                                                    options.port, brokers, kPortMax)});
+    }
+    for (int i = 0; i < brokers; ++i) {
+        const auto number = static_cast<std::uint16_t>(options.port == 0 ? 0 : options.port + i);
+        auto port = serve::ListeningPort::open(options.listen, number);
+        if (!port) {
+            return sim::Failure(
+                LoadError{ExitCode::kCannotWrite, port.error() + " (--port 0 takes free ports)"});
+        }
+        if (i > 0) all.bootstrap_servers += ",";
+        all.bootstrap_servers += serve::host_and_port(all.header.host, port->port());
+        all.header.ports.push_back(port->port());
+        all.ports.push_back(std::move(*port));
+    }
+    return all;
+}
+
+/// Returns the exit code of a session whose verdict has the exit code `judged`.
+ExitCode with_command(ExitCode judged, const LiveSession& session, const ServeOptions& options,
+                      const serve::RealClients& clients) {
+    if (const auto& failure = session.command_failure(); failure && failure->exit_status != 0) {
+        const auto status = static_cast<ExitCode>(failure->exit_status);
+        return complain(judged == ExitCode::kViolated ? judged : status, failure->what);
+    }
+    if (judged != ExitCode::kHeld || options.command.empty() || clients.requests() > 0)
+        return judged;
+    return complain(
+        ExitCode::kNothingRan,
+        fmt::format("nothing ran: {} sent no request; does it use KAFKA_BOOTSTRAP_SERVERS?",
+                    options.command.front()));
+}
+
+ExitCode serve_plan(const Plan& plan, BrokerPorts open, const ServeOptions& options,
+                    const CommonOptions& common) {
+    StepTimer phases(common.verbose);
+    const std::string path = options.path.empty() ? "serve" : options.path;
+    const auto served = serve::with_listeners(plan, open.header);
+    if (!served) return complain(ExitCode::kBadInput, served.error());
+    // The port keeps the folders of simultaneous sessions apart.
+    auto folder = RunFolder::create(
+        options.out,
+        fmt::format("{}-port{}", run_name(plan.scenario, plan.seed), open.header.ports.front()));
+    if (!folder) return complain(ExitCode::kCannotWrite, folder.error());
+    const std::string plan_text = to_toml(plan);
+    auto written = folder->write(kPlanFile, plan_text);
+    if (!written) return complain(ExitCode::kCannotWrite, written.error());
+
+    const std::string reproduce = "assize replay " + for_shell(folder->path().string());
+    LiveSession session({.bootstrap_servers = open.bootstrap_servers,
+                         .file = folder->path_of(kSessionFile),
+                         .command = options.command,
+                         .length = file::read_duration(options.length.value_or(""))},
+                        open.header, common);
+    serve::LiveSource source(std::move(open.ports), session.source_options(options.speed));
+    serve::RealClients clients(open.header, source);
+    LiveRun kept = run_live(*served,
+                            {.reproduce = reproduce,
+                             .trace_file = folder->path_of(kTraceFile).string(),
+                             .outside = &clients,
+                             .ends_itself = true},
+                            common);
+    phases.done("the session");
+
+    RunResult& result = kept.result;
+    if (session.file_error()) result.file_errors.push_back(*session.file_error());
+    if (session.command_failure()) result.notes.push_back(session.command_failure()->what);
+    written = write_record(*folder, kept);
+    if (!written) result.file_errors.push_back(written.error());
+    if (!has_verdict(plan, result)) return complain_of_run(plan, path, result, reproduce);
+    reports::RunSummary summary = summary_of(plan, path, result, reproduce);
+    written = write_reports(*folder, summary, kept, plan_text, phases);
+    if (!written) return complain(ExitCode::kCannotWrite, written.error());
+    print_report(summary, kept, common);
+    const ExitCode judged = exit_code_of(plan, result, strictness_of(options.strict));
+    return with_command(judged, session, options, clients);
+}
+
+ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
+    if (const auto wrong = check_serve_options(options)) return complain(ExitCode::kUsage, *wrong);
+    const auto choice = choice_of(options);
+    if (!choice) return complain(ExitCode::kUsage, choice.error());
+    const auto plan = options.path.empty() ? load_quiet_cluster(*choice) : load_plan(*choice);
+    if (!plan) return complain_of_lines(plan.error().code, plan.error().why);
+    if (serve::kind_of_address(options.listen) != serve::AddressKind::kLoopback) {
+        fmt::print(stderr,
+                   "assize: warning: anybody who can reach {} can use this cluster; it has "
+                   "no authentication\n",
+                   options.listen);
+    }
+    auto open = open_broker_ports(*plan, options);
+    if (!open) return complain(open.error().code, open.error().why);
+    return serve_plan(serve::without_workload(*plan), std::move(*open), options, common);
+}
+
+}  // namespace
+
+Command add_serve(CLI::App& line, const CommonOptions& common,
+                  std::vector<std::string> client_command) {
+    CLI::App* parser =
+        line.add_subcommand("serve", "Let real clients use a simulated cluster, and check them");
+    parser->footer(
+        "After the options: -- COMMAND [ARG...] runs with KAFKA_BOOTSTRAP_SERVERS set.\n"
+        "Its end is the end of the session.");
+    const auto options = std::make_shared<ServeOptions>();
+    options->command = std::move(client_command);
+    parser->add_option("scenario", options->path, "Default: three brokers without faults")
+        ->type_name("SCENARIO|PLAN");
+    parser->add_option("--port", options->port, "Of the first broker; default: 9092; 0: free ports")
+        ->type_name("N");
+    parser->add_option("--speed", options->speed, "Virtual seconds in a real one; default: 1")
+        ->type_name("N");
+    parser->add_option("--for", options->length, "End after this real time, such as 60s")
+        ->type_name("TIME");
+    parser->add_option("--listen", options->listen, "Default: 127.0.0.1, only this machine")
+        ->type_name("ADDRESS");
+    parser->add_option("--advertise", options->advertise, "The host that brokers name to clients")
+        ->type_name("HOST");
+    add_plan_options(*parser, *options);
+    return Command{.parser = parser,
+                   .run = [options, &common] { return run_serve(*options, common); }};
+}
+
+}  // namespace assize::scenarios

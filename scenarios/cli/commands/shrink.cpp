@@ -1,0 +1,164 @@
+#include "scenarios/hunt/shrink/shrink.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <string>
+
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/failing_plan.h"
+#include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/progress.h"
+#include "scenarios/hunt/results/corpus.h"
+#include "scenarios/hunt/results/plan_comment.h"
+#include "scenarios/os/cores.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/stopwatch.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+struct ShrinkCommandOptions {
+    std::string path;
+    std::string out;
+    std::string property;
+    int workers = number_of_cores();
+    int seconds = 60;
+    Judged judged = Judged::kPromises;
+};
+
+/// Writes the smallest plan so far, so that an interrupted search can continue with it.
+class PlanWriter {
+public:
+    PlanWriter(std::string path, const Plan& original)
+        : path_(std::move(path)), original_(original) {}
+
+    void write(const Shrunk& shrunk) {
+        const auto written = write_whole_file(
+            path_, commented_plan(shrunk.plan, shrunk.failure, note_of(shrunk, original_)));
+        if (!written) error_ = written.error();
+    }
+    /// Returns the last error message, or an empty text.
+    const std::string& error() const { return error_; }
+
+private:
+    const std::string path_;
+    const Plan& original_;
+    std::string error_;
+};
+
+/// Returns shrunk.toml in the folder of a run, or x-shrunk.toml beside the plan x.toml. A plan of a
+/// corpus is replaced, because a corpus has one file for each kind of failure.
+std::string default_output(const FailingPlan& failing) {
+    const std::filesystem::path path = failing.path;
+    const std::string stem = path.stem().string();
+    if (failing.path.ends_with(place_in_corpus(failing.failure))) return failing.path;
+    return path.parent_path() / (stem == "plan" ? "shrunk.toml" : stem + "-shrunk.toml");
+}
+
+std::string how_far(const Plan& original, const Shrunk& so_far) {
+    return fmt::format("{} of {} faults left, {} of {} events, {} runs", so_far.plan.faults.size(),
+                       original.faults.size(), so_far.events, so_far.events_at_first, so_far.tries);
+}
+
+Shrunk shrink_live(const FailingPlan& failing, const ShrinkCommandOptions& options,
+                   PlanWriter& writer, const CommonOptions& common) {
+    ProgressLine progress(common, "shrinking");
+    Shrunk so_far{.plan = failing.plan, .failure = failing.failure};
+    ShrinkOptions how{.workers = options.workers, .wall_seconds = options.seconds};
+    how.judged = options.judged;
+    how.interrupted = [&] {
+        progress.show([&] { return how_far(failing.plan, so_far); });
+        return InterruptGuard::asked_to_leave_off();
+    };
+    how.on_progress = [&](const Shrunk& smaller) {
+        so_far = smaller;
+        writer.write(smaller);
+    };
+    return shrink(failing.plan, failing.failure, how);
+}
+
+using Json = nlohmann::ordered_json;
+
+void print_shrunk_json(const Shrunk& shrunk, const Plan& original, const std::string& out,
+                       std::int64_t wall_ns) {
+    Json needed = Json::array();
+    for (const NeededFault& each : shrunk.needed) {
+        needed.push_back({{"fault", each.fault},
+                          {"earliest_ns", each.earliest.nanoseconds()},
+                          {"latest_ns", each.latest.nanoseconds()}});
+    }
+    const Json json{{"plan", out},
+                    {"property", shrunk.failure.property},
+                    {"signature", shrunk.failure.signature},
+                    {"summary", shrunk.failure.summary},
+                    {"runs", shrunk.tries},
+                    {"wall_ns", wall_ns},
+                    {"faults", {original.faults.size(), shrunk.plan.faults.size()}},
+                    {"events", {shrunk.events_at_first, shrunk.events}},
+                    {"needed", needed}};
+    fmt::print("{}\n", json.dump(2));
+}
+
+void print_shrunk(const Shrunk& shrunk, const Plan& original, const std::string& out) {
+    fmt::print("VIOLATED  {}  {}\n", shrunk.failure.property, shrunk.failure.summary);
+    fmt::print("{}\n", note_of(shrunk, original));
+    fmt::print("wrote      {0}\nreproduce  assize run {0}\n", out);
+}
+
+ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& common) {
+    const Stopwatch stopwatch;
+    const auto failing = find_failing_plan(options.path, options.property, options.judged);
+    if (!failing) return complain_of_lines(failing.error().code, failing.error().why);
+    const std::string out = options.out.empty() ? default_output(*failing) : options.out;
+    if (const auto file = OutputFile::create(out); !file) {
+        return complain(ExitCode::kCannotWrite, file.error());
+    }
+    const InterruptGuard interrupt_guard;
+    PlanWriter writer(out, failing->plan);
+    const Shrunk shrunk = shrink_live(*failing, options, writer, common);
+    writer.write(shrunk);
+    if (!writer.error().empty()) return complain(ExitCode::kCannotWrite, writer.error());
+    if (common.json) {
+        print_shrunk_json(shrunk, failing->plan, out, stopwatch.elapsed_ns());
+    } else if (!common.quiet) {
+        print_shrunk(shrunk, failing->plan, out);
+    }
+    if (!InterruptGuard::asked_to_leave_off()) return ExitCode::kHeld;
+    return complain(ExitCode::kInterrupted,
+                    fmt::format("interrupted; to go on: assize shrink {}", out));
+}
+
+}  // namespace
+
+Command add_shrink(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser = line.add_subcommand(
+        "shrink", "Remove everything from a failing run that its failure does not need");
+    const auto options = std::make_shared<ShrinkCommandOptions>();
+    parser->add_option("run", options->path, "The folder of a run, such as out/latest, or a plan")
+        ->type_name("RUN|PLAN")
+        ->required();
+    parser->add_option("-o,--out", options->out, "The plan to write; default: beside the plan")
+        ->type_name("FILE");
+    parser->add_option("-j,--jobs", options->workers, "Processes; default: all cores")
+        ->type_name("N")
+        ->check(CLI::Range(1, kWorkersMost));
+    parser
+        ->add_option("--property", options->property,
+                     "The guarantee whose violation is kept; default: the leading one")
+        ->type_name("NAME");
+    parser->add_option("--seconds", options->seconds, "The maximum real time; default: 60")
+        ->type_name("N")
+        ->check(CLI::Range(1, 86'400));
+    parser->add_flag_callback(
+        "--strict", [options] { options->judged = Judged::kAll; },
+        "Also keep a violation that no promise covers");
+    return Command{.parser = parser,
+                   .run = [options, &common] { return run_shrink(*options, common); }};
+}
+
+}  // namespace assize::scenarios

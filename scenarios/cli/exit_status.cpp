@@ -1,0 +1,91 @@
+#include "scenarios/cli/exit_status.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/cli/options/seed.h"
+#include "scenarios/cli/output/print_error.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+bool has_work(const Plan& plan, const RunResult& result) {
+    // A plan that was shrunk may break a promise without any record.
+    const auto is_violated = [](const checkers::PropertyVerdict& each) {
+        return each.status == checkers::Status::kViolated &&
+               each.promise == checkers::Promise::kPromised;
+    };
+    if (std::ranges::any_of(result.verdict.properties, is_violated)) return true;
+    return result.served || std::ranges::any_of(plan.producers, [](const ProducerPlan& each) {
+               return !each.sends.empty();
+           });
+}
+
+ExitCode exit_code_of(checkers::Result result) {
+    switch (result) {
+        case checkers::Result::kHeld: return ExitCode::kHeld;
+        case checkers::Result::kViolated: return ExitCode::kViolated;
+        case checkers::Result::kUndecided: return ExitCode::kUndecided;
+    }
+    return ExitCode::kInternal;
+}
+
+}  // namespace
+
+void add_strict(CLI::App& parser, bool& strict) {
+    parser.add_flag("--strict", strict,
+                    "Exit code 1 also for harm that no promise covers: records that were lost, "
+                    "torn, skipped, repeated or reordered, and what is stuck");
+}
+
+bool has_verdict(const Plan& plan, const RunResult& result) {
+    return result.file_errors.empty() && !result.lacks_verdict() && !result.crash &&
+           !result.interrupted && has_work(plan, result);
+}
+
+ExitCode exit_code_of(const Plan& plan, const RunResult& result, Strictness strictness) {
+    if (result.crash) return ExitCode::kCrashed;
+    if (!result.file_errors.empty()) return ExitCode::kCannotWrite;
+    if (result.interrupted) return ExitCode::kInterrupted;
+    if (result.lacks_verdict()) return ExitCode::kBadInput;
+    if (!has_work(plan, result)) return ExitCode::kNothingRan;
+    const bool is_harmed = checkers::has_harm_beyond_refusals(result.verdict.account);
+    if (strictness == Strictness::kStrict && is_harmed) return ExitCode::kViolated;
+    const ExitCode code = exit_code_of(result.verdict.result);
+    return code == ExitCode::kHeld && !result.errors.empty() ? ExitCode::kBadInput : code;
+}
+
+void complain_of_errors(const std::string& path, const RunResult& result) {
+    for (const std::string& error : errors_in_words(path, result)) {
+        complain(ExitCode::kBadInput, error);
+    }
+}
+
+std::vector<std::string> errors_in_words(const std::string& path, const RunResult& result) {
+    std::vector<std::string> words;
+    for (const RunError& error : result.errors) {
+        const std::string place = error.line > 0 ? fmt::format("{}:{}", path, error.line) : path;
+        words.push_back(fmt::format("{}: {}", place, error.what));
+    }
+    return words;
+}
+
+ExitCode complain_of_run(const Plan& plan, const std::string& path, const RunResult& result,
+                         const std::string& reproduce) {
+    const ExitCode code = exit_code_of(plan, result, Strictness::kByPromises);
+    if (result.crash) {
+        complain(code, fmt::format("the code under test crashed, with seed {}: {}\nreproduce  {}",
+                                   seed_text(plan.seed), *result.crash, reproduce));
+    }
+    for (const std::string& error : result.file_errors) complain(code, error);
+    if (result.interrupted) complain(code, "interrupted: partial results were written");
+    complain_of_errors(path, result);
+    if (code == ExitCode::kNothingRan) {
+        complain(code, fmt::format("{}: nothing ran: no producer has any records to send", path));
+    }
+    return code;
+}
+
+}  // namespace assize::scenarios

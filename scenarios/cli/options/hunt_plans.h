@@ -1,0 +1,24 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/variant.h"
+#include "scenarios/cli/options/load_plan.h"
+#include "scenarios/hunt/hunt.h"
+#include "sim/result.h"
+
+namespace assize::scenarios {
+
+/// The plans that a user wants to hunt with.
+struct HuntChoice {
+    std::vector<std::string> paths;          // Scenarios or plans. Empty: the default swarm.
+    std::vector<std::string> settings = {};  // "key=value", for each of them.
+    std::optional<model::Variant> variant = std::nullopt;
+};
+
+/// Reads the files. The seed of a run determines the file, too.
+sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice);
+
+}  // namespace assize::scenarios

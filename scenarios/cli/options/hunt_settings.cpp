@@ -1,0 +1,204 @@
+#include "scenarios/cli/options/hunt_settings.h"
+
+#include <fmt/format.h>
+
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "scenarios/cli/build_info.h"
+#include "scenarios/cli/exit_status.h"
+#include "scenarios/cli/options/bug_name.h"
+#include "scenarios/cli/options/hunt_plans.h"
+#include "scenarios/cli/options/plan_options.h"
+#include "scenarios/cli/options/seed.h"
+#include "scenarios/cli/output/hunt_output.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/format/units.h"
+#include "scenarios/os/cores.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/os/subprocess.h"
+#include "sim/running_hash.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// A hunt without --runs and --budget ends after this time.
+constexpr std::int64_t kDefaultBudgetSeconds = 300;
+
+LoadError invalid_option(std::string why) {
+    return {ExitCode::kUsage, std::move(why)};
+}
+
+/// Returns the revision that is checked out here, or that of this program.
+std::string revision_here() {
+    const auto git = run_and_capture({"git", "rev-parse", "HEAD"}, StandardError::kDropped);
+    const bool is_known = git && git->exit_status == 0 && !git->standard_output.empty();
+    return is_known ? git->standard_output : std::string(build_info().git_revision);
+}
+
+std::uint64_t seed_of_revision(const std::string& revision) {
+    sim::RunningHash hash;
+    hash.add(std::string_view(revision));
+    return hash.value() >> 24U;  // Ten hex digits.
+}
+
+/// Sets `into` to a number of at least `least`. Does nothing if the option is empty.
+template <class Number>
+std::optional<LoadError> take_number(std::string_view option, const std::string& text,
+                                     std::uint64_t least, Number& into) {
+    if (text.empty()) return std::nullopt;
+    constexpr std::uint64_t kMost = 1'000'000'000'000;
+    const auto number = parse_seed(text);
+    if (!number || *number < least || *number > kMost) {
+        return invalid_option(
+            fmt::format("{} is '{}'; it is a number from {}", option, text, least));
+    }
+    into = static_cast<std::int64_t>(*number);
+    return std::nullopt;
+}
+
+std::optional<LoadError> take_seed(const std::string& text, std::uint64_t& seed) {
+    if (text == "commit") {
+        seed = seed_of_revision(revision_here());
+    } else if (const auto number = parse_seed(text)) {
+        seed = *number;
+    } else if (text.empty()) {
+        seed = seed_of_now();
+    } else {
+        return invalid_option(fmt::format(
+            "--seed is '{}'; it is 'commit' or a number of at most 64 bits, such as 42 or 0x2a",
+            text));
+    }
+    return std::nullopt;
+}
+
+std::optional<LoadError> take_budget(const HuntSettings& settings, HuntLimits& limits) {
+    if (settings.budget.empty()) {
+        if (!limits.runs) limits.budget_seconds = kDefaultBudgetSeconds;
+        return std::nullopt;
+    }
+    const auto budget = file::read_duration(settings.budget);
+    if (!budget || *budget < sim::Duration::seconds(1)) {
+        return invalid_option(fmt::format(
+            "--budget is '{}'; it is a duration such as 90s, 5m or 1h", settings.budget));
+    }
+    limits.budget_seconds = *budget / sim::Duration::seconds(1);
+    return std::nullopt;
+}
+
+std::optional<LoadError> take_shard(const std::string& text, Shard& shard) {
+    const auto given = text.empty() ? shard_of_environment() : parse_shard(text);
+    if (given) shard = *given;
+    if (given || text.empty()) return std::nullopt;
+    return invalid_option(fmt::format("--shard is '{}'; it is a part such as 2/4", text));
+}
+
+std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& options) {
+    HuntLimits& limits = options.limits;
+    std::int64_t workers = number_of_cores();
+    if (auto wrong = take_number("--runs", settings.runs, 0, limits.runs)) return wrong;
+    if (auto wrong = take_number("--max-fail", settings.max_fail, 1, limits.kinds)) return wrong;
+    if (auto wrong = take_number("-j", settings.workers, 1, workers)) return wrong;
+    if (workers > kWorkersMost) {
+        return invalid_option(fmt::format("-j is {}; it is at most {}", workers, kWorkersMost));
+    }
+    options.workers = static_cast<int>(workers);
+    if (auto wrong = take_budget(settings, limits)) return wrong;
+    if (auto wrong = take_shard(settings.shard, options.shard)) return wrong;
+    return take_seed(settings.seed, options.seed);
+}
+
+std::string command_without_limits(const HuntSettings& settings, std::uint64_t seed) {
+    std::string command = "assize hunt";
+    for (const std::string& path : settings.paths) command += " " + for_shell(path);
+    command += " --seed " + seed_text(seed);
+    for (const std::string& each : settings.settings) command += " --set " + for_shell(each);
+    if (!settings.variant.empty()) command += " --variant " + settings.variant;
+    if (settings.strict) command += " --strict";
+    return command;
+}
+
+/// Removes the plans that other kinds of hunts have kept: with --strict, or with a planted bug that
+/// this one does not have. Prints the errors of stale plans.
+void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
+    std::set<std::optional<model::Variant>> variants{std::nullopt};
+    for (std::uint64_t seed = 0; seed <= settings.paths.size(); ++seed) {
+        variants.insert(options.source.plan(seed).cluster.variant);
+    }
+    std::erase_if(options.corpus, [&](const KeptFailure& kept) {
+        return !variants.contains(kept.plan.cluster.variant) ||
+               (kept.judged() == Judged::kAll && !settings.strict);
+    });
+    for (const KeptFailure& kept : options.corpus) {
+        if (!kept.error.empty()) complain_of_lines(ExitCode::kBadInput, kept.error);
+    }
+}
+
+}  // namespace
+
+std::filesystem::path HuntSettings::folder(const Shard& part) const {
+    if (!out.empty()) return out;
+    return part.count == 1 ? "out/hunt" : "out/hunt-" + to_string(part);
+}
+
+void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
+    const auto add = [&](const char* name, std::string& value, const char* meaning,
+                         const char* type) {
+        parser.add_option(name, value, meaning)->type_name(type)->take_last();
+    };
+    parser
+        .add_option("scenario", settings.paths,
+                    "Scenarios or plans to run with fresh seeds; default: random clusters")
+        ->type_name("SCENARIO...");
+    add("--budget", settings.budget, "Real time, with shrinking; default without --runs: 5m",
+        "TIME");
+    add("--runs", settings.runs, "End after so many seeds", "N");
+    add("--max-fail", settings.max_fail, "End after so many new kinds of failures", "N");
+    add("--seed", settings.seed, "The first seed, or 'commit': of the git revision; default: new",
+        "N");
+    add("-j,--jobs", settings.workers, "Processes; default: all cores", "N");
+    add("--shard", settings.shard, "A part of the seeds, such as 2/4; default: of the environment",
+        "I/N");
+    add("--out", settings.out, "The folder for the results; default: out/hunt", "DIR");
+    add("--corpus", settings.corpus,
+        "Plans that are run first; new failures are kept there; default: OUT/corpus", "DIR");
+    add("--new-to", settings.new_to, "Keep new failures there instead", "DIR");
+    add("--junit", settings.junit, "Write a JUnit file", "FILE");
+    add("--variant", settings.variant, "Plant a historical bug: assize list variants", "NAME");
+    add_set(parser, settings.settings);
+    parser.add_flag("--no-shrink", settings.no_shrink, "Keep plans as they were found");
+    add_strict(parser, settings.strict);
+    add_all_probes(parser, settings.all_probes);
+}
+
+sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
+    HuntOptions options;
+    HuntChoice choice{.paths = settings.paths, .settings = settings.settings};
+    if (auto wrong = take_limits(settings, options)) return sim::Failure(std::move(*wrong));
+    if (!settings.variant.empty()) {
+        const auto variant = parse_variant(settings.variant);
+        if (!variant) return sim::Failure(invalid_option(variant.error()));
+        choice.variant = *variant;
+    }
+    auto source = plan_source(choice);
+    if (!source) return sim::Failure(std::move(source.error()));
+    options.source = std::move(*source);
+    options.command = command_without_limits(settings, options.seed);
+    options.git = build_info().git_revision;
+    if (!settings.no_shrink) options.shrink = shrink;
+    options.of_run.judged = settings.strict ? Judged::kAll : Judged::kUnexpected;
+
+    const std::string corpus = settings.corpus.empty()
+                                   ? (settings.folder(options.shard) / "corpus").string()
+                                   : settings.corpus;
+    auto kept = read_corpus(corpus);
+    if (!kept) return sim::Failure(LoadError{ExitCode::kBadInput, std::move(kept.error())});
+    options.corpus = std::move(*kept);
+    select_from_corpus(settings, options);
+    options.keep_in = settings.new_to.empty() ? corpus : settings.new_to;
+    return options;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/options/load_plan.h"
+#include "scenarios/hunt/hunt.h"
+#include "sim/result.h"
+
+namespace assize::scenarios {
+
+/// The options of `assize hunt` as the user wrote them. Empty: the default.
+struct HuntSettings {
+    std::vector<std::string> paths;
+    std::string seed;
+    std::string budget;
+    std::string runs;
+    std::string max_fail;
+    std::string workers;
+    std::string shard;
+    std::string out;
+    std::string corpus;
+    std::string new_to;
+    std::string junit;
+    std::string variant;
+    std::vector<std::string> settings;
+    bool strict = false;
+    bool all_probes = false;
+    bool no_shrink = false;
+
+    /// Returns the folder for the results: `out`, or a folder of the shard below out/.
+    std::filesystem::path folder(const Shard& part) const;
+};
+
+/// Adds the options to the command. Requires: `settings` outlives the parser.
+void add_hunt_settings(CLI::App& parser, HuntSettings& settings);
+
+/// Reads the files that the options name, and returns the hunt without its callbacks.
+/// Fails: kUsage for an invalid option, kBadInput for an invalid file.
+sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings);
+
+}  // namespace assize::scenarios

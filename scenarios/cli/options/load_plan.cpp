@@ -1,0 +1,131 @@
+#include "scenarios/cli/options/load_plan.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/cli/options/scenario_library.h"
+#include "scenarios/cli/options/seed.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/format/read_scenario.h"
+#include "scenarios/format/units.h"
+#include "scenarios/generate/swarm/swarm.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/os/subprocess.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+LoadError bad_input(std::string why) {
+    return {ExitCode::kBadInput, std::move(why)};
+}
+
+/// Applies "phases.faults=20s" or "features.bad_disks=40%". Returns what was expected instead.
+std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings& swarm) {
+    constexpr std::string_view kFeature = "features.";
+    const std::string_view key = setting.substr(0, setting.find('='));
+    const std::string_view value = setting.substr(std::min(key.size() + 1, setting.size()));
+    if (key == "phases.faults") {
+        const auto length = file::read_duration(value);
+        if (!length || *length < kShortestFaultsOfSwarm || *length > sim::Duration::seconds(600)) {
+            return "expected a time from 3s to 600s";
+        }
+        swarm.faults = *length;
+        return std::nullopt;
+    }
+    if (!key.starts_with(kFeature)) {
+        return "the swarm is drawn, and takes only phases.faults and features.NAME; other settings "
+               "need a scenario";
+    }
+    const std::string_view name = key.substr(kFeature.size());
+    if (const auto names = feature_names(); std::ranges::count(names, name) == 0) {
+        return fmt::format("expected one of these features: {}", fmt::join(names, ", "));
+    }
+    const auto chance = file::read_percent(value);
+    if (!chance) return "expected a share of the runs, from 0% to 100%";
+    swarm.features.insert_or_assign(std::string(name), *chance);
+    return std::nullopt;
+}
+
+}  // namespace
+
+sim::Result<std::string, LoadError> read_text(const std::string& path) {
+    auto text = read_whole_file(path);
+    if (!text) return sim::Failure(bad_input(std::move(text.error())));
+    return std::move(*text);
+}
+
+sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_or_path) {
+    return find_scenario(name_or_path).map_error(bad_input).and_then(read_text);
+}
+
+namespace {
+
+/// Returns an empty file if there is no path.
+sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::string>& path) {
+    if (!path) return BrokerFile();
+    const auto text = read_text(*path);
+    if (!text) return sim::Failure(text.error());
+    auto file = read_properties(*text, *path);
+    if (!file) return sim::Failure(bad_input(to_string(file.error())));
+    return std::move(*file);
+}
+
+}  // namespace
+
+sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
+    if (choice.broker_config) {
+        return sim::Failure(
+            LoadError{ExitCode::kUsage, "--broker-config needs a scenario: the swarm is drawn"});
+    }
+    SwarmSettings swarm;
+    for (const std::string& setting : choice.settings) {
+        if (const auto expected = apply_setting(setting, swarm)) {
+            return sim::Failure(
+                LoadError{ExitCode::kUsage, fmt::format("--set {}: {}", setting, *expected)});
+        }
+    }
+    Plan plan = draw_plan(choice.seed.value_or(1), swarm);
+    if (choice.variant) plan.cluster.variant = choice.variant;
+    return plan;
+}
+
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice) {
+    if (choice.path == kSwarmPath) return draw_chosen(choice);
+    const auto text = read_scenario_text(choice.path);
+    if (!text) return sim::Failure(text.error());
+    return load_plan(choice, *text);
+}
+
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text) {
+    const auto broker_file = read_broker_file(choice.broker_config);
+    if (!broker_file) return sim::Failure(broker_file.error());
+    if (is_plan(text)) {
+        auto plan = read_plan(text, choice.path, choice.settings, *broker_file);
+        if (!plan) return sim::Failure(bad_input(to_string(plan.error())));
+        if (choice.seed) plan->seed = *choice.seed;
+        if (choice.variant) plan->cluster.variant = choice.variant;
+        return std::move(*plan);
+    }
+    const auto scenario = read_scenario(text, choice.path, choice.settings, *broker_file);
+    if (!scenario) return sim::Failure(bad_input(to_string(scenario.error())));
+    Plan plan = plan_of_single_run(*scenario, choice.seed.value_or(scenario->seed));
+    if (choice.variant) plan.cluster.variant = choice.variant;
+    return plan;
+}
+
+std::string command_for(const PlanChoice& choice, std::uint64_t seed) {
+    std::string command =
+        fmt::format("assize run {} --seed {}", for_shell(choice.path), seed_text(seed));
+    for (const std::string& setting : choice.settings) {
+        command += " --set " + for_shell(setting);
+    }
+    if (choice.broker_config) command += " --broker-config " + for_shell(*choice.broker_config);
+    if (choice.variant) command += fmt::format(" --variant {}", to_string(*choice.variant));
+    return command;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,52 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/variant.h"
+#include "scenarios/cli/exit_code.h"
+#include "scenarios/plan/plan.h"
+#include "sim/result.h"
+
+namespace assize::scenarios {
+
+/// Stands for the default swarm of `assize hunt` instead of a path: its seeds can be run alone.
+inline constexpr const char* kSwarmPath = "swarm";
+
+/// The plan selected by the command line.
+struct PlanChoice {
+    std::string path;  // Of a scenario or a plan; or kSwarmPath.
+    std::optional<std::uint64_t> seed = std::nullopt;
+    std::vector<std::string> settings = {};  // "key=value"
+    std::optional<model::Variant> variant = std::nullopt;
+    std::optional<std::string> broker_config = std::nullopt;  // The path of a server.properties.
+};
+
+/// The reason why a plan could not be loaded, one error per line.
+struct LoadError {
+    ExitCode code;
+    std::string why;
+};
+
+/// Returns the content of a file. Fails: kBadInput.
+sim::Result<std::string, LoadError> read_text(const std::string& path);
+
+/// Returns the content of a file, or of the library's scenario of that name. Fails: kBadInput.
+sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_or_path);
+
+/// Draws the plan of a seed of the default swarm. Fails: kUsage for any setting but phases.faults.
+sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice);
+
+/// Reads the file and draws the random parts of a scenario. The seed and variant of a plan are kept
+/// unless others are given.
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice);
+/// Does the same with the text of the file.
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text);
+
+/// Returns the command that creates this plan: "assize run scenarios/x.toml --seed 0x5eed41".
+std::string command_for(const PlanChoice& choice, std::uint64_t seed);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,57 @@
+#include "scenarios/cli/options/plan_options.h"
+
+#include <fmt/format.h>
+
+#include "scenarios/cli/exit_status.h"
+#include "scenarios/cli/options/bug_name.h"
+#include "scenarios/cli/options/seed.h"
+
+namespace assize::scenarios {
+
+void add_set(CLI::App& parser, std::vector<std::string>& settings) {
+    parser
+        .add_option("--set", settings,
+                    "Override a value, such as cluster.brokers=5; may be repeated")
+        ->type_name("KEY=VALUE")
+        ->expected(1)
+        ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+}
+
+void add_plan_options(CLI::App& parser, PlanOptions& options) {
+    parser.add_option("--seed", options.seed, "Decimal or 0x hex; default: the scenario's own")
+        ->type_name("N");
+    add_set(parser, options.settings);
+    parser
+        .add_option("--broker-config", options.broker_config,
+                    "A server.properties for all nodes; overrides [cluster.config]")
+        ->type_name("FILE");
+    parser.add_option("--out", options.out, "Parent of the folder of the run; default: out")
+        ->type_name("DIR");
+    parser
+        .add_option("--variant", options.variant,
+                    "Enable a historical bug in the cluster (see assize list variants)")
+        ->type_name("NAME");
+    add_strict(parser, options.strict);
+}
+
+sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options) {
+    PlanChoice choice{
+        .path = options.path, .settings = options.settings, .broker_config = options.broker_config};
+    if (!options.seed.empty()) {
+        choice.seed = parse_seed(options.seed);
+        if (!choice.seed) {
+            return sim::Failure(
+                fmt::format("--seed is '{}'; it is a number of at most 64 bits, "
+                            "decimal (42) or hex (0x2a)",
+                            options.seed));
+        }
+    }
+    if (options.variant) {
+        const auto variant = parse_variant(*options.variant);
+        if (!variant) return sim::Failure(variant.error());
+        choice.variant = *variant;
+    }
+    return choice;
+}
+
+}  // namespace assize::scenarios

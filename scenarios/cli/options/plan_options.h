@@ -1,0 +1,32 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/options/load_plan.h"
+
+namespace assize::scenarios {
+
+/// The options that `run` and `serve` share.
+struct PlanOptions {
+    std::string path;
+    std::string seed;
+    std::vector<std::string> settings;
+    std::string out = "out";
+    std::optional<std::string> variant = std::nullopt;
+    std::optional<std::string> broker_config = std::nullopt;
+    bool strict = false;
+};
+
+/// Adds --set. Requires: `settings` outlives the parser.
+void add_set(CLI::App& parser, std::vector<std::string>& settings);
+
+/// Adds all of them except the path. Requires: `options` outlives the parser.
+void add_plan_options(CLI::App& parser, PlanOptions& options);
+
+/// Fails: with a message, if the seed or the variant is invalid.
+sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options);
+
+}  // namespace assize::scenarios

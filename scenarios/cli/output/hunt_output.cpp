@@ -1,0 +1,107 @@
+#include "scenarios/cli/output/hunt_output.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "scenarios/cli/build_info.h"
+#include "scenarios/cli/output/color.h"
+#include "scenarios/cli/output/hunt_report.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/hunt/probes.h"
+#include "scenarios/hunt/results/hunt_json.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+bool has_kind(const HuntResult& result, const char* property) {
+    return std::ranges::any_of(
+        result.kinds, [&](const FailureKind& kind) { return kind.failure.property == property; });
+}
+
+std::int64_t runs_that_ended(const HuntResult& result, Outcome::Ending ending) {
+    const auto count = result.endings.find(std::string(to_string(ending)));
+    return count == result.endings.end() ? 0 : count->second;
+}
+
+/// A reason other than its failures for which a hunt does not pass.
+struct HuntTrouble {
+    ExitCode code = ExitCode::kHeld;
+    std::string why = {};
+};
+
+std::vector<std::string_view> missing_probes(const HuntResult& result) {
+    std::vector<std::string_view> missing;
+    for (const Probe& each : all_probes()) {
+        if (!result.probes.contains(std::string(each.name))) missing.push_back(each.name);
+    }
+    return missing;
+}
+
+HuntTrouble trouble_of(const HuntResult& result, const HuntDemands& demands) {
+    using enum Outcome::Ending;
+    if (result.interrupted) {
+        return {ExitCode::kInterrupted, "interrupted: the failures that were found are kept"};
+    }
+    if (std::string gaps = demands.all_parts ? gaps_in(result.parts) : ""; !gaps.empty()) {
+        return {ExitCode::kUndecided, std::move(gaps)};
+    }
+    if (result.runs + result.replayed == 0) return {ExitCode::kNothingRan, "nothing ran"};
+    if (result.runs > 0 && runs_that_ended(result, kNoVerdict) == result.runs) {
+        return {ExitCode::kBadInput, "no run has a verdict"};
+    }
+    if (const auto missing = missing_probes(result); demands.all_probes && !missing.empty()) {
+        return {ExitCode::kViolated, fmt::format("no run reached {}", fmt::join(missing, ", "))};
+    }
+    if (result.runs > 0 && runs_that_ended(result, kHeld) == 0 && result.kinds.empty()) {
+        return {ExitCode::kUndecided, "no run was decided"};
+    }
+    if (runs_that_ended(result, kOverLimit) > 0) {
+        return {ExitCode::kUndecided, "a run exceeded its limits"};
+    }
+    return {};
+}
+
+ExitCode exit_code_of_hunt(const HuntResult& result, const HuntTrouble& trouble) {
+    if (result.interrupted) return ExitCode::kInterrupted;
+    if (!result.errors.empty()) return ExitCode::kCannotWrite;
+    if (has_kind(result, kDeterminismProperty)) return ExitCode::kNonDeterminism;
+    if (has_kind(result, kCrashProperty)) return ExitCode::kCrashed;
+    return result.kinds.empty() ? trouble.code : ExitCode::kViolated;
+}
+
+}  // namespace
+
+void add_all_probes(CLI::App& parser, bool& all_probes) {
+    parser.add_flag("--all-probes", all_probes,
+                    "Exit code 1 also if no run reached one of the rare moments (probes)");
+}
+
+ExitCode end_hunt(HuntResult result, const HuntDemands& demands, const HuntFiles& files,
+                  const CommonOptions& common) {
+    const HuntTrouble trouble = trouble_of(result, demands);
+    for (std::string& error : files.write(result, trouble.why)) {
+        result.errors.push_back(std::move(error));
+    }
+    const ExitCode code = exit_code_of_hunt(result, trouble);
+    if (common.json) {
+        fmt::print("{}", to_hunt_json(result, std::string(build_info().git_revision)));
+    } else if (!common.quiet || !result.kinds.empty()) {
+        fmt::print("{}", hunt_report(result, color_for(common)));
+    }
+    std::fflush(stdout);
+    if (std::getenv("GITHUB_ACTIONS")) fmt::print(stderr, "{}", github_annotations(result));
+    for (const std::string& error : result.errors) complain(code, error);
+    if (!trouble.why.empty()) complain(code, trouble.why);
+    return code;
+}
+
+}  // namespace assize::scenarios

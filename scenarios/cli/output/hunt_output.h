@@ -1,0 +1,28 @@
+#pragma once
+
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/exit_code.h"
+#include "scenarios/cli/output/hunt_files.h"
+#include "scenarios/hunt/results/hunt_result.h"
+
+namespace assize::scenarios {
+
+/// The conditions for a hunt to pass, besides having no failure.
+struct HuntDemands {
+    bool all_probes = false;
+    bool all_parts = false;  // All shards are in it, and have ended.
+};
+
+/// Adds --all-probes to a command. Requires: `all_probes` outlives the parser.
+void add_all_probes(CLI::App& parser, bool& all_probes);
+
+/// Writes the files, and prints the result as the common options say: the page or the JSON,
+/// annotations for GitHub Actions, and errors.
+///
+/// Returns the exit code: that of the worst failure, unless the hunt was interrupted or could not
+/// write its results. kUndecided if a run exceeded its limits, no run was decided, or a part is
+/// missing.
+ExitCode end_hunt(HuntResult result, const HuntDemands& demands, const HuntFiles& files,
+                  const CommonOptions& common);
+
+}  // namespace assize::scenarios

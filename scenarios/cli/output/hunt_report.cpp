@@ -1,0 +1,170 @@
+#include "scenarios/cli/output/hunt_report.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "reports/terminal/text_wrapper.h"
+#include "reports/trace/timeline.h"
+#include "scenarios/cli/options/seed.h"
+#include "scenarios/hunt/attempt.h"
+#include "scenarios/hunt/probes.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+constexpr std::size_t kPageColumns = 100;
+constexpr std::size_t kHeadColumns = 11;  // As wide as "reproduce  ".
+constexpr std::size_t kSeedsShown = 3;
+constexpr std::size_t kAnnotations = 9;
+
+std::string many(std::int64_t count, std::string_view what) {
+    return fmt::format("{} {}{}", reports::grouped(count), what, count == 1 ? "" : "s");
+}
+
+std::string_view label_of(const FailureKind& kind) {
+    if (kind.failure.property == kCrashProperty) return "CRASHED";
+    if (kind.failure.property == kDeterminismProperty) return "NOT DETERMINISTIC";
+    if (kind.failure.signature.ends_with(kNotAsExpected)) return "NOT AS EXPECTED";
+    return "VIOLATED";
+}
+
+std::string seeds_of(const FailureKind& kind) {
+    std::vector<std::string> shown;
+    for (const std::uint64_t seed : kind.seeds) {
+        if (shown.size() < kSeedsShown) shown.push_back(seed_text(seed));
+    }
+    const std::int64_t others = kind.runs - static_cast<std::int64_t>(shown.size());
+    if (others > 0) shown.push_back(fmt::format("and {} more", reports::grouped(others)));
+    return fmt::format("{}", fmt::join(shown, ", "));
+}
+
+std::string plan_of_kind(const FailureKind& kind) {
+    if (kind.failure.signature.ends_with(kNotAsExpected)) return {};
+    if (kind.plan_file.empty()) return "could not be written";
+    if (kind.shrink_runs == 0) return kind.plan_file;
+    return fmt::format("{}   ({}; {} before it was shrunk)", kind.plan_file,
+                       many(static_cast<std::int64_t>(kind.faults), "fault"), kind.faults_found);
+}
+
+class HuntPage {
+public:
+    HuntPage(const HuntResult& result, reports::Color color) : result_(result), color_(color) {}
+
+    void write_kind(const FailureKind& kind) {
+        const std::string_view label = label_of(kind);
+        const std::string name =
+            kind.failure.property != kCrashProperty && kind.failure.property != kDeterminismProperty
+                ? "  " + kind.failure.property
+                : "";
+        const std::size_t first = paper_.lines().size();
+        paper_.line(fmt::format("{}{}   {}{}", label, name, many(kind.runs, "run"),
+                                kind.was_known ? "; known from the corpus" : ""));
+        if (color_ == reports::Color::kYes) {
+            paper_.lines()[first].insert(label.size(), "\x1b[0m").insert(0, "\x1b[1;31m");
+        }
+        write("", kind.failure.summary);
+        write("expected", kind.failure.expected);
+        write("observed", kind.failure.observed.substr(0, kind.failure.observed.find('\n')));
+        write("unpromised", kind.failure.unpromised);
+        write("also", fmt::format("{}", fmt::join(kind.also, ", ")));
+        if (kind.runs > 0) write("seeds", seeds_of(kind));
+        write("plan", plan_of_kind(kind));
+        write_command("reproduce", kind.reproduce);
+        paper_.blank();
+    }
+
+    void write_numbers() {
+        const auto kinds = static_cast<std::int64_t>(result_.kinds.size());
+        const std::int64_t ms = std::max<std::int64_t>(result_.wall_ns / 1'000'000, 1);
+        write("runs", fmt::format("{}, {} a second; {} of failure", many(result_.runs, "seed"),
+                                  reports::grouped(result_.runs * 1000 / ms),
+                                  kinds == 0 ? "no kind" : many(kinds, "kind")));
+        for (const auto& [reason, open] : result_.open) {
+            write("open", fmt::format("{} {}, first with seed {}", many(open.runs, "run"), reason,
+                                      seed_text(open.seed)));
+        }
+        if (result_.replayed > 0) {
+            std::vector<std::string> standings;
+            for (const auto& [standing, count] : result_.corpus) {
+                standings.push_back(fmt::format("{} {}", count, standing));
+            }
+            write("corpus", fmt::format("{}: {}", many(result_.replayed, "plan"),
+                                        fmt::join(standings, ", ")));
+        }
+        if (!result_.probes.empty()) {
+            write("probes",
+                  fmt::format("{} of {} reached; last new behaviour in run {}",
+                              result_.probes.size(), all_probes().size(), result_.last_new_run));
+        }
+        write("repeated", fmt::format("{} to compare traces; all runs: {:016x}",
+                                      many(result_.repeated, "run"), result_.trace_hash));
+    }
+
+    void write(std::string_view head, const std::string& text) {
+        if (!text.empty()) paper_.text(reports::padded(head, kHeadColumns), text);
+    }
+    /// Never clipped or broken: users copy it.
+    void write_command(std::string_view head, const std::string& command) {
+        paper_.lines().push_back(reports::padded(head, kHeadColumns) + command);
+    }
+
+    std::string text() const { return fmt::format("{}\n", fmt::join(paper_.lines(), "\n")); }
+
+private:
+    const HuntResult& result_;
+    const reports::Color color_;
+    reports::Paper paper_{kPageColumns};
+};
+
+/// Escapes a text for a workflow command. `more` has the characters that end a property.
+std::string for_github(std::string_view text, std::string_view more) {
+    std::string escaped;
+    for (const char c : text) {
+        const bool is_special = c == '%' || c == '\r' || c == '\n' || more.find(c) != more.npos;
+        escaped += is_special ? fmt::format("%{:02X}", static_cast<int>(c)) : std::string(1, c);
+    }
+    return escaped;
+}
+
+}  // namespace
+
+std::string hunt_report(const HuntResult& result, reports::Color color) {
+    HuntPage page(result, color);
+    for (const FailureKind& kind : result.kinds) page.write_kind(kind);
+    page.write_numbers();
+    for (const std::string& each : commands_of(result.parts)) page.write_command("reproduce", each);
+    return page.text();
+}
+
+std::string hunt_progress(const HuntResult& result) {
+    const std::int64_t ms = std::max<std::int64_t>(result.wall_ns / 1'000'000, 1);
+    return fmt::format("{}, {}/s, {} of failure, last new behaviour in run {}",
+                       many(result.runs, "run"), result.runs * 1000 / ms,
+                       many(static_cast<std::int64_t>(result.kinds.size()), "kind"),
+                       result.last_new_run);
+}
+
+std::string github_annotations(const HuntResult& result) {
+    std::string text;
+    for (std::size_t i = 0; i < std::min(result.kinds.size(), kAnnotations); ++i) {
+        const FailureKind& kind = result.kinds[i];
+        const std::string& file = kind.scenario.empty() ? kind.plan_file : kind.scenario;
+        const std::string message = fmt::format("{}\n{}\nreproduce: {}", kind.failure.summary,
+                                                many(kind.runs, "run"), kind.reproduce);
+        text += fmt::format("::error file={},title={}::{}\n", for_github(file, ":,"),
+                            for_github(kind.failure.property, ":,"), for_github(message, ""));
+    }
+    if (result.kinds.size() > kAnnotations) {
+        text += fmt::format("::error title=more::{} more kinds of failures: see the report\n",
+                            result.kinds.size() - kAnnotations);
+    }
+    return text;
+}
+
+}  // namespace assize::scenarios

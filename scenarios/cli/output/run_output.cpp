@@ -1,0 +1,45 @@
+#include "scenarios/cli/output/run_output.h"
+
+#include <fmt/format.h>
+
+#include "reports/html/html_report.h"
+#include "reports/json/verdict_json.h"
+#include "reports/terminal/terminal.h"
+#include "scenarios/cli/output/timeline_files.h"
+
+namespace assize::scenarios {
+
+sim::Result<void, std::string> write_record(RunFolder& folder, const LiveRun& kept) {
+    folder.add(kTraceFile);
+    if (auto written = folder.write(kHistoryFile, kept.history); !written) return written;
+    return folder.become_latest();
+}
+
+sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSummary& summary,
+                                             const LiveRun& kept, const std::string& plan_text,
+                                             StepTimer& phases) {
+    summary.folder = folder.path().string();
+    for (const std::string_view file : {kReportFile, kTimelineSvgFile, kTimelineTextFile, kPlanFile,
+                                        kVerdictFile, kHistoryFile, kTraceFile}) {
+        summary.files.emplace_back(file);
+    }
+    if (kept.result.served) summary.files.emplace_back(kSessionFile);
+    if (auto written = write_timelines(folder, summary, kept.log); !written) return written;
+    phases.done("drawing");
+    const std::string report = reports::html_report(summary, kept.log, plan_text);
+    if (auto written = folder.write(kReportFile, report); !written) return written;
+    phases.done("report.html");
+    return folder.write(kVerdictFile, reports::to_verdict_json(summary));
+}
+
+void print_report(const reports::RunSummary& summary, const LiveRun& kept,
+                  const CommonOptions& common) {
+    if (common.json) {
+        fmt::print("{}", reports::to_verdict_json(summary));
+        return;
+    }
+    if (common.quiet) return;
+    fmt::print("{}", reports::terminal_report(summary, kept.log, terminal_options(common)));
+}
+
+}  // namespace assize::scenarios

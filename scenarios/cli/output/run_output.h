@@ -1,0 +1,45 @@
+#pragma once
+
+#include <fmt/format.h>
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "scenarios/cli/live_run.h"
+#include "scenarios/cli/output/summary.h"
+#include "scenarios/os/stopwatch.h"
+#include "scenarios/run/run_folder.h"
+
+namespace assize::scenarios {
+
+/// Prints the time of each step of the command with -v.
+class StepTimer {
+public:
+    explicit StepTimer(bool told) : told_(told) {}
+    void done(std::string_view what) {
+        const std::int64_t now = stopwatch_.elapsed_ns();
+        if (told_) fmt::print(stderr, "assize: {} took {} ms\n", what, (now - begun_) / 1'000'000);
+        begun_ = now;
+    }
+
+private:
+    const bool told_;
+    const Stopwatch stopwatch_;
+    std::int64_t begun_ = 0;
+};
+
+/// Writes the files that each run has, even without a verdict.
+sim::Result<void, std::string> write_record(RunFolder& folder, const LiveRun& kept);
+
+/// Writes the files of a run with a verdict, and lists them in `summary`. The verdict comes last:
+/// it completes the folder.
+sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSummary& summary,
+                                             const LiveRun& kept, const std::string& plan_text,
+                                             StepTimer& phases);
+
+/// Prints the page of a run, or its verdict as JSON.
+void print_report(const reports::RunSummary& summary, const LiveRun& kept,
+                  const CommonOptions& common);
+
+}  // namespace assize::scenarios

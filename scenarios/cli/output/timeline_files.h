@@ -1,0 +1,17 @@
+#pragma once
+
+#include <string>
+
+#include "reports/trace/event_log.h"
+#include "reports/trace/run_summary.h"
+#include "scenarios/run/run_folder.h"
+#include "sim/result.h"
+
+namespace assize::scenarios {
+
+/// Writes timeline.svg, with links to the report beside it, and timeline.txt with all pages.
+sim::Result<void, std::string> write_timelines(RunFolder& folder,
+                                               const reports::RunSummary& summary,
+                                               const reports::EventLog& log);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,113 @@
+#include "scenarios/cli/saved_session.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "scenarios/cli/exit_status.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/serve/served_plan.h"
+#include "scenarios/serve/standalone_plan.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+std::string beside_plan(const std::string& plan_path, std::string_view file) {
+    return std::filesystem::path(plan_path).replace_filename(file).string();
+}
+
+sim::Result<serve::Session, LoadError> load_session(const std::string& plan_path) {
+    const std::string path = beside_plan(plan_path, kSessionFile);
+    const auto text = read_text(path);
+    if (!text) return sim::Failure(text.error());
+    auto session = serve::read_session(model::wire::Bytes::copy_of(*text));
+    std::error_code ignored;
+    const bool was_finished =
+        std::filesystem::exists(beside_plan(plan_path, kVerdictFile), ignored);
+    if (session && (session->is_whole() || !was_finished)) return std::move(*session);
+    return sim::Failure(
+        LoadError{ExitCode::kBadInput,
+                  fmt::format("{}: {}", path, session ? "its end is missing" : session.error())});
+}
+
+std::string violations_in(const checkers::Verdict& verdict) {
+    std::vector<std::string_view> names;
+    for (const checkers::PropertyVerdict& property : verdict.properties) {
+        if (property.status == checkers::Status::kViolated) names.push_back(property.name);
+    }
+    return names.empty() ? "nothing" : fmt::format("{}", fmt::join(names, ", "));
+}
+
+sim::Result<void, LoadError> write_standalone(const serve::StandalonePlan& made,
+                                              const std::string& path,
+                                              const checkers::Verdict& of_session,
+                                              const CommonOptions& common) {
+    if (made.plan.producers.empty()) {
+        return sim::Failure(
+            LoadError{ExitCode::kNothingRan, "--as-plan: the session has no records"});
+    }
+    const std::string text = to_toml(made.plan);
+    const auto written =
+        OutputFile::create(path).and_then([&](OutputFile&& output) { return output.write(text); });
+    if (!written) return sim::Failure(LoadError{ExitCode::kCannotWrite, written.error()});
+    const auto plan = load_plan({.path = path}, text);
+    if (!plan) return sim::Failure(plan.error());
+    if (common.quiet) return {};
+
+    const LiveRun alone = run_live(*plan, {.reproduce = "assize run " + for_shell(path)}, common);
+    const std::string now = violations_in(alone.result.verdict);
+    const std::string before = violations_in(of_session);
+    for (const std::string& note : made.notes) fmt::print(stderr, "assize: {}\n", note);
+    complain_of_errors(path, alone.result);
+    fmt::print(stderr, "assize: wrote {}; it violates {}, {}\n", path, now,
+               now == before ? "like the session" : "but the session violates " + before);
+    return {};
+}
+
+}  // namespace
+
+bool has_session(const std::string& plan_path) {
+    std::error_code ignored;
+    return std::filesystem::path(plan_path).filename() == kPlanFile &&
+           std::filesystem::exists(beside_plan(plan_path, kSessionFile), ignored);
+}
+
+LoadError needs_standalone_plan(const std::string& plan_path) {
+    return {ExitCode::kBadInput,
+            fmt::format("this run had real clients; first make a plan without them: "
+                        "assize replay {} --as-plan FILE",
+                        for_shell(plan_path))};
+}
+
+sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::string& plan_path,
+                                               const std::string& as_plan,
+                                               const CommonOptions& common) {
+    if (std::error_code ignored; std::filesystem::equivalent(plan_path, as_plan, ignored)) {
+        return sim::Failure(
+            LoadError{ExitCode::kUsage,
+                      fmt::format("--as-plan: the session needs {}; name another file", as_plan)});
+    }
+    const auto session = load_session(plan_path);
+    if (!session) return sim::Failure(session.error());
+    const auto served = serve::with_listeners(plan, session->header);
+    if (!served) return sim::Failure(LoadError{ExitCode::kBadInput, served.error()});
+    serve::Recording recording(*session);
+    serve::RealClients clients(session->header, recording);
+    const std::string reproduce = "assize replay " + for_shell(plan_path);
+    LiveRun again = run_live(*served, {.reproduce = reproduce, .outside = &clients}, common);
+    if (!session->is_whole()) again.result.notes.emplace_back("the recording has no end");
+    if (as_plan.empty() || !has_verdict(plan, again.result)) return again;
+    const auto written =
+        write_standalone(standalone_plan(plan, clients), as_plan, again.result.verdict, common);
+    if (!written) return sim::Failure(written.error());
+    return again;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,23 @@
+# The effects of faults, one file for each family.
+assize_sources(
+  scenarios
+  HEADERS
+  down_counts.h
+  effect.h
+  event_trigger.h
+  node_restarts.h
+  response_watch.h
+  transactional_id.h
+  SOURCES
+  disk_faults.cpp
+  down_counts.cpp
+  effect.cpp
+  event_trigger.cpp
+  group_faults.cpp
+  message_faults.cpp
+  network_faults.cpp
+  node_faults.cpp
+  node_restarts.cpp
+  operator_faults.cpp
+  response_watch.cpp
+  transactional_id.cpp)

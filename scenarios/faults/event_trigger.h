@@ -1,0 +1,37 @@
+#pragma once
+
+#include <cstdint>
+
+#include "scenarios/plan/plan.h"
+#include "scenarios/target/world.h"
+#include "sim/trace.h"
+
+namespace assize::scenarios {
+
+/// Finds the nth fact that matches an EventPattern.
+class PatternWatch {
+public:
+    /// Requires: the arguments outlive this object.
+    PatternWatch(const EventPattern& pattern, const World& world)
+        : pattern_(pattern), world_(world) {}
+
+    /// Processes the next fact. Returns true if it is the nth match.
+    bool is_it(const sim::Event& event);
+    /// Returns the number of matches so far.
+    std::uint64_t matches() const { return matches_; }
+
+private:
+    bool matches(const sim::Event& event) const;
+    bool is_by(const sim::Event& event) const;
+    bool has_subject(const sim::Event& event) const;
+    bool has_fields(const sim::Event& event) const;
+
+    const EventPattern& pattern_;
+    const World& world_;
+    std::uint64_t matches_ = 0;
+};
+
+/// Describes a pattern, for example "batch_appended of orders-0@12 by broker-1".
+std::string to_words(const EventPattern& pattern);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,61 @@
+// Faults of consumer groups: slow applications, and operators that read committed offsets.
+
+#include <fmt/format.h>
+
+#include <cstdint>
+#include <memory>
+
+#include "scenarios/faults/effect.h"
+#include "scenarios/plan/quantity_text.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// An operator that reads offsets until it is stopped.
+struct OffsetReader {
+    bool stopped = false;
+    std::uint64_t answers = 0;
+};
+
+}  // namespace
+
+EffectResult effect_of(const fault::SlowProcessing& slow, const FaultTools& tools) {
+    const auto names = resolve(tools.world, slow.target);
+    if (!names) return sim::Failure(names.error());
+    for (const std::string& name : *names) {
+        ClientUser* user = tools.world.user_of(name);
+        if (!user || !user->slow_down(sim::Duration::zero())) {
+            return sim::Failure(fmt::format("{} processes no records of a group", name));
+        }
+    }
+    const auto slow_down = [&world = tools.world, names = *names](sim::Duration by) {
+        for (const std::string& name : names) world.user_of(name)->slow_down(by);
+    };
+    return Effect{
+        .targets = *names,
+        .what = fmt::format("slow {} down by {} per record", in_words(*names), to_words(slow.by)),
+        .act = [slow_down, by = slow.by] { slow_down(by); },
+        .take_back = [slow_down, by = slow.by] { slow_down(-by); }};
+}
+
+EffectResult effect_of(const fault::ReadOffsets& read, const FaultTools& tools) {
+    const auto stable = read.require_stable ? model::client::RequireStable::kYes
+                                            : model::client::RequireStable::kNo;
+    const auto reader = std::make_shared<OffsetReader>();
+    const auto go_on_reading = [reader, read, stable](sim::Fiber& fiber,
+                                                      model::client::Admin& admin) {
+        while (!reader->stopped) {
+            if (admin.group_offsets(fiber, read.group, stable)) reader->answers += 1;
+            fiber.sleep(read.every);
+        }
+    };
+    return Effect{
+        .targets = {},
+        .what = fmt::format("read the offsets of {} every {}", read.group, to_words(read.every)),
+        .act = [&by = tools.by_operator, go_on_reading] { by.begin(go_on_reading); },
+        .take_back = [reader] { reader->stopped = true; },
+        .strikes = [reader] { return reader->answers; }};
+}
+
+}  // namespace assize::scenarios

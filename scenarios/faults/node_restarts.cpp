@@ -1,0 +1,43 @@
+#include "scenarios/faults/node_restarts.h"
+
+#include <algorithm>
+
+namespace assize::scenarios {
+
+namespace {
+
+constexpr sim::Duration kFirstPause = sim::Duration::milliseconds(500);
+constexpr sim::Duration kLongestPause = sim::Duration::seconds(16);
+
+/// Returns true if a broker runs without some of its log directories.
+bool has_given_up_a_disk(const World& world, const std::string& name) {
+    const auto* view = world.cluster().view(name);
+    const auto* image = world.cluster().image();
+    if (!view || !image || view->broker_state() != model::BrokerState::kRunning) return false;
+    const auto& config = world.cluster().config_of(name);
+    const auto* registration = image->broker(config.node_id);
+    return registration && registration->directories.size() < config.log_dirs.size();
+}
+
+}  // namespace
+
+void NodeRestarts::tend(const std::set<std::string>& living) {
+    const sim::Instant now = world_.simulation().now();
+    for (const std::string& name : living) {
+        if (!needs_start(name)) continue;
+        NextStart& next = next_starts_.try_emplace(name, NextStart{now, kFirstPause}).first->second;
+        if (now < next.at) continue;
+        next = {.at = now + next.pause, .pause = std::min(next.pause * 2, kLongestPause)};
+        if (world_.is_alive(name)) {
+            lives_.restart(name);
+        } else {
+            lives_.revive_if_dead(name);
+        }
+    }
+}
+
+bool NodeRestarts::needs_start(const std::string& name) const {
+    return !world_.is_alive(name) || has_given_up_a_disk(world_, name);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,132 @@
+// Table of [[consumer]].
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "model/group/modern/topic_pattern.h"
+#include "scenarios/format/member_forms.h"
+#include "scenarios/format/settings_form.h"
+#include "scenarios/format/tables.h"
+
+namespace assize::scenarios::file {
+
+namespace {
+
+constexpr auto kOptional = Presence::kOptional;
+
+struct CommitsWords {
+    using type = Commits;
+    static auto all() {
+        return std::array{std::pair{std::string_view("before"), type::kBefore},
+                          std::pair{std::string_view("after"), type::kAfter},
+                          std::pair{std::string_view("async"), type::kAsync},
+                          std::pair{std::string_view("auto"), type::kAuto},
+                          std::pair{std::string_view("none"), type::kNone}};
+    }
+};
+
+struct ExpressionForm {
+    using type = std::string;
+    static std::optional<type> read(Reading& reading, const Value& value) {
+        const std::string* text = value.text();
+        if (text && model::group::is_valid_expression(*text)) return *text;
+        reading.expect(value, "a regular expression, such as \"orders.*\"");
+        return std::nullopt;
+    }
+    static Value write(const type& expression) { return Value::of(expression); }
+    static Table schema(Language) { return schema_of_type("string"); }
+};
+
+}  // namespace
+
+template <>
+const std::vector<Field<ConsumerScenario>>& fields() {
+    using C = ConsumerScenario;
+    static const std::vector<Field<C>> kFields{
+        field<&C::name, TextForm>("name", "the name: consumer-1, consumer-2 ...",
+                                  Presence::kRequired, In::kPlans),
+        field<&C::count, NumberForm<std::int32_t, 1, kClientsMost>>(
+            "count", "the number of clients; default: 1", kOptional, In::kScenarios),
+        field<&C::group, GroupNameForm>(
+            "group", "Kafka's group.id; default: none, and each reads all partitions"),
+        field<&C::topics, ListForm<TopicForm, 1>>(
+            "topics",
+            "the topics of which each reads all partitions, or to which its group subscribes"),
+        field<&C::pattern, ExpressionForm>(
+            "pattern",
+            "instead of 'topics', for members of a group: a regular expression of their names"),
+        field<&C::commits, WordForm<CommitsWords>>(
+            "commit",
+            "when the application commits offsets: \"before\" it processes the records of a poll, "
+            "\"after\" that, \"async\" (after that, without waiting), \"auto\" "
+            "(enable.auto.commit) or \"none\"; default: \"auto\""),
+        field<&C::processing, DurationForm<0>>("processing",
+                                               "the processing time of each record; default: 0s"),
+        field<&C::concurrent, FlagForm>(
+            "concurrent",
+            "a worker processes the records while the application polls on; default: false"),
+        field<&C::joins, TimesForm>(
+            "joins",
+            "the start time, from the beginning of the faults phase; an array has one time for "
+            "each of 'count'; default: with the warm-up"),
+        field<&C::leaves, TimesForm>(
+            "leaves",
+            "the time when it leaves and closes its consumer, in the same form; default: never"),
+        field<&C::config, SettingsForm<model::config::ConsumerConfig>>("config",
+                                                                       "Kafka's keys of consumers"),
+        field_onto<&C::host>("host", "the host that it runs on"),
+    };
+    return kFields;
+}
+
+namespace {
+
+bool has_key(const Value& table, std::string_view key) {
+    return table.table()->find(key) != nullptr;
+}
+
+void judge_subscription(Reading& reading, const Value& value) {
+    const bool has_topics = has_key(value, "topics");
+    const bool has_pattern = has_key(value, "pattern");
+    if (has_topics && has_pattern) {
+        reading.refuse(place_of(value, "pattern"),
+                       "'topics' and 'pattern' contradict each other: a member subscribes to "
+                       "names, or to all topics that match");
+    }
+    if (has_topics || has_pattern) return;
+    reading.refuse(value.place, has_key(value, "group")
+                                    ? "a member of a group needs 'topics' (an array of names) or "
+                                      "'pattern' (a regular expression)"
+                                    : "the key 'topics' is missing: each reads all partitions of "
+                                      "these");
+}
+
+void judge_keys_of_members(Reading& reading, const Value& value) {
+    if (has_key(value, "group")) return;
+    for (const std::string_view key :
+         {"pattern", "commit", "processing", "concurrent", "joins", "leaves"}) {
+        if (!has_key(value, key)) continue;
+        reading.refuse(
+            place_of(value, key),
+            fmt::format("'{}' is only allowed for members of a group: the key 'group' is missing",
+                        key));
+    }
+}
+
+}  // namespace
+
+void Whole<ConsumerScenario>::judge(Reading& reading, const Value& value,
+                                    ConsumerScenario& consumer) {
+    judge_client_name(reading, value, consumer.name, "consumer");
+    const std::set<std::string> distinct(consumer.topics.begin(), consumer.topics.end());
+    if (distinct.size() != consumer.topics.size()) {
+        reading.refuse(place_of(value, "topics"), "a topic is listed twice");
+    }
+    judge_subscription(reading, value);
+    judge_keys_of_members(reading, value);
+    judge_lives(reading, value, consumer.joins, consumer.leaves,
+                {.count = consumer.count, .noun = "consumer", .key = "count"});
+}
+
+}  // namespace assize::scenarios::file

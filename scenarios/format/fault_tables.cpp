@@ -1,0 +1,395 @@
+#include "scenarios/format/fault_tables.h"
+
+#include <algorithm>
+#include <array>
+#include <tuple>
+#include <type_traits>
+#include <utility>
+
+#include "scenarios/format/units.h"
+#include "scenarios/plan/event_kinds.h"
+
+namespace assize::scenarios::file {
+
+// --- Disk faults.
+
+namespace {
+
+using sim::DiskError;
+using sim::DiskOperation;
+namespace effects = sim::disk_fault;
+
+template <class E, E last>
+auto words_of_enum() {
+    constexpr auto kCount = static_cast<std::size_t>(last) + 1;
+    std::array<std::pair<std::string_view, E>, kCount> words;
+    for (std::size_t i = 0; i < kCount; ++i) {
+        const auto value = static_cast<E>(i);
+        words[i] = {to_string(value), value};
+    }
+    return words;
+}
+
+struct OperationWords {
+    using type = DiskOperation;
+    static auto all() { return words_of_enum<DiskOperation, DiskOperation::kSyncDirectory>(); }
+};
+struct DiskErrorWords {
+    using type = DiskError;
+    static auto all() { return words_of_enum<DiskError, DiskError::kDead>(); }
+};
+struct EffectWords {
+    using type = std::string;
+    static std::vector<std::pair<std::string_view, std::string>> all() {
+        std::vector<std::pair<std::string_view, std::string>> words;
+        for (const sim::DiskFaultEffect& each : std::initializer_list<sim::DiskFaultEffect>{
+                 effects::Fails{}, effects::LosesPages{}, effects::Lies{},
+                 effects::Slow{sim::Duration::zero()}, effects::Stuck{}, effects::RotsBit{},
+                 effects::Misdirects{}}) {
+            words.emplace_back(sim::name_of(each), sim::name_of(each));
+        }
+        return words;
+    }
+};
+
+sim::DiskFaultEffect effect_of(const DiskTable& disk) {
+    if (disk.effect == "loses_pages") return effects::LosesPages{};
+    if (disk.effect == "lies") return effects::Lies{};
+    if (disk.effect == "slow") return effects::Slow{disk.by.value_or(sim::Duration::zero())};
+    if (disk.effect == "stuck") return effects::Stuck{};
+    if (disk.effect == "rots_bit") return effects::RotsBit{};
+    if (disk.effect == "misdirects") return effects::Misdirects{disk.onto.value_or("")};
+    return effects::Fails{disk.error.value_or(DiskError::kIo)};
+}
+
+}  // namespace
+
+template <>
+const std::vector<Field<DiskTable>>& fields() {
+    using D = DiskTable;
+    static const std::vector<Field<D>> kFields{
+        field<&D::target, TargetForm>("target", "the node with that disk", Presence::kRequired),
+        field<&D::operation, WordForm<OperationWords>>("operation", "the affected operation",
+                                                       Presence::kRequired),
+        field<&D::path, TextForm>(
+            "path", "the affected files; * matches any text, also slashes; default: *"),
+        field<&D::effect, WordForm<EffectWords>>("effect", "the effect; default: \"fails\""),
+        field<&D::error, WordForm<DiskErrorWords>>("error", "the returned error; default: \"io\""),
+        field<&D::by, DurationForm<1'000>>("by", "the additional time of a slow operation"),
+        field<&D::onto, TextForm>(
+            "onto", "for misdirects: the files written instead; default: the same file"),
+        field<&D::nth, NumberForm<std::uint64_t, 1, 1'000'000'000>>(
+            "nth", "only the nth operation since the fault began, from 1; default: all"),
+        field<&D::chance, ChanceForm>("chance",
+                                      "the chance that an operation is affected; default: 100%"),
+    };
+    return kFields;
+}
+
+void Whole<DiskTable>::judge(Reading& reading, const Value& value, DiskTable& disk) {
+    const auto only_for = [&](bool given, std::string_view key, std::string_view effect) {
+        if (!given || disk.effect == effect) return;
+        reading.refuse(place_of(value, key),
+                       fmt::format("'{}' is only allowed with effect = \"{}\"", key, effect));
+    };
+    only_for(disk.error.has_value(), "error", "fails");
+    only_for(disk.by.has_value(), "by", "slow");
+    only_for(disk.onto.has_value(), "onto", "misdirects");
+    if (disk.effect == "slow" && !disk.by) {
+        reading.refuse(value.place, "the key 'by' is missing: the additional time");
+    }
+    if (disk.nth && disk.chance) {
+        reading.refuse(place_of(value, "chance"), "'nth' and 'chance' contradict each other");
+    }
+    if (!suits(effect_of(disk), disk.operation)) {
+        reading.refuse(place_of(value, "effect"),
+                       fmt::format("the effect '{}' is not possible for the operation '{}'",
+                                   disk.effect, to_string(disk.operation)));
+    }
+}
+
+std::optional<fault::Disk> DiskForm::read(Reading& reading, const Value& value) {
+    const auto disk = StructForm<DiskTable>::read(reading, value);
+    if (!disk) return std::nullopt;
+    sim::FaultTiming when = sim::FaultTiming::always();
+    if (disk->nth) when = sim::FaultTiming::nth(*disk->nth);
+    if (disk->chance) when = sim::FaultTiming::by(*disk->chance);
+    return fault::Disk{.target = disk->target,
+                       .fault = {.path = disk->path,
+                                 .operation = disk->operation,
+                                 .when = when,
+                                 .effect = effect_of(*disk)}};
+}
+
+Value DiskForm::write(const fault::Disk& from) {
+    const sim::DiskFault& fault = from.fault;
+    DiskTable disk{.target = from.target,
+                   .path = fault.path,
+                   .operation = fault.operation,
+                   .effect = std::string(sim::name_of(fault.effect))};
+    if (const auto* fails = std::get_if<effects::Fails>(&fault.effect)) disk.error = fails->error;
+    if (const auto* slow = std::get_if<effects::Slow>(&fault.effect)) disk.by = slow->by;
+    if (const auto* misdirects = std::get_if<effects::Misdirects>(&fault.effect)) {
+        if (!misdirects->onto.empty()) disk.onto = misdirects->onto;
+    }
+    if (fault.when.only()) {
+        disk.nth = fault.when.only();
+    } else if (fault.when != sim::FaultTiming::always()) {
+        disk.chance = fault.when.chance();
+    }
+    return Value::of(write_fields(disk));
+}
+
+// --- Times of faults.
+
+namespace {
+
+struct EventNameForm {
+    using type = std::string;
+    static std::optional<type> read(Reading& reading, const Value& value) {
+        auto name = TextForm::read(reading, value);
+        if (!name) return std::nullopt;
+        if (find_event_kind(*name)) return name;
+        const std::string meant = did_you_mean(*name, names_of_event_kinds());
+        reading.refuse(value.place,
+                       fmt::format("there is no event '{}'{}", *name,
+                                   meant.empty() ? "; assize list events names all" : meant));
+        return std::nullopt;
+    }
+    static Value write(const type& name) { return Value::of(name); }
+    static Table schema(Language) {
+        Array all;
+        for (const std::string& name : names_of_event_kinds()) all.push_back(Value::of(name));
+        Table schema;
+        schema.add("enum", Value::of(std::move(all)));
+        return schema;
+    }
+};
+
+struct AnyKey {
+    static void judge(Reading&, const Entry&) {}
+    static Table schema(Table of) { return map_schema(std::move(of)); }
+};
+
+}  // namespace
+
+template <>
+const std::vector<Field<EventPattern>>& fields() {
+    using E = EventPattern;
+    static const std::vector<Field<E>> kFields{
+        field<&E::event, EventNameForm>("event", "the type of the event: see assize list events",
+                                        Presence::kRequired),
+        field<&E::by, TargetForm>("by", "the process of the event; default: any"),
+        field<&E::partition, TextForm>("partition", "a partition such as orders-0; default: any"),
+        field<&E::offset, NumberForm<std::int64_t, 0>>(
+            "offset", "an offset in the event's range; default: any"),
+        field<&E::fields, MapForm<ScalarForm, AnyKey>>(
+            "fields", "the values of its fields: see assize list events"),
+        field<&E::nth, NumberForm<std::uint64_t, 1, 1'000'000'000>>(
+            "nth", "the nth matching event, from 1; default: 1"),
+    };
+    return kFields;
+}
+
+void Whole<EventPattern>::judge(Reading& reading, const Value& value, EventPattern& pattern) {
+    if (const sim::LegendEntry* kind = find_event_kind(pattern.event)) {
+        std::vector<std::string> known;
+        for (const auto& field : kind->fields) known.emplace_back(field.name);
+        const Entry* fields = value.table()->find("fields");
+        for (const auto& [name, text] : pattern.fields) {
+            if (std::ranges::find(known, name) != known.end()) continue;
+            reading.refuse(
+                fields->value.table()->find(name)->place,
+                fmt::format("the event {} has no field '{}'{}; its fields are {}", pattern.event,
+                            name, did_you_mean(name, known), fmt::join(known, ", ")));
+        }
+    }
+    // Only topics of the scenario are checked, not internal ones and other names.
+    if (pattern.partition && !pattern.partition->starts_with("__")) {
+        reading.judge_later(place_of(value, "partition"),
+                            [name = *pattern.partition](const Scenario& scenario) {
+                                return judge_partition(name, scenario);
+                            });
+    }
+}
+
+// --- Faults.
+
+namespace {
+
+template <class A>
+struct ActionForm : ShortForm<A> {};
+template <>
+struct ActionForm<fault::Disk> : DiskForm {};
+template <>
+struct ActionForm<fault::CreateTopic> : CreateTopicForm {};
+
+template <class A>
+Field<FaultTable> action() {
+    return {
+        .name = A::kKind.name,
+        .documentation = A::kKind.meaning,
+        .read =
+            [](Reading& reading, const Value& value, FaultTable& fault) {
+                auto read = ActionForm<A>::read(reading, value);
+                if (!read) read.emplace();  // Checks at compile time that no action is missing.
+                if (fault.action) {
+                    reading.refuse(
+                        value.place,
+                        fmt::format("a fault has one action, and this one already has '{}'",
+                                    name_of(*fault.action)));
+                    return;
+                }
+                fault.action = std::move(*read);
+            },
+        .write = [](const FaultTable& fault, const FaultTable*) -> std::optional<Value> {
+            const A* mine = std::get_if<A>(&*fault.action);
+            if (!mine) return std::nullopt;
+            return ActionForm<A>::write(*mine);
+        },
+        .schema = [](Language language) { return ActionForm<A>::schema(language); },
+    };
+}
+
+template <class... A>
+std::vector<Field<FaultTable>> actions_in(std::type_identity<std::variant<A...>>) {
+    return {action<A>()...};
+}
+
+// In the order of the variant.
+const std::vector<Field<FaultTable>>& actions() {
+    static const auto kActions = actions_in(std::type_identity<FaultAction>());
+    return kActions;
+}
+
+}  // namespace
+
+template <>
+const std::vector<Field<FaultTable>>& fields() {
+    using F = FaultTable;
+    static const std::vector<Field<F>> kFields = [] {
+        std::vector<Field<F>> made{
+            field<&F::at, DurationForm<0>>(
+                "at", "the start time, from the beginning of the faults phase"),
+            field<&F::when, StructForm<EventPattern>>(
+                "when", "instead of 'at': the event at which the fault begins"),
+            field<&F::before, StructForm<EventPattern>>(
+                "before", "an event after which the fault does not begin any more"),
+            field<&F::then, DurationForm<0>>("then", "the delay after the event; default: 0s"),
+            field<&F::since, DurationForm<0>>(
+                "since", "with 'when': earlier events do not count; default: 0s"),
+        };
+        std::ranges::copy(actions(), std::back_inserter(made));
+        made.push_back(field<&F::lasts, DurationForm<1'000>>(
+            "for", "the duration; default: until the healing phase"));
+        made.push_back(field<&F::drawn, FlagForm>("drawn",
+                                                  "true for a fault of [[random_faults]], which is "
+                                                  "allowed to affect nothing; default: false",
+                                                  Presence::kOptional, In::kPlans));
+        made.push_back(field<&F::optional, FlagForm>(
+            "optional", "true: a note, and no error, if it has no effect; default: false"));
+        made.push_back(field<&F::note, TextForm>("note", "a comment that the report shows"));
+        return made;
+    }();
+    return kFields;
+}
+
+void Whole<FaultTable>::judge(Reading& reading, const Value& value, FaultTable& fault) {
+    if (!fault.action) {
+        std::vector<std::string_view> names;
+        for (const FaultKind& each : fault_kinds()) names.push_back(each.name);
+        const bool misspelt = std::ranges::any_of(value.table()->entries, [](const Entry& entry) {
+            return find_field<FaultTable>(entry.key) == nullptr;
+        });
+        if (!misspelt) {
+            reading.refuse(value.place, fmt::format("the fault has no action; expected one of {}",
+                                                    fmt::join(names, ", ")));
+        }
+    }
+    const bool has_at = value.table()->find("at");
+    const bool has_when = value.table()->find("when");
+    if (has_at == has_when) {
+        reading.refuse(value.place,
+                       has_at ? "'at' and 'when' contradict each other: a fault begins once"
+                              : "a fault needs 'at' (a time) or 'when' (an event)");
+    }
+    for (const std::string_view key : {"before", "then", "since"}) {
+        if (has_when || !value.table()->find(key)) continue;
+        reading.refuse(place_of(value, key), fmt::format("'{}' is only allowed with 'when'", key));
+    }
+    if (fault.action && fault.lasts && kind_of(*fault.action).lasting == model::Lasting::kAtOnce) {
+        reading.refuse(
+            place_of(value, "for"),
+            fmt::format("'{}' ends at once: 'for' is not allowed", name_of(*fault.action)));
+    }
+    for (const std::string_view key : {"at", "since"}) {
+        const auto time = key == "at" ? fault.at : fault.since;
+        if (!time) continue;
+        reading.judge_later(place_of(value, key), [at = *time](const Scenario& scenario) {
+            if (at < scenario.phases.faults) return std::string();
+            return fmt::format("the faults phase lasts {}: a fault at {} would never begin",
+                               to_text(scenario.phases.faults), to_text(at));
+        });
+    }
+}
+
+std::optional<FaultPlan> FaultForm::read(Reading& reading, const Value& value) {
+    auto table = StructForm<FaultTable>::read(reading, value);
+    if (!table || !table->action) return std::nullopt;
+    FaultPlan fault{.action = std::move(*table->action),
+                    .begins = AtTime{table->at.value_or(sim::Duration::zero())},
+                    .lasts = table->lasts,
+                    .drawn = table->drawn.value_or(false),
+                    .optional = table->optional.value_or(false),
+                    .note = std::move(table->note),
+                    .line = value.place.line};
+    if (table->when) {
+        fault.begins = AtEvent{.when = std::move(*table->when),
+                               .before = std::move(table->before),
+                               .then = table->then.value_or(sim::Duration::zero()),
+                               .since = table->since.value_or(sim::Duration::zero())};
+    }
+    return fault;
+}
+
+Value FaultForm::write(const FaultPlan& fault) {
+    FaultTable table{.action = fault.action, .lasts = fault.lasts, .note = fault.note};
+    if (fault.drawn) table.drawn = true;
+    if (fault.optional) table.optional = true;
+    if (const auto* at = std::get_if<AtTime>(&fault.begins)) {
+        table.at = at->at;
+    } else {
+        const auto& event = std::get<AtEvent>(fault.begins);
+        table.when = event.when;
+        table.before = event.before;
+        if (event.then != sim::Duration::zero()) table.then = event.then;
+        if (event.since != sim::Duration::zero()) table.since = event.since;
+    }
+    return Value::of(write_fields(table));
+}
+
+Table FaultForm::schema(Language language) {
+    Table schema = schema_of_fields<FaultTable>(language);
+    const auto one_of = [](const std::vector<std::string_view>& names) {
+        Array choices;
+        for (const std::string_view name : names) {
+            Array required;
+            required.push_back(Value::of(name));
+            Table choice;
+            choice.add("required", Value::of(std::move(required)));
+            choices.push_back(Value::of(std::move(choice)));
+        }
+        Table of;
+        of.add("oneOf", Value::of(std::move(choices)));
+        return of;
+    };
+    std::vector<std::string_view> names;
+    for (const FaultKind& each : fault_kinds()) names.push_back(each.name);
+    Array both;
+    both.push_back(Value::of(one_of(names)));
+    both.push_back(Value::of(one_of({"at", "when"})));
+    schema.add("allOf", Value::of(std::move(both)));
+    return schema;
+}
+
+}  // namespace assize::scenarios::file

@@ -1,0 +1,264 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+#include "scenarios/format/forms.h"
+#include "scenarios/format/reading.h"
+#include "scenarios/format/value.h"
+
+namespace assize::scenarios::file {
+
+/// Types of files in which a key is allowed.
+enum class In : std::uint8_t { kBoth, kScenarios, kPlans };
+enum class Presence : std::uint8_t { kOptional, kRequired };
+
+/// A key of a table that fills a struct S: its name, type and documentation are defined only here.
+/// Reader, writer, schema and documentation use this definition.
+template <class S>
+struct Field {
+    std::string_view name;
+    std::string_view documentation;
+    Presence presence = Presence::kOptional;
+    In in = In::kBoth;
+    void (*read)(Reading& reading, const Value& value, S& into);
+    /// Returns none if there is no value, or if it is equal to that in `base` (if not null).
+    std::optional<Value> (*write)(const S& from, const S* base);
+    Table (*schema)(Language language);
+};
+
+/// The fields of a struct, in the order of reading and writing.
+template <class S>
+const std::vector<Field<S>>& fields();
+
+/// Checks of a struct as a whole, called after its fields were read. Can be specialized.
+template <class S>
+struct Whole {
+    static void judge(Reading&, const Value&, S&) {}
+};
+
+namespace field_detail {
+
+template <class T>
+struct IsOptional : std::false_type {};
+template <class T>
+struct IsOptional<std::optional<T>> : std::true_type {};
+
+template <class S, class T>
+S struct_of(T S::*);
+template <class S, class T>
+T type_of(T S::*);
+
+template <class T>
+bool is_empty(const T& value) {
+    if constexpr (IsOptional<T>::value) {
+        return !value.has_value();
+    } else if constexpr (requires { value.empty(); }) {
+        return value.empty();
+    } else {
+        return false;
+    }
+}
+
+bool stands_in(In in, Language language);
+/// Returns a message such as "unknown key 'brokrs'; did you mean 'brokers'?".
+std::string unknown_key(std::string_view key, const std::vector<std::string>& known);
+std::string wrong_language(std::string_view key, In in);
+
+}  // namespace field_detail
+
+template <auto member, class Form>
+constexpr auto field(std::string_view name, std::string_view documentation,
+                     Presence presence = Presence::kOptional, In in = In::kBoth) {
+    using S = decltype(field_detail::struct_of(member));
+    using T = decltype(field_detail::type_of(member));
+    return Field<S>{
+        .name = name,
+        .documentation = documentation,
+        .presence = presence,
+        .in = in,
+        .read =
+            [](Reading& reading, const Value& value, S& into) {
+                if (auto read = Form::read(reading, value)) into.*member = std::move(*read);
+            },
+        .write = [](const S& from, const S* base) -> std::optional<Value> {
+            const T& mine = from.*member;
+            if (field_detail::is_empty(mine)) return std::nullopt;
+            if (base && mine == base->*member) return std::nullopt;
+            if constexpr (field_detail::IsOptional<T>::value) {
+                return Form::write(*mine);
+            } else {
+                return Form::write(mine);
+            }
+        },
+        .schema = [](Language language) { return Form::schema(language); },
+    };
+}
+
+/// A table for a member that is a struct: missing keys leave their members unchanged, and members
+/// equal to the base are not written.
+template <auto member>
+constexpr auto field_onto(std::string_view name, std::string_view documentation);
+
+template <class S>
+std::vector<std::string> names_of_fields(Language language) {
+    std::vector<std::string> names;
+    for (const Field<S>& each : fields<S>()) {
+        if (field_detail::stands_in(each.in, language)) names.emplace_back(each.name);
+    }
+    return names;
+}
+
+template <class S>
+const Field<S>* find_field(std::string_view name) {
+    for (const Field<S>& each : fields<S>()) {
+        if (each.name == name) return &each;
+    }
+    return nullptr;
+}
+
+/// Reads a table into `into`. Missing keys leave their members unchanged.
+template <class S>
+void read_onto(Reading& reading, const Value& value, S& into) {
+    const Table* table = value.table();
+    if (!table) return reading.expect(value, "a table");
+    for (const Entry& each : table->entries) {
+        const Field<S>* known = find_field<S>(each.key);
+        if (!known) {
+            reading.refuse(each.place, field_detail::unknown_key(
+                                           each.key, names_of_fields<S>(reading.language())));
+        } else if (!field_detail::stands_in(known->in, reading.language())) {
+            reading.refuse(each.place, field_detail::wrong_language(each.key, known->in));
+        }
+    }
+    for (const Field<S>& each : fields<S>()) {
+        if (!field_detail::stands_in(each.in, reading.language())) continue;
+        if (const Entry* entry = table->find(each.name)) {
+            each.read(reading, entry->value, into);
+        } else if (each.presence == Presence::kRequired) {
+            reading.refuse(value.place, fmt::format("the key '{}' is missing: {}", each.name,
+                                                    each.documentation));
+        }
+    }
+    Whole<S>::judge(reading, value, into);
+}
+
+/// Writes the fields that differ from `base`; all fields if that is null. Always in the language of
+/// plans, since scenarios are never written.
+template <class S>
+Table write_fields(const S& from, const S* base = nullptr) {
+    Table table;
+    for (const Field<S>& each : fields<S>()) {
+        if (!field_detail::stands_in(each.in, Language::kPlan)) continue;
+        // Required keys are always written.
+        const bool must = each.presence == Presence::kRequired;
+        if (auto value = each.write(from, must ? nullptr : base)) {
+            table.add(std::string(each.name), std::move(*value));
+        }
+    }
+    return table;
+}
+
+template <class S>
+Table schema_of_fields(Language language) {
+    Table properties;
+    Array required;
+    for (const Field<S>& each : fields<S>()) {
+        if (!field_detail::stands_in(each.in, language)) continue;
+        Table schema;
+        schema.add("description", Value::of(each.documentation));
+        for (Entry& entry : each.schema(language).entries) schema.entries.push_back(entry);
+        properties.add(std::string(each.name), Value::of(std::move(schema)));
+        if (each.presence == Presence::kRequired) required.push_back(Value::of(each.name));
+    }
+    Table schema = schema_of_type("object");
+    schema.add("properties", Value::of(std::move(properties)));
+    if (!required.empty()) schema.add("required", Value::of(std::move(required)));
+    schema.add("additionalProperties", Value::of(false));
+    return schema;
+}
+
+template <auto member>
+constexpr auto field_onto(std::string_view name, std::string_view documentation) {
+    using S = decltype(field_detail::struct_of(member));
+    using T = decltype(field_detail::type_of(member));
+    return Field<S>{
+        .name = name,
+        .documentation = documentation,
+        .read = [](Reading& reading, const Value& value,
+                   S& into) { read_onto(reading, value, into.*member); },
+        .write = [](const S& from, const S* base) -> std::optional<Value> {
+            Table table = write_fields(from.*member, base ? &(base->*member) : nullptr);
+            if (table.entries.empty()) return std::nullopt;
+            return Value::of(std::move(table));
+        },
+        .schema = [](Language language) { return schema_of_fields<T>(language); },
+    };
+}
+
+/// A table for a struct that starts as S{}; members with these default values are not written.
+template <class S>
+struct StructForm {
+    using type = S;
+    static std::optional<S> read(Reading& reading, const Value& value) {
+        S read{};
+        read_onto(reading, value, read);
+        return read;
+    }
+    static Value write(const S& from) {
+        const S base{};
+        return Value::of(write_fields(from, &base));
+    }
+    static Table schema(Language language) { return schema_of_fields<S>(language); }
+};
+
+/// Like StructForm, but all members are written.
+template <class S>
+struct ExplicitForm : StructForm<S> {
+    static Value write(const S& from) { return Value::of(write_fields(from)); }
+};
+
+/// Returns {"anyOf": [a, b]}.
+Table either(Table a, Table b);
+
+/// Like StructForm, or only the value of the first field if the others have default values.
+template <class S>
+struct ShortForm {
+    using type = S;
+    static std::optional<S> read(Reading& reading, const Value& value) {
+        if (value.table()) return StructForm<S>::read(reading, value);
+        for (std::size_t i = 1; i < fields<S>().size(); ++i) {
+            const Field<S>& each = fields<S>()[i];
+            if (each.presence != Presence::kRequired) continue;
+            reading.refuse(value.place,
+                           fmt::format("expected a table with '{}' and '{}', found {}",
+                                       fields<S>().front().name, each.name, describe(value)));
+            return std::nullopt;
+        }
+        S read{};
+        fields<S>().front().read(reading, value, read);
+        return read;
+    }
+    static Value write(const S& from) {
+        Value table = StructForm<S>::write(from);
+        const std::vector<Entry>& entries = table.table()->entries;
+        if (entries.size() == 1 && entries[0].key == fields<S>().front().name) {
+            return entries[0].value;
+        }
+        return table;
+    }
+    static Table schema(Language language) {
+        Table whole = schema_of_fields<S>(language);
+        for (std::size_t i = 1; i < fields<S>().size(); ++i) {
+            if (fields<S>()[i].presence == Presence::kRequired) return whole;
+        }
+        return either(fields<S>().front().schema(language), std::move(whole));
+    }
+};
+
+}  // namespace assize::scenarios::file

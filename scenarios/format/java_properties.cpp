@@ -1,0 +1,173 @@
+#include "scenarios/format/java_properties.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+namespace assize::scenarios {
+
+namespace {
+
+constexpr std::string_view kBlanks = " \t\f";
+
+/// A line joined with its continuation lines, each without leading blanks.
+struct LogicalLine {
+    std::string text;
+    int number;  // The number of the first line.
+};
+
+bool ends_with_open_backslash(std::string_view line) {
+    const auto last = line.find_last_not_of('\\');
+    const std::size_t backslashes = line.size() - (last == std::string_view::npos ? 0 : last + 1);
+    return backslashes % 2 == 1;
+}
+
+/// Splits a text into logical lines.
+class Lines {
+public:
+    explicit Lines(std::string_view text) : left_(text) {}
+
+    /// Returns the next line that is not a comment, or none at the end of the text.
+    std::optional<LogicalLine> next() {
+        while (!left_.empty()) {
+            std::string_view line = next_natural();
+            if (line.empty() || line[0] == '#' || line[0] == '!') continue;
+            LogicalLine logical{.text = {}, .number = number_};
+            while (ends_with_open_backslash(line)) {
+                logical.text += line.substr(0, line.size() - 1);
+                line = left_.empty() ? std::string_view() : next_natural();
+            }
+            logical.text += line;
+            return logical;
+        }
+        return std::nullopt;
+    }
+
+private:
+    std::string_view next_natural() {
+        ++number_;
+        const std::size_t end = std::min(left_.find_first_of("\r\n"), left_.size());
+        std::string_view line = left_.substr(0, end);
+        left_.remove_prefix(end);
+        if (left_.starts_with("\r\n")) left_.remove_prefix(1);
+        if (!left_.empty()) left_.remove_prefix(1);
+        return line.substr(std::min(line.find_first_not_of(kBlanks), line.size()));
+    }
+
+    std::string_view left_;
+    int number_ = 0;
+};
+
+void add_utf8(std::uint32_t code, std::string& text) {
+    const auto add = [&](std::uint32_t byte) { text.push_back(static_cast<char>(byte)); };
+    if (code < 0x80) return add(code);
+    if (code < 0x800) {
+        add(0xC0 | (code >> 6));
+    } else if (code < 0x10000) {
+        add(0xE0 | (code >> 12));
+        add(0x80 | ((code >> 6) & 0x3F));
+    } else {
+        add(0xF0 | (code >> 18));
+        add(0x80 | ((code >> 12) & 0x3F));
+        add(0x80 | ((code >> 6) & 0x3F));
+    }
+    add(0x80 | (code & 0x3F));
+}
+
+/// Reads the four hexadecimal digits of \uXXXX. Returns none if they are missing.
+std::optional<std::uint32_t> read_unit(std::string_view text) {
+    if (text.size() < 4) return std::nullopt;
+    std::uint32_t unit = 0;
+    const char* end = text.data() + 4;
+    if (std::from_chars(text.data(), end, unit, 16).ptr != end) return std::nullopt;
+    return unit;
+}
+
+/// Removes the digits of a \uXXXX from the text, or those of a surrogate pair, and returns the
+/// character.
+std::optional<std::uint32_t> take_code(std::string_view& text) {
+    const auto first = read_unit(text);
+    if (!first) return std::nullopt;
+    text.remove_prefix(4);
+    if (*first < 0xD800 || *first > 0xDBFF || !text.starts_with("\\u")) return first;
+    const auto second = read_unit(text.substr(2));
+    if (!second || *second < 0xDC00 || *second > 0xDFFF) return first;
+    text.remove_prefix(6);
+    return 0x10000 + ((*first - 0xD800) << 10) + (*second - 0xDC00);
+}
+
+/// Replaces the escape sequences of a key or value. Returns none if \u is not followed by four
+/// digits.
+std::optional<std::string> unescaped(std::string_view text) {
+    std::string plain;
+    while (!text.empty()) {
+        const char c = text.front();
+        text.remove_prefix(1);
+        if (c != '\\') {
+            add_utf8(static_cast<unsigned char>(c), plain);
+            continue;
+        }
+        if (text.empty()) break;
+        const char escaped = text.front();
+        text.remove_prefix(1);
+        if (escaped == 'u') {
+            const auto code = take_code(text);
+            if (!code) return std::nullopt;
+            add_utf8(*code, plain);
+            continue;
+        }
+        constexpr std::string_view kLetters = "tnrf";
+        constexpr std::string_view kMeanings = "\t\n\r\f";
+        const auto letter = kLetters.find(escaped);
+        const char meant = letter == std::string_view::npos ? escaped : kMeanings[letter];
+        add_utf8(static_cast<unsigned char>(meant), plain);
+    }
+    return plain;
+}
+
+/// Splits "key = value". Both keep their escape sequences.
+std::pair<std::string_view, std::string_view> split(std::string_view line) {
+    std::size_t end = 0;
+    while (end < line.size() && line[end] != '=' && line[end] != ':' &&
+           kBlanks.find(line[end]) == std::string_view::npos) {
+        end += line[end] == '\\' ? 2U : 1U;
+    }
+    end = std::min(end, line.size());
+    const std::string_view key = line.substr(0, end);
+    std::string_view value = line.substr(end);
+    const auto skip_blanks = [&] {
+        value.remove_prefix(std::min(value.find_first_not_of(kBlanks), value.size()));
+    };
+    skip_blanks();
+    if (value.starts_with('=') || value.starts_with(':')) value.remove_prefix(1);
+    skip_blanks();
+    return {key, value};
+}
+
+}  // namespace
+
+sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::string_view path) {
+    BrokerFile file{.path = std::string(path)};
+    Lines lines(text);
+    while (const auto line = lines.next()) {
+        const auto fail = [&](std::string message) {
+            return sim::Failure(FileError{.path = fmt::format("{}:{}", path, line->number),
+                                          .message = std::move(message)});
+        };
+        const auto [raw_key, raw_value] = split(line->text);
+        if (raw_key.empty()) return fail("expected key=value, found no key");
+        auto key = unescaped(raw_key);
+        auto value = unescaped(raw_value);
+        if (!key || !value) return fail("\\u is not followed by four hexadecimal digits");
+        std::erase_if(file.properties, [&](const auto& each) { return each.key == *key; });
+        file.properties.push_back(
+            {.key = std::move(*key), .value = std::move(*value), .line = line->number});
+    }
+    return file;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,108 @@
+#include "scenarios/format/member_forms.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "model/config/client_config.h"
+#include "model/config/parse.h"
+#include "scenarios/format/fields.h"
+#include "scenarios/format/settings_form.h"
+#include "scenarios/format/tables.h"
+#include "scenarios/format/units.h"
+
+namespace assize::scenarios::file {
+
+namespace {
+
+void judge_times(Reading& reading, const Value& table, std::string_view key,
+                 const std::vector<sim::Duration>& times, const ClientCount& clients) {
+    if (times.empty()) return;
+    if (times.size() > 1 && times.size() != static_cast<std::size_t>(clients.count)) {
+        reading.refuse(place_of(table, key),
+                       fmt::format("expected one time, or one for each of the {} {}s ('{}'), "
+                                   "found {}",
+                                   clients.count, clients.noun, clients.key, times.size()));
+    }
+    judge_time(reading, place_of(table, key), std::ranges::max(times));
+}
+
+// Requires: each array has one time, or one for each client.
+bool leaves_before_it_joins(const std::vector<sim::Duration>& joins,
+                            const std::vector<sim::Duration>& leaves) {
+    if (joins.empty() || leaves.empty()) return false;
+    for (std::size_t i = 0; i < std::max(joins.size(), leaves.size()); ++i) {
+        const sim::Duration joined = joins.size() == 1 ? joins.front() : joins[i];
+        const sim::Duration left = leaves.size() == 1 ? leaves.front() : leaves[i];
+        if (left <= joined) return true;
+    }
+    return false;
+}
+
+std::optional<model::config::ConfigError> error_of(const model::config::Settings& settings) {
+    const auto config = model::config::parse<model::config::ProducerConfig>(settings);
+    if (config) return std::nullopt;
+    return config.error();
+}
+
+// Returns the position of the setting without which the others would be valid, if there is one.
+Place place_of_obstacle(const FlatSettings& flat, const model::config::Settings& settings,
+                        Place otherwise) {
+    for (const auto& [key, place] : flat.places) {
+        model::config::Settings others = settings;
+        others.erase(key);
+        if (!error_of(others)) return place;
+    }
+    return otherwise;
+}
+
+}  // namespace
+
+std::optional<TimesForm::type> TimesForm::read(Reading& reading, const Value& value) {
+    if (value.array()) return ListForm<One, 1>::read(reading, value);
+    const auto one = One::read(reading, value);
+    if (!one) return std::nullopt;
+    return type{*one};
+}
+
+Value TimesForm::write(const type& times) {
+    return times.size() == 1 ? One::write(times.front()) : ListForm<One>::write(times);
+}
+
+Table TimesForm::schema(Language language) {
+    return either(One::schema(language), ListForm<One, 1>::schema(language));
+}
+
+void judge_time(Reading& reading, Place place, sim::Duration time) {
+    reading.judge_later(place, [time](const Scenario& scenario) {
+        if (time < scenario.phases.faults) return std::string();
+        return fmt::format("the faults phase lasts {}: {} is after its end",
+                           to_text(scenario.phases.faults), to_text(time));
+    });
+}
+
+void judge_lives(Reading& reading, const Value& table, const std::vector<sim::Duration>& joins,
+                 const std::vector<sim::Duration>& leaves, const ClientCount& clients) {
+    const std::size_t errors = reading.error_count();
+    judge_times(reading, table, "joins", joins, clients);
+    judge_times(reading, table, "leaves", leaves, clients);
+    if (reading.error_count() == errors && leaves_before_it_joins(joins, leaves)) {
+        reading.refuse(place_of(table, "leaves"),
+                       fmt::format("a {} leaves after it has joined", clients.noun));
+    }
+}
+
+void judge_idempotence(Reading& reading, const Value& table, std::string_view config,
+                       const model::config::Settings& settings) {
+    model::config::Settings transactional = settings;
+    transactional["transactional.id"] = "any";
+    const auto error = error_of(transactional);
+    // Other errors are reported with the settings themselves.
+    if (!error || error_of(settings)) return;
+    const Entry* entry = table.table()->find(config);
+    const auto flat = entry ? read_flat(reading, entry->value) : std::nullopt;
+    reading.refuse(flat ? place_of_obstacle(*flat, transactional, table.place) : table.place,
+                   error->message);
+}
+
+}  // namespace assize::scenarios::file

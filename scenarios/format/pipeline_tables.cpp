@@ -1,0 +1,184 @@
+// Table of [[pipeline]].
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string>
+
+#include "scenarios/format/member_forms.h"
+#include "scenarios/format/settings_form.h"
+#include "scenarios/format/tables.h"
+#include "scenarios/plan/topology.h"
+
+namespace assize::scenarios::file {
+
+namespace {
+
+struct PipelineOffsetsWords {
+    using type = PipelineOffsets;
+    static auto all() {
+        return std::array{std::pair{std::string_view("in_transaction"), type::kInTransaction},
+                          std::pair{std::string_view("by_consumer"), type::kByConsumer}};
+    }
+};
+
+/// Names that other processes of a run use.
+constexpr std::array kTakenNames = {std::string_view("broker"),   std::string_view("controller"),
+                                    std::string_view("producer"), std::string_view("consumer"),
+                                    std::string_view("reader"),   std::string_view("operator")};
+
+struct PipelineNameForm {
+    using type = std::string;
+    static std::optional<type> read(Reading& reading, const Value& value) {
+        const std::string* text = value.text();
+        if (text && is_valid(*text)) return *text;
+        reading.expect(value,
+                       "a name of letters, digits, '_' and '-' that no other kind of process has");
+        return std::nullopt;
+    }
+    static Value write(const type& name) { return Value::of(name); }
+    static Table schema(Language) { return schema_of_type("string"); }
+
+private:
+    static bool is_valid(std::string_view name) {
+        const auto fits = [](char c) {
+            return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+                   c == '_' || c == '-';
+        };
+        return !name.empty() && std::ranges::all_of(name, fits) &&
+               std::ranges::find(kTakenNames, name) == kTakenNames.end();
+    }
+};
+
+}  // namespace
+
+template <>
+const std::vector<Field<PipelinePlan>>& fields() {
+    using P = PipelinePlan;
+    static const std::vector<Field<P>> kFields{
+        field<&P::name, PipelineNameForm>("name", "the name; the workers are NAME-1, NAME-2 ...",
+                                          Presence::kRequired),
+        field<&P::group, GroupNameForm>("group", "Kafka's group.id; default: the name"),
+        field<&P::from, ListForm<TopicForm, 1>>("from", "the input topics", Presence::kRequired),
+        field<&P::to, TopicForm>("to", "the output topic", Presence::kRequired),
+        field<&P::workers, NumberForm<std::int32_t, 1, kClientsMost>>(
+            "workers", "the number of workers; default: 1"),
+        field<&P::transactional_id, TransactionalIdForm>(
+            "transactional_id",
+            "the transactional id, to which the number of each worker is appended; default: the "
+            "name"),
+        field<&P::records_per_transaction, NumberForm<std::int32_t, 1, 1'000'000>>(
+            "records_per_transaction",
+            "the maximum number of inputs in a transaction; default: 100"),
+        field<&P::abort_ratio, ChanceForm>(
+            "abort_ratio",
+            "the share of transactions that the application aborts and repeats; default: 0%"),
+        field<&P::offsets, WordForm<PipelineOffsetsWords>>(
+            "offsets",
+            "the way to commit input offsets: \"in_transaction\" with the outputs, or "
+            "\"by_consumer\" after the transaction; default: \"in_transaction\""),
+        field<&P::group_metadata, FlagForm>(
+            "group_metadata",
+            "a transaction says by which member of the group its offsets come (KIP-447); default: "
+            "true"),
+        field<&P::processing, DurationForm<0>>("processing",
+                                               "the processing time of each record; default: 0s"),
+        field<&P::joins, TimesForm>(
+            "joins",
+            "the start time of a worker, from the beginning of the faults phase; an array has one "
+            "time for each of 'workers'; default: with the warm-up"),
+        field<&P::leaves, TimesForm>(
+            "leaves",
+            "the time when it leaves and closes its clients, in the same form; default: never"),
+        field<&P::consumer_config, SettingsForm<model::config::ConsumerConfig>>(
+            "consumer_config", "Kafka's keys of its consumers"),
+        field<&P::producer_config, SettingsForm<model::config::ProducerConfig>>(
+            "producer_config", "Kafka's keys of its producers"),
+        field_onto<&P::host>("host", "the host that each worker runs on"),
+    };
+    return kFields;
+}
+
+namespace {
+
+std::string judge_pipeline_name(const std::string& name, const Scenario& scenario) {
+    const std::vector<std::string> topics = names_of_topics(scenario);
+    if (std::ranges::find(topics, name) != topics.end()) {
+        return fmt::format("'{0}' is a topic: the worker {0}-1 would have the name of a partition",
+                           name);
+    }
+    const auto count = std::ranges::count(scenario.pipelines, name, &PipelinePlan::name);
+    return count <= 1 ? "" : fmt::format("the pipeline '{}' is defined {} times", name, count);
+}
+
+// Outputs contain the names of their inputs: two groups with the same topics would produce equal
+// outputs.
+std::string judge_outputs(const PipelinePlan& pipeline, const Scenario& scenario) {
+    for (const PipelinePlan& other : scenario.pipelines) {
+        if (other.to != pipeline.to || other.group == pipeline.group) continue;
+        for (const std::string& topic : other.from) {
+            if (std::ranges::find(pipeline.from, topic) == pipeline.from.end()) continue;
+            return fmt::format("the groups {} and {} both write records of {} to {}",
+                               pipeline.group, other.group, topic, pipeline.to);
+        }
+    }
+    return "";
+}
+
+// Each output would become an input again, without end.
+std::string judge_cycle(const PipelinePlan& pipeline, const Scenario& scenario) {
+    std::set<std::string> reached{pipeline.to};
+    const auto is_reached = [&](const std::string& topic) { return reached.contains(topic); };
+    for (std::size_t round = 0; round < scenario.pipelines.size(); ++round) {
+        for (const PipelinePlan& each : scenario.pipelines) {
+            if (std::ranges::any_of(each.from, is_reached)) reached.insert(each.to);
+        }
+    }
+    const auto input = std::ranges::find_if(pipeline.from, is_reached);
+    // A pipeline that writes to its own input has an error already.
+    if (input == pipeline.from.end() || *input == pipeline.to) return "";
+    return fmt::format("the pipelines form a cycle: the records of {} return to {}", pipeline.to,
+                       *input);
+}
+
+// Such a member would take inputs, and write no outputs.
+std::string judge_members(const PipelinePlan& pipeline, const Scenario& scenario) {
+    if (std::ranges::count(scenario.consumers, pipeline.group, &ConsumerScenario::group) == 0) {
+        return "";
+    }
+    return fmt::format("a [[consumer]] is in the group '{}' of this pipeline; it needs its own",
+                       pipeline.group);
+}
+
+}  // namespace
+
+void Whole<PipelinePlan>::judge(Reading& reading, const Value& value, PipelinePlan& pipeline) {
+    if (pipeline.group.empty()) pipeline.group = pipeline.name;
+    if (pipeline.transactional_id.empty()) pipeline.transactional_id = pipeline.name;
+    if (std::ranges::find(pipeline.from, pipeline.to) != pipeline.from.end()) {
+        reading.refuse(place_of(value, "to"), "a pipeline cannot write to its input topic");
+    }
+    if (pipeline.abort_ratio == sim::Chance::always()) {
+        reading.refuse(place_of(value, "abort_ratio"),
+                       "a pipeline that aborts all transactions makes no progress");
+    }
+    if (pipeline.offsets == PipelineOffsets::kByConsumer && !pipeline.group_metadata) {
+        reading.refuse(place_of(value, "group_metadata"),
+                       "'group_metadata' is only allowed with offsets = \"in_transaction\"");
+    }
+    judge_idempotence(reading, value, "producer_config", pipeline.producer_config);
+    judge_lives(reading, value, pipeline.joins, pipeline.leaves,
+                {.count = pipeline.workers, .noun = "worker", .key = "workers"});
+    reading.judge_later(place_of(value, "name"), [name = pipeline.name](const Scenario& scenario) {
+        return judge_pipeline_name(name, scenario);
+    });
+    reading.judge_later(place_of(value, "to"), [pipeline](const Scenario& scenario) {
+        const std::string wrong = judge_outputs(pipeline, scenario);
+        return wrong.empty() ? judge_cycle(pipeline, scenario) : wrong;
+    });
+    reading.judge_later(value.place, [pipeline](const Scenario& scenario) {
+        return judge_members(pipeline, scenario);
+    });
+}
+
+}  // namespace assize::scenarios::file

@@ -1,0 +1,139 @@
+#include "scenarios/format/plan_file.h"
+
+#include <utility>
+
+#include "scenarios/format/read_file.h"
+#include "scenarios/format/tables.h"
+#include "scenarios/format/toml_text.h"
+#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/consumer_defaults.h"
+#include "scenarios/plan/membership.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+ClusterScenario cluster_of(const Plan& plan) {
+    ClusterScenario cluster{.cluster_id = plan.cluster.cluster_id,
+                            .config = plan.cluster.settings,
+                            .features = plan.cluster.features,
+                            .link = plan.link};
+    // The settings of the first node become those of the cluster; other nodes list only
+    // differences.
+    if (!plan.cluster.nodes.empty()) {
+        cluster.disk = plan.cluster.nodes.front().disk;
+        cluster.cpu = plan.cluster.nodes.front().cpu;
+        cluster.start_up = plan.cluster.nodes.front().start_up;
+    }
+    for (const model::NodeConfig& node : plan.cluster.nodes) {
+        cluster.nodes.emplace(node.name(), NodeScenario{.roles = node.roles,
+                                                        .rack = node.rack,
+                                                        .config = node.settings,
+                                                        .clock = node.clock,
+                                                        .disk = node.disk,
+                                                        .cpu = node.cpu,
+                                                        .bandwidth = node.bandwidth,
+                                                        .start_up = node.start_up});
+    }
+    return cluster;
+}
+
+// Returns the scenario without random parts that is equal to the plan.
+Scenario scenario_of(const Plan& plan) {
+    const bool all = plan.phases.healing.what == HealingPlan::What::kEverything;
+    Scenario scenario{
+        .name = plan.scenario,
+        .title = plan.title,
+        .seed = plan.seed,
+        .reseed = plan.reseed,
+        .variant = plan.cluster.variant,
+        .cluster = cluster_of(plan),
+        .topics = plan.topics,
+        .pipelines = plan.pipelines,
+        .phases = {.warm_up = plan.phases.warm_up,
+                   .faults = plan.phases.faults,
+                   .heal = {.what = all ? HealingScenario::What::kEverything
+                                        : HealingScenario::What::kCore,
+                            .core = plan.phases.healing.core},
+                   .within = plan.phases.healing.within},
+        .faults = plan.faults,
+        .expect = plan.expect,
+    };
+    if (plan.schedule != SchedulePlan{}) scenario.schedule = plan.schedule;
+    for (const ProducerPlan& each : plan.producers) {
+        scenario.producers.push_back(file::producer_table(each));
+    }
+    for (const ConsumerPlan& each : plan.consumers) {
+        scenario.consumers.push_back(file::consumer_table(each));
+    }
+    for (ConsumerScenario& each : scenario.consumers) {
+        for (const auto& own : file::kDefaultsOfConsumers) {
+            each.config.emplace(own.key, own.in_kafka);
+        }
+    }
+    for (PipelinePlan& each : scenario.pipelines) {
+        for (const auto& own : file::kDefaultsOfPipelines) {
+            each.consumer_config.emplace(own.key, own.in_kafka);
+        }
+    }
+    return scenario;
+}
+
+// Removes the entries that are equal in both tables.
+void omit_defaults(file::Table& table, const file::Table& defaults) {
+    std::erase_if(table.entries, [&](const file::Entry& entry) {
+        const file::Entry* same = defaults.find(entry.key);
+        return same && file::write_line(entry) == file::write_line(*same);
+    });
+}
+
+// Removes default values from a table, or from each table of an array.
+template <class S>
+void omit_defaults_of(file::Table& scenario, std::string_view key) {
+    file::Entry* entry = scenario.find(key);
+    if (!entry) return;
+    const file::Table defaults = file::write_fields(S{});
+    if (file::Table* table = entry->value.table()) return omit_defaults(*table, defaults);
+    for (file::Value& each : std::get<file::Array>(entry->value.is)) {
+        omit_defaults(*each.table(), defaults);
+    }
+}
+
+file::Table without_defaults(const Scenario& scenario) {
+    const Scenario defaults;
+    file::Table table = file::write_fields(scenario, &defaults);
+    omit_defaults_of<PhaseScenario>(table, "phases");
+    omit_defaults_of<TopicPlan>(table, "topic");
+    omit_defaults_of<ProducerScenario>(table, "producer");
+    omit_defaults_of<ConsumerScenario>(table, "consumer");
+    omit_defaults_of<PipelinePlan>(table, "pipeline");
+    return table;
+}
+
+}  // namespace
+
+std::string to_toml(const Plan& plan, Defaults defaults) {
+    const Scenario scenario = scenario_of(plan);
+    return file::write_toml(defaults == Defaults::kOmitted ? without_defaults(scenario)
+                                                           : file::write_fields(scenario));
+}
+
+std::string action_line(const FaultPlan& fault) {
+    const file::Value table = file::FaultForm::write(fault);
+    return file::write_line(*table.table()->find(name_of(fault.action)));
+}
+
+bool is_plan(std::string_view text) {
+    const auto table = file::read_toml(text, "");
+    return table && table->find("plan");
+}
+
+sim::Result<Plan, std::vector<FileError>> read_plan(std::string_view text, std::string_view path,
+                                                    std::span<const std::string> settings,
+                                                    const BrokerFile& broker_file) {
+    auto scenario = file::read_file(file::Language::kPlan, text, path, settings, broker_file);
+    if (!scenario) return sim::Failure(std::move(scenario.error()));
+    return plan_of(*scenario, scenario->seed);
+}
+
+}  // namespace assize::scenarios

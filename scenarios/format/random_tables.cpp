@@ -1,0 +1,161 @@
+#include <algorithm>
+#include <array>
+
+#include "scenarios/format/tables.h"
+#include "scenarios/generate/random_faults.h"
+
+namespace assize::scenarios::file {
+
+namespace {
+
+// "3s", or ["1s", "4s"].
+struct DurationRangeForm {
+    using type = DurationRange;
+    using One = DurationForm<1'000'000, 24 * kHour>;
+    static std::optional<type> read(Reading& reading, const Value& value) {
+        if (!value.array()) {
+            const auto one = One::read(reading, value);
+            if (!one) return std::nullopt;
+            return type{*one, *one};
+        }
+        const auto both = ListForm<One, 2>::read(reading, value);
+        if (!both || both->size() < 2) return std::nullopt;
+        if (both->size() > 2 || (*both)[0] > (*both)[1]) {
+            reading.refuse(value.place, "expected [minimum, maximum]");
+            return std::nullopt;
+        }
+        return type{(*both)[0], (*both)[1]};
+    }
+    static Value write(const type& range) {
+        return ListForm<One>::write({range.least, range.most});
+    }
+    static Table schema(Language language) {
+        return either(One::schema(language), ListForm<One, 2>::schema(language));
+    }
+};
+
+// One of the names that a function returns.
+template <const std::vector<std::string>& (*names)()>
+struct NameForm {
+    using type = std::string;
+    static std::optional<type> read(Reading& reading, const Value& value) {
+        const std::string* text = value.text();
+        if (text && std::ranges::find(names(), *text) != names().end()) return *text;
+        reading.expect(value, fmt::format("one of {}", fmt::join(names(), ", ")),
+                       text ? did_you_mean(*text, names()) : "");
+        return std::nullopt;
+    }
+    static Value write(const type& name) { return Value::of(name); }
+    static Table schema(Language) {
+        Array all;
+        for (const std::string& name : names()) all.push_back(Value::of(name));
+        Table schema;
+        schema.add("enum", Value::of(std::move(all)));
+        return schema;
+    }
+};
+using RandomKindForm = NameForm<random_fault_kinds>;
+using RandomMomentForm = NameForm<random_moment_names>;
+
+struct ReadyOrderWords {
+    using type = sim::kernel::ReadyOrder;
+    static auto all() {
+        using W = std::pair<std::string_view, type>;
+        return std::array{W{"fifo", type::kFifo}, W{"random", type::kRandom},
+                          W{"priority", type::kPriority}};
+    }
+};
+
+// A key of --set, such as "cluster.brokers".
+struct SettingKeyRule {
+    static void judge(Reading&, const Entry&) {}
+    static Table schema(Table of) { return map_schema(std::move(of)); }
+};
+
+}  // namespace
+
+template <>
+const std::vector<Field<RandomFaults>>& fields() {
+    using R = RandomFaults;
+    static const std::vector<Field<R>> kFields{
+        field<&R::every, DurationForm<10'000'000, 24 * kHour>>(
+            "every",
+            "the mean interval between two faults; intervals are random (exponential); default: "
+            "5s"),
+        field<&R::kinds, ListForm<RandomKindForm, 1>>(
+            "kinds", "the types of faults, one of which is drawn each time", Presence::kRequired),
+        field<&R::targets, TargetsForm>(
+            "targets",
+            "the targets, one of which is drawn each time; default: [\"random broker\"]"),
+        field<&R::lasts, DurationRangeForm>(
+            "for", "the duration: [minimum, maximum]; default: [\"1s\", \"4s\"]"),
+        field<&R::at_once, NumberForm<std::int32_t, 1, 100>>(
+            "at_once", "the maximum number of simultaneous faults; default: 1"),
+        field<&R::moments, ListForm<RandomMomentForm, 1>>(
+            "moments",
+            "each fault begins shortly after one of these moments; default: at random times"),
+    };
+    return kFields;
+}
+
+void Whole<RandomFaults>::judge(Reading& reading, const Value& value, RandomFaults& faults) {
+    reading.judge_later(place_of(value, "every"),
+                        [every = faults.every](const Scenario& scenario) -> std::string {
+                            const std::int64_t count = scenario.phases.faults / every;
+                            if (count <= kRandomFaultsMost) return "";
+                            return fmt::format("these would be {} faults; a run has at most {}",
+                                               count, kRandomFaultsMost);
+                        });
+    reading.judge_later(place_of(value, "kinds"),
+                        [kinds = faults.kinds](const Scenario& scenario) -> std::string {
+                            return scenario.topics.empty() && need_a_topic(kinds)
+                                       ? "some of these kinds need a [[topic]]"
+                                       : "";
+                        });
+}
+
+template <>
+const std::vector<Field<SchedulePlan>>& fields() {
+    using S = SchedulePlan;
+    static const std::vector<Field<S>> kFields{
+        field<&S::order, WordForm<ReadyOrderWords>>(
+            "order",
+            "\"fifo\" (the default), \"random\", or \"priority\": the fiber with the highest "
+            "random priority runs first"),
+        field<&S::changes, ListForm<NumberForm<std::uint64_t, 0, 1'000'000'000'000>>>(
+            "changes",
+            "for \"priority\": the steps of the scheduler at which the next fiber gets the lowest "
+            "priority"),
+    };
+    return kFields;
+}
+
+void Whole<SchedulePlan>::judge(Reading& reading, const Value& value, SchedulePlan& schedule) {
+    if (!schedule.changes.empty() && schedule.order != sim::kernel::ReadyOrder::kPriority) {
+        reading.refuse(place_of(value, "changes"),
+                       "'changes' is only allowed with order = \"priority\"");
+    }
+    if (!std::ranges::is_sorted(schedule.changes)) {
+        reading.refuse(place_of(value, "changes"), "the steps are not in ascending order");
+    }
+}
+
+template <>
+const std::vector<Field<HuntScenario>>& fields() {
+    using H = HuntScenario;
+    static const std::vector<Field<H>> kFields{
+        field<&H::faults, ListForm<RandomKindForm>>(
+            "faults",
+            "types of random faults that a hunt adds, as in [[random_faults]]; each run has some "
+            "of them; default: none"),
+        field<&H::vary, MapForm<ListForm<ScalarForm, 1>, SettingKeyRule>>(
+            "vary", "keys as for --set, each with a list of values, one of which is drawn"),
+        field<&H::schedule, FlagForm>(
+            "schedule", "false: the order of ready fibers is not drawn; default: true"),
+        field<&H::in_runs, FlagForm>(
+            "in_runs", "true: assize run also adds the drawn faults and order; default: false"),
+    };
+    return kFields;
+}
+
+}  // namespace assize::scenarios::file

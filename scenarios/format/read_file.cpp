@@ -1,0 +1,103 @@
+#include "scenarios/format/read_file.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "scenarios/format/overrides.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/format/read_scenario.h"
+#include "scenarios/format/tables.h"
+#include "scenarios/format/toml_text.h"
+
+namespace assize::scenarios {
+
+namespace file {
+
+namespace {
+
+// Returns "leader_crash" for "scenarios/leader_crash.toml".
+std::string name_of_file(std::string_view path) {
+    const auto slash = path.rfind('/');
+    std::string_view name = slash == std::string_view::npos ? path : path.substr(slash + 1);
+    if (name.ends_with(".toml")) name.remove_suffix(5);
+    return std::string(name);
+}
+
+// Returns true if the rest of the file can be checked.
+bool judge_language(Reading& reading, const Table& table) {
+    const Entry* version = table.find("plan");
+    if (table.entries.empty()) {
+        reading.refuse({.line = 1, .column = 1},
+                       reading.is_plan() ? "the file is empty; expected a plan"
+                                         : "the file says nothing; expected a scenario: [cluster], "
+                                           "[[topic]], [[producer]], [[fault]] and so on");
+        return false;
+    }
+    if (!reading.is_plan()) {
+        if (!version) return true;
+        reading.refuse(version->place, "this is a plan, not a scenario");
+        return false;
+    }
+    if (!version) {
+        reading.refuse(
+            {.line = 1, .column = 1},
+            fmt::format("this is not a plan: the line 'plan = {}' is missing", kPlanVersion));
+        return false;
+    }
+    const std::int64_t* number = version->value.number();
+    if (number && *number == kPlanVersion) return true;
+    reading.refuse(version->value.place,
+                   fmt::format("this plan has version {}, but this program reads version {}; "
+                               "generate it again from its scenario and seed",
+                               describe(version->value), kPlanVersion));
+    return false;
+}
+
+/// Returns the names of the lines of server.properties and of the options in error messages.
+std::vector<std::string> options_of(std::span<const std::string> settings,
+                                    const BrokerFile& broker_file) {
+    std::vector<std::string> options;
+    for (const BrokerFile::Property& each : broker_file.properties) {
+        options.push_back(fmt::format("{}:{}", broker_file.path, each.line));
+    }
+    for (const std::string& each : settings) options.push_back("--set " + each);
+    return options;
+}
+
+}  // namespace
+
+sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
+                                                        std::string_view path,
+                                                        std::span<const std::string> settings,
+                                                        const BrokerFile& broker_file) {
+    auto table = read_toml(text, path);
+    if (!table) return sim::Failure(std::vector{std::move(table.error())});
+    const std::size_t lines = broker_file.properties.size();
+    Reading reading(language, std::string(path), options_of(settings, broker_file), lines);
+    if (!judge_language(reading, *table)) return sim::Failure(reading.errors());
+
+    Value all{.is = std::move(*table), .place = {.line = 1, .column = 1}};
+    apply_broker_file(broker_file, all);
+    apply_settings(reading, settings, lines, all);
+    Scenario scenario{.name = name_of_file(path)};
+    read_onto(reading, all, scenario);
+    reading.judge(scenario);
+    if (reading.names_are_certain()) {
+        judge_cluster(reading, all, scenario);
+        judge_amounts(reading, all, scenario);
+    }
+    if (reading.has_failed()) return sim::Failure(reading.errors());
+    return scenario;
+}
+
+}  // namespace file
+
+sim::Result<Scenario, std::vector<FileError>> read_scenario(std::string_view text,
+                                                            std::string_view path,
+                                                            std::span<const std::string> settings,
+                                                            const BrokerFile& broker_file) {
+    return file::read_file(file::Language::kScenario, text, path, settings, broker_file);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,100 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/config/parse.h"
+#include "model/config/unsupported.h"
+#include "scenarios/format/forms.h"
+#include "scenarios/format/reading.h"
+#include "scenarios/format/value.h"
+
+namespace assize::scenarios::file {
+
+/// A flattened table of Kafka's keys: `"min.insync.replicas" = 2` and `min.insync.replicas = 2` are
+/// the same. Values are numbers, booleans, texts and, for lists, arrays of texts.
+struct FlatSettings {
+    model::config::Settings settings = {};
+    std::map<std::string, Place, std::less<>> places = {};
+};
+std::optional<FlatSettings> read_flat(Reading& reading, const Value& value);
+
+Value write_settings(const model::config::Settings& settings);
+Table settings_schema(model::config::Scope scope);
+
+/// Returns true if an unknown broker key is accepted: a key of an earlier release, or one from a
+/// file of the user.
+template <class C>
+bool is_ignored_key(const Reading& reading, const std::string& key, const FlatSettings& flat) {
+    constexpr model::config::Scope kOf = model::config::kScope<C>;
+    const auto place = flat.places.find(key);
+    if (kOf != model::config::Scope::kBroker || model::config::find_key(kOf, key)) return false;
+    if (model::config::reason_retired(key)) return true;
+    return place != flat.places.end() && reading.allows_unknown_key(place->second);
+}
+
+/// Reports unknown keys and invalid values.
+/// C: as for model::config::parse_onto().
+template <class C>
+void judge_settings(Reading& reading, const FlatSettings& flat) {
+    model::config::Settings left = flat.settings;
+    bool failed = false;
+    while (true) {
+        const auto parsed = model::config::parse_onto(C(), left);
+        if (parsed) return;
+        const model::config::ConfigError& error = parsed.error();
+        const bool is_about_one =
+            error.message.starts_with("Invalid value") || error.message.starts_with("Unknown");
+        // Conflicts with an invalid key are not reported.
+        if (failed && !is_about_one) return;
+        const auto place = flat.places.find(error.key);
+        if (is_ignored_key<C>(reading, error.key, flat)) {
+            left.erase(error.key);
+            continue;
+        }
+        const Place fallback = flat.places.empty() ? Place{} : flat.places.begin()->second;
+        reading.refuse(place == flat.places.end() ? fallback : place->second, error.message);
+        failed = true;
+        if (!is_about_one || left.erase(error.key) == 0) return;
+    }
+}
+
+/// Kafka's keys of a producer, a consumer, a topic or a node, checked one by one.
+template <class C>
+struct SettingsForm {
+    using type = model::config::Settings;
+    static std::optional<type> read(Reading& reading, const Value& value) {
+        const std::size_t errors = reading.error_count();
+        auto flat = read_flat(reading, value);
+        if (flat) {
+            judge_settings<C>(reading, *flat);
+            note_places(reading, *flat);
+        }
+        reading.forgive_since(errors);
+        if (!flat) return std::nullopt;
+        return std::move(flat->settings);
+    }
+    static Value write(const type& settings) { return write_settings(settings); }
+    static Table schema(Language) { return settings_schema(model::config::kScope<C>); }
+
+private:
+    static void note_places(Reading& reading, const FlatSettings& flat);
+};
+
+/// Stores the positions of keys of nodes; refuse_unsupported_keys() rejects unsupported client
+/// keys.
+void note_node_keys(Reading& reading, const FlatSettings& flat);
+void refuse_unsupported_keys(Reading& reading, const FlatSettings& flat);
+
+template <class C>
+void SettingsForm<C>::note_places(Reading& reading, const FlatSettings& flat) {
+    if constexpr (std::is_same_v<C, model::config::BrokerConfig>) {
+        note_node_keys(reading, flat);
+    } else {
+        refuse_unsupported_keys(reading, flat);
+    }
+}
+
+}  // namespace assize::scenarios::file

@@ -1,0 +1,173 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/format/fields.h"
+#include "scenarios/plan/scenario.h"
+#include "scenarios/plan/target_text.h"
+
+namespace assize::scenarios::file {
+
+/// A target such as "broker-1" or "leader(orders-0)": see TargetText.
+struct TargetForm {
+    using type = Target;
+    static std::optional<type> read(Reading& reading, const Value& value);
+    static Value write(const type& target) { return Value::of(target); }
+    static Table schema(Language) { return schema_of_type("string"); }
+};
+
+/// One target or an array of them.
+struct TargetsForm {
+    using type = std::vector<Target>;
+    static std::optional<type> read(Reading& reading, const Value& value);
+    static Value write(const type& targets) { return ListForm<TargetForm>::write(targets); }
+    static Table schema(Language language);
+};
+
+/// The name of a [[topic]].
+struct TopicForm {
+    using type = std::string;
+    static std::optional<type> read(Reading& reading, const Value& value);
+    static Value write(const type& topic) { return Value::of(topic); }
+    static Table schema(Language) { return schema_of_type("string"); }
+};
+
+/// The group of a [[consumer]] or a [[pipeline]].
+struct GroupForm {
+    using type = std::string;
+    static std::optional<type> read(Reading& reading, const Value& value);
+    static Value write(const type& group) { return Value::of(group); }
+    static Table schema(Language) { return schema_of_type("string"); }
+};
+
+/// "orders-0"; in scenarios also "random partition" and "random partition of orders".
+struct PartitionForm {
+    using type = std::string;
+    static std::optional<type> read(Reading& reading, const Value& value);
+    static Value write(const type& partition) { return Value::of(partition); }
+    static Table schema(Language) { return schema_of_type("string"); }
+};
+/// The id of a broker.
+struct BrokerForm {
+    using type = std::int32_t;
+    static std::optional<type> read(Reading& reading, const Value& value);
+    static Value write(type id) { return Value::of(std::int64_t{id}); }
+    static Table schema(Language) { return number_schema(0, 1 << 30); }
+};
+
+inline constexpr std::int32_t kPartitionsMost = 1000;
+using PartitionCount = NumberForm<std::int32_t, 1, kPartitionsMost>;
+
+/// The maximum number of clients in one table.
+inline constexpr std::int32_t kClientsMost = 100;
+
+/// The bandwidth of a host's network interface.
+using HostBandwidth = BandwidthForm<1'000'000'000'000>;
+
+/// A [[fault]]: an action and its time.
+struct FaultTable {
+    std::optional<sim::Duration> at = std::nullopt;
+    std::optional<EventPattern> when = std::nullopt;
+    std::optional<EventPattern> before = std::nullopt;
+    std::optional<sim::Duration> then = std::nullopt;
+    std::optional<sim::Duration> since = std::nullopt;
+    std::optional<FaultAction> action = std::nullopt;
+    std::optional<sim::Duration> lasts = std::nullopt;
+    std::optional<bool> drawn = std::nullopt;  // Only in plans.
+    std::optional<bool> optional = std::nullopt;
+    std::string note = {};
+};
+struct FaultForm {
+    using type = FaultPlan;
+    static std::optional<type> read(Reading& reading, const Value& value);
+    static Value write(const type& fault);
+    static Table schema(Language language);
+};
+
+template <>
+const std::vector<Field<sim::ClockOptions>>& fields();
+template <>
+const std::vector<Field<ClientHost>>& fields();
+template <>
+const std::vector<Field<NodeScenario>>& fields();
+template <>
+const std::vector<Field<ClusterScenario>>& fields();
+template <>
+const std::vector<Field<TopicPlan>>& fields();
+template <>
+const std::vector<Field<ResendPlan>>& fields();
+template <>
+const std::vector<Field<ProducerScenario>>& fields();
+template <>
+const std::vector<Field<ConsumerScenario>>& fields();
+template <>
+const std::vector<Field<PipelinePlan>>& fields();
+template <>
+const std::vector<Field<PhaseScenario>>& fields();
+template <>
+const std::vector<Field<ReseedPlan>>& fields();
+template <>
+const std::vector<Field<EventPattern>>& fields();
+template <>
+const std::vector<Field<FaultTable>>& fields();
+template <>
+const std::vector<Field<RandomFaults>>& fields();
+template <>
+const std::vector<Field<SchedulePlan>>& fields();
+template <>
+const std::vector<Field<HuntScenario>>& fields();
+template <>
+const std::vector<Field<Scenario>>& fields();
+
+template <>
+struct Whole<ClusterScenario> {
+    static void judge(Reading& reading, const Value& value, ClusterScenario& cluster);
+};
+template <>
+struct Whole<TopicPlan> {
+    static void judge(Reading& reading, const Value& value, TopicPlan& topic);
+};
+template <>
+struct Whole<ProducerScenario> {
+    static void judge(Reading& reading, const Value& value, ProducerScenario& producer);
+};
+template <>
+struct Whole<ConsumerScenario> {
+    static void judge(Reading& reading, const Value& value, ConsumerScenario& consumer);
+};
+template <>
+struct Whole<PipelinePlan> {
+    static void judge(Reading& reading, const Value& value, PipelinePlan& pipeline);
+};
+template <>
+struct Whole<FaultTable> {
+    static void judge(Reading& reading, const Value& value, FaultTable& fault);
+};
+template <>
+struct Whole<SchedulePlan> {
+    static void judge(Reading& reading, const Value& value, SchedulePlan& schedule);
+};
+template <>
+struct Whole<RandomFaults> {
+    static void judge(Reading& reading, const Value& value, RandomFaults& faults);
+};
+template <>
+struct Whole<EventPattern> {
+    static void judge(Reading& reading, const Value& value, EventPattern& pattern);
+};
+
+/// Returns the position of a key, or of the table if the key is missing.
+Place place_of(const Value& table, std::string_view key);
+
+/// Rejects a client in a plan without a unique name such as "producer-1".
+void judge_client_name(Reading& reading, const Value& client,
+                       const std::optional<std::string>& name, std::string_view kind);
+
+/// Check a scenario whose parts are valid: the cluster like Cluster::make(), and the amount of
+/// work.
+void judge_cluster(Reading& reading, const Value& file, const Scenario& scenario);
+void judge_amounts(Reading& reading, const Value& file, const Scenario& scenario);
+
+}  // namespace assize::scenarios::file

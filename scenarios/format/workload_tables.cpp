@@ -1,0 +1,451 @@
+#include <algorithm>
+#include <set>
+
+#include "model/cluster.h"
+#include "model/metadata/topic_name.h"
+#include "scenarios/format/member_forms.h"
+#include "scenarios/format/settings_form.h"
+#include "scenarios/format/tables.h"
+#include "scenarios/format/units.h"
+#include "scenarios/plan/topology.h"
+
+namespace assize::scenarios::file {
+
+namespace {
+
+using model::config::ProducerConfig;
+using model::config::TopicConfig;
+
+constexpr std::int32_t kReplicasMost = 100;
+constexpr std::int64_t kRateMost = 100'000;
+constexpr std::int32_t kValueBytesMost = 1 << 20;
+/// Limits for all records of a run, which its plan lists one by one.
+constexpr std::int64_t kSendsMost = 200'000;
+constexpr std::int64_t kSentBytesMost = 1ll << 30;
+
+using PartitionNumber = NumberForm<std::int32_t, 0, kPartitionsMost - 1>;
+using ValueBytes = NumberForm<std::int32_t, 0, kValueBytesMost>;
+
+// --- Topics.
+
+std::string judge_assignment(const TopicPlan& topic) {
+    if (topic.assignment.size() != static_cast<std::size_t>(topic.partitions)) {
+        return fmt::format("'assignment' has {} partitions, but there are {}",
+                           topic.assignment.size(), topic.partitions);
+    }
+    for (const std::vector<std::int32_t>& replicas : topic.assignment) {
+        if (replicas.size() != static_cast<std::size_t>(topic.replication_factor)) {
+            return fmt::format(
+                "'assignment' has {} replicas of a partition, and the replication "
+                "factor is {}",
+                replicas.size(), topic.replication_factor);
+        }
+        if (std::set(replicas.begin(), replicas.end()).size() != replicas.size()) {
+            return fmt::format("a partition is assigned to a broker twice: [{}]",
+                               fmt::join(replicas, ", "));
+        }
+    }
+    return "";
+}
+
+std::string judge_factor(const TopicPlan& topic, const Scenario& scenario) {
+    const std::size_t brokers = names_of_brokers(scenario).size();
+    if (static_cast<std::size_t>(topic.replication_factor) <= brokers) return "";
+    return fmt::format("a replication factor of {} needs as many brokers, but there are {}",
+                       topic.replication_factor, brokers);
+}
+
+std::string judge_uniqueness(const std::string& name, const Scenario& scenario) {
+    // The count is 0 if an operator creates the topic.
+    const auto count = std::ranges::count(scenario.topics, name, &TopicPlan::name);
+    return count <= 1 ? "" : fmt::format("the topic '{}' is defined {} times", name, count);
+}
+
+// --- Sends.
+
+// An array [at_us, "topic", partition or -1, "key" or "", value bytes].
+struct SendForm {
+    using type = SendPlan;
+    static constexpr std::string_view kShape =
+        "[microseconds, \"topic\", partition or -1, \"key\" or \"\", bytes]";
+    static std::optional<type> read(Reading& reading, const Value& value);
+    static Value write(const type& send);
+    static Table schema(Language) { return schema_of_type("array"); }
+};
+
+std::optional<sim::Duration> read_send_time(Reading& reading, const Value& value) {
+    constexpr std::int64_t kMicrosecondsMost = 48 * kHour / 1000;
+    if (value.text()) return DurationForm<0, 48 * kHour>::read(reading, value);
+    const auto at = read_number(reading, value, 0, kMicrosecondsMost);
+    if (!at) return std::nullopt;
+    return sim::Duration::microseconds(*at);
+}
+
+void judge_send(Reading& reading, const Value& value, const SendPlan& send) {
+    const model::TopicPartition partition{send.topic, send.partition.value_or(0)};
+    reading.judge_once(to_string(partition), value.place, [partition](const Scenario& scenario) {
+        std::string wrong = judge_topic(partition.topic, scenario);
+        return wrong.empty() ? judge_partition(to_string(partition), scenario) : wrong;
+    });
+}
+
+std::optional<SendPlan> SendForm::read(Reading& reading, const Value& value) {
+    const Array* parts = value.array();
+    if (!parts || parts->size() != 5) {
+        reading.expect(value, kShape);
+        return std::nullopt;
+    }
+    const auto at = read_send_time(reading, (*parts)[0]);
+    auto topic = TextForm::read(reading, (*parts)[1]);
+    const auto partition =
+        NumberForm<std::int32_t, -1, kPartitionsMost - 1>::read(reading, (*parts)[2]);
+    auto key = TextForm::read(reading, (*parts)[3]);
+    const auto bytes = ValueBytes::read(reading, (*parts)[4]);
+    if (!at || !topic || !partition || !key || !bytes) return std::nullopt;
+    SendPlan send{.at = *at, .topic = std::move(*topic), .value_bytes = *bytes};
+    if (*partition >= 0) send.partition = *partition;
+    if (!key->empty()) send.key = std::move(*key);
+    judge_send(reading, value, send);
+    return send;
+}
+
+Value SendForm::write(const SendPlan& send) {
+    const std::int64_t nanoseconds = send.at.nanoseconds();
+    Array parts;
+    parts.push_back(nanoseconds % 1000 == 0 ? Value::of(nanoseconds / 1000)
+                                            : write_duration(send.at));
+    parts.push_back(Value::of(send.topic));
+    parts.push_back(Value::of(std::int64_t{send.partition.value_or(-1)}));
+    parts.push_back(Value::of(send.key.value_or("")));
+    parts.push_back(Value::of(std::int64_t{send.value_bytes}));
+    return Value::of(std::move(parts));
+}
+
+// --- Clients.
+
+/// An offset from the clock of the producer's host ("-2h"), or milliseconds since 1970.
+struct TimestampForm {
+    using type = RecordTimestamp;
+    using Distance = DurationForm<-24 * 3650 * kHour, 24 * 3650 * kHour>;
+    using Milliseconds = NumberForm<std::int64_t, 0, 9'000'000'000'000>;
+    static std::optional<type> read(Reading& reading, const Value& value) {
+        if (const std::int64_t* number = value.number()) {
+            if (!Milliseconds::read(reading, value)) return std::nullopt;
+            return type{type::Origin::kUnixEpoch, sim::Duration::milliseconds(*number)};
+        }
+        if (!value.text()) {
+            reading.expect(value,
+                           "a distance from the producer's clock such as \"-2h\", or a number of "
+                           "milliseconds since 1970");
+            return std::nullopt;
+        }
+        const auto distance = Distance::read(reading, value);
+        if (!distance) return std::nullopt;
+        return type{type::Origin::kWallClock, *distance};
+    }
+    static Value write(const type& timestamp) {
+        if (timestamp.origin == type::Origin::kWallClock) return write_duration(timestamp.distance);
+        return Value::of(timestamp.distance / sim::Duration::milliseconds(1));
+    }
+    static Table schema(Language language) {
+        return either(Distance::schema(language), Milliseconds::schema(language));
+    }
+};
+
+/// One timestamp, or an array of them.
+struct TimestampsForm {
+    using type = std::vector<RecordTimestamp>;
+    static std::optional<type> read(Reading& reading, const Value& value) {
+        if (value.array()) return ListForm<TimestampForm, 1>::read(reading, value);
+        const auto one = TimestampForm::read(reading, value);
+        if (!one) return std::nullopt;
+        return type{*one};
+    }
+    static Value write(const type& all) {
+        return all.size() == 1 ? TimestampForm::write(all[0]) : ListForm<TimestampForm>::write(all);
+    }
+    static Table schema(Language language) {
+        return either(TimestampForm::schema(language),
+                      ListForm<TimestampForm, 1>::schema(language));
+    }
+};
+
+void judge_pace(Reading& reading, const Value& value, const ProducerScenario& producer) {
+    const auto has = [&](std::string_view key) { return value.table()->find(key) != nullptr; };
+    const int paces = int{has("rate")} + int{has("every")} + int{has("sends")};
+    if (paces == 0) {
+        reading.refuse(value.place,
+                       "a producer needs 'rate' (records a second), 'every' (the gap between "
+                       "two) or 'sends' (a list)");
+    }
+    if (paces > 1) {
+        reading.refuse(value.place,
+                       "'rate', 'every' and 'sends' contradict each other: a producer "
+                       "has one of them");
+    }
+    if (has("sends")) {
+        if (producer.count > 1) {
+            reading.refuse(place_of(value, "count"),
+                           "'sends' is for one producer: 'count' is not allowed");
+        }
+    } else if (!has("topic")) {
+        reading.refuse(value.place, "the key 'topic' is missing: the topic to send to");
+    }
+}
+
+}  // namespace
+
+void judge_client_name(Reading& reading, const Value& value, const std::optional<std::string>& name,
+                       std::string_view kind) {
+    if (!reading.is_plan()) return;
+    const bool good = name && name->starts_with(kind) && name->size() > kind.size() + 1 &&
+                      (*name)[kind.size()] == '-' &&
+                      std::all_of(name->begin() + static_cast<std::ptrdiff_t>(kind.size()) + 1,
+                                  name->end(), [](char c) { return c >= '0' && c <= '9'; });
+    if (!good) {
+        reading.refuse(place_of(value, "name"), fmt::format("expected a name such as {}-1", kind));
+    }
+    reading.judge_later(place_of(value, "name"), [name](const Scenario& scenario) -> std::string {
+        const auto is_it = [&](const auto& client) { return client.name == name; };
+        const auto count = std::ranges::count_if(scenario.producers, is_it) +
+                           std::ranges::count_if(scenario.consumers, is_it);
+        return count == 1 ? "" : fmt::format("the name '{}' is used {} times", *name, count);
+    });
+}
+
+template <>
+const std::vector<Field<TopicPlan>>& fields() {
+    using T = TopicPlan;
+    static const std::vector<Field<T>> kFields{
+        field<&T::name, TextForm>("name", "the name, such as orders", Presence::kRequired),
+        field<&T::partitions, PartitionCount>(
+            "partitions", "the number of partitions; default: 1, or that of 'assignment'"),
+        field<&T::replication_factor, NumberForm<std::int16_t, 1, kReplicasMost>>(
+            "replication_factor", "the number of replicas; default: 3, or that of 'assignment'"),
+        field<&T::assignment, ListForm<ListForm<BrokerForm, 1>>>(
+            "assignment",
+            "the brokers of each partition, the preferred leader first: [[1, 2, 3], [2, 3, 1]]"),
+        field<&T::config, SettingsForm<TopicConfig>>("config", "Kafka's keys of topics"),
+    };
+    return kFields;
+}
+
+void Whole<TopicPlan>::judge(Reading& reading, const Value& value, TopicPlan& topic) {
+    if (!topic.assignment.empty()) {
+        const Table& table = *value.table();
+        if (!table.find("partitions")) {
+            topic.partitions = static_cast<std::int32_t>(
+                std::min<std::size_t>(topic.assignment.size(), kPartitionsMost));
+        }
+        if (!table.find("replication_factor")) {
+            topic.replication_factor = static_cast<std::int16_t>(
+                std::min<std::size_t>(topic.assignment.front().size(), kReplicasMost));
+        }
+        if (std::string wrong = judge_assignment(topic); !wrong.empty()) {
+            reading.refuse(place_of(value, "assignment"), std::move(wrong));
+        }
+    }
+    if (!topic.name.empty() && (!model::metadata::is_valid_topic_name(topic.name) ||
+                                model::metadata::is_internal_topic(topic.name))) {
+        reading.refuse(place_of(value, "name"),
+                       fmt::format("'{}' is not a valid topic name: expected 1 to 249 letters, "
+                                   "digits, '.', '_' and '-', and no internal topic of Kafka",
+                                   topic.name));
+    }
+    reading.judge_later(place_of(value, "replication_factor"),
+                        [topic](const Scenario& all) { return judge_factor(topic, all); });
+    reading.judge_later(place_of(value, "name"), [name = topic.name](const Scenario& all) {
+        return judge_uniqueness(name, all);
+    });
+}
+
+template <>
+const std::vector<Field<ResendPlan>>& fields() {
+    using R = ResendPlan;
+    static const std::vector<Field<R>> kFields{
+        field<&R::after, DurationForm<0, 24 * kHour>>("after", "the pause before it; default: 1s"),
+        field<&R::times, NumberForm<std::int32_t, 1, 1000>>(
+            "times", "the maximum number of repetitions for each record; default: 3"),
+    };
+    return kFields;
+}
+
+template <>
+const std::vector<Field<ClientHost>>& fields() {
+    using H = ClientHost;
+    static const std::vector<Field<H>> kFields{
+        field_onto<&H::clock>("clock", "its clocks"),
+        field<&H::bandwidth, HostBandwidth>("bandwidth",
+                                            "the bandwidth of the network interface, in each "
+                                            "direction; default: no limit except that of links"),
+    };
+    return kFields;
+}
+
+template <>
+const std::vector<Field<ProducerScenario>>& fields() {
+    using P = ProducerScenario;
+    constexpr auto kOptional = Presence::kOptional;
+    static const std::vector<Field<P>> kFields{
+        field<&P::name, TextForm>("name", "the name: producer-1, producer-2 ...",
+                                  Presence::kRequired, In::kPlans),
+        field<&P::count, NumberForm<std::int32_t, 1, kClientsMost>>(
+            "count", "the number of clients; default: 1", kOptional, In::kScenarios),
+        field<&P::topic, TopicForm>("topic", "the topic to send to", kOptional, In::kScenarios),
+        field<&P::rate, NumberForm<std::int64_t, 1, kRateMost>>(
+            "rate",
+            "the average number of records per second, for each producer; intervals are random "
+            "(exponential)",
+            kOptional, In::kScenarios),
+        field<&P::every, DurationForm<10'000, 24 * kHour>>(
+            "every", "instead of 'rate': the interval between two records", kOptional,
+            In::kScenarios),
+        field<&P::records, NumberForm<std::int64_t, 1, kSendsMost>>(
+            "records",
+            "the maximum number of records, for each producer; default: no limit until the faults "
+            "phase ends",
+            kOptional, In::kScenarios),
+        field<&P::keys, NumberForm<std::int32_t, 0, 1'000'000'000>>(
+            "keys", "the number of different keys; default: 0, records without keys", kOptional,
+            In::kScenarios),
+        field<&P::value_bytes, ValueBytes>("value_bytes", "the size of a value; default: 100",
+                                           kOptional, In::kScenarios),
+        field<&P::partition, PartitionNumber>(
+            "partition", "the partition to send to; default: chosen by the partitioner", kOptional,
+            In::kScenarios),
+        field<&P::config, SettingsForm<ProducerConfig>>("config", "Kafka's keys of producers"),
+        field_onto<&P::host>("host", "the host that it runs on"),
+        field<&P::starts, DurationForm<0>>("starts",
+                                           "the start time of its process, from the beginning of "
+                                           "the faults phase; default: with the warm-up"),
+        field<&P::transactional_id, TransactionalIdForm>(
+            "transactional_id",
+            "it writes in transactions; with a 'count', each has its number appended; default: "
+            "none"),
+        field<&P::records_per_transaction, NumberForm<std::int32_t, 1, 1'000'000>>(
+            "records_per_transaction", "the number of records in a transaction; default: 10"),
+        field<&P::abort_ratio, ChanceForm>(
+            "abort_ratio", "the share of transactions that the application aborts; default: 0%"),
+        field<&P::timestamps, TimestampsForm>(
+            "timestamps",
+            "of its records: a distance from its clock such as \"-2h\", or milliseconds since "
+            "1970; several are taken in turn; default: its clock"),
+        field<&P::sends, ListForm<SendForm>>(
+            "sends",
+            "each record since the warm-up began: [microseconds, \"topic\", partition or -1, "
+            "\"key\" or \"\", bytes of its value]"),
+        field<&P::resend, ExplicitForm<ResendPlan>>(
+            "resend",
+            "the application sends a record again when its send has failed: {} or { after = "
+            "\"1s\", times = 3 }; default: it gives the record up"),
+    };
+    return kFields;
+}
+
+namespace {
+
+void judge_transactions(Reading& reading, const Value& value, const ProducerScenario& producer) {
+    if (producer.transactional_id) {
+        judge_idempotence(reading, value, "config", producer.config);
+        if (producer.resend) {
+            reading.refuse(place_of(value, "resend"),
+                           "'resend' is for producers without transactions: one that fails is "
+                           "aborted as a whole");
+        }
+        return;
+    }
+    for (const std::string_view key : {"records_per_transaction", "abort_ratio"}) {
+        if (!value.table()->find(key)) continue;
+        reading.refuse(place_of(value, key),
+                       fmt::format("'{}' is for transactions: the key 'transactional_id' is "
+                                   "missing",
+                                   key));
+    }
+}
+
+}  // namespace
+
+void Whole<ProducerScenario>::judge(Reading& reading, const Value& value,
+                                    ProducerScenario& producer) {
+    judge_client_name(reading, value, producer.name, "producer");
+    judge_transactions(reading, value, producer);
+    if (producer.starts) judge_time(reading, place_of(value, "starts"), *producer.starts);
+    if (!reading.is_plan()) judge_pace(reading, value, producer);
+    if (!std::ranges::is_sorted(producer.sends, {}, &SendPlan::at)) {
+        reading.refuse(place_of(value, "sends"), "'sends' must be in the order of time");
+    }
+    if (producer.partition && !producer.topic.empty()) {
+        const model::TopicPartition partition{producer.topic, *producer.partition};
+        reading.judge_later(place_of(value, "partition"), [partition](const Scenario& scenario) {
+            // An unknown topic is reported separately.
+            if (!find_topic(scenario, partition.topic)) return std::string();
+            return judge_partition(to_string(partition), scenario);
+        });
+    }
+}
+
+namespace {
+
+// Returns the average number of records of one of these producers, limited to just above the
+// maximum.
+std::int64_t sends_of_one(const ProducerScenario& producer, sim::Duration time) {
+    constexpr std::int64_t kTooMany = kSendsMost + 1;
+    std::int64_t sends = static_cast<std::int64_t>(producer.sends.size());
+    if (producer.every) sends = time / *producer.every + 1;
+    if (producer.rate) {
+        const std::int64_t milliseconds = time / sim::Duration::milliseconds(1) + 1;
+        sends = *producer.rate * milliseconds / 1000 + 1;
+    }
+    return std::min({sends, producer.records.value_or(kTooMany), kTooMany});
+}
+
+// Checks the configuration of all topics together with that of the cluster.
+void judge_topic_configs(Reading& reading, const Value& file, const Scenario& scenario) {
+    const model::ClusterConfig cluster = cluster_of(scenario.cluster);
+    const auto node = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
+    if (node == cluster.nodes.end()) return;  // A plan can list controllers only.
+    const auto broker = model::config_of(cluster, *node);
+    if (!broker) return;
+    const Entry* topics = file.table()->find("topic");
+    for (std::size_t i = 0; i < scenario.topics.size(); ++i) {
+        const auto config = model::config::parse_onto(model::config::topic_defaults(*broker),
+                                                      scenario.topics[i].config);
+        if (config) continue;
+        reading.refuse(place_of((*topics->value.array())[i], "config"), config.error().message);
+    }
+}
+
+}  // namespace
+
+void judge_amounts(Reading& reading, const Value& file, const Scenario& scenario) {
+    if (!reading.has_forgiven()) judge_topic_configs(reading, file, scenario);
+    if (scenario.producers.empty()) return;
+    const Array& values = *file.table()->find("producer")->value.array();
+    if (values.size() != scenario.producers.size()) return;
+    const sim::Duration time = scenario.phases.warm_up + scenario.phases.faults;
+    std::int64_t sends = 0;
+    std::int64_t bytes = 0;
+    for (std::size_t i = 0; i < scenario.producers.size(); ++i) {
+        const ProducerScenario& producer = scenario.producers[i];
+        const std::int64_t more = sends_of_one(producer, time) * producer.count;
+        sends += more;
+        bytes += more * producer.value_bytes;
+        const Value& value = values[i];
+        const Place place = place_of(value, producer.rate    ? "rate"
+                                            : producer.every ? "every"
+                                                             : "sends");
+        if (sends > kSendsMost) {
+            return reading.refuse(
+                place, fmt::format("a run sends at most {} records in all; with these it would be "
+                                   "more, in {} of warm-up and faults",
+                                   kSendsMost, to_text(time)));
+        }
+        if (bytes > kSentBytesMost) {
+            return reading.refuse(
+                place, fmt::format("a run sends at most {} in all; with these it would be {}",
+                                   bytes_to_text(kSentBytesMost), bytes_to_text(bytes)));
+        }
+    }
+}
+
+}  // namespace assize::scenarios::file

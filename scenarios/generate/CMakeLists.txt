@@ -1,0 +1,29 @@
+# All that draws a plan from a seed.
+assize_sources(
+  scenarios
+  HEADERS
+  draw.h
+  plan_of.h
+  random_faults.h
+  random_kinds.h
+  random_moments.h
+  swarm/draws.h
+  swarm/episode.h
+  swarm/features.h
+  swarm/swarm.h
+  SOURCES
+  draw.cpp
+  plan_of.cpp
+  random_faults.cpp
+  random_kinds.cpp
+  random_moments.cpp
+  swarm/client_episodes.cpp
+  swarm/cluster_episodes.cpp
+  swarm/draw_cluster.cpp
+  swarm/draw_faults.cpp
+  swarm/draw_from_scenario.cpp
+  swarm/draw_schedule.cpp
+  swarm/draw_workload.cpp
+  swarm/episode.cpp
+  swarm/features.cpp
+  swarm/swarm.cpp)

@@ -1,0 +1,22 @@
+#pragma once
+
+#include "scenarios/plan/plan.h"
+#include "scenarios/plan/scenario.h"
+#include "sim/random.h"
+
+namespace assize::scenarios::file {
+
+// Functions that draw the random parts of a scenario.
+
+/// Draws the records of a producer, with times, keys and sizes.
+std::vector<SendPlan> draw_sends(const ProducerScenario& producer, const PhaseScenario& phases,
+                                 const sim::Random& random);
+
+/// Replaces random targets by names and roles, and random partitions by numbers. Within one fault
+/// no target is drawn twice if there are others.
+void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& random);
+
+/// Draws a majority of the controllers, and enough brokers for writes with acks=all.
+std::vector<Target> draw_core(const Scenario& scenario, sim::Random& random);
+
+}  // namespace assize::scenarios::file

@@ -1,0 +1,134 @@
+#include "scenarios/generate/plan_of.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/generate/draw.h"
+#include "scenarios/generate/random_faults.h"
+#include "scenarios/plan/consumer_defaults.h"
+#include "scenarios/plan/membership.h"
+#include "scenarios/plan/topology.h"
+#include "sim/random.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+using model::config::Scope;
+
+model::config::Settings client_config(const Scenario& scenario, Scope scope,
+                                      const model::config::Settings& own) {
+    return file::with_defaults(scope, scenario.cluster.defaults, own);
+}
+
+std::vector<ProducerPlan> producers_of(const Scenario& scenario, const sim::Random& random) {
+    const std::vector<std::string> names = file::names_of_producers(scenario);
+    std::vector<ProducerPlan> producers;
+    for (const ProducerScenario& each : scenario.producers) {
+        for (int i = 0; i < each.count; ++i) {
+            const std::string& name = names[producers.size()];
+            ProducerPlan producer{
+                .name = name,
+                .config = client_config(scenario, Scope::kProducer, each.config),
+                .host = each.host,
+                .starts = each.starts,
+                .transactions = file::transactions_of(each, static_cast<std::size_t>(i)),
+                .timestamps = each.timestamps,
+                .sends = each.sends,
+                .resend = each.resend};
+            if (producer.sends.empty()) {
+                producer.sends = file::draw_sends(each, scenario.phases, random.split(name));
+            }
+            producers.push_back(std::move(producer));
+        }
+    }
+    return producers;
+}
+
+std::vector<ConsumerPlan> consumers_of(const Scenario& scenario) {
+    const std::vector<std::string> names = file::names_of_consumers(scenario);
+    std::vector<ConsumerPlan> consumers;
+    for (const ConsumerScenario& each : scenario.consumers) {
+        for (int i = 0; i < each.count; ++i) {
+            const auto index = static_cast<std::size_t>(i);
+            ConsumerPlan consumer{
+                .name = names[consumers.size()],
+                .config = client_config(scenario, Scope::kConsumer, file::own_config(each, index)),
+                .host = each.host,
+                .topics = each.topics,
+                .membership = file::membership_of(each, index)};
+            for (const auto& own : file::kDefaultsOfConsumers) {
+                consumer.config.emplace(own.key, own.in_file);
+            }
+            consumers.push_back(std::move(consumer));
+        }
+    }
+    return consumers;
+}
+
+std::vector<PipelinePlan> pipelines_of(const Scenario& scenario) {
+    std::vector<PipelinePlan> pipelines = scenario.pipelines;
+    for (PipelinePlan& each : pipelines) {
+        each.consumer_config = client_config(scenario, Scope::kConsumer, each.consumer_config);
+        each.producer_config = client_config(scenario, Scope::kProducer, each.producer_config);
+        for (const auto& own : file::kDefaultsOfPipelines) {
+            each.consumer_config.emplace(own.key, own.in_file);
+        }
+    }
+    return pipelines;
+}
+
+std::vector<FaultPlan> faults_of(const Scenario& scenario, const sim::Random& random) {
+    std::vector<FaultPlan> faults = scenario.faults;
+    for (std::size_t i = 0; i < scenario.random_faults.size(); ++i) {
+        sim::Random own = random.split("random faults", i);
+        std::ranges::move(file::draw_faults(scenario.random_faults[i], scenario, own),
+                          std::back_inserter(faults));
+    }
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+        sim::Random own = random.split("targets", i);
+        file::draw_targets(faults[i], scenario, own);
+    }
+    return faults;
+}
+
+HealingPlan healing_of(const Scenario& scenario, const sim::Random& random) {
+    using What = HealingScenario::What;
+    HealingPlan healing{.within = scenario.phases.within};
+    if (scenario.phases.heal.what == What::kEverything) return healing;
+    healing.what = HealingPlan::What::kCore;
+    healing.core = scenario.phases.heal.core;
+    if (scenario.phases.heal.what == What::kRandomCore) {
+        sim::Random own = random.split("core");
+        healing.core = file::draw_core(scenario, own);
+    }
+    return healing;
+}
+
+}  // namespace
+
+Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
+    const sim::Random random = sim::Random(seed).split("plan");
+    Plan plan{
+        .scenario = scenario.name,
+        .title = scenario.title,
+        .seed = seed,
+        .reseed = scenario.reseed,
+        .cluster = file::cluster_of(scenario.cluster),
+        .link = scenario.cluster.link,
+        .topics = scenario.topics,
+        .producers = producers_of(scenario, random.split("producers")),
+        .consumers = consumers_of(scenario),
+        .pipelines = pipelines_of(scenario),
+        .faults = faults_of(scenario, random),
+        .phases = {.warm_up = scenario.phases.warm_up,
+                   .faults = scenario.phases.faults,
+                   .healing = healing_of(scenario, random)},
+        .schedule = scenario.schedule.value_or(SchedulePlan{}),
+        .expect = scenario.expect,
+    };
+    plan.cluster.variant = scenario.variant;
+    return plan;
+}
+
+}  // namespace assize::scenarios

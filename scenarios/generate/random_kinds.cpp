@@ -1,0 +1,237 @@
+#include "scenarios/generate/random_kinds.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "scenarios/plan/target_text.h"
+#include "scenarios/plan/topology.h"
+
+namespace assize::scenarios::file {
+
+namespace {
+
+using sim::Chance;
+using sim::Duration;
+using sim::operator""_ms;
+
+// All nodes but the target, or some of them.
+std::vector<Target> others_of(const RandomScene& scene) {
+    const auto target = parse_target(scene.target);
+    if (target->kind == TargetText::Kind::kLeader) {
+        return {"followers(" + to_string(*target->partition) + ")"};
+    }
+    if (target->kind != TargetText::Kind::kName) return {"controllers"};
+    std::vector<Target> others = names_of_nodes(scene.scenario);
+    std::erase(others, scene.target);
+    if (others.empty() || scene.random.happens(Chance::percent(50))) return others;
+    std::vector<Target> some;
+    for (const Target& each : others) {
+        if (scene.random.happens(Chance::percent(50))) some.push_back(each);
+    }
+    return some.empty() ? std::vector<Target>{others[scene.random.below(others.size())]} : some;
+}
+
+template <class A>
+FaultAction one_target(RandomScene& scene) {
+    return A{.target = scene.target};
+}
+
+// --- Network
+
+// Splits the nodes into two groups. The target and a random half of the others are in the first.
+FaultAction split(RandomScene& scene) {
+    std::vector<Target> first;
+    std::vector<Target> second;
+    for (const std::string& node : names_of_nodes(scene.scenario)) {
+        const bool with_target = node == scene.target || scene.random.happens(Chance::percent(50));
+        (with_target ? first : second).push_back(node);
+    }
+    if (first.empty()) std::swap(first, second);
+    if (second.empty()) {
+        second.push_back(first.back());
+        first.pop_back();
+    }
+    return fault::Partition{.groups = {std::move(first), std::move(second)}};
+}
+
+template <class A>
+FaultAction two_sides(RandomScene& scene) {
+    return A{.from = {scene.target}, .to = others_of(scene)};
+}
+FaultAction cut(RandomScene& scene) {
+    auto others = others_of(scene);
+    return fault::Cut{.from = {scene.target},
+                      .to = std::move(others),
+                      .one_way = scene.random.happens(Chance::percent(25))};
+}
+FaultAction slow_link(RandomScene& scene) {
+    auto others = others_of(scene);
+    return fault::SlowLink{.from = {scene.target},
+                           .to = std::move(others),
+                           .by = scene.random.between(10, 500) * 1_ms};
+}
+FaultAction corrupt(RandomScene& scene) {
+    auto others = others_of(scene);
+    return fault::Corrupt{.from = {scene.target},
+                          .to = std::move(others),
+                          .per_mille = static_cast<std::int32_t>(scene.random.between(1, 50))};
+}
+
+// The requests whose loss or delay matters most, if the scenario has them.
+std::vector<std::string> apis_of(const Scenario& scenario) {
+    std::vector<std::string> apis{"Produce",        "Fetch",           "Metadata",
+                                  "AlterPartition", "BrokerHeartbeat", "ListOffsets"};
+    if (!names_of_groups(scenario).empty()) {
+        std::ranges::copy(std::array{"JoinGroup", "SyncGroup", "Heartbeat", "OffsetCommit",
+                                     "OffsetFetch", "FindCoordinator"},
+                          std::back_inserter(apis));
+    }
+    if (!names_of_transactional_ids(scenario).empty()) {
+        std::ranges::copy(std::array{"InitProducerId", "AddPartitionsToTxn", "TxnOffsetCommit",
+                                     "EndTxn", "WriteTxnMarkers"},
+                          std::back_inserter(apis));
+    }
+    return apis;
+}
+
+FaultAction message(RandomScene& scene) {
+    using M = fault::Message;
+    const std::vector<std::string> apis = apis_of(scene.scenario);
+    M message{.api = apis[scene.random.below(apis.size())]};
+    if (scene.random.happens(Chance::percent(50))) message.side = M::Side::kResponse;
+    if (scene.random.happens(Chance::percent(80))) message.nth = 1 + scene.random.below(5);
+    if (scene.random.happens(Chance::percent(50))) {
+        message.fate = M::Fate::kDelay;
+        message.by = scene.random.between(10, 4000) * 1_ms;
+    }
+    return message;
+}
+
+// --- Disks
+
+FaultAction with_disk_fault(const RandomScene& scene, sim::DiskOperation operation,
+                            sim::DiskFaultEffect effect,
+                            sim::FaultTiming when = sim::FaultTiming::always()) {
+    return fault::Disk{
+        .target = scene.target,
+        .fault = {.path = "*", .operation = operation, .when = when, .effect = std::move(effect)}};
+}
+
+FaultAction slow_disk(RandomScene& scene) {
+    const bool writes = scene.random.happens(Chance::percent(50));
+    const Duration by = scene.random.between(10, 500) * 1_ms;
+    return with_disk_fault(scene, writes ? sim::DiskOperation::kWrite : sim::DiskOperation::kSync,
+                           sim::disk_fault::Slow{by});
+}
+FaultAction failing_disk(RandomScene& scene) {
+    constexpr std::array kOperations{sim::DiskOperation::kRead, sim::DiskOperation::kWrite,
+                                     sim::DiskOperation::kSync, sim::DiskOperation::kOpen};
+    const auto operation = kOperations[scene.random.below(kOperations.size())];
+    return with_disk_fault(scene, operation, sim::disk_fault::Fails{},
+                           sim::FaultTiming::nth(1 + scene.random.below(20)));
+}
+// Syncs lose data, with or without an error.
+FaultAction lying_disk(RandomScene& scene) {
+    if (scene.random.happens(Chance::percent(30))) {
+        return with_disk_fault(scene, sim::DiskOperation::kSync, sim::disk_fault::LosesPages{});
+    }
+    return with_disk_fault(scene, sim::DiskOperation::kSync, sim::disk_fault::Lies{});
+}
+FaultAction rot_log(RandomScene& scene) {
+    return fault::RotLog{.target = scene.target, .partition = std::string(kRandomPartition)};
+}
+
+// --- Clocks
+
+FaultAction clock_jump(RandomScene& scene) {
+    const std::int64_t seconds = scene.random.between(1, 3600);
+    const bool back = scene.random.happens(Chance::percent(50));
+    return fault::ClockJump{.target = scene.target,
+                            .by = Duration::seconds(back ? -seconds : seconds)};
+}
+FaultAction clock_drift(RandomScene& scene) {
+    return fault::ClockDrift{.target = scene.target,
+                             .parts_per_million = scene.random.between(-500, 500)};
+}
+
+// --- The operator
+
+FaultAction reassign(RandomScene& scene) {
+    const TopicPlan& topic =
+        scene.scenario.topics[scene.random.below(scene.scenario.topics.size())];
+    std::vector<std::int32_t> brokers;
+    for (const std::string& name : names_of_brokers(scene.scenario)) {
+        brokers.push_back(parse_node_name(name)->id);
+    }
+    for (std::size_t i = brokers.size(); i > 1; --i) {
+        std::swap(brokers[i - 1], brokers[scene.random.below(i)]);
+    }
+    brokers.resize(std::min(brokers.size(), static_cast<std::size_t>(topic.replication_factor)));
+    return fault::Reassign{.partition = std::string(kRandomPartition) + " of " + topic.name,
+                           .replicas = std::move(brokers)};
+}
+FaultAction elect_leader(RandomScene&) {
+    return fault::ElectLeader{.partition = std::string(kRandomPartition)};
+}
+FaultAction elect_any_leader(RandomScene&) {
+    return fault::ElectLeader{.partition = std::string(kRandomPartition), .unclean = true};
+}
+FaultAction delete_records(RandomScene& scene) {
+    const bool all = scene.random.happens(Chance::percent(50));
+    return fault::DeleteRecords{.partition = std::string(kRandomPartition),
+                                .before = all ? -1 : scene.random.between(1, 200)};
+}
+
+FaultAction add_partitions(RandomScene& scene) {
+    const TopicPlan& topic =
+        scene.scenario.topics[scene.random.below(scene.scenario.topics.size())];
+    const auto more = static_cast<std::int32_t>(scene.random.between(1, 2));
+    return fault::AddPartitions{.topic = topic.name, .count = topic.partitions + more};
+}
+FaultAction alter_min_isr(RandomScene& scene) {
+    const TopicPlan& topic =
+        scene.scenario.topics[scene.random.below(scene.scenario.topics.size())];
+    const std::int64_t minimum = scene.random.between(1, topic.replication_factor);
+    return fault::AlterTopic{.topic = topic.name,
+                             .config = {{"min.insync.replicas", std::to_string(minimum)}}};
+}
+
+constexpr std::array kRandomKinds = {
+    RandomKind{.name = "crash", .draw = one_target<fault::Crash>},
+    RandomKind{.name = "power_loss", .draw = one_target<fault::PowerLoss>},
+    RandomKind{.name = "wipe", .draw = one_target<fault::Wipe>},
+    RandomKind{.name = "pause", .draw = one_target<fault::Pause>},
+    RandomKind{.name = "shut_down", .draw = one_target<fault::ShutDown>},
+    RandomKind{.name = "cut", .draw = cut},
+    RandomKind{.name = "partition", .draw = split},
+    RandomKind{.name = "slow_link", .draw = slow_link},
+    RandomKind{.name = "stall", .draw = two_sides<fault::Stall>},
+    RandomKind{.name = "refuse", .draw = one_target<fault::Refuse>},
+    RandomKind{.name = "reset", .draw = two_sides<fault::Reset>},
+    RandomKind{.name = "corrupt", .draw = corrupt},
+    RandomKind{.name = "message", .draw = message},
+    RandomKind{.name = "disk", .draw = slow_disk},
+    RandomKind{.name = "disk_full", .draw = one_target<fault::DiskFull>},
+    RandomKind{.name = "disk_fails", .draw = failing_disk},
+    RandomKind{.name = "disk_lies", .draw = lying_disk},
+    RandomKind{.name = "rot_log", .draw = rot_log, .needs_topic = true},
+    RandomKind{.name = "clock_jump", .draw = clock_jump},
+    RandomKind{.name = "clock_drift", .draw = clock_drift},
+    RandomKind{.name = "reassign", .draw = reassign, .needs_topic = true},
+    RandomKind{.name = "elect_leader", .draw = elect_leader, .needs_topic = true},
+    RandomKind{.name = "elect_any_leader", .draw = elect_any_leader, .needs_topic = true},
+    RandomKind{.name = "delete_records", .draw = delete_records, .needs_topic = true},
+    RandomKind{.name = "add_partitions", .draw = add_partitions, .needs_topic = true},
+    RandomKind{.name = "alter_topic", .draw = alter_min_isr, .needs_topic = true},
+};
+
+}  // namespace
+
+std::span<const RandomKind> random_kinds() {
+    return kRandomKinds;
+}
+
+}  // namespace assize::scenarios::file

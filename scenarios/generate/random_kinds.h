@@ -1,0 +1,29 @@
+#pragma once
+
+#include <span>
+#include <string_view>
+
+#include "scenarios/plan/fault.h"
+#include "scenarios/plan/scenario.h"
+#include "sim/random.h"
+
+namespace assize::scenarios::file {
+
+/// The input for drawing one fault.
+struct RandomScene {
+    const Scenario& scenario;
+    sim::Random& random;
+    Target target;  // After the random choice: "broker-1", "leader(orders-0)".
+};
+
+/// A type of fault that [[random_faults]] can draw. Several types can have the same FaultKind.
+struct RandomKind {
+    std::string_view name;
+    /// The result may still contain random partitions.
+    FaultAction (*draw)(RandomScene& scene);
+    bool needs_topic = false;
+};
+
+std::span<const RandomKind> random_kinds();
+
+}  // namespace assize::scenarios::file

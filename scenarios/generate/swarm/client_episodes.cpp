@@ -1,0 +1,58 @@
+#include <string>
+#include <utility>
+
+#include "scenarios/generate/swarm/episode.h"
+
+namespace assize::scenarios::episodes {
+
+using namespace sim::literals;
+
+namespace {
+
+fault::Message delayed_requests(std::string api, sim::Duration by) {
+    return {.api = std::move(api), .fate = fault::Message::Fate::kDelay, .by = by};
+}
+
+}  // namespace
+
+void producer_is_late(Episode& episode, Draws& draws) {
+    ProducerScenario& producer = episode.scenario().producers.back();
+    producer.records.reset();  // An earlier episode may have ended it.
+    std::string api = "Produce";
+    if (producer.transactional_id && draws.percent(50)) {
+        api = draws.one_of({"EndTxn", "EndTxn", "EndTxn", "AddPartitionsToTxn", "WriteTxnMarkers"});
+    }
+    const bool gives_up = api == "Produce" && draws.percent(70);
+    const sim::Duration timeout =
+        timeout_in(producer.config, gives_up ? "delivery.timeout.ms" : "request.timeout.ms");
+    fault::Message late = delayed_requests(api, timeout + draws.duration(200_ms, 2_s));
+    if (!gives_up) late.nth = 1;
+    episode.add(late, timeout + 500_ms);
+    // Later records can repair the damage of a late request, so some producers end here.
+    if (gives_up && draws.percent(60)) {
+        const sim::Duration active = episode.scenario().phases.warm_up + episode.now();
+        producer.records = active * *producer.rate / 1_s + draws.number(1, 4);
+    }
+    episode.wait(late.by + 500_ms);
+}
+
+void member_is_late(Episode& episode, Draws& draws) {
+    const auto members = draws.in_any_order<Target>({"member(billing, 0)", "member(billing, 1)"});
+    const Target& member = members.front();
+    const sim::Duration silence = draws.duration(1500_ms, 4_s);
+    fault::Message late = delayed_requests(
+        draws.one_of({"OffsetCommit", "OffsetCommit", "Heartbeat", "JoinGroup"}), silence);
+    late.from = {member};
+    const fault::Message damaged{.api = "Heartbeat",
+                                 .side = fault::Message::Side::kResponse,
+                                 .to = {member},
+                                 .fate = fault::Message::Fate::kCorrupt};
+    const fault::Pause pause{member};
+    const fault::Cut cut{.from = {member}, .to = {"brokers"}};
+    episode.add(draws.one_of<FaultAction>({pause, pause, pause, cut, late, damaged}), silence);
+    // The group rebalances without the silent member.
+    if (draws.percent(30)) episode.add(fault::Crash{members.back()}, 100_ms);
+    episode.wait(silence + 1_s);
+}
+
+}  // namespace assize::scenarios::episodes

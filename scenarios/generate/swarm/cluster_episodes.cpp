@@ -1,0 +1,204 @@
+#include <algorithm>
+#include <numeric>
+#include <string>
+#include <vector>
+
+#include "scenarios/generate/swarm/episode.h"
+#include "scenarios/generate/swarm/features.h"
+
+namespace assize::scenarios::episodes {
+
+using namespace sim::literals;
+
+namespace {
+
+/// The brokers of a partition, the leader first.
+using ReplicaIds = std::vector<std::int32_t>;
+
+constexpr const char* kFirstPartition = "orders-0";
+
+Target broker_target(std::int32_t id) {
+    return "broker-" + std::to_string(id);
+}
+
+/// Assigns the replicas of the first topic, so that faults can name them. Returns those of
+/// kFirstPartition.
+ReplicaIds assign_replicas(Scenario& scenario, Draws& draws) {
+    ReplicaIds brokers(static_cast<std::size_t>(scenario.cluster.brokers));
+    std::iota(brokers.begin(), brokers.end(), 1);
+    TopicPlan& topic = scenario.topics.front();
+    while (std::ssize(topic.assignment) < topic.partitions) {
+        ReplicaIds& replicas = topic.assignment.emplace_back(draws.in_any_order(brokers));
+        replicas.resize(static_cast<std::size_t>(topic.replication_factor));
+    }
+    return topic.assignment.front();
+}
+
+std::vector<Target> follower_targets(const ReplicaIds& replicas) {
+    std::vector<Target> followers;
+    for (std::size_t i = 1; i < replicas.size(); ++i)
+        followers.push_back(broker_target(replicas[i]));
+    return followers;
+}
+
+/// Returns the time after which the controller has fenced a silent broker.
+sim::Duration time_to_fence(Episode& episode) {
+    return timeout_in(episode.scenario().cluster.config, "broker.session.timeout.ms") * 5 / 4;
+}
+
+/// Returns the time after which a leader wants to remove a silent follower from the ISR.
+sim::Duration time_to_shrink(Episode& episode) {
+    return timeout_in(episode.scenario().cluster.config, "replica.lag.time.max.ms") * 3 / 2;
+}
+
+/// Makes the second replica the leader. Returns the new order.
+ReplicaIds hand_over(ReplicaIds replicas, Episode& episode, Draws& draws) {
+    const Target leader = broker_target(replicas.front());
+    std::swap(replicas[0], replicas[1]);
+    if (draws.percent(65)) {
+        episode.add(fault::Reassign{.partition = kFirstPartition, .replicas = replicas});
+        episode.wait(50_ms);
+        episode.add(fault::ElectLeader{.partition = kFirstPartition});
+    } else {
+        episode.add(draw_stop(leader, draws), time_to_fence(episode));
+        episode.wait(time_to_fence(episode));
+    }
+    return replicas;
+}
+
+/// All members leave their group, and new ones join it later.
+void replace_members(Scenario& scenario, sim::Duration leave, sim::Duration join) {
+    ConsumerScenario successor = scenario.consumers.back();
+    if (!successor.group) return;
+    for (ConsumerScenario& members : scenario.consumers) {
+        if (members.group) members.leaves = {leave};
+    }
+    successor.joins = {join};
+    successor.leaves.clear();
+    successor.config.erase("group.instance.id");
+    scenario.consumers.push_back(std::move(successor));
+}
+
+}  // namespace
+
+void leadership_moves(Episode& episode, Draws& draws) {
+    ReplicaIds replicas = assign_replicas(episode.scenario(), draws);
+    if (draws.percent(50)) {
+        episode.add(fault::Cut{.from = {broker_target(replicas.back())}, .to = {"controllers"}});
+    }
+    for (std::int32_t moves = draws.number(2, 4); moves > 0; --moves) {
+        const sim::Duration before = draws.duration(100_ms, 500_ms);
+        const sim::Duration after = draws.duration(200_ms, 1500_ms);
+        if (draws.percent(70)) {
+            episode.add(fault::Cut{.from = {broker_target(replicas.front())},
+                                   .to = draws.some_of(follower_targets(replicas), 50)},
+                        before + draws.one_of({100_ms, after + 500_ms}));
+            episode.wait(before);
+        }
+        if (draws.percent(15)) std::swap(replicas[1], replicas.back());
+        replicas = hand_over(replicas, episode, draws);
+        episode.wait(after);
+    }
+}
+
+void isr_change_is_late(Episode& episode, Draws& draws) {
+    const ReplicaIds replicas = assign_replicas(episode.scenario(), draws);
+    const Target leader = broker_target(replicas.front());
+    const Target follower =
+        broker_target(draws.one_of({replicas[1], replicas[1], replicas.back()}));
+    const fault::Cut lag{.from = {follower}, .to = {leader}};
+    const sim::Duration absence = time_to_shrink(episode) + draws.duration(100_ms, 600_ms);
+    const sim::Duration delay = time_to_fence(episode) + draws.duration(1500_ms, 3_s);
+    using Message = fault::Message;
+    const Message late{
+        .api = "AlterPartition",
+        .side = draws.percent(85) ? Message::Side::kRequest : Message::Side::kResponse,
+        .fate = Message::Fate::kDelay,
+        .by = delay};
+    const bool is_removal_late = draws.percent(35);
+    episode.add(lag, absence);
+    if (!is_removal_late) episode.wait(absence);
+    const sim::Duration until_proposed =
+        is_removal_late ? absence : draws.duration(300_ms, 1500_ms);
+    episode.add(late);  // Also the next change, which could undo this one.
+    episode.wait(until_proposed);
+    if (draws.percent(85)) episode.add(lag);
+    if (draws.percent(is_removal_late ? 20 : 80)) {
+        const FaultAction stop =
+            draws.percent(50) ? fault::PowerLoss{follower} : draw_stop(follower, draws);
+        episode.add(stop, draws.duration(50_ms, 500_ms));
+        episode.wait(delay);
+    }
+    if (draws.percent(85)) episode.add(draw_stop(leader, draws));
+    episode.wait(time_to_fence(episode));
+}
+
+void replicas_fail_in_turn(Episode& episode, Draws& draws) {
+    const ReplicaIds replicas = draws.in_any_order(assign_replicas(episode.scenario(), draws));
+    const sim::Duration step =
+        draws.one_of({200_ms, time_to_fence(episode), time_to_shrink(episode)});
+    for (const Target& each : follower_targets(replicas)) {
+        const fault::Cut isolation{.from = {each}, .to = {"nodes"}};
+        episode.add(draws.percent(60) ? isolation : draw_stop(each, draws));
+        episode.wait(draws.duration(0_ms, step));
+    }
+    episode.wait(step);
+    episode.add(draw_stop(broker_target(replicas.front()), draws), draws.duration(50_ms, 1_s));
+    episode.wait(draws.duration(100_ms, time_to_fence(episode) + 1_s));
+}
+
+void nodes_fail_together(Episode& episode, Draws& draws) {
+    const auto nodes = draws.one_of<Target>({"controllers", "controllers", "brokers", "nodes"});
+    const sim::Duration outage = draws.duration(50_ms, 2_s);
+    episode.wait(draws.duration(0_ms, 2_s));
+    episode.add(draws.percent(50) ? fault::PowerLoss{nodes} : draw_stop(nodes, draws), outage);
+    episode.wait(outage + 1_s);
+}
+
+void partitions_fail_in_turn(Episode& episode, Draws& draws) {
+    TopicPlan& topic = episode.scenario().topics.front();
+    ReplicaIds brokers = draws.in_any_order<std::int32_t>({1, 2, 3});
+    if (const auto& known = topic.assignment; !known.empty()) {  // The episode is repeated.
+        brokers = {known[0][0], known[0][1], known[1][1]};
+    }
+    topic.partitions = 2;
+    topic.replication_factor = 2;
+    topic.assignment = {{brokers[0], brokers[1]}, {brokers[0], brokers[2]}};
+    topic.config["min.insync.replicas"] = "2";
+    // Then most requests have records for both partitions.
+    episode.scenario().producers.front().config["linger.ms"] = "300";
+    episode.wait(500_ms);
+    episode.add(draw_stop(broker_target(brokers[1]), draws));
+    episode.wait(draws.duration(300_ms, 700_ms));
+    episode.add(fault::ShutDown{broker_target(brokers[2])});
+    episode.wait(time_to_shrink(episode));
+}
+
+void disk_is_behind(Episode& episode, Draws& draws) {
+    const Target broker = broker_target(assign_replicas(episode.scenario(), draws).front());
+    episode.scenario().topics.front().config["segment.ms"] = "300";
+    const sim::Duration behind = draws.duration(1_s, 3_s);
+    episode.add(fault::Disk{.target = broker,
+                            .fault = {.path = "*orders-*.log",
+                                      .operation = sim::DiskOperation::kSync,
+                                      .when = sim::FaultTiming::always(),
+                                      .effect = sim::disk_fault::Slow{behind}}},
+                behind);
+    episode.wait(behind);
+    episode.add(fault::PowerLoss{broker}, 200_ms);
+}
+
+void absence_is_long(Episode& episode, Draws& draws) {
+    Scenario& scenario = episode.scenario();
+    keep_little_metadata(scenario.cluster.config);
+    scenario.cluster.config["offsets.retention.minutes"] = "1";
+    scenario.cluster.config["offsets.retention.check.interval.ms"] = "1000";
+    for (ProducerScenario& producer : scenario.producers) producer.records = 50;
+    episode.wait(2_s);
+    const sim::Duration absence = draws.duration(59_s, 66_s);
+    episode.add(draw_stop("random broker", draws), absence);
+    replace_members(scenario, episode.now(), episode.now() + absence);
+    episode.wait(absence + 1_s);
+}
+
+}  // namespace assize::scenarios::episodes

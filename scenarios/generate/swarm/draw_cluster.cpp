@@ -1,0 +1,126 @@
+#include <algorithm>
+#include <string>
+
+#include "scenarios/generate/swarm/features.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+using model::config::Settings;
+
+void set_ms(Settings& config, const std::string& key, std::int32_t milliseconds) {
+    config[key] = std::to_string(milliseconds);
+}
+
+void draw_nodes(const Features& features, Draws& draws, ClusterScenario& cluster) {
+    cluster.brokers = draws.one_of({3, 3, 3, 3, 4, 5});
+    if (draws.percent(20)) {
+        cluster.roles = Layout::kCombined;
+    } else {
+        cluster.controllers = draws.one_of({1, 1, 1, 1, 3, 3, 3, 5});
+    }
+    if (draws.percent(15)) {
+        cluster.racks = {"a", "b"};
+        cluster.config["replica.selector.class"] =
+            "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+    }
+    if (draws.percent(40)) cluster.disk.nothing_unsynced_survives = sim::Chance::percent(80);
+    if (!features.old_protocols) return;
+    if (draws.percent(30)) cluster.defaults = Release::k3_9;
+    if (draws.percent(50)) {
+        cluster.features[std::string(model::metadata::kEligibleLeaderReplicasVersion)] = 0;
+    }
+    if (draws.percent(80)) {
+        cluster.features[std::string(model::metadata::kTransactionVersion)] =
+            draws.one_of<std::int16_t>({0, 1});
+    }
+}
+
+/// Short timeouts: the cluster reacts within one or two seconds instead of half a minute.
+void draw_timeouts(Draws& draws, Settings& config) {
+    const std::int32_t session = draws.one_of({900, 1200, 2000});
+    set_ms(config, "broker.session.timeout.ms", session);
+    set_ms(config, "broker.heartbeat.interval.ms", session / 4);
+    const std::int32_t lag = draws.one_of({500, 1000, 2000});
+    set_ms(config, "replica.lag.time.max.ms", lag);
+    set_ms(config, "replica.fetch.wait.max.ms", std::min(lag / 2, 400));
+    set_ms(config, "replica.socket.timeout.ms", 1000);
+    // Before the first election each node asks each controller after this time: Kafka's 20 ms would
+    // cost a quarter of a short run.
+    set_ms(config, "controller.quorum.retry.backoff.ms", 100);
+    set_ms(config, "controller.quorum.election.timeout.ms", 300);
+    // An idle voter waits 500 ms for the response to a fetch. It must not time out before.
+    set_ms(config, "controller.quorum.fetch.timeout.ms", 1000);
+    set_ms(config, "controller.quorum.election.backoff.max.ms", 200);
+    set_ms(config, "controller.quorum.request.timeout.ms", 800);
+    // The records of an idle controller cause a quarter of all messages.
+    if (draws.percent(75)) set_ms(config, "metadata.max.idle.interval.ms", 5000);
+}
+
+void draw_coordinators(const Features& features, Draws& draws, Settings& config) {
+    if (features.has_groups()) {
+        set_ms(config, "group.initial.rebalance.delay.ms", draws.one_of({0, 200}));
+        set_ms(config, "group.min.session.timeout.ms", 500);
+        set_ms(config, "group.consumer.min.session.timeout.ms", 500);
+        set_ms(config, "group.consumer.session.timeout.ms", draws.one_of({1000, 2000}));
+        set_ms(config, "group.consumer.min.heartbeat.interval.ms", 100);
+        set_ms(config, "group.consumer.heartbeat.interval.ms", 300);
+        config["offsets.topic.num.partitions"] = std::to_string(draws.one_of({1, 1, 2}));
+    }
+    if (features.has_transactions()) {
+        config["transaction.state.log.num.partitions"] = std::to_string(draws.one_of({1, 1, 2}));
+        set_ms(config, "transaction.abort.timed.out.transaction.cleanup.interval.ms", 500);
+    }
+    if (features.unsafe_cluster && draws.percent(30)) {
+        config["offsets.topic.replication.factor"] = "1";
+        config["transaction.state.log.replication.factor"] = "1";
+        config["transaction.state.log.min.isr"] = "1";
+    }
+}
+
+void draw_storage(const Features& features, Draws& draws, Settings& config) {
+    if (features.compaction) set_ms(config, "log.cleaner.backoff.ms", 300);
+    if (features.retention || draws.percent(20)) {
+        set_ms(config, "log.retention.check.interval.ms", 500);
+    }
+    if (draws.percent(30)) {
+        set_ms(config, "log.flush.offset.checkpoint.interval.ms", 1000);
+        set_ms(config, "replica.high.watermark.checkpoint.interval.ms", 1000);
+    }
+    if (draws.percent(15)) keep_little_metadata(config);
+    if (features.unsafe_cluster && draws.percent(15)) {
+        set_ms(config, "producer.id.expiration.ms", 2000);
+        set_ms(config, "producer.id.expiration.check.interval.ms", 500);
+    }
+    if (features.bad_disks && draws.percent(50)) {
+        config["log.dirs"] = "/data-a,/data-b";
+        config["metadata.log.dir"] = "/metadata";
+    }
+}
+
+void draw_replication(const Features& features, Draws& draws, Settings& config) {
+    if (draws.percent(40)) config["leader.imbalance.check.interval.seconds"] = "2";
+    if (draws.percent(20)) config["num.replica.fetchers"] = "2";
+    if (features.unsafe_cluster && draws.percent(40)) {
+        config["unclean.leader.election.enable"] = "true";
+    }
+}
+
+}  // namespace
+
+void keep_little_metadata(Settings& config) {
+    config["metadata.log.max.record.bytes.between.snapshots"] = "2000";
+    config["metadata.max.retention.bytes"] = "4000";
+    config["internal.metadata.log.segment.bytes"] = "1000";
+}
+
+void draw_cluster(const Features& features, Draws draws, ClusterScenario& cluster) {
+    draw_nodes(features, draws, cluster);
+    draw_timeouts(draws, cluster.config);
+    draw_coordinators(features, draws, cluster.config);
+    draw_storage(features, draws, cluster.config);
+    draw_replication(features, draws, cluster.config);
+}
+
+}  // namespace assize::scenarios

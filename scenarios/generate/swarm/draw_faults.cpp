@@ -1,0 +1,193 @@
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "scenarios/generate/swarm/episode.h"
+#include "scenarios/generate/swarm/features.h"
+#include "scenarios/plan/topology.h"
+
+namespace assize::scenarios {
+
+using namespace sim::literals;
+
+namespace {
+
+using NameList = std::vector<std::string>;
+
+void add(NameList& names, bool used, std::initializer_list<const char*> more) {
+    if (used) names.insert(names.end(), more.begin(), more.end());
+}
+
+// --- The kinds, targets and moments that suit the features of the run.
+
+NameList node_faults(const Features& features, Draws& draws) {
+    NameList kinds = draws.some_of<std::string>(
+        {"crash", "pause", "cut", "partition", "reset", "message", "message", "shut_down",
+         "slow_link", "stall", "refuse", "power_loss"},
+        35);
+    add(kinds, features.bad_clocks, {"clock_jump", "clock_drift"});
+    return kinds;
+}
+
+NameList disk_faults(Draws& draws) {
+    return {draws.one_of<std::string>(
+        {"disk", "disk_full", "disk_fails", "disk_fails", "disk_lies", "rot_log", "wipe"})};
+}
+
+NameList targets_of(const Features& features, Draws& draws) {
+    NameList targets{"random broker",    "random leader",    "random leader", "random follower",
+                     "leader(orders-0)", "leader(orders-0)", "isr(orders-0)", "followers(orders-0)",
+                     "controller",       "random controller"};
+    add(targets, features.groups,
+        {"coordinator(billing)", "random member of billing", "random member of billing"});
+    add(targets, features.transactions, {"random producer", "leader(__transaction_state-0)"});
+    add(targets, features.pipeline,
+        {"coordinator(accounting-1)", "random member of accounting",
+         "random member of accounting"});
+    return draws.some_of(targets, 30);
+}
+
+NameList moments_of(const Features& features, Draws& draws) {
+    NameList moments{"election",   "isr_change", "append",
+                     "truncation", "recovery",   "controller_election"};
+    add(moments, features.has_groups(), {"rebalance", "commit", "coordinator_change"});
+    add(moments, features.has_transactions(), {"transaction", "coordinator_change"});
+    add(moments, features.compaction || features.retention, {"cleaning"});
+    return draws.some_of(moments, 40);
+}
+
+NameList operations_of(const Features& features, Draws& draws) {
+    NameList kinds{"elect_leader", "elect_leader", "reassign", "reassign", "add_partitions"};
+    add(kinds, features.unsafe_cluster, {"alter_topic", "elect_any_leader"});
+    add(kinds, features.retention, {"delete_records", "delete_records"});
+    return draws.some_of(kinds, 50);
+}
+
+// --- Streams of faults.
+
+DurationRange draw_lengths(Draws& draws) {
+    return draws.one_of<DurationRange>(
+        {{50_ms, 500_ms}, {50_ms, 2_s}, {50_ms, 3_s}, {1_s, 3_s}, {2_s, 5_s}});
+}
+
+/// Faults at random times: they make the cluster elect, rebalance and recover.
+RandomFaults disturbances(const Features& features, Draws draws) {
+    return {.every = draws.duration(400_ms, 2500_ms),
+            .kinds = node_faults(features, draws),
+            .targets = targets_of(features, draws),
+            .lasts = draw_lengths(draws),
+            .at_once = draws.one_of({1, 2, 2, 3})};
+}
+
+/// Faults in the middle of that.
+RandomFaults interruptions(const Features& features, Draws draws) {
+    return {.every = draws.duration(300_ms, 1500_ms),
+            .kinds = node_faults(features, draws),
+            .targets = targets_of(features, draws),
+            .lasts = draw_lengths(draws),
+            .at_once = draws.one_of({1, 2, 3}),
+            .moments = moments_of(features, draws)};
+}
+
+RandomFaults operations(const Features& features, Draws draws) {
+    return {.every = draws.duration(800_ms, 3_s), .kinds = operations_of(features, draws)};
+}
+
+RandomFaults disk_trouble(const Features& features, Draws draws) {
+    return {.every = draws.duration(2_s, 5_s),
+            .kinds = disk_faults(draws),
+            .targets = draws.percent(50) ? NameList{"random broker"} : targets_of(features, draws),
+            .lasts = {500_ms, 3_s}};
+}
+
+// --- Applications.
+
+/// The application of a member is too slow for max.poll.interval.ms.
+void slow_member(Draws& draws, Scenario& scenario) {
+    Episode episode(scenario, draws.duration(0_s, scenario.phases.faults - 1_s));
+    const fault::SlowProcessing slow{.target = "random member of billing",
+                                     .by = draws.duration(100_ms, 2_s)};
+    episode.add(slow, draws.duration(500_ms, 3_s));
+}
+
+// --- Episodes and phases.
+
+/// Sets the end of all faults that would last until healing.
+void end_faults(Scenario& scenario, sim::Duration end) {
+    for (FaultPlan& fault : scenario.faults) {
+        if (fault.lasts || kind_of(fault.action).lasting == model::Lasting::kAtOnce) continue;
+        fault.lasts = end - std::get<AtTime>(fault.begins).at;
+    }
+}
+
+auto draw_episode_kind(const Features& features, Draws& draws) {
+    using namespace episodes;
+    if (features.transactions && draws.percent(70)) return &producer_is_late;
+    if (features.groups && draws.percent(60)) return &member_is_late;
+    if (draws.percent(35)) return &leadership_moves;
+    if (draws.percent(40)) return &isr_change_is_late;
+    if (draws.percent(65)) return draws.one_of({&replicas_fail_in_turn, &nodes_fail_together});
+    return draws.one_of({&partitions_fail_in_turn, &disk_is_behind, &producer_is_late});
+}
+
+/// Repeats one kind of episode, with new draws, as often as it fits into the faults phase.
+void add_episodes(void (*kind)(Episode&, Draws&), Draws draws, Scenario& scenario) {
+    constexpr sim::Duration kAfterLast = 200_ms;
+    Episode first(scenario, draws.duration(0_s, 500_ms));
+    kind(first, draws);
+    scenario.phases.faults = std::max(scenario.phases.faults, first.now() + kAfterLast);
+    for (sim::Duration end = first.now();;) {
+        Scenario longer = scenario;
+        end_faults(longer, end + kAfterLast);
+        Episode next(longer, end + draws.duration(1_s, 3_s));
+        kind(next, draws);
+        end = next.now();
+        if (end + kAfterLast > scenario.phases.faults) return;
+        scenario = std::move(longer);
+    }
+}
+
+void draw_phases(const Features& features, sim::Duration length, Draws draws, Scenario& scenario) {
+    const bool needs_coordinators = features.has_groups() || features.has_transactions();
+    scenario.phases = {
+        .warm_up = needs_coordinators ? 1500_ms : 500_ms, .faults = length, .within = 60_s};
+    if (draws.percent(10)) scenario.phases.heal.what = HealingScenario::What::kRandomCore;
+}
+
+void add_streams(const Features& features, const sim::Random& random, Scenario& scenario) {
+    Draws draws(random.split("streams"));
+    if (draws.percent(85)) {
+        scenario.random_faults.push_back(disturbances(features, Draws(random.split("node"))));
+    }
+    if (scenario.random_faults.empty() || draws.percent(70)) {
+        scenario.random_faults.push_back(interruptions(features, Draws(random.split("moment"))));
+    }
+    if (draws.percent(35)) {
+        scenario.random_faults.push_back(operations(features, Draws(random.split("operator"))));
+    }
+    if (features.bad_disks) {
+        scenario.random_faults.push_back(disk_trouble(features, Draws(random.split("disk"))));
+    }
+    if (features.groups && draws.percent(20)) slow_member(draws, scenario);
+}
+
+}  // namespace
+
+void draw_faults(const Features& features, sim::Duration length, const sim::Random& random,
+                 Scenario& scenario) {
+    draw_phases(features, length, Draws(random.split("phases")), scenario);
+    Draws draws(random.split("shape"));
+    const Draws of_episode(random.split("episode"));
+    // Rare and without other faults, because it takes more than a minute.
+    if (features.groups && draws.percent(1)) {
+        return add_episodes(episodes::absence_is_long, of_episode, scenario);
+    }
+    const bool has_episode = draws.percent(65);
+    if (has_episode) add_episodes(draw_episode_kind(features, draws), of_episode, scenario);
+    // Other faults often break the sequence of an episode, so most episodes are alone.
+    const bool needs_streams = !has_episode || features.bad_disks || features.bad_clocks;
+    if (needs_streams || draws.percent(10)) add_streams(features, random, scenario);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,207 @@
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include "scenarios/generate/swarm/features.h"
+
+namespace assize::scenarios {
+
+using namespace sim::literals;
+
+namespace {
+
+constexpr std::string_view kInput = "orders";
+constexpr std::string_view kOutput = "totals";
+/// Clients find new partitions after this time. Kafka's default is five minutes.
+constexpr std::string_view kMetadataAge = "1000";
+
+std::string text_of(std::int32_t number) {
+    return std::to_string(number);
+}
+
+// --- Topics.
+
+void compact(Draws& draws, model::config::Settings& config) {
+    config["cleanup.policy"] = "compact";
+    config["segment.ms"] = draws.one_of<std::string>({"300", "800"});
+    config["min.cleanable.dirty.ratio"] = "0.05";
+    config["delete.retention.ms"] = "1000";
+}
+
+// A batch must fit into a segment: see small_batches().
+void retain_little(Draws& draws, model::config::Settings& config) {
+    config["internal.segment.bytes"] = "4096";
+    if (draws.percent(70)) config["retention.bytes"] = draws.one_of<std::string>({"4096", "12288"});
+    if (draws.percent(30)) config["retention.ms"] = "2000";
+}
+
+TopicPlan draw_topic(std::string_view name, const Features& features, Draws& draws,
+                     std::int32_t brokers) {
+    TopicPlan topic{.name = std::string(name), .partitions = draws.one_of({1, 1, 2, 2, 3})};
+    std::int32_t minimum = 2;
+    if (features.unsafe_cluster) {
+        topic.replication_factor = draws.one_of<std::int16_t>({2, 2, 3, 3, 3});
+        minimum = draws.number(1, topic.replication_factor);
+    } else if (brokers > 3 && draws.percent(20)) {
+        topic.replication_factor = 4;
+        minimum = draws.one_of({2, 3});
+    }
+    topic.config["min.insync.replicas"] = text_of(minimum);
+    if (features.compaction) compact(draws, topic.config);
+    if (features.retention) retain_little(draws, topic.config);
+    // Producers have to split batches of more than three records.
+    if (draws.percent(4)) topic.config["max.message.bytes"] = "500";
+    return topic;
+}
+
+// --- Producers.
+
+void draw_acks(Draws& draws, model::config::Settings& config) {
+    config["enable.idempotence"] = "false";
+    config["acks"] = draws.one_of<std::string>({"all", "all", "1", "1", "0"});
+    if (draws.percent(20)) config["retries"] = "0";
+    config["max.in.flight.requests.per.connection"] = draws.one_of<std::string>({"1", "5"});
+}
+
+model::config::Settings producer_config(const Features& features, Draws& draws) {
+    const std::int32_t request = draws.one_of({500, 1000, 1500});
+    model::config::Settings config{
+        {"request.timeout.ms", text_of(request)},
+        {"delivery.timeout.ms", text_of(request + draws.one_of({1000, 3000, 6000}))},
+        {"linger.ms", draws.one_of<std::string>({"0", "5", "50"})},
+        {"max.block.ms", "4000"},
+        {"metadata.max.age.ms", std::string(kMetadataAge)}};
+    if (features.retention || features.compaction) config["batch.size"] = "1024";
+    return config;
+}
+
+void add_producers(const Features& features, Draws draws, Scenario& scenario) {
+    // A pipeline writes each record again.
+    const std::int32_t tables = features.pipeline ? 1 : draws.one_of({1, 1, 2});
+    for (std::int32_t i = 0; i < tables; ++i) {
+        ProducerScenario producer{.count = draws.one_of({1, 1, 2}),
+                                  .topic = std::string(kInput),
+                                  .rate = draws.one_of<std::int64_t>({3, 5, 10}),
+                                  .keys = features.compaction ? 4 : draws.one_of({0, 3, 20}),
+                                  .config = producer_config(features, draws)};
+        if (features.unsafe_clients) draw_acks(draws, producer.config);
+        if (draws.percent(15)) producer.resend = ResendPlan{.after = 200_ms, .times = 2};
+        scenario.producers.push_back(std::move(producer));
+    }
+}
+
+void add_transactional_producers(const Features& features, Draws draws, Scenario& scenario) {
+    ProducerScenario producer{.count = draws.one_of({1, 1, 2}),
+                              .topic = std::string(kInput),
+                              .rate = draws.one_of<std::int64_t>({5, 10}),
+                              .keys = draws.one_of({4, 20}),
+                              .config = producer_config(features, draws),
+                              .transactional_id = "payments",
+                              .records_per_transaction = draws.one_of({2, 5, 10}),
+                              .abort_ratio = sim::Chance::percent(draws.one_of({0u, 20u, 50u}))};
+    if (draws.percent(30)) producer.config["transaction.timeout.ms"] = "2000";
+    scenario.producers.push_back(producer);
+    if (!draws.percent(20)) return;
+    // A new instance of the application fences the old one.
+    producer.starts = draws.duration(500_ms, 2500_ms);
+    scenario.producers.push_back(std::move(producer));
+}
+
+// --- Consumers.
+
+model::config::Settings consumer_config(const Features& features, Draws& draws) {
+    model::config::Settings config{
+        {"request.timeout.ms", draws.one_of<std::string>({"1000", "2000"})},
+        {"fetch.max.wait.ms", "400"},
+        {"metadata.max.age.ms", std::string(kMetadataAge)}};
+    const std::uint32_t committed = features.has_transactions() ? 70 : 10;
+    if (draws.percent(committed)) config["isolation.level"] = "read_committed";
+    if (draws.percent(20)) config["max.poll.records"] = "5";
+    if (draws.percent(30)) config["client.rack"] = "a";
+    return config;
+}
+
+void add_readers(const Features& features, Draws draws, Scenario& scenario) {
+    if (features.groups && draws.percent(50)) return;
+    scenario.consumers.push_back(
+        {.topics = {std::string(kInput)}, .config = consumer_config(features, draws)});
+}
+
+void draw_protocol(Draws& draws, model::config::Settings& config) {
+    if (draws.percent(40)) {
+        config["group.protocol"] = "consumer";
+        return;
+    }
+    config["partition.assignment.strategy"] = draws.one_of<std::string>(
+        {"range", "sticky", "sticky", "cooperative-sticky", "roundrobin"});
+    config["session.timeout.ms"] = draws.one_of<std::string>({"1000", "2000"});
+    config["heartbeat.interval.ms"] = "300";
+}
+
+void add_group(const Features& features, Draws draws, Scenario& scenario) {
+    ConsumerScenario members{
+        .count = draws.one_of({2, 2, 3}),
+        .group = "billing",
+        .topics = {std::string(kInput)},
+        .commits = draws.one_of({Commits::kBefore, Commits::kAfter, Commits::kAfter,
+                                 Commits::kAsync, Commits::kAuto, Commits::kAuto}),
+        .processing = draws.one_of({0_ms, 1_ms, 10_ms}),
+        .config = consumer_config(features, draws)};
+    draw_protocol(draws, members.config);
+    if (members.commits == Commits::kAuto) {
+        members.config["auto.commit.interval.ms"] = draws.one_of<std::string>({"200", "1000"});
+    }
+    if (draws.percent(20)) members.config["group.instance.id"] = "worker";
+    if (draws.percent(30)) {
+        members.config["max.poll.interval.ms"] = draws.one_of<std::string>({"1200", "3000"});
+    }
+    scenario.consumers.push_back(members);
+    if (!draws.percent(30)) return;
+    members.count = 1;
+    // Within the shortest phase of faults: see kShortestFaultsOfSwarm.
+    members.joins = {draws.duration(500_ms, 1500_ms)};
+    members.config.erase("group.instance.id");
+    if (draws.percent(50))
+        members.leaves = {members.joins.front() + draws.duration(500_ms, 1400_ms)};
+    scenario.consumers.push_back(std::move(members));
+}
+
+void add_pipeline(Draws draws, Scenario& scenario) {
+    PipelinePlan pipeline{.name = "accounting",
+                          .group = "accounting",
+                          .from = {std::string(kInput)},
+                          .to = std::string(kOutput),
+                          .workers = draws.one_of({1, 2, 2}),
+                          .transactional_id = "accounting",
+                          .records_per_transaction = draws.one_of({5, 20}),
+                          .abort_ratio = sim::Chance::percent(draws.one_of({0u, 0u, 10u})),
+                          .consumer_config = {{"session.timeout.ms", "1500"},
+                                              {"heartbeat.interval.ms", "300"},
+                                              {"request.timeout.ms", "1500"},
+                                              {"metadata.max.age.ms", std::string(kMetadataAge)}},
+                          .producer_config = {{"request.timeout.ms", "1000"},
+                                              {"delivery.timeout.ms", "4000"},
+                                              {"max.block.ms", "4000"}}};
+    scenario.pipelines.push_back(std::move(pipeline));
+}
+
+}  // namespace
+
+void draw_workload(const Features& features, const sim::Random& random, Scenario& scenario) {
+    Draws topics(random.split("topics"));
+    const std::int32_t brokers = scenario.cluster.brokers;
+    scenario.topics.push_back(draw_topic(kInput, features, topics, brokers));
+    if (features.pipeline) {
+        scenario.topics.push_back(draw_topic(kOutput, features, topics, brokers));
+    }
+    const bool only_transactions = features.transactions && topics.percent(60);
+    if (!only_transactions) add_producers(features, Draws(random.split("producers")), scenario);
+    if (features.transactions) {
+        add_transactional_producers(features, Draws(random.split("transactions")), scenario);
+    }
+    add_readers(features, Draws(random.split("readers")), scenario);
+    if (features.groups) add_group(features, Draws(random.split("group")), scenario);
+    if (features.pipeline) add_pipeline(Draws(random.split("pipeline")), scenario);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,55 @@
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/generate/swarm/draws.h"
+#include "scenarios/plan/scenario.h"
+
+namespace assize::scenarios {
+
+/// The features that one random scenario uses. Each run has only some of them.
+struct Features {
+    bool groups = false;
+    bool transactions = false;
+    bool pipeline = false;
+    bool compaction = false;
+    bool retention = false;
+    bool unsafe_clients = false;  // Producers without acks=all, idempotence or retries.
+    bool unsafe_cluster = false;  // Two replicas, min.insync.replicas=1, unclean elections ...
+    bool old_protocols = false;   // Defaults and features of older releases.
+    bool bad_disks = false;       // Disks that fail, lie or rot.
+    bool bad_clocks = false;
+
+    bool has_transactions() const { return transactions || pipeline; }
+    bool has_groups() const { return groups || pipeline; }
+};
+
+/// The shares of the runs that use features, by their names: "bad_disks". Others have their
+/// defaults.
+using FeatureChances = std::map<std::string, sim::Chance, std::less<>>;
+
+std::vector<std::string_view> feature_names();
+/// A pipeline excludes compaction and retention, and compaction excludes retention.
+Features draw_features(const FeatureChances& chances, sim::Random random);
+/// Returns the names of the features: "groups, compaction".
+std::string to_words(const Features& features);
+
+// The parts of a random scenario, in this order: each uses the earlier ones.
+
+void draw_cluster(const Features& features, Draws draws, ClusterScenario& cluster);
+/// Draws topics, producers, consumers and pipelines.
+void draw_workload(const Features& features, const sim::Random& random, Scenario& scenario);
+/// Draws the phases, an episode or random faults, and the times at which members are slow.
+void draw_faults(const Features& features, sim::Duration length, const sim::Random& random,
+                 Scenario& scenario);
+
+/// Makes nodes write snapshots of the metadata often, and delete the log before them.
+void keep_little_metadata(model::config::Settings& config);
+
+SchedulePlan draw_schedule(Draws draws);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,45 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "scenarios/generate/swarm/features.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/plan/scenario.h"
+
+namespace assize::scenarios {
+
+/// The shortest faults phase of the swarm: clients start, join and leave within that time.
+inline constexpr sim::Duration kShortestFaultsOfSwarm = sim::Duration::seconds(3);
+
+struct SwarmSettings {
+    /// The length of the faults phase, at least kShortestFaultsOfSwarm. A run exceeds it only if
+    /// its first episode does.
+    sim::Duration faults = sim::Duration::seconds(20);
+    FeatureChances features = {};
+};
+
+/// Draws a random scenario: topology, configuration, topics, clients and kinds of faults. Each seed
+/// uses only some of the features, and each of them with another intensity ("swarm testing",
+/// Groce et al. 2012), because a run that does everything at once reaches few rare states.
+/// The scenario contains everything that was drawn; plan_of() then draws its records and faults.
+Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings = {});
+
+/// Returns the plan of a seed in the default hunt.
+Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings = {});
+
+// The hunt of a scenario file, with the bounds of its [hunt] table (docs/scenarios.md).
+
+/// Returns the settings that a seed draws from HuntScenario::vary, in the form of `--set`. The file
+/// has to be read again with them.
+std::vector<std::string> draw_settings(const Scenario& scenario, std::uint64_t seed);
+
+/// Returns the plan of a seed: the random parts of the scenario itself, and those that its [hunt]
+/// table adds. Without that table this is plan_of().
+Plan draw_plan(const Scenario& scenario, std::uint64_t seed);
+
+/// Returns the plan of a seed outside of a hunt: see HuntScenario::in_runs.
+Plan plan_of_single_run(const Scenario& scenario, std::uint64_t seed);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,20 @@
+# The real operating system: files, sockets, clocks and other programs.
+assize_sources(
+  scenarios
+  HEADERS
+  client_socket.h
+  cores.h
+  input_file.h
+  listening_port.h
+  output_file.h
+  owned_descriptor.h
+  stopwatch.h
+  subprocess.h
+  SOURCES
+  client_socket.cpp
+  cores.cpp
+  input_file.cpp
+  listening_port.cpp
+  output_file.cpp
+  stopwatch.cpp
+  subprocess.cpp)

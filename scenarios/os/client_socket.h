@@ -1,0 +1,59 @@
+#pragma once
+
+#include <poll.h>
+
+#include <cstddef>
+#include <deque>
+#include <utility>
+#include <vector>
+
+#include "model/wire/bytes.h"
+#include "scenarios/os/owned_descriptor.h"
+
+namespace assize::scenarios::serve {
+
+/// The socket of a real client, with its buffers. No function waits. Memory grows with the bytes
+/// that have arrived, not with the size that a frame claims.
+class ClientSocket {
+public:
+    ClientSocket(OwnedDescriptor socket, std::size_t request_bytes_max)
+        : socket_(std::move(socket)), request_bytes_max_(request_bytes_max) {}
+
+    /// Returns the events to poll for. It does not read far beyond a frame that was not taken.
+    pollfd interest() const;
+    /// Reads and writes, after poll() has returned these events.
+    void on_ready(short events);
+
+    bool has_frame() const;
+    /// Returns the next frame with its size. Requires: has_frame().
+    model::wire::Bytes take_frame();
+    void send(model::wire::Bytes bytes);
+    /// Makes the destructor reset the connection.
+    void reset_on_close();
+
+    bool has_bad_size() const { return next_size() > request_bytes_max_; }
+    bool has_half_frame() const { return unread() > 0 && !has_frame(); }
+    bool has_unsent() const { return !out_.empty(); }
+    /// True once a frame was taken.
+    bool has_spoken() const { return has_spoken_; }
+    /// True if the client has closed or reset the connection.
+    bool has_ended() const { return has_ended_; }
+    std::size_t buffered() const;
+
+private:
+    std::size_t unread() const { return in_.size() - taken_; }
+    /// Returns the size that the next frame claims, or 0 if that is not known yet.
+    std::size_t next_size() const;
+    void receive();
+    void flush();
+
+    OwnedDescriptor socket_;
+    std::size_t request_bytes_max_;
+    std::vector<std::byte> in_;
+    std::size_t taken_ = 0;  // Bytes at the front of in_.
+    std::deque<model::wire::Bytes> out_;
+    bool has_spoken_ = false;
+    bool has_ended_ = false;
+};
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,12 @@
+#include "scenarios/os/cores.h"
+
+#include <sched.h>
+
+namespace assize::scenarios {
+
+int number_of_cores() {
+    cpu_set_t usable;
+    return sched_getaffinity(0, sizeof usable, &usable) == 0 ? CPU_COUNT(&usable) : 1;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,93 @@
+#include "scenarios/os/listening_port.h"
+
+#include <arpa/inet.h>
+#include <fmt/format.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+
+#include <cerrno>
+#include <cstring>
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+/// The family and the port have the same places in both versions of IP.
+union SocketAddress {
+    sockaddr_in6 v6;
+    sockaddr_in v4;
+    sockaddr any;
+};
+
+/// Returns an address of the family AF_UNSPEC if the text is invalid.
+SocketAddress socket_address(const std::string& text, std::uint16_t port) {
+    SocketAddress address{};
+    if (inet_pton(AF_INET, text.c_str(), &address.v4.sin_addr) == 1) {
+        address.v4.sin_family = AF_INET;
+    } else if (inet_pton(AF_INET6, text.c_str(), &address.v6.sin6_addr) == 1) {
+        address.v6.sin6_family = AF_INET6;
+    }
+    address.v4.sin_port = htons(port);
+    return address;
+}
+
+void set_socket_option(const OwnedDescriptor& socket, int level, int option, int value) {
+    setsockopt(socket.get(), level, option, &value, sizeof value);
+}
+
+}  // namespace
+
+AddressKind kind_of_address(const std::string& address) {
+    const SocketAddress parsed = socket_address(address, 0);
+    if (parsed.any.sa_family == AF_UNSPEC) return AddressKind::kInvalid;
+    if (address == "0.0.0.0" || address == "::") return AddressKind::kAllInterfaces;
+    return address.starts_with("127.") || address == "::1" ? AddressKind::kLoopback
+                                                           : AddressKind::kOther;
+}
+
+sim::Result<ListeningPort, std::string> ListeningPort::open(const std::string& address,
+                                                            std::uint16_t port) {
+    const auto failure = [&] {
+        return sim::Failure(
+            fmt::format("cannot listen on port {} of {}: {}", port, address, std::strerror(errno)));
+    };
+    SocketAddress local = socket_address(address, port);
+    socklen_t size = sizeof local;
+    OwnedDescriptor bound(
+        socket(local.any.sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+    if (bound.get() < 0) return failure();
+    set_socket_option(bound, SOL_SOCKET, SO_REUSEADDR, 1);
+    if (bind(bound.get(), &local.any, size) != 0) return failure();
+    if (port == 0) {
+        // Linux releases a port that it has chosen when listening stops. So bind it by number.
+        if (getsockname(bound.get(), &local.any, &size) != 0) return failure();
+        return open(address, ntohs(local.v4.sin_port));
+    }
+    ListeningPort opened(std::move(bound), port);
+    opened.listen();
+    if (!opened.listens_) return failure();
+    return opened;
+}
+
+std::optional<OwnedDescriptor> ListeningPort::accept() {
+    OwnedDescriptor accepted(
+        accept4(socket_.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
+    if (accepted.get() < 0) return std::nullopt;
+    set_socket_option(accepted, IPPROTO_TCP, TCP_NODELAY, 1);
+    return accepted;
+}
+
+void ListeningPort::refuse() {
+    if (!std::exchange(listens_, false)) return;
+    set_socket_option(socket_, SOL_SOCKET, SO_REUSEADDR, 0);
+    shutdown(socket_.get(), SHUT_RDWR);
+}
+
+void ListeningPort::listen() {
+    if (listens_) return;
+    set_socket_option(socket_, SOL_SOCKET, SO_REUSEADDR, 1);
+    listens_ = ::listen(socket_.get(), SOMAXCONN) == 0;
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,30 @@
+#include "scenarios/os/stopwatch.h"
+
+#include <chrono>
+
+#include "sim/random.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+std::int64_t now_ns() {
+    const auto since_boot = std::chrono::steady_clock::now().time_since_epoch();
+    return std::chrono::duration_cast<std::chrono::nanoseconds>(since_boot).count();
+}
+
+}  // namespace
+
+Stopwatch::Stopwatch() : begun_ns_(now_ns()) {}
+
+std::int64_t Stopwatch::elapsed_ns() const {
+    return now_ns() - begun_ns_;
+}
+
+std::uint64_t seed_of_now() {
+    constexpr std::uint64_t kShort = 0xFFFF'FFFF'FF;  // Ten hex digits.
+    const auto now = std::chrono::system_clock::now().time_since_epoch().count();
+    return sim::Random(static_cast<std::uint64_t>(now)).next() & kShort;
+}
+
+}  // namespace assize::scenarios

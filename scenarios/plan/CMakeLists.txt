@@ -1,0 +1,27 @@
+# Scenarios, plans and faults as values.
+assize_sources(
+  scenarios
+  HEADERS
+  consumer_defaults.h
+  event_kinds.h
+  fault.h
+  gateway_facts.h
+  membership.h
+  plan.h
+  property_names.h
+  quantity_text.h
+  scenario.h
+  suggest.h
+  target_text.h
+  topic_plan.h
+  topology.h
+  SOURCES
+  event_kinds.cpp
+  fault.cpp
+  membership.cpp
+  plan.cpp
+  property_names.cpp
+  quantity_text.cpp
+  suggest.cpp
+  target_text.cpp
+  topology.cpp)

@@ -1,0 +1,103 @@
+#include "scenarios/plan/plan.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "model/group/modern/topic_pattern.h"
+
+namespace assize::scenarios {
+
+model::config::Settings settings_of(const ConsumerPlan& consumer) {
+    model::config::Settings settings = consumer.config;
+    if (!consumer.membership) return settings;
+    const bool automatic = consumer.membership->commits == Commits::kAuto;
+    settings["group.id"] = consumer.membership->group;
+    settings["enable.auto.commit"] = automatic ? "true" : "false";
+    return settings;
+}
+
+model::config::Settings settings_of(const ProducerPlan& producer) {
+    model::config::Settings settings = producer.config;
+    if (producer.transactions) {
+        settings["transactional.id"] = producer.transactions->transactional_id;
+    }
+    return settings;
+}
+
+std::vector<WorkerPlan> workers_of(const PipelinePlan& pipeline) {
+    const auto time_of = [](const std::vector<sim::Duration>& times, std::size_t worker) {
+        if (times.empty()) return std::optional<sim::Duration>();
+        return std::optional(times.size() == 1 ? times.front() : times[worker]);
+    };
+    std::vector<WorkerPlan> workers;
+    for (std::size_t i = 0; i < static_cast<std::size_t>(pipeline.workers); ++i) {
+        const std::string number = fmt::format("-{}", i + 1);
+        WorkerPlan worker{.name = pipeline.name + number,
+                          .transactional_id = pipeline.transactional_id + number,
+                          .joins = time_of(pipeline.joins, i),
+                          .leaves = time_of(pipeline.leaves, i),
+                          .consumer = pipeline.consumer_config,
+                          .producer = pipeline.producer_config};
+        worker.consumer["group.id"] = pipeline.group;
+        worker.consumer["enable.auto.commit"] = "false";
+        const auto instance = worker.consumer.find("group.instance.id");
+        if (instance != worker.consumer.end()) instance->second += number;
+        worker.producer["transactional.id"] = worker.transactional_id;
+        workers.push_back(std::move(worker));
+    }
+    return workers;
+}
+
+std::vector<TopicPlan> topics_ever(const std::vector<TopicPlan>& made,
+                                   const std::vector<FaultPlan>& faults) {
+    std::vector<TopicPlan> all = made;
+    for (const FaultPlan& fault : faults) {
+        const auto* create = std::get_if<fault::CreateTopic>(&fault.action);
+        if (!create) continue;
+        const auto known = std::ranges::find(all, create->topic.name, &TopicPlan::name);
+        if (known == all.end()) {
+            all.push_back(create->topic);
+        } else {
+            known->partitions = std::max(known->partitions, create->topic.partitions);
+        }
+    }
+    for (const FaultPlan& fault : faults) {
+        const auto* add = std::get_if<fault::AddPartitions>(&fault.action);
+        if (!add) continue;
+        const auto known = std::ranges::find(all, add->topic, &TopicPlan::name);
+        if (known != all.end()) known->partitions = std::max(known->partitions, add->count);
+    }
+    return all;
+}
+
+std::vector<std::string> names_of_members(const Plan& plan, std::string_view group) {
+    std::vector<std::string> members;
+    for (const ConsumerPlan& each : plan.consumers) {
+        if (each.membership && each.membership->group == group) members.push_back(each.name);
+    }
+    for (const PipelinePlan& pipeline : plan.pipelines) {
+        if (pipeline.group != group) continue;
+        for (const WorkerPlan& each : workers_of(pipeline)) members.push_back(each.name);
+    }
+    return members;
+}
+
+bool has_transactions(const Plan& plan) {
+    return !plan.pipelines.empty() ||
+           std::ranges::any_of(plan.producers, [](const ProducerPlan& each) {
+               return each.transactions.has_value();
+           });
+}
+
+std::vector<std::string> subscribed_topics(const Plan& plan, const ConsumerPlan& consumer) {
+    if (!consumer.membership || !consumer.membership->pattern) return consumer.topics;
+    std::vector<std::string> names;
+    for (const TopicPlan& topic : topics_ever(plan.topics, plan.faults)) {
+        names.push_back(topic.name);
+    }
+    return model::group::names_matching(*consumer.membership->pattern, names);
+}
+
+}  // namespace assize::scenarios

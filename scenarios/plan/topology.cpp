@@ -1,0 +1,266 @@
+#include "scenarios/plan/topology.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <tuple>
+
+#include "model/config/unsupported.h"
+#include "model/metadata/topic_name.h"
+#include "scenarios/plan/membership.h"
+
+namespace assize::scenarios::file {
+
+namespace {
+
+using model::config::ProcessRoles;
+using model::config::Scope;
+
+// Parses digits without a sign or leading zeros.
+std::optional<std::int32_t> parse_count(std::string_view text) {
+    if (text.empty() || text.front() < '0' || text.front() > '9') return std::nullopt;
+    if (text.size() > 1 && text.front() == '0') return std::nullopt;
+    std::int32_t number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
+    return number;
+}
+
+model::NodeConfig node_of(std::string_view name, const NodeScenario& from) {
+    const auto parsed = parse_node_name(name);
+    const ProcessRoles by_name =
+        parsed && parsed->is_broker ? ProcessRoles::kBroker : ProcessRoles::kController;
+    return {.id = model::BrokerId(parsed ? parsed->id : -1),
+            .roles = from.roles.value_or(by_name),
+            .rack = from.rack,
+            .settings = from.config,
+            .clock = from.clock,
+            .disk = from.disk,
+            .cpu = from.cpu,
+            .bandwidth = from.bandwidth,
+            .start_up = from.start_up};
+}
+
+std::vector<model::NodeConfig> counted_nodes(const ClusterScenario& cluster) {
+    const bool combined = cluster.roles == Layout::kCombined;
+    auto nodes =
+        combined ? model::ClusterConfig::combined(cluster.brokers).nodes
+                 : model::ClusterConfig::separate(cluster.brokers, cluster.controllers.value_or(3))
+                       .nodes;
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        model::NodeConfig& node = nodes[i];
+        if (node.is_broker() && !cluster.racks.empty()) {
+            node.rack = cluster.racks[i % cluster.racks.size()];
+        }
+        node.disk = cluster.disk;
+        node.cpu = cluster.cpu;
+        node.bandwidth = cluster.bandwidth;
+        node.start_up = cluster.start_up;
+        const auto own = cluster.nodes.find(node.name());
+        if (own == cluster.nodes.end()) continue;
+        if (own->second.rack) node.rack = own->second.rack;
+        node.settings = own->second.config;
+        node.clock = own->second.clock;
+        node.disk = own->second.disk;
+        node.cpu = own->second.cpu;
+        node.bandwidth = own->second.bandwidth;
+        node.start_up = own->second.start_up;
+    }
+    return nodes;
+}
+
+std::optional<model::config::BrokerConfig> broker_config(const Scenario& scenario) {
+    const model::ClusterConfig cluster = cluster_of(scenario.cluster);
+    const auto node = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
+    const auto broker = model::config_of(cluster, *node);
+    if (!broker) return std::nullopt;
+    return *broker;
+}
+
+// Returns the internal topics with the state of groups and of transactions, as a broker creates
+// them.
+
+std::optional<TopicPlan> transactions_topic(const Scenario& scenario) {
+    if (names_of_transactional_ids(scenario).empty()) return std::nullopt;
+    const auto broker = broker_config(scenario);
+    if (!broker) return std::nullopt;
+    return TopicPlan{.name = std::string(model::metadata::kTransactionsTopic),
+                     .partitions = broker->transaction_state_log_num_partitions,
+                     .replication_factor = broker->transaction_state_log_replication_factor};
+}
+
+std::optional<TopicPlan> offsets_topic(const Scenario& scenario) {
+    if (names_of_groups(scenario).empty()) return std::nullopt;
+    const auto broker = broker_config(scenario);
+    if (!broker) return std::nullopt;
+    return TopicPlan{.name = std::string(model::metadata::kOffsetsTopic),
+                     .partitions = broker->offsets_topic_num_partitions,
+                     .replication_factor = broker->offsets_topic_replication_factor};
+}
+
+template <class Clients>
+std::vector<std::string> names_of_clients(const Clients& clients, std::string_view kind) {
+    std::vector<std::string> names;
+    for (const auto& each : clients) {
+        for (int i = 0; i < each.count; ++i) {
+            names.push_back(each.name.value_or(fmt::format("{}-{}", kind, names.size() + 1)));
+        }
+    }
+    return names;
+}
+
+}  // namespace
+
+model::config::Settings with_defaults(Scope scope, Release release,
+                                      model::config::Settings settings) {
+    if (release == Release::k4_4) return settings;
+    for (const model::config::KeyFacts& key : model::config::facts_of(scope)) {
+        if (!key.default_in_3_9 || reason_without_effect(scope, key.name)) continue;
+        settings.emplace(key.name, *key.default_in_3_9);
+    }
+    return settings;
+}
+
+model::ClusterConfig cluster_of(const ClusterScenario& cluster) {
+    model::ClusterConfig config;
+    config.cluster_id = cluster.cluster_id;
+    config.settings = with_defaults(Scope::kBroker, cluster.defaults, cluster.config);
+    config.features = cluster.features;
+    if (cluster.defaults == Release::k3_9) {
+        config.features.emplace(model::metadata::kEligibleLeaderReplicasVersion, std::int16_t{0});
+        config.features.emplace(model::metadata::kTransactionVersion, std::int16_t{0});
+    }
+    const bool listed = std::ranges::any_of(
+        cluster.nodes, [](const auto& node) { return node.second.roles.has_value(); });
+    if (listed) {
+        for (const auto& [name, node] : cluster.nodes) config.nodes.push_back(node_of(name, node));
+        std::ranges::sort(config.nodes, {}, [](const model::NodeConfig& node) {
+            return std::tuple(!node.is_broker(), node.id);
+        });
+    } else {
+        config.nodes = counted_nodes(cluster);
+    }
+    return config;
+}
+
+std::optional<NodeName> parse_node_name(std::string_view name) {
+    const auto dash = name.find('-');
+    if (dash == std::string_view::npos) return std::nullopt;
+    const std::string_view kind = name.substr(0, dash);
+    if (kind != "broker" && kind != "controller") return std::nullopt;
+    const auto id = parse_count(name.substr(dash + 1));
+    if (!id) return std::nullopt;
+    return NodeName{.is_broker = kind == "broker", .id = *id};
+}
+
+std::vector<std::string> names_of_brokers(const Scenario& scenario) {
+    std::vector<std::string> names;
+    for (const model::NodeConfig& node : cluster_of(scenario.cluster).nodes) {
+        if (node.is_broker()) names.push_back(node.name());
+    }
+    return names;
+}
+
+std::vector<std::string> names_of_controllers(const Scenario& scenario) {
+    std::vector<std::string> names;
+    for (const model::NodeConfig& node : cluster_of(scenario.cluster).nodes) {
+        if (node.is_controller()) names.push_back(node.name());
+    }
+    return names;
+}
+
+std::vector<std::string> names_of_nodes(const Scenario& scenario) {
+    std::vector<std::string> names;
+    for (const model::NodeConfig& node : cluster_of(scenario.cluster).nodes) {
+        names.push_back(node.name());
+    }
+    return names;
+}
+
+std::vector<std::string> names_of_producers(const Scenario& scenario) {
+    return names_of_clients(scenario.producers, "producer");
+}
+
+std::vector<std::string> names_of_consumers(const Scenario& scenario) {
+    return names_of_clients(scenario.consumers, "consumer");
+}
+
+std::vector<std::string> names_of_workers(const Scenario& scenario) {
+    std::vector<std::string> names;
+    for (const PipelinePlan& pipeline : scenario.pipelines) {
+        for (const WorkerPlan& each : workers_of(pipeline)) names.push_back(each.name);
+    }
+    return names;
+}
+
+std::vector<std::string> names_of_groups(const Scenario& scenario) {
+    std::vector<std::string> groups;
+    const auto add = [&](const std::string& group) {
+        if (std::ranges::find(groups, group) == groups.end()) groups.push_back(group);
+    };
+    for (const ConsumerScenario& each : scenario.consumers) {
+        if (each.group) add(*each.group);
+    }
+    for (const PipelinePlan& each : scenario.pipelines) add(each.group);
+    return groups;
+}
+
+std::vector<std::string> names_of_members(const Scenario& scenario, std::string_view group) {
+    const std::vector<std::string> names = names_of_consumers(scenario);
+    std::vector<std::string> members;
+    std::size_t next = 0;
+    for (const ConsumerScenario& each : scenario.consumers) {
+        for (int i = 0; i < each.count; ++i, ++next) {
+            if (each.group == group) members.push_back(names[next]);
+        }
+    }
+    for (const PipelinePlan& pipeline : scenario.pipelines) {
+        if (pipeline.group != group) continue;
+        for (const WorkerPlan& each : workers_of(pipeline)) members.push_back(each.name);
+    }
+    return members;
+}
+
+std::vector<std::string> names_of_transactional_ids(const Scenario& scenario) {
+    std::vector<std::string> ids;
+    const auto add = [&](const std::string& id) {
+        if (std::ranges::find(ids, id) == ids.end()) ids.push_back(id);
+    };
+    for (const ProducerScenario& each : scenario.producers) {
+        for (std::size_t i = 0; i < static_cast<std::size_t>(each.count); ++i) {
+            if (const auto one = transactions_of(each, i)) add(one->transactional_id);
+        }
+    }
+    for (const PipelinePlan& pipeline : scenario.pipelines) {
+        for (const WorkerPlan& each : workers_of(pipeline)) add(each.transactional_id);
+    }
+    return ids;
+}
+
+std::vector<std::string> names_of_topics(const Scenario& scenario) {
+    std::vector<std::string> names;
+    for (const TopicPlan& topic : topics_ever(scenario.topics, scenario.faults)) {
+        names.push_back(topic.name);
+    }
+    return names;
+}
+
+std::optional<TopicPlan> find_topic(const Scenario& scenario, std::string_view name) {
+    if (name == model::metadata::kOffsetsTopic) return offsets_topic(scenario);
+    if (name == model::metadata::kTransactionsTopic) return transactions_topic(scenario);
+    const std::vector<TopicPlan> topics = topics_ever(scenario.topics, scenario.faults);
+    const auto found = std::ranges::find(topics, name, &TopicPlan::name);
+    if (found == topics.end()) return std::nullopt;
+    return *found;
+}
+
+std::optional<model::TopicPartition> parse_partition(std::string_view text) {
+    const auto dash = text.rfind('-');
+    if (dash == std::string_view::npos || dash == 0) return std::nullopt;
+    const auto number = parse_count(text.substr(dash + 1));
+    if (!number) return std::nullopt;
+    return model::TopicPartition{std::string(text.substr(0, dash)), *number};
+}
+
+}  // namespace assize::scenarios::file

@@ -1,0 +1,291 @@
+#include "scenarios/run/fault_driver.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "model/facts/trial.h"
+#include "scenarios/plan/quantity_text.h"
+#include "scenarios/target/external_clients.h"
+#include "sim/invariant.h"
+#include "sim/network/network.h"
+
+namespace assize::scenarios {
+
+using namespace sim::literals;
+
+namespace {
+
+constexpr sim::Duration kRetry = 10_ms;
+/// Pause after which an operator repeats a failed request.
+constexpr sim::Duration kAskAgainAfter = 500_ms;
+
+bool may_be_idle(const FaultPlan& plan) {
+    return plan.drawn || plan.optional;
+}
+
+bool needs_answers(const FaultPlan& plan) {
+    const auto* message = std::get_if<fault::Message>(&plan.action);
+    return message && message->side == fault::Message::Side::kResponse;
+}
+
+}  // namespace
+
+FaultDriver::FaultDriver(World& world, Operator& by)
+    : world_(world),
+      operator_(by),
+      lives_(world),
+      node_restarts_(world, lives_),
+      tools_{world, lives_, by, nullptr} {
+    if (watches_answers(world.plan())) watch_answers();
+}
+
+bool FaultDriver::watches_answers(const Plan& plan) {
+    return std::ranges::any_of(plan.faults, needs_answers);
+}
+
+void FaultDriver::load(const std::vector<FaultPlan>& faults) {
+    for (const FaultPlan& plan : faults) {
+        courses_.push_back({.plan = &plan, .number = static_cast<std::int64_t>(courses_.size())});
+    }
+}
+
+FaultDriver::~FaultDriver() {
+    if (listening_) world_.simulation().trace().unsubscribe(*this);
+}
+
+void FaultDriver::watch_answers() {
+    auto watch = std::make_unique<AnswerWatch>();
+    tools_.answers = watch.get();
+    answer_rule_.emplace(world_.simulation().network().install(std::move(watch)));
+}
+
+// --- Start of faults.
+
+void FaultDriver::begin() {
+    for (Course& course : courses_) arm(course);
+    listening_ =
+        std::ranges::any_of(courses_, [](const Course& each) { return each.when.has_value(); });
+    if (listening_) world_.simulation().trace().subscribe(*this);
+}
+
+void FaultDriver::arm(Course& course) {
+    if (const auto* event = std::get_if<AtEvent>(&course.plan->begins)) {
+        course.when.emplace(event->when, world_);
+        if (event->before) course.before.emplace(*event->before, world_);
+        course.since = world_.simulation().now() + event->since;
+        return;
+    }
+    sim::Simulation& simulation = world_.simulation();
+    simulation.at(simulation.now() + std::get<AtTime>(course.plan->begins).at,
+                  [this, &course] { try_to_begin(course, std::nullopt); });
+}
+
+void FaultDriver::on_event(const sim::Event& event) {
+    if (healed_) return;
+    const sim::Instant now = world_.simulation().now();
+    for (Course& course : courses_) {
+        if (!course.when || course.state != Course::State::kToCome) continue;
+        if (now >= course.since) look_at(course, event);
+    }
+}
+
+void FaultDriver::look_at(Course& course, const sim::Event& event) {
+    if (course.before && course.before->is_it(event)) {
+        course.state = Course::State::kForbidden;
+        return;
+    }
+    if (!course.when->is_it(event)) return;
+    course.state = Course::State::kTrying;
+    // The current event is still being handled, so the fault begins right after it.
+    sim::Simulation& simulation = world_.simulation();
+    simulation.at(simulation.now() + std::get<AtEvent>(course.plan->begins).then,
+                  [this, &course, id = event.id] { try_to_begin(course, id); });
+}
+
+void FaultDriver::try_to_begin(Course& course, std::optional<sim::EventId> cause) {
+    if (healed_) return;
+    auto effect = effect_of(course.plan->action, tools_);
+    if (effect && kind_of(course.plan->action).area != model::FaultArea::kNetwork &&
+        std::ranges::count(effect->targets, kOutside) > 0) {
+        effect = sim::Failure(std::string("only faults of the network affect real clients"));
+    }
+    if (effect) {
+        course.effect = std::move(*effect);
+        return begin(course, cause);
+    }
+    course.state = Course::State::kTrying;
+    course.why_not = effect.error();
+    sim::Simulation& simulation = world_.simulation();
+    simulation.at(simulation.now() + kRetry,
+                  [this, &course, cause] { try_to_begin(course, cause); });
+}
+
+// --- Effects of faults.
+
+void FaultDriver::begin(Course& course, std::optional<sim::EventId> cause) {
+    sim::Simulation& simulation = world_.simulation();
+    const FaultKind& kind = kind_of(course.plan->action);
+    const bool lasts = kind.lasting == model::Lasting::kUntilEnd;
+    INVARIANT(lasts == (course.effect->take_back || course.effect->ask_back),
+              "only faults with a duration can be undone");
+    std::vector<sim::EventId> causes;
+    if (cause) causes.push_back(*cause);
+    simulation.emit(model::FaultBegan{.fault = course.number,
+                                      .action = std::string(kind.name),
+                                      .targets = in_words(course.effect->targets),
+                                      .what = course.effect->what,
+                                      .area = kind.area,
+                                      .lasting = kind.lasting},
+                    {.changed = sim::Changed::kYes, .causes = causes});
+    begun_ += 1;
+    course.state = Course::State::kBegun;
+    if (course.effect->ask) return ask(course);
+    course.effect->act();
+    if (!lasts) return end(course);
+    last(course);
+}
+
+void FaultDriver::ask(Course& course) {
+    course.state = Course::State::kAsked;
+    operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
+        state_answer(fiber, course, course.effect->what, course.effect->ask(fiber, admin));
+        course.state = Course::State::kBegun;
+        if (healed_ || !course.effect->ask_back) return end(course);
+        last(course);
+    });
+}
+
+void FaultDriver::state_answer(sim::Fiber& fiber, const Course& course, const std::string& what,
+                               const Effect::Answer& answer) {
+    fiber.life().emit(model::OperatorAnswered{.fault = course.number,
+                                              .action = std::string(name_of(course.plan->action)),
+                                              .error = answer.error,
+                                              .message = answer.message},
+                      {.changed = sim::Changed::kYes});
+    if (answer.error.empty()) return;
+    refusals_.push_back(fmt::format("operator request failed ({}): {}{}{}", what, answer.error,
+                                    answer.message.empty() ? "" : ": ", answer.message));
+}
+
+/// Schedules the end of the fault, unless it lasts until the healing.
+void FaultDriver::last(Course& course) {
+    if (!course.plan->lasts) return;
+    sim::Simulation& simulation = world_.simulation();
+    simulation.at(simulation.now() + *course.plan->lasts, [this, &course] { end(course); });
+}
+
+void FaultDriver::end(Course& course) {
+    if (course.state != Course::State::kBegun) return;
+    course.state = Course::State::kOver;
+    if (course.effect->ask_back) return ask_back(course);
+    state_end(course);
+    if (course.effect->take_back) course.effect->take_back();
+}
+
+/// Repeats the operator's request until it succeeds. After healing has begun, one failure ends it.
+void FaultDriver::ask_back(Course& course) {
+    operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
+        Effect::Answer answer;
+        while (true) {
+            const bool was_healed = healed_;
+            answer = course.effect->ask_back(fiber, admin);
+            if (answer.error.empty() || was_healed) break;
+            fiber.sleep(kAskAgainAfter);
+        }
+        state_answer(fiber, course, "undo: " + course.effect->what, answer);
+        state_end(course);
+    });
+}
+
+void FaultDriver::state_end(const Course& course) {
+    const FaultKind& kind = kind_of(course.plan->action);
+    world_.simulation().emit(model::FaultEnded{.fault = course.number,
+                                               .action = std::string(kind.name),
+                                               .targets = in_words(course.effect->targets),
+                                               .area = kind.area},
+                             {.changed = sim::Changed::kYes});
+}
+
+// --- Healing.
+
+void FaultDriver::heal(const std::set<std::string>& living) {
+    healed_ = true;
+    lives_.crash_all_but(living);
+    for (Course& course : courses_) {
+        end(course);
+    }
+    lives_.heal(living);
+    answer_rule_.reset();
+}
+
+void FaultDriver::tend(const std::set<std::string>& living) {
+    lives_.tend();
+    node_restarts_.tend(living);
+}
+
+// --- Faults without effect.
+
+bool FaultDriver::began(const Course& course) {
+    using enum Course::State;
+    return course.state == kAsked || course.state == kBegun || course.state == kOver;
+}
+
+/// Returns the reason for which a fault had no effect, or nothing if it had one.
+std::optional<std::string> FaultDriver::why_idle(const Course& course) {
+    constexpr auto kTooLate = "the phase of faults ended before it could begin";
+    const auto* event = std::get_if<AtEvent>(&course.plan->begins);
+    switch (course.state) {
+        case Course::State::kToCome: {
+            if (!event) return kTooLate;
+            const auto matches = course.when ? course.when->matches() : 0;
+            return fmt::format("no {} occurred in the phase of faults{}", to_words(event->when),
+                               matches > 0 ? fmt::format(" (only {})", matches) : "");
+        }
+        case Course::State::kForbidden:
+            return fmt::format("{} came before {}", to_words(*event->before),
+                               to_words(event->when));
+        case Course::State::kTrying: return course.why_not.empty() ? kTooLate : course.why_not;
+        case Course::State::kAsked:
+        case Course::State::kBegun:
+        case Course::State::kOver: break;
+    }
+    const bool is_idle = course.effect->strikes && course.effect->strikes() == 0;
+    if (!is_idle) return std::nullopt;
+    return "it was active, but nothing matched it";
+}
+
+std::vector<RunError> FaultDriver::errors() const {
+    std::vector<RunError> errors;
+    for (const Course& course : courses_) {
+        const auto why = may_be_idle(*course.plan) ? std::nullopt : why_idle(course);
+        if (!why) continue;
+        errors.push_back({.what = fmt::format("fault {} ({}) never fired: {}", course.number + 1,
+                                              name_of(course.plan->action), *why),
+                          .line = course.plan->line,
+                          .kind = RunError::Kind::kIdleFault});
+    }
+    return errors;
+}
+
+std::vector<std::string> FaultDriver::idle() const {
+    std::vector<std::string> idle;
+    for (const Course& course : courses_) {
+        const auto why = may_be_idle(*course.plan) ? why_idle(course) : std::nullopt;
+        if (!why) continue;
+        idle.push_back(fmt::format("fault {} ({}), {}, {}: {}", course.number + 1,
+                                   name_of(course.plan->action),
+                                   course.plan->drawn ? "drawn at random" : "optional",
+                                   began(course) ? "struck nothing" : "never began", *why));
+    }
+    return idle;
+}
+
+std::int64_t FaultDriver::begun_idle() const {
+    return std::ranges::count_if(courses_, [](const Course& course) {
+        return may_be_idle(*course.plan) && began(course) && why_idle(course);
+    });
+}
+
+}  // namespace assize::scenarios

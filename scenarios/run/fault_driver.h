@@ -1,0 +1,110 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/faults/effect.h"
+#include "scenarios/faults/event_trigger.h"
+#include "scenarios/faults/node_restarts.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/run/run.h"
+#include "scenarios/target/operator.h"
+#include "scenarios/target/world.h"
+#include "sim/network/rule_guard.h"
+#include "sim/trace.h"
+
+namespace assize::scenarios {
+
+/// Runs the faults of a plan: starts each at its time or event, and ends it after its duration.
+/// Emits a fact for both.
+///
+/// If a target does not exist at that time (such as the leader of an offline partition), the fault
+/// is retried every 10 ms until the phase of faults ends. Its duration begins with its actual
+/// start. errors() and idle() list all faults that had no effect.
+class FaultDriver final : public sim::TraceSubscriber {
+public:
+    /// Requires: the arguments outlive this object, which outlives the last run of the simulation.
+    FaultDriver(World& world, Operator& by);
+    ~FaultDriver() override;
+    FaultDriver(const FaultDriver&) = delete;
+    FaultDriver& operator=(const FaultDriver&) = delete;
+
+    /// Returns true if the driver has to watch all requests of this plan from the warm-up on.
+    static bool watches_answers(const Plan& plan);
+
+    /// Sets the faults. Requires: called once, before begin(); `faults` outlive this object.
+    void load(const std::vector<FaultPlan>& faults);
+    /// Called at the start of the phase of faults.
+    void begin();
+    /// Called at its end. Ends all faults, starts the nodes in `living`, and crashes all others.
+    void heal(const std::set<std::string>& living);
+    /// Restarts nodes in `living` that ended by themselves. Called repeatedly after heal().
+    void tend(const std::set<std::string>& living);
+
+    void on_event(const sim::Event& event) override;
+
+    /// Returns the number of faults that began.
+    std::int64_t begun() const { return begun_; }
+    /// Returns the faults of the plan that never began or had no effect.
+    std::vector<RunError> errors() const;
+    /// Returns the same for random faults, as notes: they are no errors.
+    std::vector<std::string> idle() const;
+    /// Returns the number of random faults that began, but had no effect.
+    std::int64_t begun_idle() const;
+    /// Returns the errors of the operator's requests.
+    const std::vector<std::string>& refusals() const { return refusals_; }
+
+private:
+    /// A fault of the plan and its progress.
+    struct Course {
+        enum class State : std::uint8_t {
+            kToCome,
+            kForbidden,  // The event in `before` came first.
+            kTrying,     // It is due, but has no target.
+            kAsked,      // An operator has sent a request.
+            kBegun,
+            kOver,
+        };
+        const FaultPlan* plan;
+        std::int64_t number;
+        State state = State::kToCome;
+        std::optional<PatternWatch> when = std::nullopt;
+        std::optional<PatternWatch> before = std::nullopt;
+        sim::Instant since = sim::Instant::origin();  // Earlier facts do not count.
+        std::optional<Effect> effect = std::nullopt;
+        std::string why_not = {};  // The reason of the last failed attempt to begin.
+    };
+
+    void watch_answers();
+    void arm(Course& course);
+    void look_at(Course& course, const sim::Event& event);
+    void try_to_begin(Course& course, std::optional<sim::EventId> cause);
+    void begin(Course& course, std::optional<sim::EventId> cause);
+    void ask(Course& course);
+    void last(Course& course);
+    void end(Course& course);
+    void ask_back(Course& course);
+    void state_answer(sim::Fiber& fiber, const Course& course, const std::string& what,
+                      const Effect::Answer& answer);
+    void state_end(const Course& course);
+    static std::optional<std::string> why_idle(const Course& course);
+    static bool began(const Course& course);
+
+    World& world_;
+    Operator& operator_;
+    Lives lives_;
+    NodeRestarts node_restarts_;
+    std::optional<sim::RuleGuard> answer_rule_;
+    FaultTools tools_;
+    std::vector<Course> courses_;
+    std::vector<std::string> refusals_;
+    std::int64_t begun_ = 0;
+    bool listening_ = false;
+    bool healed_ = false;
+};
+
+}  // namespace assize::scenarios

@@ -1,0 +1,275 @@
+#include "scenarios/run/run_config.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <limits>
+#include <string>
+#include <utility>
+
+#include "model/config/parse.h"
+#include "model/metadata/features.h"
+#include "model/metadata/topic_name.h"
+#include "scenarios/run/final_read.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+using model::config::ProcessRoles;
+
+/// Returns the configuration of a broker with these settings of its own.
+model::config::BrokerConfig broker_config(const Plan& plan, model::config::Settings settings = {}) {
+    settings.insert(plan.cluster.settings.begin(), plan.cluster.settings.end());
+    return model::config::parse<model::config::BrokerConfig>(settings,
+                                                             model::config::UnknownKeys::kIgnored)
+        .value_or(model::config::BrokerConfig());
+}
+
+std::optional<std::int64_t> unless_unlimited(std::int64_t number) {
+    if (number == std::numeric_limits<std::int64_t>::max()) return std::nullopt;
+    return number;
+}
+
+std::optional<std::int64_t> in_ms_or_unlimited(std::optional<sim::Duration> duration) {
+    if (!duration) return std::nullopt;
+    return *duration / sim::Duration::milliseconds(1);
+}
+
+checkers::TopicSetup topic_setup(const TopicPlan& plan, const model::config::BrokerConfig& broker) {
+    const auto defaults = model::config::topic_defaults(broker);
+    const auto config = model::config::parse_onto(defaults, plan.config).value_or(defaults);
+    checkers::TopicSetup setup{.name = plan.name,
+                               .partitions = plan.partitions,
+                               .replication_factor = plan.replication_factor,
+                               .min_insync_replicas = config.min_insync_replicas,
+                               .unclean_leader_election = config.unclean_leader_election_enable,
+                               .flush_messages = unless_unlimited(config.flush_messages),
+                               .retention_ms = in_ms_or_unlimited(config.retention),
+                               .retention_bytes = config.retention_bytes,
+                               .deletes = model::config::deletes(config.cleanup_policy),
+                               .compacts = model::config::compacts(config.cleanup_policy),
+                               .max_message_bytes = config.max_message_bytes};
+    if (!plan.assignment.empty()) {
+        setup.replication_factor = static_cast<std::int32_t>(plan.assignment.front().size());
+    }
+    return setup;
+}
+
+/// Returns the topic with the state of transactions, as a broker creates it.
+TopicPlan transactions_topic(const model::config::BrokerConfig& broker) {
+    return {
+        .name = std::string(model::metadata::kTransactionsTopic),
+        .partitions = broker.transaction_state_log_num_partitions,
+        .replication_factor = broker.transaction_state_log_replication_factor,
+        .config = {{"cleanup.policy", "compact"},
+                   {"min.insync.replicas", std::to_string(broker.transaction_state_log_min_isr)}}};
+}
+
+/// Returns the topic with the state of the groups, as a broker creates it.
+TopicPlan offsets_topic(const model::config::BrokerConfig& broker) {
+    return {.name = std::string(model::metadata::kOffsetsTopic),
+            .partitions = broker.offsets_topic_num_partitions,
+            .replication_factor = broker.offsets_topic_replication_factor,
+            .config = {{"cleanup.policy", "compact"}}};
+}
+
+bool has_groups(const Plan& plan) {
+    return !plan.pipelines.empty() ||
+           std::ranges::any_of(plan.consumers, [](const ConsumerPlan& each) {
+               return each.membership.has_value();
+           });
+}
+
+std::vector<checkers::TopicSetup> topic_setups(const Plan& plan,
+                                               const model::config::BrokerConfig& broker) {
+    std::vector<checkers::TopicSetup> topics;
+    for (const TopicPlan& topic : topics_ever(plan.topics, plan.faults)) {
+        topics.push_back(topic_setup(topic, broker));
+    }
+    if (has_groups(plan)) topics.push_back(topic_setup(offsets_topic(broker), broker));
+    if (has_transactions(plan)) topics.push_back(topic_setup(transactions_topic(broker), broker));
+    return topics;
+}
+
+template <class Config>
+Config config_or_default(const model::config::Settings& settings) {
+    return model::config::parse<Config>(settings).value_or(Config());
+}
+
+checkers::ProducerSetup producer_setup(const std::string& name,
+                                       const model::config::Settings& settings) {
+    const auto config = config_or_default<model::config::ProducerConfig>(settings);
+    return {.name = name,
+            .acks = static_cast<std::int32_t>(config.acks),
+            .retries = config.retries,
+            .max_in_flight = config.max_in_flight_requests_per_connection,
+            .enable_idempotence = config.enable_idempotence,
+            .max_block = config.max_block,
+            .delivery_timeout = config.delivery_timeout,
+            .transactional_id = config.transactional_id.value_or(""),
+            .transaction_timeout = config.transaction_timeout,
+            .request_timeout = config.request_timeout,
+            .linger = config.linger,
+            .max_request_size = config.max_request_size};
+}
+
+checkers::ClusterSetup cluster_setup(const model::config::BrokerConfig& broker) {
+    return {.heartbeat_interval = broker.broker_heartbeat_interval,
+            .session_timeout = broker.broker_session_timeout,
+            .replica_lag_time_max = broker.replica_lag_time_max,
+            .retention_check_interval = broker.log_retention_check_interval,
+            .retention_ms = in_ms_or_unlimited(broker.log_retention),
+            .retention_bytes = broker.log_retention_bytes,
+            .rebalances_leaders = broker.auto_leader_rebalance_enable,
+            .imbalance_check_interval = broker.leader_imbalance_check_interval,
+            .transaction_max_timeout = broker.transaction_max_timeout};
+}
+
+checkers::CommitTime commit_time(Commits commits) {
+    switch (commits) {
+        case Commits::kBefore: return checkers::CommitTime::kBeforeProcessing;
+        case Commits::kAfter:
+        case Commits::kAsync: return checkers::CommitTime::kAfterProcessing;
+        case Commits::kAuto: return checkers::CommitTime::kAutomatic;
+        case Commits::kNone: break;
+    }
+    return checkers::CommitTime::kNever;
+}
+
+/// Returns the session timeout that a coordinator uses for a member.
+sim::Duration session_timeout(const model::config::ConsumerConfig& config,
+                              const model::config::BrokerConfig& broker) {
+    return config.group_protocol == model::config::GroupProtocol::kConsumer
+               ? broker.group_consumer_session_timeout
+               : config.session_timeout;
+}
+
+bool is_session_timeout_valid(const model::config::ConsumerConfig& config,
+                              const model::config::BrokerConfig& broker) {
+    return config.group_protocol == model::config::GroupProtocol::kConsumer ||
+           (config.session_timeout >= broker.group_min_session_timeout &&
+            config.session_timeout <= broker.group_max_session_timeout);
+}
+
+checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std::string> topics,
+                                       const model::config::ConsumerConfig& config) {
+    return {
+        .name = name,
+        .topics = std::move(topics),
+        .from_earliest = config.auto_offset_reset == model::config::AutoOffsetReset::kEarliest,
+        .reads_committed = config.isolation_level == model::config::IsolationLevel::kReadCommitted,
+        .rebootstraps = config.metadata_recovery_strategy ==
+                        model::config::MetadataRecoveryStrategy::kRebootstrap,
+        .rack = config.client_rack,
+        .rebootstrap_trigger = config.metadata_recovery_rebootstrap_trigger};
+}
+
+checkers::MembershipSetup membership_setup(const std::string& group, sim::Duration processing,
+                                           const model::config::ConsumerConfig& config,
+                                           const model::config::BrokerConfig& broker) {
+    const auto is_cooperative = [](model::config::Assignor assignor) {
+        return assignor == model::config::Assignor::kCooperativeSticky;
+    };
+    return {.group = group,
+            .session_timeout = session_timeout(config, broker),
+            .max_poll_interval = config.max_poll_interval,
+            .longest_processing = processing * config.max_poll_records,
+            .metadata_max_age = config.metadata_max_age,
+            .is_session_timeout_valid = is_session_timeout_valid(config, broker),
+            .is_cooperative =
+                std::ranges::all_of(config.partition_assignment_strategy, is_cooperative)};
+}
+
+checkers::ConsumerSetup consumer_setup(const Plan& plan, const ConsumerPlan& consumer,
+                                       const model::config::BrokerConfig& broker) {
+    const auto config = config_or_default<model::config::ConsumerConfig>(settings_of(consumer));
+    checkers::ConsumerSetup setup =
+        consumer_setup(consumer.name, subscribed_topics(plan, consumer), config);
+    if (!consumer.membership) return setup;
+    setup.membership = membership_setup(consumer.membership->group, consumer.membership->processing,
+                                        config, broker);
+    setup.membership->commits = commit_time(consumer.membership->commits);
+    setup.membership->processes_before_poll = !consumer.membership->concurrent;
+    return setup;
+}
+
+/// Adds a pipeline, and both clients of each of its workers.
+void add_pipeline(checkers::TrialSetup& setup, const PipelinePlan& plan,
+                  const model::config::BrokerConfig& broker) {
+    checkers::PipelineSetup pipeline{
+        .group = plan.group,
+        .workers = {},
+        .inputs = plan.from,
+        .output = plan.to,
+        .offsets_in_transaction = plan.offsets == PipelineOffsets::kInTransaction,
+        .names_member = plan.group_metadata};
+    for (const WorkerPlan& worker : workers_of(plan)) {
+        const auto config = config_or_default<model::config::ConsumerConfig>(worker.consumer);
+        checkers::ConsumerSetup consumer = consumer_setup(worker.name, plan.from, config);
+        consumer.membership = membership_setup(plan.group, plan.processing, config, broker);
+        setup.consumers.push_back(std::move(consumer));
+        setup.producers.push_back(producer_setup(worker.name, worker.producer));
+        pipeline.workers.push_back(worker.name);
+    }
+    setup.pipelines.push_back(std::move(pipeline));
+}
+
+/// Returns the consumer of the final check that reads committed records: see CommittedRead.
+checkers::ConsumerSetup committed_reader(const Plan& plan) {
+    checkers::ConsumerSetup reader{.name = std::string(kCommittedReader), .reads_committed = true};
+    for (const TopicPlan& topic : topics_ever(plan.topics, plan.faults)) {
+        reader.topics.push_back(topic.name);
+    }
+    return reader;
+}
+
+checkers::NodeSetup node_setup(const model::NodeConfig& node) {
+    const bool is_broker = node.roles != ProcessRoles::kController;
+    return {.id = node.id.value(),
+            .name = fmt::format("{}-{}", is_broker ? "broker" : "controller", node.id.value()),
+            .is_broker = is_broker,
+            .is_voter = node.roles != ProcessRoles::kBroker,
+            .clock_ahead = node.clock.wall_at_start - sim::kWallEpoch,
+            .clock_drift_ppb = node.clock.wall_drift.parts_per_billion(),
+            .rack = node.rack.value_or("")};
+}
+
+}  // namespace
+
+checkers::TrialSetup trial_setup(const Plan& plan) {
+    const model::config::BrokerConfig broker = broker_config(plan);
+    const auto features = model::metadata::initial_levels(plan.cluster.features);
+    const auto transaction_version = features.find(model::metadata::kTransactionVersion);
+    checkers::TrialSetup setup{
+        .cluster = cluster_setup(broker),
+        .elr = features.contains(model::metadata::kEligibleLeaderReplicasVersion),
+        .transaction_version =
+            transaction_version == features.end() ? 0 : transaction_version->second,
+        .verifies_transactions = broker.transaction_partition_verification_enable};
+    setup.topics = topic_setups(plan, broker);
+    for (const ProducerPlan& producer : plan.producers) {
+        setup.producers.push_back(producer_setup(producer.name, settings_of(producer)));
+        for (const SendPlan& send : producer.sends) {
+            std::int32_t& largest = setup.producers.back().largest_value;
+            largest = std::max(largest, send.value_bytes);
+        }
+    }
+    for (const ConsumerPlan& consumer : plan.consumers) {
+        setup.consumers.push_back(consumer_setup(plan, consumer, broker));
+    }
+    for (const PipelinePlan& pipeline : plan.pipelines) add_pipeline(setup, pipeline, broker);
+    if (has_transactions(plan)) setup.consumers.push_back(committed_reader(plan));
+    for (const model::NodeConfig& node : plan.cluster.nodes) {
+        setup.nodes.push_back(node_setup(node));
+        if (node.settings.empty()) continue;
+        setup.nodes.back().topics = topic_setups(plan, broker_config(plan, node.settings));
+    }
+    return setup;
+}
+
+checkers::TopicSetup setup_of_topic(const Plan& plan, const TopicPlan& topic) {
+    return topic_setup(topic, broker_config(plan));
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "checkers/core/setup.h"
+#include "scenarios/plan/plan.h"
+
+namespace assize::scenarios {
+
+/// Returns the parts of a plan that determine which guarantees hold, with Kafka's defaults for all
+/// missing values. Invalid values (which World and Workload reject) are replaced by defaults.
+checkers::TrialSetup trial_setup(const Plan& plan);
+
+/// Returns the same for a topic that a client has created in the cluster of a plan.
+checkers::TopicSetup setup_of_topic(const Plan& plan, const TopicPlan& topic);
+
+}  // namespace assize::scenarios

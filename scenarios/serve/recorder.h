@@ -1,0 +1,88 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "model/wire/frame.h"
+#include "model/wire/messages/produce.h"
+#include "scenarios/plan/gateway_facts.h"
+#include "scenarios/serve/recorder/client_processes.h"
+#include "scenarios/serve/recorder/observed_consumer.h"
+#include "scenarios/serve/recorder/observed_producer.h"
+#include "sim/trace.h"
+
+namespace assize::scenarios::serve {
+
+/// A request of a real client, with what is needed to understand its response.
+struct Exchange {
+    model::BrokerId broker;
+    sim::Life client;
+    std::optional<model::wire::RequestHeader> header = std::nullopt;  // None if it is invalid.
+    bool has_response = true;
+
+    struct Attempt {
+        SeenProducer* producer;
+        const SeenBatch* batch;
+    };
+    std::vector<Attempt> attempts = {};  // Of a Produce request.
+    SeenConsumer* consumer = nullptr;    // Of a Fetch request, with `fetch`.
+    model::wire::FetchRequest fetch = {};
+    SeenTransactions* transactions = nullptr;  // Of an EndTxn request, with `ending`.
+    SeenTransactions::Ending ending = {};
+};
+
+/// Turns the frames of real clients into the history that checkers read: sends, deliveries and
+/// transactions. Ignores invalid frames, which the broker refuses.
+class Witness final : public sim::TraceSubscriber {
+public:
+    /// Adds clients to `setup`, and their processes to `host`. Requires: this object outlives the
+    /// simulation; only producers() and consumers() may be called after that has ended.
+    Witness(sim::Host& host, checkers::TrialSetup& setup, TopicNames topics);
+
+    /// May change the frame: see SeenProducer::on_sent(). Requires: it begins with its size.
+    /// Fails: kTooManyRecords, kTooManyClients.
+    sim::Result<Exchange, DropReason> on_request(model::BrokerId broker,
+                                                 std::span<std::byte> frame);
+    void on_response(const Exchange& exchange, const model::wire::Bytes& frame);
+    /// Called if the connection ends before the response.
+    void on_lost(const Exchange& exchange);
+    /// Called at the end of the session, after the end of all connections.
+    void finish();
+
+    void on_event(const sim::Event& event) override;
+
+    const RecordNames& names() const { return names_; }
+    const std::deque<SeenProducer>& producers() const { return producers_; }
+    const std::deque<SeenConsumer>& consumers() const { return consumers_; }
+
+private:
+    using Status = sim::Result<void, DropReason>;
+    Status on_produce(Exchange& exchange, const model::wire::ProduceRequest& request,
+                      const model::wire::Bytes& copy, std::span<std::byte> frame);
+    SeenProducer* producer_of(const Exchange& exchange, const model::wire::ProduceRequest& request,
+                              const model::wire::RecordBatchView& batch);
+    void on_produced(const Exchange& exchange, const model::wire::ProduceResponse& response);
+    void on_fetch(Exchange& exchange, model::wire::Reader& body);
+    void on_end_txn(Exchange& exchange, model::wire::Reader& body);
+
+    sim::Trace& trace_;
+    checkers::TrialSetup& setup_;
+    ClientProcesses processes_;
+    TopicNames topics_;
+    RecordNames names_;
+    std::deque<SeenProducer> producers_;
+    std::deque<SeenConsumer> consumers_;
+    /// By producer id, name and acks. The name is empty if there is a producer id.
+    std::map<std::tuple<std::int64_t, std::string, int>, SeenProducer*> producer_of_;
+    std::map<std::pair<std::string, bool>, SeenConsumer*> consumer_of_;  // By name and isolation.
+};
+
+}  // namespace assize::scenarios::serve

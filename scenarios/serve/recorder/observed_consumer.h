@@ -1,0 +1,48 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <utility>
+
+#include "checkers/core/setup.h"
+#include "model/wire/messages/fetch.h"
+#include "scenarios/serve/recorder/record_names.h"
+#include "scenarios/serve/recorder/topic_names.h"
+#include "sim/process.h"
+
+namespace assize::scenarios::serve {
+
+/// The real consumers of one client id and isolation level. The records of a Fetch response count
+/// as delivered, except those that a correct client drops. A fetch that does not continue the last
+/// one counts as a new assignment: the wire does not tell a seek from a mistake.
+class SeenConsumer {
+public:
+    /// Requires: `names` and `topics` outlive this object.
+    SeenConsumer(sim::Life life, checkers::ConsumerSetup setup, const RecordNames& names,
+                 const TopicNames& topics)
+        : life_(life), setup_(std::move(setup)), names_(names), topics_(topics) {}
+
+    void on_fetched(model::BrokerId broker, const model::wire::FetchRequest& request,
+                    const model::wire::FetchResponse& response);
+
+    const sim::Life& life() const { return life_; }
+    /// Its topics are those of which it has got records.
+    const checkers::ConsumerSetup& setup() const { return setup_; }
+    std::int64_t delivered() const { return delivered_; }
+
+private:
+    using Positions = std::map<model::TopicPartition, model::Offset>;
+    void deliver(const model::TopicPartition& partition, model::Offset from,
+                 const model::wire::FetchResponse::Response::Partition& fetched);
+
+    sim::Life life_;
+    checkers::ConsumerSetup setup_;
+    const RecordNames& names_;
+    const TopicNames& topics_;
+    /// By fetch session, whose requests leave out the offsets that have not changed (KIP-227).
+    std::map<std::pair<model::BrokerId, std::int32_t>, Positions> asked_;
+    Positions next_;
+    std::int64_t delivered_ = 0;
+};
+
+}  // namespace assize::scenarios::serve

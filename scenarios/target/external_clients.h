@@ -1,0 +1,43 @@
+#pragma once
+
+#include <string_view>
+
+#include "checkers/core/setup.h"
+#include "model/types.h"
+#include "model/wire/record.h"
+#include "sim/time.h"
+
+namespace assize::scenarios {
+
+class World;
+struct RunResult;
+
+/// The name of the host of all real clients, and of the process that has their connections.
+inline constexpr std::string_view kOutside = "outside";
+
+/// Returns false for the topics whose records checkers ignore: all with an internal name.
+constexpr bool is_checked_topic(std::string_view name) {
+    return !name.starts_with("__");
+}
+
+/// Real clients that take the place of a plan's own clients: see scenarios/serve/.
+class Outside {
+public:
+    virtual ~Outside() = default;
+
+    /// Returns the time from sim::kWallEpoch to the date at which the run starts.
+    virtual sim::Duration date_shift() const = 0;
+    /// Called when the cluster is ready. Clients and topics are added to `setup` as they appear.
+    virtual void open(World& world, checkers::TrialSetup& setup) = 0;
+    /// Returns true from open() until the clients have finished.
+    virtual bool is_open() const = 0;
+    /// Runs the simulation up to `limit`, with the requests of the clients. Requires: is_open().
+    virtual void run_until(sim::Instant limit) = 0;
+    /// Returns a record of a log as checkers know it: its value is the name of its send.
+    virtual model::wire::Record labelled(const model::TopicPartition& partition,
+                                         const model::wire::Record& record) const = 0;
+    /// Adds the figures and notes of the clients to the result.
+    virtual void report(RunResult& result) const = 0;
+};
+
+}  // namespace assize::scenarios

@@ -1,0 +1,192 @@
+#include "scenarios/target/world.h"
+
+#include <algorithm>
+#include <charconv>
+#include <iterator>
+#include <utility>
+
+#include "model/coordinator/java_text.h"
+#include "model/metadata/topic_name.h"
+#include "scenarios/target/external_clients.h"
+#include "sim/invariant.h"
+#include "sim/network/network.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// Returns the topic that an action creates, deletes or extends.
+std::optional<std::string> topic_changed_by(const FaultAction& action) {
+    if (const auto* create = std::get_if<fault::CreateTopic>(&action)) return create->topic.name;
+    if (const auto* remove = std::get_if<fault::DeleteTopic>(&action)) return remove->topic;
+    if (const auto* add = std::get_if<fault::AddPartitions>(&action)) return add->topic;
+    return std::nullopt;
+}
+
+}  // namespace
+
+sim::Result<std::unique_ptr<World>, std::string> World::make(sim::Simulation& simulation,
+                                                             const Plan& plan) {
+    auto cluster = model::Cluster::make(simulation, plan.cluster);
+    if (!cluster) return sim::Failure(cluster.error().message);
+    std::unique_ptr<World> world(new World(simulation, plan));
+    world->cluster_ = std::move(*cluster);
+    for (const model::NodeConfig& node : plan.cluster.nodes) {
+        using model::config::ProcessRoles;
+        const std::string& name = world->cluster_->name_of(node.id);
+        world->nodes_.push_back(name);
+        if (node.roles != ProcessRoles::kController) world->brokers_.push_back(name);
+        if (node.roles != ProcessRoles::kBroker) world->controllers_.push_back(name);
+    }
+    for (const FaultPlan& fault : plan.faults) {
+        auto topic = topic_changed_by(fault.action);
+        if (topic) world->changed_topics_.insert(std::move(*topic));
+    }
+    for (const TopicPlan& topic : plan.topics) {
+        if (world->changed_topics_.contains(topic.name)) continue;
+        std::ranges::move(world->partitions_ever(topic.name),
+                          std::back_inserter(world->fixed_partitions_));
+    }
+    return world;
+}
+
+bool World::is_node(std::string_view name) const {
+    return std::ranges::find(nodes_, name) != nodes_.end();
+}
+
+bool World::is_client(std::string_view name) const {
+    return std::ranges::find(clients_, name) != clients_.end();
+}
+
+sim::Process& World::add_client(const std::string& name, const ClientHost& host, ClientUser& user) {
+    clients_.push_back(name);
+    users_[name] = &user;
+    clocks_[name] = host.clock;
+    return add_helper(
+        name, [&user](sim::Fiber& fiber) { user.live(fiber); }, host);
+}
+
+sim::Process& World::add_helper(const std::string& name, sim::FiberBody body,
+                                const ClientHost& options) {
+    // The clocks of the cluster have run since the begin of the simulation.
+    sim::ClockOptions clock = options.clock;
+    clock.wall_at_start = clock.wall_at_start + simulation_.now().since_origin();
+    sim::Host& host = simulation_.add_host({.name = name, .clock = clock});
+    if (options.bandwidth) simulation_.network().limit_host(host.id(), *options.bandwidth);
+    sim::Process& process = host.start(name, std::move(body));
+    others_[name] = &process;
+    return process;
+}
+
+sim::Process& World::add_outside(const Outside& outside) {
+    outside_ = &outside;
+    const std::string& name = clients_.emplace_back(kOutside);
+    return add_helper(name, [](sim::Fiber& fiber) { fiber.wait(nullptr, sim::Deadline::never()); });
+}
+
+sim::Process& World::process(std::string_view name) const {
+    const auto other = others_.find(name);
+    return other == others_.end() ? cluster_->process(name) : *other->second;
+}
+
+sim::HostSet World::hosts(const std::vector<std::string>& names) const {
+    std::vector<sim::HostId> ids;
+    for (const std::string& name : names) ids.push_back(host(name).id());
+    return sim::HostSet(std::move(ids));
+}
+
+const sim::ClockOptions& World::clock_of(std::string_view name) const {
+    for (const model::NodeConfig& node : plan_.cluster.nodes) {
+        if (name_of(node.id) == name) return node.clock;
+    }
+    const auto client = clocks_.find(name);
+    INVARIANT(client != clocks_.end(), "no node or client has that name");
+    return client->second;
+}
+
+void World::revive(std::string_view name) {
+    sim::Process& one = process(name);
+    if (one.alive()) return;
+    if (is_node(name)) return cluster_->restart(name);
+    one.host().restore_power();
+    one.start();
+}
+
+bool World::shut_down(std::string_view name) {
+    if (ClientUser* user = user_of(name)) return user->shut_down();
+    cluster_->shut_down(name);
+    return true;
+}
+
+ClientUser* World::user_of(std::string_view client) const {
+    const auto user = users_.find(client);
+    return user == users_.end() ? nullptr : user->second;
+}
+
+std::vector<model::TopicPartition> World::partitions() const {
+    if (const auto* image = outside_ ? cluster_->image() : nullptr) {
+        std::vector<model::TopicPartition> existing;
+        for (const auto& [name, id] : image->topics.ids_by_name()) {
+            if (!is_checked_topic(name)) continue;
+            std::ranges::move(partitions_now(name), std::back_inserter(existing));
+        }
+        return existing;
+    }
+    std::vector<model::TopicPartition> all = fixed_partitions_;
+    for (const std::string& name : changed_topics_) {
+        std::ranges::move(partitions_now(name), std::back_inserter(all));
+    }
+    return all;
+}
+
+std::vector<model::TopicPartition> World::partitions_now(std::string_view name) const {
+    const auto* image = cluster_->image();
+    const auto* topic = image ? image->topics.find(name) : nullptr;
+    std::vector<model::TopicPartition> all;
+    for (std::size_t i = 0; topic && i < topic->partitions.size(); ++i) {
+        all.push_back({std::string(name), static_cast<std::int32_t>(i)});
+    }
+    return all;
+}
+
+std::vector<model::TopicPartition> World::partitions_ever(std::string_view name) const {
+    const std::vector<TopicPlan> topics = topics_ever(plan_.topics, plan_.faults);
+    const auto topic = std::ranges::find(topics, name, &TopicPlan::name);
+    std::vector<model::TopicPartition> all;
+    for (std::int32_t i = 0; topic != topics.end() && i < topic->partitions; ++i) {
+        all.push_back({topic->name, i});
+    }
+    return all;
+}
+
+std::vector<model::TopicPartition> World::internal_partitions() const {
+    std::vector<model::TopicPartition> all = partitions_now(model::metadata::kOffsetsTopic);
+    std::ranges::move(partitions_now(model::metadata::kTransactionsTopic), std::back_inserter(all));
+    return all;
+}
+
+std::optional<model::TopicPartition> World::partition_with_state(std::string_view topic,
+                                                                 std::string_view of) const {
+    const std::vector<model::TopicPartition> all = partitions_now(topic);
+    if (all.empty()) return std::nullopt;
+    const auto count = static_cast<std::int32_t>(all.size());
+    return all[static_cast<std::size_t>(model::coordinator::partition_for(of, count))];
+}
+
+const model::metadata::PartitionRegistration* World::registration(
+    const model::TopicPartition& partition) const {
+    const auto* image = cluster_->image();
+    return image ? image->topics.find(partition) : nullptr;
+}
+
+std::optional<model::TopicPartition> parse_partition(std::string_view text) {
+    const std::size_t dash = text.rfind('-');
+    if (dash == std::string_view::npos || dash == 0) return std::nullopt;
+    std::int32_t index = -1;
+    const char* end = text.data() + text.size();
+    const auto [rest, error] = std::from_chars(text.data() + dash + 1, end, index);
+    if (error != std::errc() || rest != end || index < 0) return std::nullopt;
+    return model::TopicPartition{std::string(text.substr(0, dash)), index};
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,117 @@
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/cluster.h"
+#include "model/types.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/target/workload.h"
+#include "sim/host.h"
+#include "sim/network/host_set.h"
+#include "sim/process.h"
+#include "sim/result.h"
+#include "sim/simulation.h"
+
+namespace assize::scenarios {
+
+class Outside;
+
+/// The cluster of a plan and its clients, each on its own host, in a simulation. Hosts and
+/// processes are identified by name: "broker-1", "producer-1".
+class World {
+public:
+    /// Fails: with a description, if the plan has no valid cluster.
+    static sim::Result<std::unique_ptr<World>, std::string> make(sim::Simulation& simulation,
+                                                                 const Plan& plan);
+    World(const World&) = delete;
+    World& operator=(const World&) = delete;
+
+    sim::Simulation& simulation() const { return simulation_; }
+    model::Cluster& cluster() const { return *cluster_; }
+    const Plan& plan() const { return plan_; }
+
+    // --- Nodes and clients, ordered by number.
+
+    const std::vector<std::string>& brokers() const { return brokers_; }
+    const std::vector<std::string>& controllers() const { return controllers_; }
+    /// Brokers and controllers, each once.
+    const std::vector<std::string>& nodes() const { return nodes_; }
+    /// Returns the clients of the plan that were added.
+    const std::vector<std::string>& clients() const { return clients_; }
+    bool is_node(std::string_view name) const;
+    bool is_client(std::string_view name) const;
+    std::string name_of(model::BrokerId broker) const { return cluster_->name_of(broker); }
+
+    /// Adds a host with one process, and starts it. Helpers such as "operator" are not clients of
+    /// the plan. Requires: `user` outlives the last run of the simulation.
+    sim::Process& add_client(const std::string& name, const ClientHost& host, ClientUser& user);
+    sim::Process& add_helper(const std::string& name, sim::FiberBody body,
+                             const ClientHost& host = {});
+
+    /// Adds the host of real clients as the only client. Requires: `outside` outlives this object.
+    sim::Process& add_outside(const Outside& outside);
+    /// Returns null if the run has no real clients.
+    const Outside* outside() const { return outside_; }
+
+    /// Requires, for all functions below: a process has that name.
+    sim::Process& process(std::string_view name) const;
+    sim::Host& host(std::string_view name) const { return process(name).host(); }
+    sim::HostSet hosts(const std::vector<std::string>& names) const;
+    /// Returns the clock of a node or client in the plan.
+    const sim::ClockOptions& clock_of(std::string_view name) const;
+    bool is_alive(std::string_view name) const { return process(name).alive(); }
+    /// Restores the power of its host and starts it, if it is down.
+    void revive(std::string_view name);
+    /// Starts the shutdown of a node or client. Returns false if it cannot shut down.
+    bool shut_down(std::string_view name);
+    /// Returns null if no client has that name.
+    ClientUser* user_of(std::string_view client) const;
+
+    // --- State of the cluster.
+
+    /// Returns the partition of an internal topic that has the state of a group, or of a
+    /// transactional id, or nothing if the topic does not exist yet.
+    std::optional<model::TopicPartition> partition_with_state(std::string_view topic,
+                                                              std::string_view of) const;
+    /// Returns the partitions of the internal topics that exist now.
+    std::vector<model::TopicPartition> internal_partitions() const;
+    /// Returns the active controller's state of a partition, or null if there is none.
+    const model::metadata::PartitionRegistration* registration(
+        const model::TopicPartition& partition) const;
+    /// Returns the partitions that exist now: for topics that an operator creates, deletes or
+    /// extends those of the active controller, for all others those of the plan. Real clients can
+    /// change any topic.
+    std::vector<model::TopicPartition> partitions() const;
+    /// Returns the partitions that a topic ever has in the run.
+    std::vector<model::TopicPartition> partitions_ever(std::string_view topic) const;
+
+private:
+    World(sim::Simulation& simulation, const Plan& plan) : simulation_(simulation), plan_(plan) {}
+
+    std::vector<model::TopicPartition> partitions_now(std::string_view topic) const;
+
+    sim::Simulation& simulation_;
+    const Plan& plan_;
+    const Outside* outside_ = nullptr;
+    std::unique_ptr<model::Cluster> cluster_;
+    std::vector<std::string> brokers_;
+    std::vector<std::string> controllers_;
+    std::vector<std::string> nodes_;
+    std::vector<std::string> clients_;
+    std::vector<model::TopicPartition> fixed_partitions_;           // Of all other topics.
+    std::set<std::string> changed_topics_;                          // By an operator.
+    std::map<std::string, sim::Process*, std::less<>> others_;      // Clients and helpers.
+    std::map<std::string, ClientUser*, std::less<>> users_;         // Of the clients.
+    std::map<std::string, sim::ClockOptions, std::less<>> clocks_;  // Of the clients.
+};
+
+/// Parses a name such as "orders-0". Returns nothing if the text is not such a name.
+std::optional<model::TopicPartition> parse_partition(std::string_view text);
+
+}  // namespace assize::scenarios

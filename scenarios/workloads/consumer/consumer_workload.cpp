@@ -1,0 +1,58 @@
+#include "scenarios/workloads/consumer/consumer_workload.h"
+
+#include <utility>
+
+#include "scenarios/workloads/record_facts.h"
+
+namespace assize::scenarios {
+
+using namespace sim::literals;
+
+ConsumerUser::ConsumerUser(std::vector<model::TopicPartition> partitions,
+                           model::config::ConsumerConfig config,
+                           std::vector<sim::Address> bootstrap)
+    : partitions_(std::move(partitions)),
+      config_(std::move(config)),
+      bootstrap_(std::move(bootstrap)) {}
+
+void ConsumerUser::live(sim::Fiber& fiber) {
+    positions_.clear();
+    model::client::Consumer consumer(fiber, bootstrap_, config_);
+    consumer.assign(partitions_);
+    for (const model::TopicPartition& partition : partitions_) {
+        emit_assigned(fiber.life(), partition, std::nullopt);
+    }
+    while (true) {
+        const auto polled = consumer.poll(fiber, 1_s);
+        if (!polled) {
+            fiber.sleep(100_ms);  // Most errors last for a while.
+            continue;
+        }
+        for (const model::client::PartitionRecords& some : *polled) {
+            hand_over(fiber.life(), some);
+        }
+        note_positions(fiber, consumer);
+    }
+}
+
+void ConsumerUser::hand_over(const sim::Life& life, const model::client::PartitionRecords& some) {
+    for (const model::wire::Record& record : some.records) {
+        emit_delivered(life, some.partition, record);
+        delivered_ += 1;
+    }
+}
+
+/// Stores the positions. They also pass the markers of transactions, which are never delivered.
+void ConsumerUser::note_positions(sim::Fiber& fiber, model::client::Consumer& consumer) {
+    for (const model::TopicPartition& partition : partitions_) {
+        const auto position = consumer.position(fiber, partition, fiber.after(0_s));
+        if (position) positions_.insert_or_assign(partition, *position);
+    }
+}
+
+bool ConsumerUser::has_read_up_to(const model::TopicPartition& partition, model::Offset end) const {
+    const auto at = positions_.find(partition);
+    return at != positions_.end() ? at->second >= end : end == model::Offset(0);
+}
+
+}  // namespace assize::scenarios

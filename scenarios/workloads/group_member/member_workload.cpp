@@ -1,0 +1,23 @@
+#include "scenarios/workloads/group_member/member_workload.h"
+
+#include <utility>
+
+#include "scenarios/workloads/group_member/group_member.h"
+
+namespace assize::scenarios {
+
+MemberUser::MemberUser(const ConsumerPlan& plan, model::config::ConsumerConfig config,
+                       std::vector<sim::Address> bootstrap, std::optional<model::Variant> variant)
+    : plan_(plan),
+      config_(std::move(config)),
+      bootstrap_(std::move(bootstrap)),
+      variant_(variant) {}
+
+void MemberUser::use_clients(sim::Fiber& fiber) {
+    MemberLife life(
+        fiber, {.plan = plan_, .config = config_, .bootstrap = bootstrap_, .variant = variant_},
+        state_);
+    life.run(fiber);
+}
+
+}  // namespace assize::scenarios

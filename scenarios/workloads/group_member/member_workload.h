@@ -1,0 +1,31 @@
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "model/config/client_config.h"
+#include "model/variant.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/workloads/group_member/restarting_member.h"
+#include "sim/fiber.h"
+#include "sim/network/address.h"
+
+namespace assize::scenarios {
+
+/// The application of a consumer in a group: see MemberLife.
+class MemberUser final : public GroupMemberUser {
+public:
+    /// Requires: `plan` outlives this object, and has a membership.
+    MemberUser(const ConsumerPlan& plan, model::config::ConsumerConfig config,
+               std::vector<sim::Address> bootstrap, std::optional<model::Variant> variant);
+
+private:
+    void use_clients(sim::Fiber& fiber) override;
+
+    const ConsumerPlan& plan_;
+    const model::config::ConsumerConfig config_;
+    const std::vector<sim::Address> bootstrap_;
+    const std::optional<model::Variant> variant_;
+};
+
+}  // namespace assize::scenarios

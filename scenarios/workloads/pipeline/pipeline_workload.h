@@ -1,0 +1,45 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "model/config/client_config.h"
+#include "model/variant.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/workloads/group_member/restarting_member.h"
+#include "scenarios/workloads/producer/chosen_aborts.h"
+#include "scenarios/workloads/producer/send_journal.h"
+#include "sim/fiber.h"
+#include "sim/network/address.h"
+
+namespace assize::scenarios {
+
+/// The application of one worker of a pipeline: see WorkerLife.
+class WorkerUser final : public GroupMemberUser {
+public:
+    struct Setup {
+        std::string name;
+        model::config::ConsumerConfig consumer;
+        model::config::ProducerConfig producer;
+        std::vector<sim::Address> bootstrap;
+        std::optional<model::Variant> variant;
+        std::uint64_t seed;  // Of the run.
+    };
+
+    /// Requires: `plan` outlives this object.
+    WorkerUser(const PipelinePlan& plan, Setup setup);
+
+    std::int64_t acknowledged() const { return journal_.acknowledged(); }
+
+private:
+    void use_clients(sim::Fiber& fiber) override;
+
+    const PipelinePlan& plan_;
+    const Setup setup_;
+    SendJournal journal_;
+    ChosenAborts aborts_;
+    std::int64_t sends_ = 0;
+};
+
+}  // namespace assize::scenarios

@@ -1,0 +1,80 @@
+#include "scenarios/workloads/pipeline/state_restorer.h"
+
+#include <optional>
+#include <string_view>
+
+#include "model/client/admin.h"
+#include "scenarios/workloads/record_facts.h"
+
+namespace assize::scenarios {
+
+using namespace sim::literals;
+
+namespace {
+
+constexpr sim::Duration kPauseBeforeRetry = 100_ms;
+
+std::optional<StateRestorer::Ends> ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin,
+                                                const std::string& topic) {
+    const auto described = admin.describe_topic(fiber, topic);
+    if (!described) return std::nullopt;
+    StateRestorer::Ends ends;
+    for (std::size_t i = 0; i < described->size(); ++i) {
+        const model::TopicPartition partition{topic, static_cast<std::int32_t>(i)};
+        const auto end = admin.end_offset(fiber, partition);
+        if (!end) return std::nullopt;
+        if (*end > model::Offset(0)) ends.emplace(partition, *end);
+    }
+    return ends;
+}
+
+void drop_reached(sim::Fiber& fiber, model::client::Consumer& consumer, StateRestorer::Ends& ends) {
+    std::erase_if(ends, [&](const auto& entry) {
+        const auto position = consumer.position(fiber, entry.first, fiber.after(0_s));
+        return position && *position >= entry.second;
+    });
+}
+
+}  // namespace
+
+void StateRestorer::restore(sim::Fiber& fiber, const std::vector<model::TopicPartition>& inputs,
+                            FoldedKeys& keys) const {
+    Ends ends = high_watermarks(fiber);
+    if (ends.empty()) return;
+    model::config::ConsumerConfig config;
+    config.isolation_level = model::config::IsolationLevel::kReadCommitted;
+    config.auto_offset_reset = model::config::AutoOffsetReset::kEarliest;
+    config.request_timeout = 5_s;
+    model::client::Consumer consumer(fiber, bootstrap_, config);
+    std::vector<model::TopicPartition> partitions;
+    for (const auto& [partition, end] : ends) partitions.push_back(partition);
+    consumer.assign(partitions);
+    while (!ends.empty()) {
+        const auto polled = consumer.poll(fiber, 100_ms);
+        if (!polled) {
+            fiber.sleep(kPauseBeforeRetry);
+            continue;
+        }
+        for (const model::client::PartitionRecords& some : *polled) {
+            for (const model::wire::Record& record : some.records) {
+                keys.restore(inputs, record.key ? record.key->text() : std::string_view(),
+                             text_of(record));
+            }
+        }
+        drop_reached(fiber, consumer, ends);
+    }
+}
+
+/// Returns the high watermarks of the partitions that are not empty.
+StateRestorer::Ends StateRestorer::high_watermarks(sim::Fiber& fiber) const {
+    model::config::AdminConfig config;
+    config.request_timeout = 5_s;
+    config.default_api_timeout = 15_s;
+    model::client::Admin admin(fiber, bootstrap_, config);
+    for (;;) {
+        if (const auto ends = ask_for_ends(fiber, admin, topic_)) return *ends;
+        fiber.sleep(kPauseBeforeRetry);
+    }
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,41 @@
+#pragma once
+
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/client/consumer.h"
+#include "model/types.h"
+#include "scenarios/workloads/pipeline/folded_keys.h"
+#include "sim/fiber.h"
+#include "sim/network/address.h"
+
+namespace assize::scenarios {
+
+/// Restores the states of keys from the outputs of a pipeline, as Kafka Streams reads a changelog
+/// topic when partitions are assigned.
+///
+/// It reads with isolation.level=read_committed up to the high watermark. So it waits for open
+/// transactions, which an earlier owner of the partitions may still commit. Its consumer emits no
+/// facts about deliveries.
+class StateRestorer {
+public:
+    using Ends = std::map<model::TopicPartition, model::Offset>;
+
+    /// `topic`: the topic with the outputs.
+    StateRestorer(std::vector<sim::Address> bootstrap, std::string topic)
+        : bootstrap_(std::move(bootstrap)), topic_(std::move(topic)) {}
+
+    /// Restores the states of the keys in these input partitions.
+    void restore(sim::Fiber& fiber, const std::vector<model::TopicPartition>& inputs,
+                 FoldedKeys& keys) const;
+
+private:
+    Ends high_watermarks(sim::Fiber& fiber) const;
+
+    const std::vector<sim::Address> bootstrap_;
+    const std::string topic_;
+};
+
+}  // namespace assize::scenarios

@@ -1,0 +1,98 @@
+#include "scenarios/workloads/producer/producer_workload.h"
+
+#include <utility>
+
+#include "sim/simulation.h"
+
+namespace assize::scenarios {
+
+ProducerUser::ProducerUser(const ProducerPlan& plan, model::config::ProducerConfig config,
+                           std::vector<sim::Address> bootstrap, sim::Instant begin)
+    : plan_(plan),
+      config_(std::move(config)),
+      bootstrap_(std::move(bootstrap)),
+      begin_(begin),
+      journal_(plan.name, config_.acks) {}
+
+void ProducerUser::stop() {
+    stopped_ = true;
+    changed_.notify_all();
+}
+
+bool ProducerUser::is_done() const {
+    return journal_.is_idle() && resends_.empty() && (stopped_ || next_ == plan_.sends.size());
+}
+
+sim::Duration ProducerUser::longest_send() const {
+    const sim::Duration one =
+        config_.max_block + config_.delivery_timeout + config_.request_timeout;
+    if (!plan_.resend) return one;
+    return one + (one + plan_.resend->after) * plan_.resend->times;
+}
+
+void ProducerUser::live(sim::Fiber& fiber) {
+    const sim::Simulation& world = fiber.process().simulation();
+    journal_.give_up_open(fiber.life());
+    resends_.clear();  // They were lost with the process.
+    if (std::exchange(lived_before_, true)) {
+        while (next_ < plan_.sends.size() && begin_ + plan_.sends[next_].at < world.now()) ++next_;
+    }
+    model::client::Producer producer(fiber, bootstrap_, config_);
+    for (;;) {
+        const auto due = next_due();
+        if (due && *due <= world.now()) {
+            send(fiber, producer, take_next());
+        } else if (due) {
+            // The wait uses the clock of the host, which may be wrong. So the time is checked
+            // again.
+            changed_.wait(fiber, fiber.after(*due - world.now()));
+        } else if (plan_.resend && !journal_.is_idle()) {
+            changed_.wait(fiber);
+        } else {
+            break;
+        }
+    }
+    producer.flush(fiber);
+}
+
+std::optional<sim::Instant> ProducerUser::next_due() const {
+    std::optional<sim::Instant> due;
+    if (!stopped_ && next_ < plan_.sends.size()) due = begin_ + plan_.sends[next_].at;
+    if (!resends_.empty() && (!due || resends_.front().due < *due)) due = resends_.front().due;
+    return due;
+}
+
+ProducerUser::Attempt ProducerUser::take_next() {
+    const bool is_resend = !resends_.empty() && resends_.front().due == next_due();
+    if (!is_resend) return Attempt{.record = next_++};
+    Attempt attempt = std::move(resends_.front().attempt);
+    resends_.pop_front();
+    resent_ += 1;
+    return attempt;
+}
+
+void ProducerUser::send(sim::Fiber& fiber, model::client::Producer& producer,
+                        const Attempt& attempt) {
+    const auto number = static_cast<std::int64_t>(next_ + resent_ - 1);
+    JournalSend send = send_of(plan_, attempt.record, number, fiber.wall_time());
+    send.repeats = attempt.first_send;
+    // The value also contains the first send of the same record.
+    if (attempt.first_send) send.text = "again " + journal_.identity_of(*attempt.first_send);
+    const sim::Life life = fiber.life();
+    journal_.send(fiber, producer, std::move(send),
+                  [this, life, number, attempt](const model::client::SendResult& result) {
+                      if (!plan_.resend) return;
+                      if (!result) resend_later(life, number, attempt);
+                      changed_.notify_all();
+                  });
+}
+
+void ProducerUser::resend_later(const sim::Life& life, std::int64_t number, Attempt attempt) {
+    if (attempt.retries == plan_.resend->times) return;
+    attempt.retries += 1;
+    if (!attempt.first_send) attempt.first_send = number;
+    resends_.push_back({.due = life.process().simulation().now() + plan_.resend->after,
+                        .attempt = std::move(attempt)});
+}
+
+}  // namespace assize::scenarios

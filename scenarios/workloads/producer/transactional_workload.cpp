@@ -1,0 +1,97 @@
+#include "scenarios/workloads/producer/transactional_workload.h"
+
+#include <utility>
+
+#include "sim/simulation.h"
+
+namespace assize::scenarios {
+
+using namespace sim::literals;
+using Ending = TransactionalWriter::Ending;
+
+namespace {
+
+/// The pause before the application creates a new producer after a fatal error.
+constexpr sim::Duration kPauseAfterFatalError = 1_s;
+
+}  // namespace
+
+TransactionUser::TransactionUser(const ProducerPlan& plan, model::config::ProducerConfig config,
+                                 std::vector<sim::Address> bootstrap, sim::Instant begin,
+                                 ChosenAborts aborts)
+    : plan_(plan),
+      config_(std::move(config)),
+      bootstrap_(std::move(bootstrap)),
+      begin_(begin),
+      journal_(plan.name, config_.acks),
+      aborts_(std::move(aborts)) {}
+
+void TransactionUser::stop() {
+    stopped_ = true;
+    changed_.notify_all();
+}
+
+bool TransactionUser::is_done() const {
+    return !has_work() && !is_writing_ && journal_.is_idle();
+}
+
+/// Includes the calls that begin and end the transaction.
+sim::Duration TransactionUser::longest_send() const {
+    return config_.max_block * 2 + config_.delivery_timeout + config_.request_timeout;
+}
+
+void TransactionUser::live(sim::Fiber& fiber) {
+    journal_.give_up_open(fiber.life());
+    is_writing_ = false;
+    if (std::exchange(lived_before_, true)) skip_missed(fiber.process().simulation().now());
+    while (has_work()) {
+        use_producer(fiber);
+        if (has_work()) fiber.sleep(kPauseAfterFatalError);
+    }
+}
+
+/// Skips records that were due while the process was down.
+void TransactionUser::skip_missed(sim::Instant now) {
+    while (next_ < plan_.sends.size() && begin_ + plan_.sends[next_].at < now) ++next_;
+}
+
+void TransactionUser::use_producer(sim::Fiber& fiber) {
+    TransactionalWriter writer(fiber, bootstrap_, config_);
+    bool is_usable = writer.init(fiber);
+    while (is_usable && wait_for_next(fiber)) {
+        is_writing_ = true;
+        is_usable = run_transaction(fiber, writer) != Ending::kFailed;
+        is_writing_ = false;
+    }
+    if (writer.is_fenced()) stopped_ = true;
+}
+
+/// Waits until the next record is due. Returns false if none is left.
+bool TransactionUser::wait_for_next(sim::Fiber& fiber) {
+    const sim::Simulation& world = fiber.process().simulation();
+    while (has_work()) {
+        const sim::Instant due = begin_ + plan_.sends[next_].at;
+        if (due <= world.now()) return true;
+        // The wait uses the clock of the host, which may be wrong. So the time is checked again.
+        changed_.wait(fiber, fiber.after(due - world.now()));
+    }
+    return false;
+}
+
+Ending TransactionUser::run_transaction(sim::Fiber& fiber, TransactionalWriter& writer) {
+    if (!writer.begin(fiber)) return Ending::kFailed;
+    for (std::int32_t i = 0; i < plan_.transactions->records && wait_for_next(fiber); ++i) {
+        if (!send_next(fiber, writer)) return writer.abort(fiber);
+    }
+    return aborts_.next() ? writer.abort(fiber) : writer.commit(fiber);
+}
+
+/// Returns false if the producer rejects the record. Then the transaction can only be aborted.
+bool TransactionUser::send_next(sim::Fiber& fiber, TransactionalWriter& writer) {
+    const std::size_t record = next_++;
+    JournalSend send = send_of(plan_, record, static_cast<std::int64_t>(record), fiber.wall_time());
+    send.transaction = writer.transaction();
+    return journal_.send(fiber, writer.producer(), std::move(send));
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,236 @@
+#include "scenarios/workloads/workloads.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "model/config/parse.h"
+#include "scenarios/workloads/producer/producer_workload.h"
+#include "scenarios/workloads/producer/transactional_workload.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+template <class Config>
+sim::Result<Config, std::string> config_of(const std::string& client,
+                                           const model::config::Settings& settings) {
+    auto config = model::config::parse<Config>(settings);
+    if (!config) return sim::Failure(fmt::format("{}: {}", client, config.error().message));
+    return *config;
+}
+
+std::vector<model::TopicPartition> partitions_of(const World& world, const ConsumerPlan& plan) {
+    std::vector<model::TopicPartition> some;
+    for (const std::string& topic : plan.topics) {
+        std::ranges::move(world.partitions_ever(topic), std::back_inserter(some));
+    }
+    return some;
+}
+
+}  // namespace
+
+// --- Workload
+
+sim::Result<std::unique_ptr<Workload>, std::string> Workload::start(World& world) {
+    std::unique_ptr<Workload> workload(new Workload(world));
+    if (world.outside()) return workload;
+    for (const ConsumerPlan& plan : world.plan().consumers) {
+        if (auto added = workload->add_consumer(plan); !added) return sim::Failure(added.error());
+    }
+    for (const ProducerPlan& plan : world.plan().producers) {
+        if (auto added = workload->add_producer(plan); !added) return sim::Failure(added.error());
+    }
+    for (const PipelinePlan& plan : world.plan().pipelines) {
+        if (auto added = workload->add_pipeline(plan); !added) return sim::Failure(added.error());
+    }
+    workload->start_clients();
+    return workload;
+}
+
+Workload::Status Workload::add_consumer(const ConsumerPlan& plan) {
+    auto config = config_of<model::config::ConsumerConfig>(plan.name, settings_of(plan));
+    if (!config) return sim::Failure(std::move(config.error()));
+    const auto bootstrap = world_.cluster().bootstrap();
+    if (!plan.membership) {
+        consumers_.push_back(
+            std::make_unique<ConsumerUser>(partitions_of(world_, plan), *config, bootstrap));
+        return {};
+    }
+    members_.push_back(
+        std::make_unique<MemberUser>(plan, *config, bootstrap, world_.plan().cluster.variant));
+    Group& group = groups_[plan.membership->group];
+    group.members.push_back(members_.back().get());
+    std::ranges::move(subscribed_topics(world_.plan(), plan), std::back_inserter(group.topics));
+    return {};
+}
+
+Workload::Status Workload::add_producer(const ProducerPlan& plan) {
+    auto config = config_of<model::config::ProducerConfig>(plan.name, settings_of(plan));
+    if (!config) return sim::Failure(std::move(config.error()));
+    const auto bootstrap = world_.cluster().bootstrap();
+    const sim::Instant begin = world_.simulation().now();
+    if (plan.transactions) {
+        const ChosenAborts aborts(world_.plan().seed, plan.name, plan.transactions->abort_ratio);
+        producers_.push_back(
+            std::make_unique<TransactionUser>(plan, *config, bootstrap, begin, aborts));
+    } else {
+        producers_.push_back(std::make_unique<ProducerUser>(plan, *config, bootstrap, begin));
+    }
+    return {};
+}
+
+Workload::Status Workload::add_pipeline(const PipelinePlan& plan) {
+    Group& group = groups_[plan.group];
+    group.is_of_pipeline = true;
+    std::ranges::copy(plan.from, std::back_inserter(group.topics));
+    for (const WorkerPlan& worker : workers_of(plan)) {
+        auto consumer = config_of<model::config::ConsumerConfig>(worker.name, worker.consumer);
+        if (!consumer) return sim::Failure(std::move(consumer.error()));
+        auto producer = config_of<model::config::ProducerConfig>(worker.name, worker.producer);
+        if (!producer) return sim::Failure(std::move(producer.error()));
+        workers_.push_back(std::make_unique<WorkerUser>(
+            plan, WorkerUser::Setup{.name = worker.name,
+                                    .consumer = *consumer,
+                                    .producer = *producer,
+                                    .bootstrap = world_.cluster().bootstrap(),
+                                    .variant = world_.plan().cluster.variant,
+                                    .seed = world_.plan().seed}));
+        group.members.push_back(workers_.back().get());
+    }
+    return {};
+}
+
+/// Starts consumers first, each kind in the order of the plan. Requires: the warm-up begins now.
+void Workload::start_clients() {
+    start_consumers();
+    auto producer = producers_.begin();
+    for (const ProducerPlan& plan : world_.plan().producers) {
+        SendingUser& user = **producer++;
+        start_at(plan.starts,
+                 [this, &plan, &user] { world_.add_client(plan.name, plan.host, user); });
+    }
+    start_pipelines();
+}
+
+void Workload::start_consumers() {
+    auto consumer = consumers_.begin();
+    auto member = members_.begin();
+    for (const ConsumerPlan& plan : world_.plan().consumers) {
+        if (plan.membership) {
+            start_member(plan.name, plan.host, **member++,
+                         {.joins = plan.membership->joins, .leaves = plan.membership->leaves});
+        } else {
+            world_.add_client(plan.name, plan.host, **consumer++);
+        }
+    }
+}
+
+void Workload::start_pipelines() {
+    auto worker = workers_.begin();
+    for (const PipelinePlan& plan : world_.plan().pipelines) {
+        for (const WorkerPlan& each : workers_of(plan)) {
+            start_member(each.name, plan.host, **worker++,
+                         {.joins = each.joins, .leaves = each.leaves});
+        }
+    }
+}
+
+void Workload::start_member(const std::string& name, const ClientHost& host,
+                            GroupMemberUser& member, const Stay& stay) {
+    start_at(stay.joins, [this, name, host, &member] { world_.add_client(name, host, member); });
+    if (stay.leaves) start_at(stay.leaves, [&member] { member.leave(); });
+}
+
+/// Starts at a time after the beginning of the phase of faults, or at once if unset.
+void Workload::start_at(std::optional<sim::Duration> time, std::function<void()> start) {
+    if (!time) return start();
+    sim::Simulation& simulation = world_.simulation();
+    simulation.at(simulation.now() + world_.plan().phases.warm_up + *time, std::move(start));
+}
+
+void Workload::stop_sending() {
+    for (const auto& producer : producers_) producer->stop();
+}
+
+bool Workload::sends_have_ended() const {
+    return std::ranges::all_of(producers_, [](const auto& each) { return each->is_done(); });
+}
+
+sim::Duration Workload::longest_send() const {
+    sim::Duration longest = sim::Duration::zero();
+    for (const auto& producer : producers_) {
+        longest = std::max(longest, producer->longest_send());
+    }
+    return longest;
+}
+
+bool Workload::consumers_have_read(const Ends& ends) const {
+    const bool readers = std::ranges::all_of(consumers_, [&](const auto& consumer) {
+        return std::ranges::all_of(consumer->partitions(), [&](const auto& partition) {
+            const auto end = ends.find(partition);
+            return end == ends.end() || consumer->has_read_up_to(partition, end->second);
+        });
+    });
+    return readers && std::ranges::all_of(
+                          groups_, [&](const auto& group) { return has_read(group.second, ends); });
+}
+
+bool Workload::pipelines_have_read(const Ends& ends) const {
+    return std::ranges::all_of(groups_, [&](const auto& group) {
+        return !group.second.is_of_pipeline || has_read(group.second, ends);
+    });
+}
+
+bool Workload::has_read(const Group& group, const Ends& ends) {
+    if (std::ranges::all_of(group.members, &GroupMemberUser::has_left)) return true;
+    return std::ranges::all_of(ends, [&](const auto& end) {
+        const auto& [partition, offset] = end;
+        if (std::ranges::find(group.topics, partition.topic) == group.topics.end()) return true;
+        return std::ranges::any_of(group.members, [&](const GroupMemberUser* member) {
+            return member->has_reached(end.first, end.second);
+        });
+    });
+}
+
+std::int64_t Workload::acknowledged() const {
+    std::int64_t sum = 0;
+    for (const auto& producer : producers_) sum += producer->acknowledged();
+    for (const auto& worker : workers_) sum += worker->acknowledged();
+    return sum;
+}
+
+std::int64_t Workload::delivered() const {
+    std::int64_t sum = 0;
+    for (const auto& consumer : consumers_) sum += consumer->delivered();
+    for (const auto& member : members_) sum += member->delivered();
+    for (const auto& worker : workers_) sum += worker->delivered();
+    return sum;
+}
+
+// --- Topics
+
+Topics::Topics(World& world, Operator& by) : world_(world) {
+    for (const TopicPlan& plan : world.plan().topics) {
+        by.begin([this, &plan](sim::Fiber& fiber, model::client::Admin& admin) {
+            const auto made = admin.create_topic(fiber, new_topic(plan));
+            if (!made) {
+                errors_.push_back(fmt::format("topic '{}' cannot be created: {}: {}", plan.name,
+                                              to_string(made.error().code), made.error().message));
+            }
+            made_ += 1;
+        });
+    }
+}
+
+bool Topics::are_there() const {
+    if (made_ < world_.plan().topics.size()) return false;
+    return std::ranges::all_of(world_.partitions(), [&](const auto& partition) {
+        const auto* state = world_.registration(partition);
+        return state && state->leader && state->isr.size() == state->replicas.size();
+    });
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,189 @@
+#include "checkers/invariants/group/group_checker.h"
+
+#include <gtest/gtest.h>
+
+#include "tests/checkers/invariants/told.h"
+
+namespace assize::checkers {
+namespace {
+
+using namespace model;
+
+/// A group that broker 1 coordinates.
+class GroupCheckerTest : public testing::Test {
+protected:
+    void enter(std::string_view from, std::string_view to, std::int32_t generation) {
+        told.tell(1, GroupStateChanged{.group = "billing",
+                                       .protocol = protocol,
+                                       .coordinator_epoch = 0,
+                                       .from = from,
+                                       .to = to,
+                                       .generation = generation,
+                                       .members = 1,
+                                       .reason = "test"});
+    }
+    void rebalance(std::int32_t generation) {
+        enter("Stable", "PreparingRebalance", generation - 1);
+        enter("PreparingRebalance", "CompletingRebalance", generation);
+        enter("CompletingRebalance", "Stable", generation);
+    }
+    void add(std::string_view member, std::string_view instance = "") {
+        told.tell(1,
+                  GroupMemberAdded{
+                      .group = "billing", .member = member, .instance = instance, .generation = 1});
+    }
+    void remove(std::string_view member) {
+        told.tell(1, GroupMemberRemoved{.group = "billing",
+                                        .member = member,
+                                        .generation = 1,
+                                        .reason = MemberRemoval::kSessionExpired});
+    }
+    void assign(std::string_view member, std::int32_t generation, std::string_view partitions) {
+        told.tell(1, MemberAssigned{.group = "billing",
+                                    .member = member,
+                                    .coordinator_epoch = 0,
+                                    .generation = generation,
+                                    .partitions = partitions});
+    }
+    void commit(std::string_view member, std::int32_t generation,
+                std::string_view partition = "orders-0") {
+        told.tell(1, OffsetCommitted{.group = "billing",
+                                     .partition = partition,
+                                     .offset = 7,
+                                     .member = member,
+                                     .generation = generation,
+                                     .coordinator_epoch = 0,
+                                     .written_at = 0});
+    }
+    void expire() {
+        told.tell(1, CommittedOffsetRemoved{.group = "billing",
+                                            .partition = "orders-0",
+                                            .reason = OffsetRemoval::kExpired,
+                                            .coordinator_epoch = 0,
+                                            .written_at = 1});
+    }
+
+    Told told;
+    std::string_view protocol = "classic";
+};
+
+// --- What it accepts.
+
+TEST_F(GroupCheckerTest, a_group_that_rebalances_and_commits) {
+    enter("", "Stable", 1);
+    add("ann");
+    assign("ann", 1, "orders-0 orders-1");
+    commit("ann", 1);
+    rebalance(2);
+    add("bob");
+    assign("ann", 2, "orders-1");
+    assign("bob", 2, "orders-0");
+    commit("bob", 2);
+    EXPECT_EQ(told.violated(), "");
+}
+
+TEST_F(GroupCheckerTest, commits_in_an_older_epoch_for_partitions_that_the_member_still_has) {
+    protocol = "consumer";
+    enter("", "Stable", 2);
+    add("ann");
+    assign("ann", 2, "orders-0 orders-1");
+    assign("ann", 3, "orders-0");
+    commit("ann", 2);
+    EXPECT_EQ(told.violated(), "");
+    commit("ann", 2, "orders-1");
+    EXPECT_EQ(told.violated(), "G3");
+}
+
+TEST_F(GroupCheckerTest, a_group_that_begins_anew_after_its_coordinator_lost_it) {
+    enter("", "Stable", 3);
+    told.tell(1, CoordinatorLoaded{
+                     .partition = "", .coordinator_epoch = 1, .end = 0, .groups = 0, .offsets = 0});
+    enter("Empty", "PreparingRebalance", 0);
+    EXPECT_EQ(told.violated(), "");
+}
+
+// --- What it rejects.
+
+TEST_F(GroupCheckerTest, a_step_that_the_protocol_does_not_have) {
+    enter("", "Empty", 0);
+    enter("Empty", "Stable", 1);
+    EXPECT_EQ(told.violated(), "G1");
+}
+
+TEST_F(GroupCheckerTest, a_generation_that_is_used_twice) {
+    enter("", "Stable", 3);
+    enter("Stable", "PreparingRebalance", 3);
+    enter("PreparingRebalance", "CompletingRebalance", 3);
+    EXPECT_EQ(told.violated(), "G1");
+}
+
+TEST_F(GroupCheckerTest, a_partition_that_two_members_get_in_one_generation) {
+    enter("", "Stable", 1);
+    assign("ann", 1, "orders-0");
+    assign("bob", 1, "orders-0 orders-1");
+    EXPECT_EQ(told.violated(), "G2");
+}
+
+TEST_F(GroupCheckerTest, commits_of_an_old_generation_and_of_a_removed_member) {
+    enter("", "Stable", 1);
+    add("ann");
+    rebalance(2);
+    commit("ann", 1);
+    EXPECT_EQ(told.violated(), "G3");
+    remove("ann");
+    commit("ann", 2);
+    EXPECT_EQ(told.violated(), "G3 G3");
+}
+
+TEST_F(GroupCheckerTest, a_member_id_that_comes_back_and_an_instance_id_of_two) {
+    enter("", "Stable", 1);
+    add("ann", "first");
+    add("bob", "first");
+    EXPECT_EQ(told.violated(), "G4");
+    remove("ann");
+    add("ann");
+    EXPECT_EQ(told.violated(), "G4 G4");
+}
+
+TEST_F(GroupCheckerTest, a_stable_group_with_a_member_that_lags_behind) {
+    protocol = "consumer";
+    enter("", "Reconciling", 3);
+    assign("ann", 2, "orders-0");
+    enter("Reconciling", "Stable", 3);
+    EXPECT_EQ(told.violated(), "G7");
+}
+
+TEST_F(GroupCheckerTest, only_a_static_member_may_leave_for_a_while) {
+    protocol = "consumer";
+    enter("", "Reconciling", 3);
+    add("ann", "instance-1");
+    assign("ann", 3, "orders-0");
+    assign("ann", -2, "");
+    assign("ann", 3, "orders-0");
+    EXPECT_EQ(told.violated(), "");
+    add("bob");
+    assign("bob", 3, "orders-1");
+    assign("bob", -2, "");
+    EXPECT_EQ(told.violated(), "G7");
+}
+
+TEST_F(GroupCheckerTest, an_offset_that_expires_while_a_member_reads_the_partition) {
+    enter("", "Stable", 1);
+    assign("ann", 1, "orders-0");
+    expire();
+    EXPECT_EQ(told.violated(), "G9");
+}
+
+TEST_F(GroupCheckerTest, a_coordinator_that_loads_less_than_was_committed) {
+    enter("", "Stable", 1);
+    commit("ann", 1);
+    told.tell(2, CoordinatorLoaded{
+                     .partition = "", .coordinator_epoch = 1, .end = 1, .groups = 1, .offsets = 1});
+    EXPECT_EQ(told.violated(), "");
+    told.tell(2, CoordinatorLoaded{
+                     .partition = "", .coordinator_epoch = 2, .end = 1, .groups = 1, .offsets = 0});
+    EXPECT_EQ(told.violated(), "G10");
+}
+
+}  // namespace
+}  // namespace assize::checkers

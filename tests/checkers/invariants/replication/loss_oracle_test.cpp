@@ -1,0 +1,556 @@
+#include "checkers/invariants/replication/loss_oracle.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "checkers/caveats/stuck_partitions.h"
+#include "sim/disk/facts.h"
+#include "tests/checkers/properties/told_trial.h"
+
+namespace assize::checkers {
+namespace {
+
+using testing::ElementsAre;
+using Excuse = Loss::Excuse;
+
+/// Records 0 to 2 are committed in epoch 0, and on all three brokers.
+class LossOracleTest : public testing::Test {
+protected:
+    LossOracleTest() {
+        trial.begin();
+        for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
+    }
+    const std::vector<Loss>& losses() { return trial.judge().white_box().losses().losses(); }
+    std::vector<Excuse> excuses() {
+        std::vector<Excuse> all;
+        for (const Loss& loss : losses()) all.push_back(loss.excuse);
+        return all;
+    }
+
+    ToldTrial trial;
+};
+
+TEST_F(LossOracleTest, a_leader_that_has_all_loses_nothing) {
+    trial.elect(2, 1, {2, 3});
+    EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(LossOracleTest, what_is_not_committed_may_go_without_a_word) {
+    trial.append(1, 3, 0);
+    trial.elect(2, 1, {2, 3});
+    EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(LossOracleTest, a_loss_is_from_the_first_record_that_is_missing_to_what_was_committed) {
+    trial.truncate(2, 1);
+    const auto elected = trial.elect(2, 1, {2, 3});
+    ASSERT_EQ(losses().size(), 1u);
+    EXPECT_EQ(losses()[0].partition, "orders-0");
+    EXPECT_EQ(losses()[0].begin, 1);
+    EXPECT_EQ(losses()[0].end, 3);
+    EXPECT_EQ(losses()[0].leader, 2);
+    EXPECT_EQ(losses()[0].leader_epoch, 1);
+    EXPECT_EQ(losses()[0].elected_at, elected);
+    EXPECT_EQ(losses()[0].excuse, Excuse::kNone);
+}
+
+TEST_F(LossOracleTest, what_is_gone_is_committed_no_more) {
+    trial.truncate(2, 1);
+    trial.elect(2, 1, {2, 3});
+    trial.elect(3, 2, {2, 3});
+    trial.truncate(3, 1);
+    trial.elect(2, 3, {2, 3});
+    EXPECT_EQ(losses().size(), 1u);
+}
+
+// --- O2: all who may be elected have lost something.
+
+TEST_F(LossOracleTest, when_all_in_sync_lost_power_the_loss_is_legal) {
+    for (const std::int32_t broker : {1, 2, 3}) trial.lose_from(broker, 1);
+    trial.elect(2, 1);
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+    EXPECT_EQ(losses()[0].because.size(), 3u);
+}
+
+TEST_F(LossOracleTest, when_one_in_sync_did_not_it_is_not) {
+    for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
+    trial.elect(2, 1);
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+}
+
+TEST_F(LossOracleTest, who_only_crashed_lost_nothing) {
+    for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
+    trial.crash("broker-3");
+    trial.start("broker-3");
+    trial.load(3, 3);
+    trial.elect(2, 1);
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+}
+
+TEST_F(LossOracleTest, who_was_fenced_before_does_not_count) {
+    trial.decide({.isr = {1, 2}});
+    for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
+    trial.elect(2, 1, {1, 2});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+}
+
+TEST_F(LossOracleTest, who_is_eligible_does) {
+    trial.decide({.isr = {1}, .elr = {3}});
+    for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
+    trial.decide({.leader = 1, .leader_epoch = 1, .isr = {1}, .elr = {3}});
+    trial.lead(1, 1, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+}
+
+TEST_F(LossOracleTest, the_last_one_that_is_whole_may_be_fenced) {
+    for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
+    trial.crash("broker-3");
+    trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1, 2}});
+    trial.elect(2, 2, {1, 2});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+}
+
+TEST_F(LossOracleTest, a_disk_that_is_wiped_is_lost) {
+    trial.decide({.isr = {1}});
+    trial.wipe("broker-1");
+    trial.start("broker-1");
+    trial.tell(
+        "broker-1",
+        model::LogCreated{
+            .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
+    trial.elect(1, 1, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+}
+
+TEST_F(LossOracleTest, a_log_that_is_shorter_without_a_fault_allows_nothing) {
+    trial.decide({.isr = {1}});
+    trial.crash("broker-1");
+    trial.start("broker-1");
+    trial.load(1, 1);
+    trial.elect(1, 1, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_EQ(losses()[0].begin, 1);
+}
+
+TEST_F(LossOracleTest, a_log_that_is_made_anew_without_a_fault_allows_nothing) {
+    trial.decide({.isr = {1}});
+    trial.crash("broker-1");
+    trial.start("broker-1");
+    trial.tell(
+        "broker-1",
+        model::LogCreated{
+            .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
+    trial.elect(1, 1, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+}
+
+TEST_F(LossOracleTest, a_power_failure_takes_only_what_was_not_synced) {
+    trial.decide({.isr = {1}});
+    trial.flush(1, 2);
+    trial.lose_from(1, 1);
+    trial.elect(1, 1, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost, Excuse::kNone));
+    EXPECT_EQ(losses()[0].begin, 2);
+    EXPECT_EQ(losses()[0].end, 3);
+    EXPECT_EQ(losses()[1].begin, 1);
+    EXPECT_EQ(losses()[1].end, 2);
+}
+
+TEST_F(LossOracleTest, a_later_fault_takes_more_from_the_same_log) {
+    trial.decide({.isr = {1}});
+    trial.flush(1, 2);
+    trial.lose_power("broker-1");
+    trial.wipe("broker-1");
+    trial.start("broker-1");
+    trial.tell(
+        "broker-1",
+        model::LogCreated{
+            .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
+    trial.elect(1, 1, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+    EXPECT_EQ(losses()[0].begin, 0);
+}
+
+TEST_F(LossOracleTest, when_all_lost_their_disks_records_are_gone_though_nobody_is_elected) {
+    const LossOracle& oracle = trial.judge().white_box().losses();
+    trial.decide({.isr = {1}});
+    EXPECT_EQ(oracle.may_be_gone_from("orders-0"), std::nullopt);
+    trial.wipe("broker-1");
+    EXPECT_EQ(oracle.may_be_gone_from("orders-0"), 0);
+    EXPECT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 1));
+    EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(LossOracleTest, deleted_records_are_not_committed_any_more) {
+    trial.delete_below(2, model::LogStartReason::kDeleteRecords);
+    trial.truncate(2, 0);
+    trial.copy(2, 2, 0);
+    trial.elect(2, 1, {2, 3});
+    EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(LossOracleTest, those_behind_them_are) {
+    trial.delete_below(2, model::LogStartReason::kDeleteRecords);
+    trial.truncate(2, 2);
+    trial.elect(2, 1, {2, 3});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_EQ(losses()[0].begin, 2);
+}
+
+TEST_F(LossOracleTest, who_has_got_it_again_counts_as_whole) {
+    trial.lose_from(1, 1);
+    trial.copy(1, 1, 0);
+    trial.copy(1, 2, 0);
+    trial.decide({.isr = {1}});
+    trial.truncate(1, 2);
+    trial.elect(1, 1, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+}
+
+TEST_F(LossOracleTest, what_was_durable_does_not_count_as_lost) {
+    trial.decide({.isr = {1}});
+    trial.flush(1, 3);
+    trial.lose_power("broker-1");
+    trial.start("broker-1");
+    trial.load(1, 3);
+    trial.truncate(1, 1);
+    trial.elect(1, 1, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+}
+
+// --- Unclean elections. Told trials do not allow them.
+
+TEST_F(LossOracleTest, an_election_from_outside_is_no_excuse_whatever_it_says_of_itself) {
+    for (const bool says_so : {true, false}) {
+        ToldTrial other;
+        other.begin();
+        other.write(0);
+        other.decide({.isr = {1, 2}});
+        other.write(1, 1, 0, {1, 2});
+        other.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = says_so});
+        other.lead(3, 1, {3});
+        const auto& found = other.judge().white_box().losses().losses();
+        ASSERT_EQ(found.size(), 1u);
+        EXPECT_EQ(found[0].excuse, Excuse::kNone);
+    }
+}
+
+TEST_F(LossOracleTest, not_even_if_who_is_elected_lost_its_power) {
+    trial.elect(2, 1, {2, 3});
+    trial.lose_from(1, 1);
+    trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}});
+    trial.lead(1, 2, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+}
+
+/// KIP-966: when the last member of the ELR comes back from a crash, it counts as having lost data,
+/// and who led last may lead.
+TEST_F(LossOracleTest, the_last_known_leader_is_elected_by_right_when_nobody_is_left) {
+    trial.lose_from(1, 1);
+    trial.decide(
+        {.leader = std::nullopt, .leader_epoch = 1, .isr = {}, .elr = {3}, .last_known_elr = {1}});
+    trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}, .unclean = true});
+    trial.lead(1, 2, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+}
+
+TEST_F(LossOracleTest, the_last_known_leader_has_all_that_no_fault_took) {
+    trial.crash("broker-1");
+    trial.start("broker-1");
+    trial.load(1, 1);
+    trial.decide(
+        {.leader = std::nullopt, .leader_epoch = 1, .isr = {}, .elr = {3}, .last_known_elr = {1}});
+    trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}, .unclean = true});
+    trial.lead(1, 2, {1});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+}
+
+TEST_F(LossOracleTest, while_two_are_left_it_is_not_nor_is_another) {
+    for (const std::int32_t last_known : {1, 3}) {
+        ToldTrial other;
+        other.begin();
+        other.write(0);
+        other.lose_power("broker-1");
+        other.start("broker-1");
+        other.load(1, 0);
+        const ToldTrial::Brokers elr =
+            last_known == 1 ? ToldTrial::Brokers{2, 3} : ToldTrial::Brokers{3};
+        other.decide({.leader = std::nullopt,
+                      .leader_epoch = 1,
+                      .isr = {},
+                      .elr = elr,
+                      .last_known_elr = {last_known}});
+        other.decide({.leader = 1, .leader_epoch = 2, .isr = {1}, .unclean = true});
+        other.lead(1, 2, {1});
+        const auto& found = other.judge().white_box().losses().losses();
+        ASSERT_EQ(found.size(), 1u);
+        EXPECT_EQ(found[0].excuse, Excuse::kNone);
+    }
+}
+
+/// With eligible leader replicas, min.insync.replicas=2, and three replicas.
+class EligibleLossTest : public testing::Test {
+protected:
+    EligibleLossTest() {
+        trial.begin();
+        for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
+    }
+    static TrialSetup setup() {
+        TrialSetup setup = ToldTrial::usual();
+        setup.elr = true;
+        return setup;
+    }
+    /// broker-1 loses power and all its records, and is elected again.
+    Excuse elect_after_loss() {
+        trial.lose_from(1, 0);
+        trial.elect(1, 1, {1});
+        const auto& losses = trial.judge().white_box().losses().losses();
+        return losses.empty() ? Excuse::kMetadataLost : losses[0].excuse;
+    }
+    ToldTrial trial{setup()};
+};
+
+TEST_F(EligibleLossTest, replicas_that_left_a_small_isr_must_save_the_records_of_the_last_member) {
+    trial.decide({.isr = {1, 2}});
+    trial.decide({.isr = {1}});  // The controller does not add broker-2 to the ELR.
+    EXPECT_EQ(elect_after_loss(), Excuse::kNone);
+}
+
+TEST_F(EligibleLossTest, a_replica_that_left_while_enough_were_in_sync_cannot) {
+    trial.decide({.isr = {1, 2}});
+    trial.crash("broker-2");
+    trial.decide({.isr = {1}});
+    EXPECT_EQ(elect_after_loss(), Excuse::kAllLost);
+}
+
+TEST_F(EligibleLossTest, a_change_of_min_isr_makes_them_ineligible) {
+    trial.decide({.isr = {1}});
+    trial.tell("broker-3", model::ConfigChanged{.controller = 3,
+                                                .epoch = 1,
+                                                .offset = 9,
+                                                .resource_type = "topic",
+                                                .resource = "orders",
+                                                .key = "min.insync.replicas",
+                                                .value = "2"});
+    EXPECT_EQ(elect_after_loss(), Excuse::kAllLost);
+}
+
+/// The controllers have min.insync.replicas=2, and broker 1 leads with 1.
+class StaleMinIsrTest : public EligibleLossTest {
+protected:
+    StaleMinIsrTest() { apply_metadata_from(0); }
+    void raise_min_isr() {
+        model::ConfigChanged changed{};
+        changed.key = "min.insync.replicas";
+        changed.offset = 50;
+        trial.tell("broker-3", changed);
+    }
+    void apply_metadata_from(std::int64_t offset) {
+        model::MetadataApplied applied{};
+        applied.node = 1;
+        applied.from = applied.end = offset;
+        trial.tell("broker-1", applied);
+    }
+    /// The ISR shrinks, broker 1 commits a record with it, and broker 2 is elected.
+    Excuse elect_after_commit_with(const ToldTrial::Brokers& isr, const ToldTrial::Brokers& elr) {
+        trial.decide({.isr = isr, .elr = elr});
+        trial.write(3, 1, 0, {1});
+        trial.elect(2, 1, {2});
+        return trial.judge().white_box().losses().losses().at(0).excuse;
+    }
+};
+
+TEST_F(StaleMinIsrTest, a_member_of_the_elr_may_lack_what_the_leader_committed_by_the_old_minimum) {
+    raise_min_isr();
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kStaleMinIsr);
+}
+
+TEST_F(StaleMinIsrTest, not_if_the_minimum_was_never_changed) {
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+}
+
+TEST_F(StaleMinIsrTest, not_if_the_leader_has_learnt_the_new_one) {
+    raise_min_isr();
+    trial.tell("broker-1", model::MinIsrChanged{.broker = model::BrokerId(1),
+                                                .topic_id = ToldTrial::kTopicId,
+                                                .leader_epoch = model::LeaderEpoch(0),
+                                                .from = 1,
+                                                .to = 2});
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+}
+
+TEST_F(StaleMinIsrTest, not_if_the_leader_has_applied_the_change_and_ignores_it) {
+    raise_min_isr();
+    apply_metadata_from(51);
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+}
+
+TEST_F(StaleMinIsrTest, it_has_to_have_what_was_committed_while_it_was_in_sync) {
+    raise_min_isr();
+    trial.truncate(2, 2);
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+}
+
+TEST_F(StaleMinIsrTest, a_member_of_the_isr_has_to_have_all) {
+    raise_min_isr();
+    EXPECT_EQ(elect_after_commit_with({1, 2}, {}), Excuse::kNone);
+}
+
+class UncleanLossTest : public testing::Test {
+protected:
+    UncleanLossTest() {
+        trial.begin();
+        trial.write(0);
+        trial.decide({.isr = {1, 2}});
+        trial.write(1, 1, 0, {1, 2});
+    }
+    static TrialSetup setup() {
+        TrialSetup setup = ToldTrial::usual();
+        setup.topics[0].unclean_leader_election = true;
+        return setup;
+    }
+    const std::vector<Loss>& losses() { return trial.judge().white_box().losses().losses(); }
+    ToldTrial trial{setup()};
+};
+
+TEST_F(UncleanLossTest, where_they_are_allowed_the_loss_is_legal) {
+    const auto decided =
+        trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
+    trial.lead(3, 1, {3});
+    ASSERT_EQ(losses().size(), 1u);
+    EXPECT_EQ(losses()[0].excuse, Excuse::kUncleanElection);
+    EXPECT_THAT(losses()[0].because, ElementsAre(decided));
+}
+
+TEST_F(UncleanLossTest, one_that_loses_nothing_still_marks_where_older_leaders_go_astray) {
+    trial.copy(3, 1, 0);
+    trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
+    trial.lead(3, 1, {3});
+    ASSERT_EQ(losses().size(), 1u);
+    EXPECT_EQ(losses()[0].begin, 2);
+    EXPECT_EQ(losses()[0].end, 2);
+    EXPECT_TRUE(losses()[0].takes("orders-0", 2, 0));
+    EXPECT_FALSE(losses()[0].takes("orders-0", 2, 1));
+    EXPECT_FALSE(losses()[0].takes("orders-0", 1, 0));
+}
+
+/// A leader that has not heard of the election acknowledges records at offsets where the new leader
+/// has others.
+TEST_F(UncleanLossTest, it_begins_where_the_two_logs_part) {
+    trial.copy(3, 1, 0);
+    trial.append(3, 2, 0, model::AppendedBy::kReplication);
+    trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
+    trial.lead(3, 1, {3});
+    ASSERT_EQ(losses().size(), 1u);
+    EXPECT_EQ(losses()[0].begin, 2);
+    EXPECT_TRUE(losses()[0].takes("orders-0", 2, 0));
+}
+
+/// The last replica to join the ISR ends a reassignment, and leads by the same record.
+TEST_F(UncleanLossTest, who_is_elected_by_the_change_that_lets_it_join_is_elected_cleanly) {
+    for (const bool was_proposed : {true, false}) {
+        ToldTrial other{setup()};
+        other.begin();
+        other.write(0);
+        other.decide({.isr = {1}});
+        other.write(1, 1, 0, {1});
+        if (was_proposed) other.propose(1, 0, {1, 3});
+        other.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .replicas = {2, 3}});
+        other.lead(3, 1, {3});
+        const auto& found = other.judge().white_box().losses().losses();
+        ASSERT_EQ(found.size(), 1u);
+        EXPECT_EQ(found[0].excuse, was_proposed ? Excuse::kNone : Excuse::kUncleanElection);
+    }
+}
+
+TEST_F(UncleanLossTest, a_clean_election_after_it_has_no_excuse) {
+    trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
+    trial.lead(3, 1, {3});
+    trial.decide({.leader = 3, .leader_epoch = 1, .isr = {2, 3}});
+    trial.truncate(2, 0);
+    trial.elect(2, 2, {2, 3});
+    ASSERT_EQ(losses().size(), 2u);
+    EXPECT_EQ(losses()[1].excuse, Excuse::kNone);
+    EXPECT_EQ(losses()[1].begin, 0);
+}
+
+// --- Damage that a replica does not notice.
+
+TEST_F(LossOracleTest, a_damaged_record_still_counts_after_its_replica_has_rejoined_the_isr) {
+    trial.rot("broker-2");
+    trial.decide({.isr = {1}});
+    trial.decide({.isr = {1, 2}});
+    trial.decide({.isr = {2}});
+    trial.crash("broker-2");
+    trial.start("broker-2");
+    trial.load(2, 0);
+    trial.elect(2, 1, {2});
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+}
+
+class FalseSync : public LossOracleTest {
+protected:
+    /// Broker 2 syncs all records, while its disk has that fault. Then it loses power.
+    void sync_and_restart(std::string_view effect, std::int64_t log_end) {
+        const auto host = trial.judge().contract().processes().find("broker-2").host;
+        trial.tell("broker-2",
+                   sim::DiskFaultStruck{.host = sim::HostId(static_cast<std::uint32_t>(host)),
+                                        .fault = sim::DiskFaultId(1),
+                                        .path = "orders-0/00000000000000000000.log",
+                                        .operation = sim::DiskOperation::kSync,
+                                        .effect = effect});
+        trial.flush(2, 3);
+        trial.lose_from(2, log_end);
+    }
+};
+
+TEST_F(FalseSync, may_leave_a_gap_in_the_log_of_a_later_leader) {
+    sync_and_restart("lies", 3);
+    trial.elect(2, 1);
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kSilentDifference));
+    EXPECT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 0, 0));
+    EXPECT_FALSE(trial.judge().contract().excuse_for_loss("orders-0", 3, 0)) << "written later";
+}
+
+TEST_F(FalseSync, allows_no_loss_under_another_leader) {
+    sync_and_restart("lies", 3);
+    trial.elect(3, 1);
+    EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(FalseSync, allows_no_loss_if_the_replica_has_copied_the_records_again) {
+    sync_and_restart("lies", 3);
+    trial.truncate(2, 0);
+    for (std::int64_t n = 0; n < 3; ++n) trial.copy(2, n, 0);
+    trial.elect(2, 1);
+    EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(FalseSync, may_stop_committed_readers_only_up_to_the_records_that_it_hit) {
+    const StuckPartitions& partitions = trial.judge().contract().stuck_partitions();
+    sync_and_restart("lies", 3);
+    EXPECT_FALSE(partitions.excuse_for_low_stable_offset("orders-0", 2)) << "it does not lead";
+    trial.elect(2, 1);
+    EXPECT_TRUE(partitions.excuse_for_low_stable_offset("orders-0", 2));
+    EXPECT_FALSE(partitions.excuse_for_low_stable_offset("orders-0", 4));
+    EXPECT_FALSE(partitions.excuse_for_refused_marker("orders-0")) << "it has missed no marker";
+}
+
+TEST_F(FalseSync, is_not_a_slow_one) {
+    sync_and_restart("slow", 3);
+    trial.elect(2, 1);
+    EXPECT_TRUE(losses().empty());
+}
+
+TEST_F(LossOracleTest, an_empty_isr_and_elr_allow_a_loss_only_after_a_fault_of_the_last_leader) {
+    trial.decide({.isr = {1}});
+    trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {}});
+    const LossOracle& oracle = trial.judge().white_box().losses();
+    trial.lose_from(2, 0);
+    EXPECT_EQ(oracle.may_be_gone_from("orders-0"), std::nullopt);
+    trial.lose_from(1, 0);
+    EXPECT_EQ(oracle.may_be_gone_from("orders-0"), 0);
+}
+
+}  // namespace
+}  // namespace assize::checkers

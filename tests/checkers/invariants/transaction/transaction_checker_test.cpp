@@ -1,0 +1,582 @@
+#include "checkers/invariants/transaction/transaction_checker.h"
+
+#include <gtest/gtest.h>
+
+#include "tests/checkers/invariants/told.h"
+
+namespace assize::checkers {
+namespace {
+
+using namespace model;
+
+/// The transactional id "pay" with producer id 7. Broker 1 coordinates it, and leads orders-0.
+class TransactionCheckerTest : public testing::Test {
+protected:
+    struct State {
+        std::string_view from;
+        std::string_view to;
+        std::int64_t epoch;
+        std::string_view partitions = "orders-0";
+        std::string_view id = "pay";
+    };
+    /// Writes the state, and commits its record.
+    void state(const State& state) {
+        write(state);
+        told.tell(1,
+                  HighWatermarkMoved{.broker = 1,
+                                     .topic_id = "states",
+                                     .from = written_ - 1,
+                                     .to = written_,
+                                     .reason = HighWatermarkReason::kLeader},
+                  "__transaction_state-0");
+    }
+    void write(const State& state) {
+        told.tell(1, TransactionStateChanged{.transactional_id = state.id,
+                                             .producer_id = 7,
+                                             .producer_epoch = state.epoch,
+                                             .coordinator_epoch = 0,
+                                             .from = state.from,
+                                             .to = state.to,
+                                             .partitions = state.partitions,
+                                             .timeout_ms = 60'000,
+                                             .reason = "test",
+                                             .written_at = written_++});
+    }
+    /// The record of a state is not committed in time.
+    void time_out(std::int64_t offset) {
+        told.tell(1,
+                  ProduceFailed{.broker = BrokerId(1),
+                                .topic_id = "states",
+                                .leader_epoch = LeaderEpoch(0),
+                                .first_offset = Offset(offset),
+                                .last_offset = Offset(offset),
+                                .error = "REQUEST_TIMED_OUT",
+                                .isr = 2,
+                                .min_isr = 2},
+                  "__transaction_state-0");
+    }
+    /// Broker 1 restarts with an empty log that begins and ends at the offset.
+    void lose_from(std::int64_t offset) {
+        told.lose_power(1);
+        told.start(1);
+        told.load(1, {.log_end = offset, .log_start = offset, .high_watermark = offset});
+        end_ = offset;
+    }
+    void send_markers(bool commit, std::int64_t epoch, std::int32_t coordinator_epoch = 0) {
+        told.tell(1, TransactionMarkersSent{.transactional_id = "pay",
+                                            .producer_id = 7,
+                                            .producer_epoch = epoch,
+                                            .coordinator_epoch = coordinator_epoch,
+                                            .commit = commit,
+                                            .partitions = "orders-0",
+                                            .broker = 1});
+    }
+    void append(std::int64_t epoch, std::int64_t records = 1) {
+        batch(epoch, true, false, records);
+        told.high_watermark(1, end_ - records, end_);
+    }
+    void append_marker(bool commit, std::int64_t epoch, std::int32_t coordinator_epoch = 0) {
+        batch(epoch, true, true);
+        marker({.broker = 1, .base = end_ - 1}, commit, epoch, coordinator_epoch);
+        told.high_watermark(1, end_ - 1, end_);
+    }
+    /// Broker 2 led in epoch 0, and does not know yet that broker 1 leads in epoch 1.
+    void append_at_replaced_leader(std::int64_t base, std::int64_t epoch, bool control) {
+        batch({.broker = 2, .base = base}, 0, epoch, true, control);
+        if (control) marker({.broker = 2, .base = base}, true, epoch, 0);
+    }
+    /// Broker 2 copies the first record of a transaction, and after a compaction the third batch.
+    bool differs_after_copy(bool with_marker) {
+        batch({.broker = 2, .base = 0}, 0, 0, true, false);
+        told.tell(1, LogCleaned{.broker = 1,
+                                .topic_id = Told::kTopicId,
+                                .base = 0,
+                                .end = 2,
+                                .records_before = 2,
+                                .records_after = 0,
+                                .bytes_before = 200,
+                                .bytes_after = 0});
+        if (with_marker) append_at_replaced_leader(1, 0, true);
+        batch({.broker = 2, .base = 2}, 0, 0, true, false);
+        return told.box().differences().first_in("orders-0") != nullptr;
+    }
+    void stable(std::int64_t offset) {
+        told.tell(1, LastStableOffsetChanged{.broker = 1,
+                                             .topic_id = Told::kTopicId,
+                                             .last_stable_offset = offset,
+                                             .high_watermark = end_});
+    }
+    void begin() {
+        told.tell(1, PartitionChanged{.controller = 1,
+                                      .epoch = 1,
+                                      .offset = 1,
+                                      .topic = "__transaction_state",
+                                      .topic_id = "states",
+                                      .partition = 0,
+                                      .reason = "created",
+                                      .leader = 1,
+                                      .leader_epoch = 0,
+                                      .partition_epoch = 0,
+                                      .replicas = {1},
+                                      .isr = {1},
+                                      .isr_broker_epochs = {},
+                                      .elr = {},
+                                      .last_known_elr = {},
+                                      .adding = {},
+                                      .removing = {},
+                                      .min_isr = 1,
+                                      .leader_elected = true,
+                                      .unclean = false,
+                                      .recovering = false});
+        told.create(1);
+        state({"", "Empty", 0, ""});
+    }
+    /// A record at offset 0, and its marker at 1.
+    void begin_and_abort() {
+        begin();
+        state({"Empty", "Ongoing", 0});
+        append(0);
+        state({"Ongoing", "PrepareAbort", 1});
+        append_marker(false, 1);
+        state({"PrepareAbort", "CompleteAbort", 1, ""});
+    }
+    std::string violated() const {
+        std::string found;
+        for (const Violation& each : told.box().violations()) {
+            if (each.invariant.starts_with('T') || each.invariant.starts_with('P')) {
+                found += (found.empty() ? "" : " ") + each.invariant;
+            }
+        }
+        return found;
+    }
+
+    mutable Told told;
+
+    std::int32_t leader_epoch = 0;  // Of broker 1.
+
+private:
+    struct Place {
+        std::int32_t broker;
+        std::int64_t base;
+        std::int64_t records = 1;
+    };
+    void marker(const Place& place, bool commit, std::int64_t epoch,
+                std::int32_t coordinator_epoch) {
+        told.tell(place.broker, TxnMarkerAppended{.broker = place.broker,
+                                                  .topic_id = Told::kTopicId,
+                                                  .base = place.base,
+                                                  .producer_id = 7,
+                                                  .producer_epoch = epoch,
+                                                  .coordinator_epoch = coordinator_epoch,
+                                                  .commit = commit});
+    }
+    void batch(std::int64_t epoch, bool transactional, bool control, std::int64_t records = 1) {
+        batch({.broker = 1, .base = end_, .records = records}, leader_epoch, epoch, transactional,
+              control);
+        end_ += records;
+    }
+    void batch(const Place& place, std::int32_t written_in, std::int64_t epoch, bool transactional,
+               bool control) {
+        told.tell(place.broker,
+                  BatchAppended{.broker = place.broker,
+                                .topic_id = Told::kTopicId,
+                                .base = place.base,
+                                .end = place.base + place.records,
+                                .leader_epoch = written_in,
+                                .crc = static_cast<std::uint32_t>(place.base + 1),
+                                .bytes = 100,
+                                .origin = control ? AppendedBy::kCoordinator : AppendedBy::kClient,
+                                .producer_id = 7,
+                                .producer_epoch = epoch,
+                                .base_sequence = std::nullopt,
+                                .transactional = transactional,
+                                .control = control});
+    }
+
+    std::int64_t written_ = 0;
+    std::int64_t end_ = 0;
+};
+
+// --- What it accepts.
+
+TEST_F(TransactionCheckerTest, a_transaction_from_its_first_record_to_its_markers) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    stable(0);
+    state({"Ongoing", "PrepareCommit", 1});
+    send_markers(true, 1);
+    append_marker(true, 1);
+    stable(2);
+    state({"PrepareCommit", "CompleteCommit", 1, ""});
+    state({"CompleteCommit", "Ongoing", 1});
+    append(1);
+    state({"Ongoing", "PrepareAbort", 2});
+    send_markers(false, 2);
+    append_marker(false, 2);
+    state({"PrepareAbort", "CompleteAbort", 2, ""});
+    EXPECT_EQ(violated(), "");
+}
+
+TEST_F(TransactionCheckerTest, transactions_that_share_an_epoch_before_version_2) {
+    begin();
+    for (int i = 0; i < 2; ++i) {
+        state({i == 0 ? "Empty" : "CompleteCommit", "Ongoing", 0});
+        append(0);
+        state({"Ongoing", "PrepareCommit", 0});
+        send_markers(true, 0);
+        append_marker(true, 0);
+        state({"PrepareCommit", "CompleteCommit", 0, ""});
+    }
+    EXPECT_EQ(violated(), "");
+}
+
+TEST_F(TransactionCheckerTest, an_operator_who_aborts_what_hangs) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    append_marker(false, 0, -1);
+    EXPECT_EQ(violated(), "");
+}
+
+TEST_F(TransactionCheckerTest, a_restart_may_forget_a_transaction_that_began_below_the_log_start) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    append(0);
+    told.crash(1);
+    told.load(1, {.log_end = 2, .log_start = 1, .high_watermark = 2});
+    stable(2);
+    EXPECT_EQ(violated(), "");
+}
+
+TEST_F(TransactionCheckerTest, a_log_that_restarted_has_no_transactions_of_before) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    told.restart(1, 1, 5);
+    told.lose_power(1);
+    told.load(1, {.log_end = 5, .log_start = 5, .high_watermark = 5});
+    told.tell(
+        1,
+        LastStableOffsetChanged{
+            .broker = 1, .topic_id = Told::kTopicId, .last_stable_offset = 9, .high_watermark = 9});
+    EXPECT_EQ(violated(), "");
+}
+
+TEST_F(TransactionCheckerTest, a_truncation_into_its_first_batch_removes_a_transaction) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0, 2);
+    told.truncate(1, {.from = 2, .to = 1});
+    stable(1);
+    EXPECT_EQ(violated(), "");
+}
+
+TEST_F(TransactionCheckerTest, a_replaced_leader_that_writes_a_marker_nobody_commits) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    state({"Ongoing", "PrepareCommit", 1});
+    append_at_replaced_leader(5, 1, true);
+    leader_epoch = 1;
+    append_marker(true, 1);
+    append_at_replaced_leader(6, 1, true);
+    state({"PrepareCommit", "CompleteCommit", 1, ""});
+    EXPECT_EQ(violated(), "");
+}
+
+TEST_F(TransactionCheckerTest, a_replaced_leader_that_appends_late_records) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    leader_epoch = 1;
+    append(0);
+    state({"Ongoing", "PrepareCommit", 1});
+    append_marker(true, 1);
+    state({"PrepareCommit", "CompleteCommit", 1, ""});
+    append_at_replaced_leader(1, 0, false);
+    EXPECT_EQ(violated(), "");
+}
+
+// --- What it rejects.
+
+TEST_F(TransactionCheckerTest, a_commit_that_becomes_an_abort) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    state({"Ongoing", "PrepareCommit", 1});
+    state({"PrepareCommit", "CompleteAbort", 1, ""});
+    EXPECT_EQ(violated(), "T1");
+}
+
+TEST_F(TransactionCheckerTest, two_transactional_ids_with_one_producer_id) {
+    begin();
+    state({.from = "", .to = "Empty", .epoch = 0, .partitions = "", .id = "other"});
+    EXPECT_EQ(violated(), "T3");
+}
+
+TEST_F(TransactionCheckerTest, markers_before_the_decision_is_committed) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    write({"Ongoing", "PrepareCommit", 1});
+    send_markers(true, 1);
+    EXPECT_EQ(violated(), "T4");
+}
+
+TEST_F(TransactionCheckerTest, a_marker_without_a_decision) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    append_marker(true, 1);
+    EXPECT_EQ(violated(), "T4");
+}
+
+TEST_F(TransactionCheckerTest, a_transaction_that_is_complete_without_its_marker) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    state({"Ongoing", "PrepareCommit", 1});
+    state({"PrepareCommit", "CompleteCommit", 1, ""});
+    EXPECT_EQ(violated(), "T4");
+}
+
+TEST_F(TransactionCheckerTest, a_marker_against_the_decision) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    state({"Ongoing", "PrepareCommit", 1});
+    append_marker(false, 1);
+    EXPECT_EQ(violated(), "T5");
+}
+
+TEST_F(TransactionCheckerTest, a_last_stable_offset_behind_the_begin_of_a_transaction) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    stable(1);
+    EXPECT_EQ(violated(), "T8");
+}
+
+TEST_F(TransactionCheckerTest, a_truncation_into_a_later_batch_leaves_a_transaction_open) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    append(0, 2);
+    told.truncate(1, {.from = 3, .to = 2});
+    stable(1);
+    EXPECT_EQ(violated(), "T8");
+}
+
+TEST_F(TransactionCheckerTest, an_epoch_that_goes_down) {
+    begin();
+    state({"Empty", "Empty", 3, ""});
+    state({"Empty", "Ongoing", 2});
+    EXPECT_EQ(violated(), "T9");
+}
+
+TEST_F(TransactionCheckerTest, a_coordinator_ignores_only_the_epoch_that_it_could_not_commit) {
+    begin();
+    state({"Empty", "Empty", 2, ""});
+    write({"Empty", "Empty", 3, ""});
+    time_out(2);
+    state({"Empty", "Empty", 2, ""});
+    EXPECT_EQ(violated(), "");
+    write({"Empty", "Empty", 3, ""});
+    time_out(4);
+    state({"Empty", "Ongoing", 1});
+    EXPECT_EQ(violated(), "T9");
+}
+
+TEST_F(TransactionCheckerTest, a_log_that_lost_a_marker_may_go_on_with_a_deleted_transaction) {
+    begin_and_abort();
+    told.tell(1, LogStartMoved{.broker = 1,
+                               .topic_id = Told::kTopicId,
+                               .from = 0,
+                               .to = 1,
+                               .reason = LogStartReason::kRetention});
+    lose_from(1);
+    append(0);
+    EXPECT_EQ(violated(), "");
+    append_marker(false, 1);
+    append(1);
+    EXPECT_EQ(violated(), "T10") << "this one opens a transaction";
+}
+
+TEST_F(TransactionCheckerTest, a_log_that_began_anew_cannot_go_on_with_a_deleted_transaction) {
+    begin_and_abort();
+    lose_from(1);
+    told.restart(1, 1, 1);
+    append(0);
+    EXPECT_EQ(violated(), "T10");
+}
+
+/// The coordinator of epoch 1 loads the decision at offset 2.
+class DecisionOfEarlierCoordinator : public TransactionCheckerTest {
+protected:
+    void decide(bool is_committed) {
+        begin();
+        state({"Empty", "Ongoing", 0});
+        const State decision{"Ongoing", "PrepareCommit", 1};
+        is_committed ? state(decision) : write(decision);
+        load(1, 3);
+    }
+    void load(std::int32_t epoch, std::int64_t end) {
+        TransactionCoordinatorLoaded loaded{};
+        loaded.partition = "__transaction_state-0";
+        loaded.coordinator_epoch = epoch;
+        loaded.end = end;
+        told.tell(epoch + 1, loaded);
+    }
+    bool is_forgotten() { return told.box().transactions().forgotten().find({.id = "pay"}); }
+};
+
+TEST_F(DecisionOfEarlierCoordinator, is_forgotten_if_the_next_one_lacks_it_after_its_markers) {
+    decide(false);
+    send_markers(true, 1, 1);
+    load(2, 3);
+    EXPECT_FALSE(is_forgotten());
+    load(3, 2);
+    EXPECT_TRUE(is_forgotten());
+}
+
+TEST_F(DecisionOfEarlierCoordinator, may_be_sent_by_one_that_is_replaced_already) {
+    decide(false);
+    load(2, 2);
+    EXPECT_FALSE(is_forgotten()) << "without markers it has had no effect";
+    send_markers(true, 1, 1);
+    EXPECT_TRUE(is_forgotten());
+}
+
+TEST_F(DecisionOfEarlierCoordinator, must_not_be_forgotten_if_it_was_committed) {
+    decide(true);
+    send_markers(true, 1, 1);
+    load(2, 2);
+    EXPECT_FALSE(is_forgotten());
+}
+
+TEST_F(TransactionCheckerTest, a_late_record_opens_a_transaction_that_nobody_knows) {
+    begin_and_abort();
+    append(1);
+    EXPECT_EQ(violated(), "T10");
+}
+
+TEST_F(TransactionCheckerTest, a_marker_with_the_epoch_of_the_records) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(1);
+    state({"Ongoing", "PrepareCommit", 1});
+    append_marker(true, 1);
+    EXPECT_EQ(violated(), "T11");
+}
+
+// --- Producers.
+
+TEST_F(TransactionCheckerTest, two_producers_with_one_epoch) {
+    for (const std::int32_t broker : {1, 2}) {
+        told.tell(broker, ProducerIdObtained{.transactional_id = "pay",
+                                             .producer_id = 7,
+                                             .producer_epoch = 0,
+                                             .reason = "test"});
+    }
+    EXPECT_EQ(violated(), "P5");
+}
+
+TEST_F(TransactionCheckerTest, a_coordinator_that_cannot_commit_repeats_its_abort_many_times) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    for (int i = 0; i < 20; ++i) write({"Ongoing", "PrepareAbort", 1});
+    EXPECT_EQ(violated(), "");
+    write({"CompleteCommit", "Ongoing", 1});
+    EXPECT_EQ(violated(), "T1");
+}
+
+class CompactedMarker : public TransactionCheckerTest {
+protected:
+    CompactedMarker() {
+        begin();
+        told.create(2);
+        append(0);
+        append_marker(true, 0);
+        append(0);
+    }
+};
+
+TEST_F(CompactedMarker, makes_a_replica_differ_that_has_the_records_before_it) {
+    EXPECT_TRUE(differs_after_copy(false));
+}
+
+TEST_F(CompactedMarker, not_one_that_has_copied_it) {
+    EXPECT_FALSE(differs_after_copy(true));
+}
+
+class CoordinatorMovesTwice : public TransactionCheckerTest {
+protected:
+    CoordinatorMovesTwice() { begin(); }
+
+    /// The second coordinator has the record at offset 1, and the third one lacks it.
+    bool is_known_bug(std::string_view error_of_second, std::string_view id = "pay") {
+        told.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 2, 1});
+        told.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", error_of_second});
+        told.tell(3, TransactionCoordinatorLoaded{"__transaction_state-0", 2, 1, 1});
+        return told.box().transactions().forgotten().find({.id = id}) != nullptr;
+    }
+};
+
+TEST_F(CoordinatorMovesTwice, Kafka_forgets_an_uncommitted_partition_that_it_has_confirmed) {
+    write({"Empty", "Ongoing", 0});
+    EXPECT_TRUE(is_known_bug(""));
+}
+
+TEST_F(CoordinatorMovesTwice, that_does_not_explain_the_loss_of_a_committed_one) {
+    state({"Empty", "Ongoing", 0});
+    EXPECT_FALSE(is_known_bug(""));
+}
+
+TEST_F(CoordinatorMovesTwice, nor_a_batch_that_was_not_confirmed) {
+    write({"Empty", "Ongoing", 0});
+    EXPECT_FALSE(is_known_bug("NOT_COORDINATOR"));
+}
+
+TEST_F(CoordinatorMovesTwice, nor_another_transactional_id) {
+    write({"Empty", "Ongoing", 0});
+    EXPECT_FALSE(is_known_bug("", "other"));
+}
+
+/// A new coordinator loads two uncommitted records of the first one, and orders-0 is confirmed by
+/// the earlier of them.
+class AdditionIsFollowed : public TransactionCheckerTest {
+protected:
+    bool is_known_bug(std::string_view partitions_of_next) {
+        begin();
+        write({"Empty", "Ongoing", 0});
+        write({"Ongoing", "Ongoing", 0, partitions_of_next});
+        told.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 3, 1});
+        told.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", ""});
+        return told.box().transactions().forgotten().find({.id = "pay"}) != nullptr;
+    }
+};
+
+TEST_F(AdditionIsFollowed, by_a_record_without_its_partition_which_forgets_it) {
+    EXPECT_TRUE(is_known_bug("orders-1"));
+}
+
+TEST_F(AdditionIsFollowed, by_a_record_with_more_partitions_which_forgets_nothing) {
+    EXPECT_FALSE(is_known_bug("orders-0 orders-1"));
+}
+
+TEST_F(TransactionCheckerTest, a_sixth_batch_under_way) {
+    for (std::uint64_t batch = 1; batch <= 6; ++batch) {
+        told.tell(1, ProducerBatchSent{.partition = "orders-0",
+                                       .batch = batch,
+                                       .broker = BrokerId(1),
+                                       .records = 1,
+                                       .crc = 1,
+                                       .attempt = 1,
+                                       .acks = -1,
+                                       .producer_id = 7});
+        EXPECT_EQ(violated(), batch < 6 ? "" : "P9");
+    }
+}
+
+}  // namespace
+}  // namespace assize::checkers

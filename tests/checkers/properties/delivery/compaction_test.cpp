@@ -1,0 +1,83 @@
+// Records deleted by compaction are not lost, as long as the last value of each key stays.
+
+#include <gtest/gtest.h>
+
+#include <string_view>
+
+#include "tests/checkers/state/script.h"
+
+namespace assize::checkers {
+namespace {
+
+TrialSetup compacted(bool compacts) {
+    TrialSetup setup = Script::usual();
+    for (TopicSetup& topic : setup.topics) topic.compacts = compacts;
+    return setup;
+}
+
+/// Values 0 and 2 of one key, and 1 of another, at these offsets.
+void write_three(Script& script) {
+    script.lead(1, 0, 0);
+    script.whole(0, 0, {.key = "a"});
+    script.whole(1, 1, {.key = "b"});
+    script.whole(2, 2, {.key = "a"});
+    script.assign("consumer-1", 0);
+    script.read("consumer-1", {{1, 1}, {2, 2}});
+}
+
+constexpr std::string_view kProperties[] = {property::kAckedSurvives, property::kAtLeastOnce,
+                                            property::kNoSkip};
+
+TEST(Compaction, may_take_a_value_that_a_later_one_replaced) {
+    Script script(compacted(true));
+    write_three(script);
+    script.final_read(0, 3, {{1, 1}, {2, 2}});
+    for (const std::string_view property : kProperties) {
+        EXPECT_EQ(script.status(property), "held*") << script.verdict(property).summary;
+    }
+}
+
+TEST(Compaction, may_not_take_the_last_value_of_a_key) {
+    Script script(compacted(true));
+    write_three(script);
+    script.final_read(0, 3, {{1, 1}});
+    EXPECT_EQ(script.status(property::kAckedSurvives), "violated*");
+    EXPECT_EQ(script.verdict(property::kAckedSurvives).cases, 1);
+    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
+}
+
+TEST(Compaction, took_nothing_from_behind_the_end_of_the_log) {
+    Script script(compacted(true));
+    script.lead(1, 0, 0);
+    script.whole(0, 0, {.key = "b"});
+    script.whole(1, 1, {.key = "a"});
+    script.whole(2, 2, {.key = "a"});
+    script.assign("consumer-1", 0);
+    script.read("consumer-1", {{0, 0}, {1, 1}, {2, 2}});
+    script.truncate(1, 3, 0);
+    script.lead(1, 1, 0);
+    script.whole(3, 0, {.key = "b"});
+    script.final_read(0, 1, {{0, 3}});
+    EXPECT_EQ(script.verdict(property::kOrderProducer).cases, 0)
+        << script.verdict(property::kOrderProducer).summary;
+}
+
+TEST(Compaction, is_for_topics_that_ask_for_it) {
+    Script script(compacted(false));
+    write_three(script);
+    script.final_read(0, 3, {{1, 1}, {2, 2}});
+    for (const std::string_view property : kProperties) {
+        EXPECT_EQ(script.status(property), "violated*") << property;
+    }
+}
+
+TEST(Compaction, hides_no_value_from_a_reader_before_a_cleaner_has_run) {
+    Script script(compacted(true));
+    write_three(script);
+    script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
+    EXPECT_EQ(script.status(property::kNoSkip), "violated*");
+    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
+}
+
+}  // namespace
+}  // namespace assize::checkers

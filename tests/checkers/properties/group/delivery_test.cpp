@@ -1,0 +1,387 @@
+#include "checkers/properties/group/delivery.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/checkers/properties/group/group_script.h"
+
+namespace assize::checkers {
+namespace {
+
+using model::CommitOutcome;
+using model::PositionReason;
+
+constexpr auto kAtLeastOnce = property::kAtLeastOnce;
+constexpr auto kAtMostOnce = property::kAtMostOnce;
+
+/// "8 crash_before_commit: consumer-1 ...", for the first cause.
+std::string cause_of(const GroupAccount& account) {
+    if (account.causes.empty()) return "none";
+    const GroupCause& cause = account.causes.front();
+    return std::to_string(cause.records) + " " + cause.kind + ": " + cause.cause;
+}
+
+// --- Histories that both properties accept.
+
+TEST(GroupDelivery, a_partition_that_moves_after_the_commit_repeats_and_skips_nothing) {
+    GroupScript script;
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 4);
+    script.commit("consumer-1", 4);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 4);
+    script.work("consumer-2", 4, 6);
+    const GroupAccount account = script.end(6);
+    EXPECT_EQ(account.processed_once, 6);
+    EXPECT_EQ(account.repeated + account.skipped + account.behind, 0);
+    EXPECT_EQ(script.status(kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(kAtMostOnce), "held");
+    EXPECT_THAT(script.verdict(kAtMostOnce).reason,
+                testing::StartsWith("group billing commits offsets after processing"));
+}
+
+TEST(GroupDelivery, a_group_that_began_at_the_end_has_no_claim_to_earlier_records) {
+    GroupScript script(GroupScript::members(CommitTime::kAfterProcessing, true, false));
+    script.write(6);
+    script.take("consumer-1", 4, PositionReason::kReset);
+    script.work("consumer-1", 4, 6);
+    const GroupAccount account = script.end(6);
+    EXPECT_EQ(account.processed_once, 2);
+    EXPECT_EQ(account.skipped, 0);
+    EXPECT_EQ(script.status(kAtLeastOnce), "held*");
+}
+
+TEST(GroupDelivery, a_group_without_running_members_has_no_claim) {
+    GroupScript script;
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 4);
+    script.commit("consumer-1", 4);
+    script.die("consumer-1");
+    script.die("consumer-2");
+    EXPECT_EQ(script.end(6).behind, 2);
+    EXPECT_EQ(script.status(kAtLeastOnce), "held*");
+}
+
+TEST(GroupDelivery, records_that_were_deleted_before_the_group_came_to_them_were_never_seen) {
+    GroupScript script;
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    script.commit("consumer-1", 2);
+    script.delete_below(4);
+    script.move_to("consumer-1", 4);
+    script.work("consumer-1", 4, 6);
+    script.final_read(4, 6, {{4, 4}, {5, 5}});
+    const GroupAccount account = script.groups().at(0);
+    EXPECT_EQ(account.never_seen, 2);
+    EXPECT_EQ(account.skipped, 0);
+    EXPECT_EQ(script.status(kAtLeastOnce), "held*");
+}
+
+TEST(GroupDelivery, so_were_records_that_the_final_read_still_found) {
+    GroupScript script;
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    script.final_read(0, 6, {{0, 0}, {1, 1}, {2, 2}, {3, 3}, {4, 4}, {5, 5}});
+    script.delete_below(4);
+    script.move_to("consumer-1", 4);
+    script.work("consumer-1", 4, 6);
+    EXPECT_EQ(script.groups().at(0).never_seen, 2);
+    EXPECT_EQ(script.groups().at(0).skipped, 0);
+}
+
+// --- Repeated records, and their causes.
+
+/// The committed offset goes back from 6 to 1, which retention has deleted. `late`: consumer-1 had
+/// asked for 1 first.
+void go_back_out_of_range(GroupScript& script, bool late) {
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    if (late) script.begin_commit("consumer-1", 1);
+    script.commit("consumer-1", 6);
+    script.work("consumer-1", 0, 6);
+    if (!late) script.begin_commit("consumer-1", 1);
+    script.write_offset(1, 1);
+    script.die("consumer-1");
+    script.delete_below(4);
+    script.take("consumer-2", 1);
+    script.move_to("consumer-2", 4);
+    script.work("consumer-2", 4, 6);
+    script.final_read(4, 6, {{4, 4}, {5, 5}});
+}
+
+TEST(GroupDelivery, a_late_commit_is_the_cause_also_if_its_offset_is_out_of_range) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    go_back_out_of_range(script, true);
+    EXPECT_THAT(cause_of(script.groups().at(0)), testing::StartsWith("2 offset_went_back"));
+    EXPECT_EQ(script.status(kAtMostOnce), "violated");
+}
+
+TEST(GroupDelivery, a_zombie_may_repeat_committed_records_only_after_a_late_commit) {
+    for (const bool late : {true, false}) {
+        GroupScript script(CommitTime::kBeforeProcessing);
+        script.write(6);
+        script.take("consumer-1", 0, PositionReason::kReset);
+        if (late) script.begin_commit("consumer-1", 1);
+        script.poll("consumer-1", 0, 6);
+        script.commit("consumer-1", 6);
+        script.process("consumer-1", 0, 1);
+        if (!late) script.begin_commit("consumer-1", 1);
+        script.write_offset(1, 1);
+        script.take("consumer-2", 1);
+        script.work("consumer-2", 1, 6);
+        script.process("consumer-1", 1, 6);
+        EXPECT_THAT(cause_of(script.end(6)), testing::StartsWith("5 zombie"));
+        EXPECT_EQ(script.status(kAtMostOnce), late ? "violated" : "violated*");
+    }
+}
+
+enum class LowerCommit : std::uint8_t { kLate, kFromOutside, kWithoutReason };
+
+/// The offset goes back from 6 to 1. Then one owner repeats two records, and the next one the rest.
+std::string at_most_once_after(LowerCommit lower) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    if (lower == LowerCommit::kLate) script.begin_commit("consumer-1", 1);
+    script.commit("consumer-1", 6);
+    script.work("consumer-1", 0, 6);
+    script.write_offset(1, lower == LowerCommit::kFromOutside ? -1 : 1);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 1);
+    script.commit("consumer-2", 3);
+    script.work("consumer-2", 1, 3);
+    script.give_back("consumer-2");
+    script.take("consumer-1", 3);
+    script.commit("consumer-1", 6);
+    script.work("consumer-1", 3, 6);
+    EXPECT_EQ(script.end(6).repeated, 5);
+    return script.status(kAtMostOnce);
+}
+
+TEST(GroupDelivery, the_commit_that_set_the_offset_back_decides_for_later_owners_too) {
+    EXPECT_EQ(at_most_once_after(LowerCommit::kLate), "violated");
+    EXPECT_EQ(at_most_once_after(LowerCommit::kFromOutside), "violated");
+    EXPECT_EQ(at_most_once_after(LowerCommit::kWithoutReason), "violated*");
+}
+
+TEST(GroupDelivery, a_reset_does_not_excuse_an_offset_that_went_back_without_a_reason) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    go_back_out_of_range(script, false);
+    EXPECT_EQ(script.status(kAtMostOnce), "violated*");
+}
+
+TEST(GroupDelivery, a_crash_between_processing_and_commit_repeats_records) {
+    GroupScript script;
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    script.commit("consumer-1", 2);
+    script.work("consumer-1", 2, 5);
+    script.die("consumer-1");
+    script.take("consumer-2", 2);
+    script.work("consumer-2", 2, 6);
+    const GroupAccount account = script.end(6);
+    EXPECT_EQ(account.processed_once, 3);
+    EXPECT_EQ(account.repeated, 3);
+    EXPECT_EQ(cause_of(account),
+              "3 crash_before_commit: consumer-1 crashed after it had processed "
+              "orders-0@2..4 and before it committed");
+    EXPECT_EQ(script.status(kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(kAtMostOnce), "violated");
+    const PropertyVerdict& verdict = script.verdict(kAtMostOnce);
+    EXPECT_EQ(verdict.cases, 3);
+    EXPECT_EQ(verdict.summary,
+              "group billing processed record producer-1/2 of orders-0 more than once");
+    EXPECT_EQ(verdict.exposure.at("repeated"), 3);
+    EXPECT_EQ(verdict.witness.size(), 4u);
+}
+
+TEST(GroupDelivery, a_partition_that_moves_before_the_commit_repeats_records) {
+    GroupScript script;
+    script.write(3);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 1);
+    script.commit("consumer-1", 1);
+    script.work("consumer-1", 1, 3);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 1);
+    script.work("consumer-2", 1, 3);
+    EXPECT_THAT(cause_of(script.end(3)),
+                testing::StartsWith("2 moved_before_commit: orders-0 "
+                                    "moved from consumer-1 to consumer-2"));
+}
+
+/// consumer-1 gets two records, and consumer-2 takes the partition at that position. Then
+/// consumer-1 gets them again before it notices that. Nobody processes them.
+GroupAccount account_after_seek_of_zombie(std::int64_t position) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    script.write(2);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.poll("consumer-1", 0, 2);
+    script.begin_commit("consumer-1", position);
+    script.write_offset(position, 1);
+    script.take("consumer-2", position);
+    script.move_to("consumer-1", 0, PositionReason::kSeek);
+    script.poll("consumer-1", 0, 2);
+    script.lose("consumer-1");
+    return script.end(2);
+}
+
+TEST(GroupDelivery, the_seek_of_a_zombie_does_not_bring_back_what_the_next_owner_has_skipped) {
+    const GroupAccount account = account_after_seek_of_zombie(2);
+    EXPECT_EQ(account.skipped, 2);
+    EXPECT_EQ(account.behind, 0);
+}
+
+TEST(GroupDelivery, a_next_owner_that_began_before_the_records_of_a_zombie_is_behind) {
+    const GroupAccount account = account_after_seek_of_zombie(0);
+    EXPECT_EQ(account.skipped, 0);
+    EXPECT_EQ(account.behind, 2);
+}
+
+TEST(GroupDelivery, a_zombie_repeats_what_the_next_owner_processes) {
+    GroupScript script;
+    script.write(4);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.poll("consumer-1", 0, 4);
+    script.take("consumer-2", 0, PositionReason::kReset);
+    script.work("consumer-2", 0, 4);
+    script.commit("consumer-2", 4);
+    script.process("consumer-1", 0, 4);
+    const std::int64_t late = script.begin_commit("consumer-1", 4);
+    script.end_commit("consumer-1", late, 4, CommitOutcome::kFail, "ILLEGAL_GENERATION");
+    script.lose("consumer-1");
+    EXPECT_EQ(cause_of(script.end(4)),
+              "4 zombie: consumer-1 processed orders-0@0..3 after "
+              "consumer-2 had taken orders-0 over");
+    EXPECT_EQ(script.status(kAtLeastOnce), "held*");
+}
+
+TEST(GroupDelivery, a_refused_commit_repeats_records) {
+    GroupScript script;
+    script.write(3);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 3);
+    const std::int64_t commit = script.begin_commit("consumer-1", 3);
+    script.end_commit("consumer-1", commit, 3, CommitOutcome::kFail, "REBALANCE_IN_PROGRESS");
+    script.give_back("consumer-1");
+    script.take("consumer-2", 0, PositionReason::kReset);
+    script.work("consumer-2", 0, 3);
+    EXPECT_EQ(
+        cause_of(script.end(3)),
+        "3 commit_refused: consumer-1 had processed orders-0@0..2, and its commit of offset 3 "
+        "was refused (REBALANCE_IN_PROGRESS)");
+}
+
+TEST(GroupDelivery, an_expired_offset_repeats_records) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    script.write(3);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.poll("consumer-1", 0, 3);
+    script.commit("consumer-1", 3);
+    script.process("consumer-1", 0, 3);
+    script.give_back("consumer-1");
+    script.remove_offset(model::OffsetRemoval::kExpired);
+    script.take("consumer-2", 0, PositionReason::kReset);
+    script.work("consumer-2", 0, 3);
+    EXPECT_THAT(cause_of(script.end(3)), testing::StartsWith("3 offset_expired: "));
+    EXPECT_EQ(script.status(kAtMostOnce), "violated");
+    EXPECT_EQ(script.verdict(kAtMostOnce).reason, "the committed offset 3 had expired");
+}
+
+TEST(GroupDelivery, a_lost_offset_breaks_the_promise_of_a_group_that_commits_first) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    script.write(3);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.poll("consumer-1", 0, 3);
+    script.commit("consumer-1", 3);
+    script.process("consumer-1", 0, 3);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 0, PositionReason::kReset);
+    script.work("consumer-2", 0, 3);
+    EXPECT_THAT(cause_of(script.end(3)), testing::StartsWith("3 offset_lost: "));
+    EXPECT_EQ(script.status(kAtMostOnce), "violated*");
+}
+
+// --- Skipped records, and their causes.
+
+TEST(GroupDelivery, a_crash_between_commit_and_processing_skips_records) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.poll("consumer-1", 0, 4);
+    script.commit("consumer-1", 4);
+    script.process("consumer-1", 0, 1);
+    script.die("consumer-1");
+    script.take("consumer-2", 4);
+    script.work("consumer-2", 4, 6);
+    const GroupAccount account = script.end(6);
+    EXPECT_EQ(account.skipped, 3);
+    EXPECT_EQ(cause_of(account),
+              "3 commit_before_processing: consumer-1 committed offset 4, and "
+              "crashed before it had processed orders-0@1..3");
+    EXPECT_EQ(script.status(kAtMostOnce), "held*");
+    EXPECT_EQ(script.status(kAtLeastOnce), "violated");
+    EXPECT_EQ(script.verdict(kAtLeastOnce).summary,
+              "group billing skipped record producer-1/1 of orders-0");
+}
+
+TEST(GroupDelivery, a_commit_of_records_that_were_not_returned_breaks_the_promise) {
+    GroupScript script(CommitTime::kAutomatic);
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    script.commit("consumer-1", 4);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 4);
+    script.work("consumer-2", 4, 6);
+    EXPECT_THAT(cause_of(script.end(6)), testing::StartsWith("2 commit_ahead: consumer-1 committed "
+                                                             "offset 4 although"));
+    EXPECT_EQ(script.status(kAtLeastOnce), "violated*");
+}
+
+TEST(GroupDelivery, a_group_without_committed_offset_skips_records_with_reset_to_latest) {
+    GroupScript script(GroupScript::members(CommitTime::kAfterProcessing, true, false));
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    script.die("consumer-1");
+    script.take("consumer-2", 5, PositionReason::kReset);
+    script.work("consumer-2", 5, 6);
+    EXPECT_EQ(cause_of(script.end(6)),
+              "3 no_offset: consumer-2 found no committed offset, and began at 5");
+    EXPECT_EQ(script.status(kAtLeastOnce), "violated");
+    EXPECT_EQ(script.verdict(kAtLeastOnce).reason,
+              "the group had committed no offset, and "
+              "auto.offset.reset=latest begins at the end");
+}
+
+TEST(GroupDelivery, a_record_that_was_delivered_and_not_processed_is_skipped) {
+    GroupScript script;
+    script.write(4);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.poll("consumer-1", 0, 4);
+    script.process("consumer-1", 0, 1);
+    script.process("consumer-1", 2, 4);
+    EXPECT_EQ(cause_of(script.end(4)),
+              "1 not_processed: consumer-1 was given orders-0@1, and processed only later records");
+    EXPECT_EQ(script.status(kAtLeastOnce), "violated*");
+}
+
+TEST(GroupDelivery, a_group_that_is_behind_has_skipped_nothing) {
+    GroupScript script;
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 4);
+    EXPECT_EQ(script.end(6).behind, 2);
+    EXPECT_EQ(script.status(kAtLeastOnce), "undecided*");
+    EXPECT_EQ(script.verdict(kAtLeastOnce).summary,
+              "group billing had not come to the end of orders-0 when the run ended");
+}
+
+}  // namespace
+}  // namespace assize::checkers

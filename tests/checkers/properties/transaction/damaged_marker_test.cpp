@@ -1,0 +1,163 @@
+// Tests the verdicts about read_committed consumers whose leader cannot read a marker.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include "sim/disk/facts.h"
+#include "tests/checkers/properties/transaction/transaction_script.h"
+
+namespace assize::checkers {
+namespace {
+
+/// The time at which the leader reads its log with a damaged record.
+enum class Damage : std::uint8_t { kNever, kBeforeMarker, kAfterMarker };
+
+struct Circumstances {
+    Damage damage;
+    bool reads_committed = true;
+    bool is_in_group = false;
+};
+
+/// Broker 1 leads orders-0, and has a disk.
+class DiskScript : public TransactionScript {
+public:
+    explicit DiskScript(TrialSetup setup) : TransactionScript(std::move(setup)) {
+        tell("broker-1", sim::ProcessStarted{kHost}, {});
+        create_partition(0);
+        apply_metadata();
+        create_log(1);
+        lead(1, 0, 0);
+    }
+    void read_damaged_log(std::int64_t log_end) {
+        tell("broker-1", sim::BytesCorrupted{.host = kHost, .offset = 0, .mask = 1}, {});
+        load(1, log_end);
+    }
+    void leave_transaction() { set_transaction(std::nullopt); }
+
+private:
+    static constexpr sim::HostId kHost{1};
+};
+
+/// Transactions of one record are committed at offset 0, aborted at 2 and committed at 4.
+/// consumer-1 gets only the last one.
+class HiddenTransaction : public DiskScript {
+public:
+    explicit HiddenTransaction(const Circumstances& given) : DiskScript(setup_of(given)) {
+        begin(1);
+        put(0, 0);
+        if (given.damage == Damage::kBeforeMarker) read_damaged_log(1);
+        end(true);
+        marker(1, true);
+        if (given.damage == Damage::kAfterMarker) read_damaged_log(2);
+        write_transaction(1, false);
+        write_transaction(2, true);
+        lead(1, 1, 6);
+        given.is_in_group ? process_last() : read_last();
+        final_read(0, 6, {{0, 0}, {2, 1}, {4, 2}});
+    }
+
+private:
+    static TrialSetup setup_of(const Circumstances& given) {
+        TrialSetup setup = transactional();
+        setup.topics[0].partitions = 1;
+        setup.consumers[0].reads_committed = given.reads_committed;
+        if (given.is_in_group) {
+            setup.consumers[0].membership = {.group = "billing",
+                                             .commits = CommitTime::kAfterProcessing};
+        }
+        return setup;
+    }
+    void write_transaction(std::int64_t send, bool commit) {
+        begin(send + 1);
+        put(send, 2 * send);
+        end(commit);
+        marker(2 * send + 1, commit);
+    }
+    void read_last() {
+        assign("consumer-1", 0);
+        read("consumer-1", {{4, 2}});
+    }
+    void process_last() {
+        tell("consumer-1",
+             model::PartitionAssigned{.group = "billing",
+                                      .partition = partition_name(),
+                                      .member = "consumer-1",
+                                      .generation = 1},
+             {});
+        move_to("consumer-1", 0, model::PositionReason::kCommitted);
+        read("consumer-1", {{4, 2}});
+        const std::string value = value_of(2);
+        tell("consumer-1",
+             model::RecordProcessed{
+                 .group = "billing", .partition = partition_name(), .offset = 4, .value = value},
+             {});
+    }
+};
+
+/// Returns the status of both properties about skipped records.
+std::string status_of(const Circumstances& given) {
+    HiddenTransaction script(given);
+    return script.status(property::kNoSkip) + " " + script.status(property::kAtLeastOnce);
+}
+
+TEST(DamagedMarker, may_hide_its_transaction) {
+    EXPECT_EQ(status_of({.damage = Damage::kAfterMarker}), "violated violated");
+    EXPECT_EQ(status_of({.damage = Damage::kAfterMarker, .is_in_group = true}),
+              "violated violated");
+}
+
+TEST(DamagedMarker, nothing_else_may) {
+    for (const bool is_in_group : {false, true}) {
+        EXPECT_EQ(status_of({.damage = Damage::kNever, .is_in_group = is_in_group}),
+                  "violated* violated*");
+        EXPECT_EQ(status_of({.damage = Damage::kBeforeMarker, .is_in_group = is_in_group}),
+                  "violated* violated*");
+    }
+}
+
+TEST(DamagedMarker, hides_nothing_from_a_consumer_that_reads_uncommitted_records) {
+    for (const bool is_in_group : {false, true}) {
+        HiddenTransaction script(
+            {.damage = Damage::kAfterMarker, .reads_committed = false, .is_in_group = is_in_group});
+        EXPECT_EQ(script.status(property::kNoSkip), "violated*");
+        EXPECT_THAT(script.verdict(property::kNoSkip).summary, testing::HasSubstr("orders-0@0"));
+        EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
+    }
+}
+
+/// A transaction has offset 0, and another producer offset 1. The marker at 2 is not replicated
+/// when consumer-1 gets offset 1.
+std::string status_of_early_read(Damage damage, bool commit) {
+    TrialSetup setup = TransactionScript::transactional();
+    setup.producers.push_back({.name = "producer-2"});
+    DiskScript script(setup);
+    script.producer("producer-2").send(0);
+    script.batch(1, {0});
+    script.producer("producer-1").begin(1);
+    script.put(0, 0);
+    script.leave_transaction();
+    script.producer("producer-2").write(1, 1);
+    if (damage == Damage::kBeforeMarker) script.read_damaged_log(2);
+    script.producer("producer-1").end(commit);
+    script.marker_without_commit(2, commit);
+    if (damage == Damage::kAfterMarker) script.read_damaged_log(3);
+    script.lead(1, 1, 3);
+    script.assign("consumer-1", 1);
+    script.producer("producer-2").read("consumer-1", {{1, 0}});
+    return script.status(property::kReadCommitted);
+}
+
+TEST(DamagedMarker, no_longer_holds_back_the_records_of_other_producers) {
+    for (const bool commit : {true, false}) {
+        EXPECT_EQ(status_of_early_read(Damage::kAfterMarker, commit), "violated");
+        EXPECT_EQ(status_of_early_read(Damage::kBeforeMarker, commit), "violated*");
+        EXPECT_EQ(status_of_early_read(Damage::kNever, commit), "violated*");
+    }
+}
+
+}  // namespace
+}  // namespace assize::checkers

@@ -1,0 +1,207 @@
+#include "checkers/properties/transaction/read_committed.h"
+
+#include <gtest/gtest.h>
+
+#include "tests/checkers/properties/transaction/transaction_script.h"
+
+namespace assize::checkers {
+namespace {
+
+constexpr auto kIsolation = property::kReadCommitted;
+
+/// Writes a committed transaction at 0 and 1, an aborted one at 2 and 3, and a record without one.
+void write_all(TransactionScript& script) {
+    script.assign("consumer-1", 0);
+    script.begin(1);
+    script.put(0, 0);
+    script.end(true);
+    script.marker(1, true);
+    script.begin(2);
+    script.put(1, 2);
+    script.end(false);
+    script.marker(3, false);
+    script.begin(3);
+    script.put(2, 4);
+    script.end(true);
+    script.marker(5, true);
+}
+
+// --- Histories that it accepts.
+
+TEST(ReadCommittedTest, a_consumer_leaves_out_what_is_aborted) {
+    TransactionScript script;
+    write_all(script);
+    script.read("consumer-1", {{0, 0}, {4, 2}});
+    script.final_read(0, 6, {{0, 0}, {2, 1}, {4, 2}});
+    EXPECT_EQ(script.status(kIsolation), "held*");
+    EXPECT_EQ(script.status(property::kNoSkip), "held*");
+    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(property::kAckedSurvives), "held*");
+}
+
+TEST(ReadCommittedTest, a_consumer_with_read_uncommitted_gets_all_and_is_promised_nothing) {
+    TrialSetup setup = TransactionScript::transactional();
+    setup.consumers[0].reads_committed = false;
+    TransactionScript script(setup);
+    write_all(script);
+    script.read("consumer-1", {{0, 0}, {2, 1}, {4, 2}});
+    EXPECT_EQ(script.status(kIsolation), "violated");
+    EXPECT_EQ(script.status(property::kNoSkip), "held*");
+}
+
+/// The consumer passes offset 0 while the marker at 1 is in the log. That marker is lost, and a
+/// later one commits the record.
+Status skip_before_lost_marker(bool is_commit) {
+    TransactionScript script;
+    script.assign("consumer-1", 0);
+    script.begin(1);
+    script.put(0, 0);
+    script.marker(1, is_commit);
+    script.begin(2);
+    script.put(1, 2);
+    script.marker(3, true);
+    script.read("consumer-1", {{2, 1}});
+    script.truncate(1, 4, 1);
+    script.lead(1, 1, 1);
+    script.marker(1, true);
+    script.final_read(0, 2, {{0, 0}});
+    return script.verdict(property::kNoSkip).status;
+}
+
+TEST(ReadCommittedTest, a_consumer_may_have_passed_a_record_only_if_the_lost_marker_aborted_it) {
+    EXPECT_EQ(skip_before_lost_marker(false), Status::kHeld);
+    EXPECT_EQ(skip_before_lost_marker(true), Status::kViolated);
+}
+
+// --- Histories that it rejects.
+
+TEST(ReadCommittedTest, an_aborted_record_is_delivered) {
+    TransactionScript script;
+    write_all(script);
+    script.read("consumer-1", {{0, 0}, {2, 1}, {4, 2}});
+    EXPECT_EQ(script.status(kIsolation), "violated*");
+    const PropertyVerdict& verdict = script.verdict(kIsolation);
+    EXPECT_EQ(verdict.summary,
+              "consumer-1 was given record producer-1/1 of orders-0, which is aborted");
+    EXPECT_EQ(verdict.expected, "no record of transaction 2 of producer-1 (epoch 2)");
+    EXPECT_EQ(verdict.cases, 1);
+    EXPECT_EQ(verdict.witness.size(), 3u);
+}
+
+TEST(ReadCommittedTest, a_loss_of_offsets_shows_no_aborted_record_as_one_of_states_may) {
+    const auto status_after_loss_in = [](const char* partition) {
+        TransactionScript script;
+        write_all(script);
+        script.elect_uncleanly_in(partition);
+        script.read("consumer-1", {{0, 0}, {2, 1}, {4, 2}});
+        return script.status(kIsolation);
+    };
+    EXPECT_EQ(status_after_loss_in("__transaction_state-0"), "violated");
+    EXPECT_EQ(status_after_loss_in("__consumer_offsets-0"), "violated*");
+}
+
+TEST(ReadCommittedTest, a_record_is_delivered_before_its_transaction_is_committed) {
+    TransactionScript script;
+    script.assign("consumer-1", 0);
+    script.begin(1);
+    script.put(0, 0);
+    script.read("consumer-1", {{0, 0}});
+    script.end(true);
+    script.marker(1, true);
+    EXPECT_EQ(script.status(kIsolation), "violated*");
+    EXPECT_EQ(script.verdict(kIsolation).summary,
+              "consumer-1 was given orders-0@0 before transaction 1 of producer-1 (epoch 1) had "
+              "ended");
+}
+
+TEST(ReadCommittedTest, a_marker_counts_when_it_is_committed) {
+    TransactionScript script;
+    script.assign("consumer-1", 0);
+    script.begin(1);
+    script.put(0, 0);
+    script.end(true);
+    script.marker_without_commit(1, true);
+    script.read("consumer-1", {{0, 0}});
+    script.high_watermark(1, 2);
+    EXPECT_EQ(script.status(kIsolation), "violated*");
+}
+
+TEST(ReadCommittedTest, a_record_behind_the_last_stable_offset_is_delivered) {
+    TrialSetup setup = TransactionScript::transactional();
+    setup.producers.push_back({.name = "producer-2", .enable_idempotence = true});
+    TransactionScript script(setup);
+    script.assign("consumer-1", 0);
+    script.begin(1);
+    script.put(0, 0);
+    script.producer("producer-2").begin(1);
+    script.put(0, 1);
+    script.end(true);
+    script.marker(2, true);
+    script.read("consumer-1", {{1, 0}});
+    EXPECT_EQ(script.status(kIsolation), "violated*");
+    EXPECT_EQ(script.verdict(kIsolation).expected,
+              "nothing from orders-0@0 on, the last stable offset");
+}
+
+// --- Transactions that never end.
+
+TEST(TransactionsCloseTest, each_has_its_marker) {
+    TransactionScript script;
+    write_all(script);
+    script.heal();
+    EXPECT_EQ(script.status(property::kTransactionsClose), "held*");
+}
+
+TEST(TransactionsCloseTest, one_that_is_under_way_at_the_end_has_its_time) {
+    TransactionScript script;
+    script.heal();
+    script.begin(1);
+    script.state({"Empty", "Ongoing"});
+    script.put(0, 0);
+    EXPECT_EQ(script.status(property::kTransactionsClose), "held*");
+}
+
+TEST(TransactionsCloseTest, one_that_its_coordinator_does_not_end_in_time) {
+    TransactionScript script;
+    script.heal();
+    script.begin(1);
+    script.state({"Empty", "Ongoing"});
+    script.put(0, 0);
+    script.wait(sim::Duration::seconds(100));
+    EXPECT_EQ(script.status(property::kTransactionsClose), "violated*");
+    EXPECT_EQ(script.verdict(property::kTransactionsClose).observed, "it is still Ongoing");
+}
+
+TEST(TransactionsCloseTest, one_that_a_late_record_opened_again) {
+    TransactionScript script;
+    script.heal();
+    script.begin(1);
+    script.state({"Empty", "Ongoing"});
+    script.put(0, 0);
+    script.end(true);
+    script.state({"Ongoing", "PrepareCommit"});
+    script.marker(1, true);
+    script.state({"PrepareCommit", "CompleteCommit", ""});
+    script.put(1, 2);
+    EXPECT_EQ(script.status(property::kTransactionsClose), "violated*");
+    const PropertyVerdict& verdict = script.verdict(property::kTransactionsClose);
+    EXPECT_EQ(verdict.summary,
+              "the transaction of id of producer-1 never ends in orders-0: no consumer with "
+              "read_committed gets beyond offset 2");
+    EXPECT_EQ(verdict.observed, "its coordinator has it as CompleteCommit, without this partition");
+    EXPECT_EQ(script.verdict(property::kTransactionProtocol).status, Status::kViolated);
+}
+
+TEST(TransactionsCloseTest, that_is_not_promised_without_verification) {
+    TrialSetup setup = TransactionScript::transactional();
+    setup.transaction_version = 0;
+    setup.verifies_transactions = false;
+    TransactionScript script(setup);
+    script.heal();
+    script.begin(1);
+    script.put(0, 0);
+    EXPECT_EQ(script.status(property::kTransactionsClose), "violated");
+}
+
+}  // namespace
+}  // namespace assize::checkers

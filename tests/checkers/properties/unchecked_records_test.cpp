@@ -1,0 +1,69 @@
+#include "checkers/properties/unchecked_records.h"
+
+#include <gtest/gtest.h>
+
+#include "checkers/contract/property.h"
+#include "tests/checkers/properties/told_trial.h"
+
+namespace assize::checkers {
+namespace {
+
+/// A trial with an acknowledged record that the final check does not read.
+class Unread : public testing::Test {
+protected:
+    explicit Unread(std::int32_t replicas = 3) : trial(setup(replicas)) {
+        trial.begin();
+        trial.write(0);
+    }
+
+    static TrialSetup setup(std::int32_t replicas) {
+        TrialSetup setup = ToldTrial::usual();
+        setup.topics.front().replication_factor = replicas;
+        return setup;
+    }
+
+    std::string why() { return trial.about(property::kAckedSurvives).summary; }
+
+    ToldTrial trial;
+};
+
+class UnreadOfOneReplica : public Unread {
+protected:
+    UnreadOfOneReplica() : Unread(1) {}
+};
+
+TEST_F(UnreadOfOneReplica, NamesTheOnlyReplicaAndTheReasonOfItsEnd) {
+    trial.decide({.leader = std::nullopt, .isr = {1}});
+    trial.tell("broker-1",
+               model::LogDirectoryFailed{
+                   .broker = 1, .path = "/kafka-logs", .operation = "append", .error = "no_space"});
+    trial.tell("broker-1", sim::ProcessDied{sim::Death::kReturned});
+    EXPECT_EQ(why(),
+              "1 acknowledged record could not be checked: broker-1, the only replica, is down "
+              "(disk full)");
+}
+
+TEST_F(Unread, NamesAllReplicasThatAreNeeded) {
+    trial.decide({.leader = std::nullopt, .isr = {2}, .elr = {3}});
+    trial.crash("broker-2");
+    trial.lose_power("broker-3");
+    EXPECT_EQ(why(),
+              "1 acknowledged record could not be checked: all in-sync replicas of orders-0 are "
+              "down: broker-2 (crashed), broker-3 (no power)");
+}
+
+TEST_F(Unread, NamesTheReplicasThatAreMissingInTheIsr) {
+    trial.decide({.isr = {1}});
+    EXPECT_EQ(why(),
+              "1 acknowledged record could not be checked: orders-0 has fewer in-sync replicas (1) "
+              "than min.insync.replicas=2, so that its high watermark stays");
+}
+
+TEST_F(Unread, SaysSoWhenThereIsNoLeaderOrNoTime) {
+    EXPECT_EQ(why(),
+              "1 acknowledged record could not be checked: orders-0 could not be read to its end "
+              "in time");
+}
+
+}  // namespace
+}  // namespace assize::checkers

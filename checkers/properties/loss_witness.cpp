@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <ranges>
 
 namespace assize::checkers {
 
@@ -104,7 +103,8 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const Partition
     if (lost.append) {
         // Finds the end of the leader that had the record, before the next election.
         const std::string leader = contract.setup().node_name(lost.append->broker);
-        for (const auto& death : stories.deaths() | std::views::reverse) {
+        for (auto at = stories.deaths().rbegin(); at != stories.deaths().rend(); ++at) {
+            const auto& death = *at;
             if (death.process != leader || death.event > until) continue;
             if (death.event < lost.append->event) break;
             const std::string end = death.how == "crash" ? "crashed" : "stopped: " + death.how;

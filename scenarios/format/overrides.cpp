@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/config/key_facts.h"
 #include "scenarios/format/toml_text.h"
 
 namespace assize::scenarios::file {
@@ -115,6 +116,42 @@ void apply(Reading& reading, Place place, const std::string& setting, Value& fil
     put_place(*at, place);
 }
 
+// `path` is the names from the top of the file down to a value, joined by dots.
+bool is_password(std::string_view path) {
+    using model::config::KeyType;
+    using model::config::Scope;
+    // Keys that Kafka 4.4 does not know: those of plugins and of earlier releases.
+    if (path.ends_with(".delegation.token.master.key")) return true;
+    if (path.find("config.") != std::string_view::npos &&
+        (path.ends_with(".password") || path.ends_with(".secret"))) {
+        return true;
+    }
+    while (true) {
+        // Each password of a client is also a key of the broker.
+        const auto* facts = model::config::find_key(Scope::kBroker, path);
+        if (facts && facts->type == KeyType::kPassword) return true;
+        const std::size_t dot = path.find('.');
+        if (dot == std::string_view::npos) return false;
+        path.remove_prefix(dot + 1);
+    }
+}
+
+// Returns true if there was a password to hide.
+bool hide_passwords_at(const std::string& path, Value& value) {
+    bool found = false;
+    if (Table* table = value.table()) {
+        for (Entry& each : table->entries) {
+            found |= hide_passwords_at(path + "." + each.key, each.value);
+        }
+    } else if (auto* array = std::get_if<Array>(&value.is)) {
+        for (Value& each : *array) found |= hide_passwords_at(path, each);
+    } else if (is_password(path)) {
+        value.is = std::string("[hidden]");
+        found = true;
+    }
+    return found;
+}
+
 }  // namespace
 
 void apply_settings(Reading& reading, std::span<const std::string> settings, std::size_t before,
@@ -139,6 +176,22 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file) {
         at->table()->entries.push_back(
             {.key = each.key, .place = place, .value = {.is = each.value, .place = place}});
     }
+}
+
+void hide_passwords(Value& file) {
+    hide_passwords_at("", file);
+}
+
+std::string without_passwords(const std::string& setting) {
+    const std::size_t equals = find_outside_quotes(setting, '=', 0);
+    if (equals == std::string::npos) return setting;
+    std::string path = "." + setting.substr(0, equals);
+    std::erase_if(path, [](char c) { return c == '"' || c == ' '; });
+    Entry entry{.key = "value", .place = {}, .value = value_of(setting.substr(equals + 1))};
+    if (!hide_passwords_at(path, entry.value)) return setting;
+    const std::string* text = entry.value.text();
+    const std::string line = write_line(entry);
+    return setting.substr(0, equals + 1) + (text ? *text : line.substr(line.find('=') + 2));
 }
 
 }  // namespace assize::scenarios::file

@@ -21,4 +21,13 @@ void apply_settings(Reading& reading, std::span<const std::string> settings, std
 /// first options.
 void apply_broker_file(const BrokerFile& broker_file, Value& file);
 
+/// Replaces every password in the tables of a file by "[hidden]". The simulation needs none, and
+/// what it never holds cannot reach a report. Passwords are the values of Kafka's type PASSWORD,
+/// under any prefix ("listener.name.x."), and of configuration keys of plugins that end in
+/// ".password" or ".secret".
+void hide_passwords(Value& file);
+
+/// Does the same for a "key=value" of the command line. Returns it unchanged if it has no password.
+std::string without_passwords(const std::string& setting);
+
 }  // namespace assize::scenarios::file

@@ -80,6 +80,7 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     Value all{.is = std::move(*table), .place = {.line = 1, .column = 1}};
     apply_broker_file(broker_file, all);
     apply_settings(reading, settings, lines, all);
+    hide_passwords(all);
     Scenario scenario{.name = name_of_file(path)};
     read_onto(reading, all, scenario);
     reading.judge(scenario);

@@ -4,6 +4,8 @@
     run_command_test.py PROGRAM
 """
 
+import base64
+import ctypes
 import json
 import os
 import re
@@ -14,6 +16,7 @@ import sys
 import tempfile
 import time
 import unittest
+import zlib
 from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
@@ -88,6 +91,17 @@ transaction.state.log.min.isr=1
 super.users=User:admin
 """
 
+# Kafka's keys of the type PASSWORD, also of earlier releases; one of a listener; one of a plugin.
+PASSWORD_KEYS = """
+    ssl.key.password ssl.keystore.password ssl.truststore.password ssl.keystore.key
+    ssl.keystore.certificate.chain ssl.truststore.certificates sasl.jaas.config
+    delegation.token.secret.key delegation.token.master.key password.encoder.secret
+    password.encoder.old.secret zookeeper.ssl.keystore.password zookeeper.ssl.truststore.password
+    sasl.oauthbearer.client.credentials.client.secret
+    sasl.oauthbearer.assertion.private.key.passphrase
+    listener.name.x.plain.sasl.jaas.config ldap.bind.password""".split()
+SECRET = "open-sesame"
+
 NEVER_FIRES = SCENARIO.replace(
     'at = "500ms"', 'when = { event = "batch_appended", partition = "orders-0", offset = 100000 }')
 
@@ -121,6 +135,24 @@ for = "1ms"
 def assize(*arguments, **environment):
     return subprocess.run([PROGRAM, *arguments], capture_output=True, text=True,
                           env={**os.environ, **environment})
+
+
+def unpacked(path):
+    """Returns the text of a file of a run, with all that is compressed in it."""
+    if path.suffix == ".zst":
+        # The program needs the library of zstd, but not its command.
+        decompress = ctypes.CDLL("libzstd.so.1").ZSTD_decompress
+        decompress.argtypes = [ctypes.c_char_p, ctypes.c_size_t] * 2
+        decompress.restype = ctypes.c_ssize_t
+        packed, room = path.read_bytes(), ctypes.create_string_buffer(64 << 20)
+        size = decompress(room, len(room), packed, len(packed))
+        assert size > 0, f"cannot decompress {path}"
+        return room[:size].decode()
+    text = path.read_text()
+    if path.suffix == ".html":
+        packed = re.search(r'<script id="events" type="text/plain">(.*?)</script>', text, re.S)
+        text += zlib.decompress(base64.b64decode(packed[1])).decode()
+    return text
 
 
 class Runs(unittest.TestCase):
@@ -299,6 +331,29 @@ class BadInput(Runs):
         self.assertEqual(len(notes), 5, notes)
         self.assertIn("`num.io.threads` and `num.network.threads` have no effect here: requests "
                       "cost CPU time by `[cluster.cpu]`", notes)
+
+    def test_passwords_are_in_no_file_and_no_output(self):
+        own = self.folder / "server.properties"
+        own.write_text("".join(f"{key}={SECRET}\n" for key in PASSWORD_KEYS))
+        text = SCENARIO.replace(
+            "value_bytes = 40", f'value_bytes = 40\nconfig = {{ sasl.jaas.config = "{SECRET}" }}')
+        answer = self.run_it(
+            "--broker-config", str(own), "--set", f"cluster.config.ssl.key.password={SECRET}",
+            "--set", f'consumer.0.config={{ "ssl.keystore.key" = "{SECRET}" }}', text=text)
+        self.assertEqual((answer.returncode, answer.stderr), (HELD, ""), answer.stdout)
+        self.assertNotIn(SECRET, answer.stdout)
+        self.assertIn("cluster.config.ssl.key.password=[hidden]", answer.stdout)
+        run = self.out / "small-1"
+        for path in run.iterdir():
+            self.assertFalse(SECRET in unpacked(path), path.name)
+        for key in PASSWORD_KEYS:
+            self.assertIn(f'"{key}" = "[hidden]"', (run / "plan.toml").read_text())
+        self.assertEqual(assize("replay", str(run)).returncode, HELD)
+
+    def test_passwords_are_in_no_error_message(self):
+        answer = self.run_it("--set", f"clutser.config.ssl.key.password={SECRET}")
+        self.assert_refused(answer, BAD_INPUT, "ssl.key.password=[hidden]")
+        self.assertNotIn(SECRET, answer.stderr)
 
     def test_what_is_wrong_in_server_properties_is_told_with_its_line(self):
         own = self.folder / "server.properties"

@@ -1,7 +1,6 @@
 #include "checkers/properties/partition_events.h"
 
 #include <algorithm>
-#include <ranges>
 #include <utility>
 
 #include "checkers/core/field.h"
@@ -11,7 +10,8 @@ namespace assize::checkers {
 
 const PartitionStories::Append* PartitionStories::Story::append_of(
     std::int64_t offset, std::optional<std::int32_t> broker) const {
-    for (const Append& append : appends | std::views::reverse) {
+    for (auto it = appends.rbegin(); it != appends.rend(); ++it) {
+        const Append& append = *it;
         if (broker && append.broker != *broker) continue;
         if (append.begin <= offset && offset < append.end) return &append;
         // Earlier appends of the same leader have lower offsets.

@@ -1,7 +1,6 @@
 #include "checkers/invariants/log/undetected_divergence.h"
 
 #include <algorithm>
-#include <ranges>
 #include <type_traits>
 
 namespace assize::checkers {
@@ -92,7 +91,8 @@ void SilentDifferences::compare_compacted(const PartitionShadow& partition, std:
     const ReplicaShadow* own = partition.find(broker);
     if (!own || partition.cleaned_end == 0) return;
     for (const auto& [id, other] : partition.replicas) {
-        const bool has_led = std::ranges::count(partition.leaders | std::views::values, id) > 0;
+        const bool has_led = std::ranges::any_of(
+            partition.leaders, [leader = id](const auto& each) { return each.second == leader; });
         if (id == broker || !has_led) continue;
         for (const Gap& gap : other.gaps) {
             if (!partition.removed.contains(gap.begin)) continue;

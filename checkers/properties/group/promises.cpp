@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <ranges>
 #include <set>
 #include <utility>
 
@@ -120,7 +119,8 @@ const ledger::CommittedOffset* setback_of(const Incident& incident,
                                           const ledger::Commits::OfPartition& commits) {
     if (!incident.written) return nullptr;
     const ledger::CommittedOffset* setback = nullptr;
-    for (const ledger::CommittedOffset& each : commits.written | std::views::reverse) {
+    for (auto it = commits.written.rbegin(); it != commits.written.rend(); ++it) {
+        const ledger::CommittedOffset& each = *it;
         if (each.written > incident.written->written || each.is_void_at(incident.began)) continue;
         if (each.offset > incident.first) return setback;
         setback = &each;

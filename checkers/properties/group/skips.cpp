@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
-#include <ranges>
 #include <tuple>
 #include <utility>
 
@@ -94,7 +93,8 @@ private:
         if (stretch + 1 < all.size()) return &all[stretch + 1];
         const Reading& own = *all[stretch].reading;
         if (own.over == kNoEvent) return nullptr;
-        for (const Stretch& each : all | std::views::reverse) {
+        for (auto it = all.rbegin(); it != all.rend(); ++it) {
+            const Stretch& each = *it;
             if (own.assigned < each.reading->assigned) return each.begin > offset ? &each : nullptr;
         }
         return nullptr;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <ranges>
 #include <string_view>
 
 namespace assize::checkers::ledger {
@@ -13,7 +12,8 @@ namespace {
 /// is not acknowledged yet is sure to be committed.
 CommittedOffset* answered_by(const CommitRequest& request, std::vector<CommittedOffset>& written) {
     CommittedOffset* found = nullptr;
-    for (CommittedOffset& each : written | std::views::reverse) {
+    for (auto it = written.rbegin(); it != written.rend(); ++it) {
+        CommittedOffset& each = *it;
         if (each.written < request.began) break;
         if (each.offset != request.offset) continue;
         const bool is_earlier = found && each.coordinator_epoch == found->coordinator_epoch &&

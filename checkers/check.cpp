@@ -20,7 +20,7 @@
 
 namespace assize::checkers {
 
-Judge::Judge(TrialSetup setup, sim::Trace& trace, JudgeOptions options)
+CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions options)
     : setup_(std::move(setup)),
       trace_(trace),
       options_(std::move(options)),
@@ -53,17 +53,17 @@ Judge::Judge(TrialSetup setup, sim::Trace& trace, JudgeOptions options)
     add_checkers();
 }
 
-Judge::~Judge() {
+CheckerSet::~CheckerSet() {
     trace_.unsubscribe(*this);
 }
 
 template <class Checker>
-void Judge::add(std::unique_ptr<Checker> checker) {
+void CheckerSet::add(std::unique_ptr<Checker> checker) {
     router_.add(*checker);
     checkers_.push_back(std::move(checker));
 }
 
-void Judge::add_checkers() {
+void CheckerSet::add_checkers() {
     router_.add(clock_);
     router_.add(retention_);
     contract_.add_to(router_);
@@ -94,22 +94,22 @@ void Judge::add_checkers() {
     }
 }
 
-void Judge::on_event(const sim::Event& event) {
+void CheckerSet::on_event(const sim::Event& event) {
     router_.on_event(event);
 }
 
-void Judge::on_broken(std::string_view property, const Clause& clause) {
+void CheckerSet::on_broken(std::string_view property, const Clause& clause) {
     if (is_broken_ || clause.promise == Promise::kNone) return;
     is_broken_ = true;
     if (options_.on_violation) options_.on_violation(property);
 }
 
-bool Judge::is_pending() const {
+bool CheckerSet::is_pending() const {
     return std::ranges::any_of(checkers_,
                                [&](const auto& checker) { return checker->is_pending(contract_); });
 }
 
-Verdict Judge::finish(const std::vector<Expectation>& expectations) {
+Verdict CheckerSet::finish(const std::vector<Expectation>& expectations) {
     std::vector<PropertyVerdict> properties;
     for (const auto& checker : checkers_) properties.push_back(checker->finish(contract_));
     causes_.explain(properties);

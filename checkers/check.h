@@ -24,7 +24,7 @@
 
 namespace assize::checkers {
 
-struct JudgeOptions {
+struct CheckerSetOptions {
     /// Called once, at the first event that breaks a promised property: it may stop the run.
     /// Not called for violations that only the end of a run can show, such as a loss.
     Alarm on_violation = {};
@@ -32,13 +32,13 @@ struct JudgeOptions {
 
 /// Judges a run: sees each fact, and returns at the end which guarantees held.
 /// It must see the run from its first fact on. Memory and time are linear in the facts.
-class Judge final : public sim::TraceSubscriber {
+class CheckerSet final : public sim::TraceSubscriber {
 public:
     /// Subscribes. Requires: the trace outlives this.
-    Judge(TrialSetup setup, sim::Trace& trace, JudgeOptions options = {});
-    ~Judge() override;
-    Judge(const Judge&) = delete;
-    Judge& operator=(const Judge&) = delete;
+    CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions options = {});
+    ~CheckerSet() override;
+    CheckerSet(const CheckerSet&) = delete;
+    CheckerSet& operator=(const CheckerSet&) = delete;
 
     void on_event(const sim::Event& event) override;
 
@@ -50,7 +50,7 @@ public:
     bool is_pending() const;
 
     /// Returns the setup, to add the clients and topics that appear during a run.
-    TrialSetup& setup() { return setup_; }
+    RunConfig& setup() { return setup_; }
     const Contract& contract() const { return contract_; }
     const WhiteBox& white_box() const { return white_box_; }
 
@@ -61,18 +61,18 @@ private:
     void add(std::unique_ptr<Checker> checker);
     void on_broken(std::string_view property, const Clause& clause);
 
-    TrialSetup setup_;
+    RunConfig setup_;
     sim::Trace& trace_;
     RunClock clock_;
     Router router_;
-    JudgeOptions options_;
+    CheckerSetOptions options_;
     RetentionSettings retention_;
     WhiteBox white_box_;
     Contract contract_;
     ledger::Ledger ledger_;
     Causes causes_{trace_, contract_.processes(), white_box_.shadows(), ledger_};
     GroupDelivery groups_{ledger_};
-    Accountant accountant_{trace_, ledger_, groups_, clock_};
+    ImpactCollector accountant_{trace_, ledger_, groups_, clock_};
     WhiteBoxExposure exposure_;
     ViolationSubjects subjects_{trace_, white_box_};
     std::vector<std::unique_ptr<PropertyChecker>> checkers_;

@@ -45,7 +45,7 @@ const PropertyVerdict* Verdict::leading() const {
 
 namespace {
 
-bool is_about_records(const HarmAccount& harm) {
+bool is_about_records(const ImpactTotal& harm) {
     return harm.harm <= Harm::kReordered;
 }
 
@@ -66,7 +66,7 @@ public:
 private:
     Lead about(Lead::Kind kind, const PropertyVerdict& property) const {
         const auto harm =
-            std::ranges::find(verdict_.account.harms, property.name, &HarmAccount::property);
+            std::ranges::find(verdict_.account.harms, property.name, &ImpactTotal::property);
         return {.kind = kind,
                 .property = &property,
                 .harm = harm == verdict_.account.harms.end() ? nullptr : &*harm,
@@ -85,7 +85,7 @@ private:
 
     /// Returns the broken promise that did the worst harm.
     std::optional<Lead> broken() const {
-        for (const HarmAccount& harm : verdict_.account.harms) {
+        for (const ImpactTotal& harm : verdict_.account.harms) {
             const PropertyVerdict* property = verdict_.find(harm.property);
             if (property && is_broken(*property)) return about(Lead::Kind::kBroken, *property);
         }
@@ -119,7 +119,7 @@ private:
     Lead harm() const {
         const auto& harms = verdict_.account.harms;
         if (!harms.empty() && harms.front().harm == Harm::kLost) return by_harm(harms.front());
-        for (const HarmAccount& each : harms) {
+        for (const ImpactTotal& each : harms) {
             const PropertyVerdict* property = verdict_.find(each.property);
             if (property && property->status == Status::kViolated && is_expected(*property)) {
                 return by_harm(each);
@@ -133,7 +133,7 @@ private:
         return harms.empty() ? Lead() : by_harm(harms.front());
     }
 
-    Lead by_harm(const HarmAccount& harm) const {
+    Lead by_harm(const ImpactTotal& harm) const {
         const PropertyVerdict* property = verdict_.find(harm.property);
         return {.kind = is_about_records(harm) ? Lead::Kind::kRecords : Lead::Kind::kHarm,
                 .property = property,
@@ -156,9 +156,9 @@ const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict&
     return found == verdict.expectations.end() ? nullptr : &*found;
 }
 
-bool has_harm_beyond_refusals(const RunAccount& account) {
+bool has_harm_beyond_refusals(const RunImpact& account) {
     return std::ranges::any_of(account.harms,
-                               [](const HarmAccount& each) { return each.harm <= Harm::kStuck; });
+                               [](const ImpactTotal& each) { return each.harm <= Harm::kStuck; });
 }
 
 }  // namespace assize::checkers

@@ -136,9 +136,9 @@ struct Verdict {
     std::vector<PropertyVerdict> properties;
     std::vector<Expectation> expectations = {};
     std::vector<GroupAccount> groups = {};        // By group; empty if the run has no groups.
-    std::vector<PipelineAccount> pipelines = {};  // In the order of TrialSetup::pipelines.
+    std::vector<PipelineAccount> pipelines = {};  // In the order of RunConfig::pipelines.
     std::vector<ErrorAccount> errors = {};        // By request and error.
-    RunAccount account = {};
+    RunImpact account = {};
     std::vector<Advice> advice = {};  // For the harms of the account, the worst first.
 
     /// Returns null if there is no property of that name.
@@ -164,7 +164,7 @@ struct Lead {
     };
     Kind kind = Kind::kNothing;
     const PropertyVerdict* property = nullptr;  // With the explanation; null if none has one.
-    const HarmAccount* harm = nullptr;          // Null if it is in no account.
+    const ImpactTotal* harm = nullptr;          // Null if it is in no account.
     const Expectation* expectation = nullptr;   // About the property; null if there is none.
 };
 
@@ -176,6 +176,6 @@ const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict&
 
 /// Returns true if records were lost, torn, skipped, repeated, wrong or reordered, or something is
 /// stuck: what `assize run --strict` does not accept.
-bool has_harm_beyond_refusals(const RunAccount& account);
+bool has_harm_beyond_refusals(const RunImpact& account);
 
 }  // namespace assize::checkers

@@ -9,7 +9,7 @@ namespace assize::checkers {
 void StuckNodes::on_event(const Events& event) {
     if (!event.emitter) return;
     const auto life = [&]() -> Life& {
-        return lives_[std::string(trace_.name(event.emitter->process))];
+        return node_tracker_[std::string(trace_.name(event.emitter->process))];
     };
     if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
         life().failed_directory = failed->path;
@@ -41,7 +41,7 @@ bool StuckNodes::is_replaced(const model::BrokerRegistered& own) const {
 }
 
 std::optional<std::string> StuckNodes::excuse(const Contract& contract) const {
-    for (const auto& [process, life] : lives_) {
+    for (const auto& [process, life] : node_tracker_) {
         // Source: Kafka, FileQuorumStateStore.readStateFromFile.
         const Processes::Process& known = contract.processes().find(process);
         if ((life.failed_directory || life.has_metadata_failed) && !known.alive &&

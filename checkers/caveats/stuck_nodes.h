@@ -41,7 +41,7 @@ private:
     bool is_replaced(const model::BrokerRegistered& own) const;
 
     const sim::Trace& trace_;
-    std::map<std::string, Life> lives_;           // By process.
+    std::map<std::string, Life> node_tracker_;    // By process.
     std::set<std::string> had_failed_directory_;  // Processes, in any life.
     std::vector<model::BrokerRegistrationAccepted> accepted_;
 };

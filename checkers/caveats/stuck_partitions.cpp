@@ -35,7 +35,7 @@ void StuckPartitions::on_event(const Events& event) {
 /// Source: Kafka, ReplicationControlManager.handleAssignReplicasToDirs; seen with Kafka 4.4.0.
 std::optional<std::string> StuckPartitions::excuse_for_missing_leader(std::string_view partition,
                                                                       sim::Duration waited) const {
-    const LossOracle::InForce* state = losses_.in_force(partition);
+    const LossOracle::PartitionState* state = losses_.in_force(partition);
     if (!state || state->leader) return std::nullopt;
     const ClusterSetup& cluster = setup_.cluster;
     if (cluster.rebalances_leaders && waited >= cluster.imbalance_check_interval) {
@@ -75,7 +75,7 @@ std::optional<std::string> StuckPartitions::excuse_for_refused_writes(
     std::string_view topic) const {
     if (auto why = excuse_for_missing_topic(topic)) return why;
     for (const std::string& partition : setup_.partitions_of(topic)) {
-        const LossOracle::InForce* state = losses_.in_force(partition);
+        const LossOracle::PartitionState* state = losses_.in_force(partition);
         if (!state) continue;
         const auto running = std::ranges::count_if(state->replicas, [&](std::int32_t broker) {
             const std::string name = setup_.node_name(broker);
@@ -99,7 +99,7 @@ std::optional<std::string> StuckPartitions::excuse_for_refused_writes(
 /// Source: docs/kafka/rules.md#reassignment.
 std::optional<std::string> StuckPartitions::excuse_for_endless_reassignment(
     std::string_view partition) const {
-    const LossOracle::InForce* state = losses_.in_force(partition);
+    const LossOracle::PartitionState* state = losses_.in_force(partition);
     if (!state || !state->adds_removed_replica) return std::nullopt;
     return fmt::format(
         "a reassignment of {} replaced another one, and removes a replica that the other one "
@@ -125,7 +125,7 @@ std::optional<std::string> StuckPartitions::excuse_by_refused_record(
     const bool by_request =
         std::ranges::count(deletions, Deletion::Limit::kRequest, &Deletion::limit) > 0;
     const auto failed = failed_followers_.find(partition);
-    const LossOracle::InForce* state = losses_.in_force(partition);
+    const LossOracle::PartitionState* state = losses_.in_force(partition);
     if (!by_request || failed == failed_followers_.end() || !state ||
         failed->second != state->leader_epoch) {
         return std::nullopt;
@@ -140,7 +140,7 @@ std::optional<std::string> StuckPartitions::excuse_by_refused_record(
 /// Source: Kafka, LocalLog.truncateTo, which sets the end offset to the target; LogLoader, which
 /// takes it from the last segment.
 std::optional<std::string> StuckPartitions::excuse_by_empty_end(std::string_view partition) const {
-    const LossOracle::InForce* state = losses_.in_force(partition);
+    const LossOracle::PartitionState* state = losses_.in_force(partition);
     const ReplicaShadow* leader = log_of_leader(partition);
     if (!leader) return std::nullopt;
     const PartitionShadow& logs = *losses_.logs_of(partition);
@@ -160,9 +160,9 @@ std::optional<std::string> StuckPartitions::excuse_by_empty_end(std::string_view
             "{}, and not to its end {} before the next write",
             partition, last, leader->end);
     }
-    const SilentDifference* hole = differences_.find(logs, *state->leader);
+    const UndetectedDivergence* hole = differences_.find(logs, *state->leader);
     const bool may_end_in_hole =
-        hole && hole->cause == SilentDifference::Cause::kFalseSync && leader->end <= hole->end;
+        hole && hole->cause == UndetectedDivergence::Cause::kFalseSync && leader->end <= hole->end;
     if (!may_end_in_hole || !are_followers_behind_from(hole->from)) return std::nullopt;
     return fmt::format(
         "the disk of the leader of {} ignored syncs and lost power: it may have no records from {} "
@@ -175,7 +175,7 @@ std::optional<std::string> StuckPartitions::excuse_by_empty_end(std::string_view
 /// Source: Kafka, Partition.maybeIncrementLeaderHW and updateFollowerFetchState.
 std::optional<std::string> StuckPartitions::excuse_for_low_high_watermark(
     std::string_view partition) const {
-    const LossOracle::InForce* state = losses_.in_force(partition);
+    const LossOracle::PartitionState* state = losses_.in_force(partition);
     const ReplicaShadow* leader = log_of_leader(partition);
     if (!leader || leader->high_watermark >= leader->end) return std::nullopt;
     const PartitionShadow& logs = *losses_.logs_of(partition);
@@ -203,7 +203,7 @@ std::optional<std::string> StuckPartitions::excuse_for_low_high_watermark(
 
 std::optional<std::string> StuckPartitions::excuse_for_low_stable_offset(std::string_view partition,
                                                                          std::int64_t next) const {
-    const LossOracle::InForce* state = losses_.in_force(partition);
+    const LossOracle::PartitionState* state = losses_.in_force(partition);
     if (!state || !state->leader) return std::nullopt;
     const auto damage = damage_at_leader(partition);
     if (damage && unread_markers_.has_led(partition, *state->leader)) {
@@ -224,7 +224,7 @@ std::optional<std::string> StuckPartitions::excuse_for_refused_marker(
     std::string_view partition) const {
     const auto* difference = differences_.first_in(partition);
     if (setup_.transaction_version < 2 || !difference ||
-        difference->cause != SilentDifference::Cause::kMissedMarker) {
+        difference->cause != UndetectedDivergence::Cause::kMissedMarker) {
         return std::nullopt;
     }
     return fmt::format("a replica of {} may refuse a repeated marker: {}", partition,
@@ -235,7 +235,7 @@ std::optional<std::string> StuckPartitions::excuse_for_refused_marker(
 /// only after that time. Source: KAFKA-20266.
 std::optional<std::string> StuckPartitions::excuse_for_late_coordinator(
     std::string_view log, std::string_view setting, sim::Duration late_by) const {
-    const LossOracle::InForce* state = losses_.in_force(log);
+    const LossOracle::PartitionState* state = losses_.in_force(log);
     if (!state) return std::nullopt;
     for (const std::int32_t broker : state->replicas) {
         const std::string name = setup_.node_name(broker);
@@ -248,12 +248,12 @@ std::optional<std::string> StuckPartitions::excuse_for_late_coordinator(
 }
 
 const ReplicaShadow* StuckPartitions::log_of_leader(std::string_view partition) const {
-    const LossOracle::InForce* state = losses_.in_force(partition);
+    const LossOracle::PartitionState* state = losses_.in_force(partition);
     return state && state->leader ? losses_.logs_of(partition)->find(*state->leader) : nullptr;
 }
 
 std::optional<std::string> StuckPartitions::damage_at_leader(std::string_view partition) const {
-    const LossOracle::InForce* state = losses_.in_force(partition);
+    const LossOracle::PartitionState* state = losses_.in_force(partition);
     if (!state || !state->leader) return std::nullopt;
     const auto damaged = losses_.damaged_at(partition, *state->leader);
     if (!damaged) return std::nullopt;

@@ -60,13 +60,13 @@ private:
     std::optional<std::string> excuse_by_empty_end(std::string_view partition) const;
 
     const sim::Trace& trace_;
-    const TrialSetup& setup_;
+    const RunConfig& setup_;
     const LossOracle& losses_;
     const Processes& processes_;
     const DownReasons& down_reasons_;
     const UnreadMarkers& unread_markers_;
     const RetentionChecker& retention_;
-    const SilentDifferences& differences_;
+    const UndetectedDivergences& differences_;
     /// The partitions of which a follower refused a batch that began below its log end,
     /// with the leader epoch.
     std::map<std::string, std::int32_t, std::less<>> failed_followers_;

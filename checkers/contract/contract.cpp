@@ -62,7 +62,7 @@ Clause both(const Clause& one, const Clause& other) {
 }
 
 /// Whether a transaction is committed or aborted as a whole.
-Clause whole_transactions(const TrialSetup& setup) {
+Clause whole_transactions(const RunConfig& setup) {
     if (setup.transaction_version < 2) {
         return not_promised(fmt::format(
             "with transaction.version={} a late EndTxn can end the next transaction (KAFKA-17754)",
@@ -72,7 +72,7 @@ Clause whole_transactions(const TrialSetup& setup) {
 }
 
 /// Returns true if a setting of a topic is on, be it only by the defaults of one node.
-bool is_on_anywhere(const TrialSetup& setup, std::string_view topic, bool TopicSetup::*setting) {
+bool is_on_anywhere(const RunConfig& setup, std::string_view topic, bool TopicSetup::*setting) {
     const auto is_on = [&](const TopicSetup* found) { return found && found->*setting; };
     return is_on(setup.topic(topic)) ||
            std::ranges::any_of(setup.nodes, [&](const NodeSetup& node) {
@@ -95,7 +95,7 @@ std::optional<Clause> clause_for_producer(std::string_view name, const ProducerS
 
 }  // namespace
 
-Contract::Contract(const TrialSetup& setup, const sim::Trace& trace, const WhiteBox& white_box)
+Contract::Contract(const RunConfig& setup, const sim::Trace& trace, const WhiteBox& white_box)
     : setup_(setup),
       trace_(trace),
       losses_(white_box.losses()),

@@ -27,7 +27,7 @@ namespace assize::checkers {
 
 class KraftChecker;
 class Router;
-class SilentDifferences;
+class UndetectedDivergences;
 class StuckConsumers;
 class StuckPartitions;
 class StuckProducers;
@@ -51,14 +51,14 @@ public:
                    EventOf<model::ProducerBatchSplit, model::PhaseBegan, model::ConfigChanged>>;
 
     /// Requires: all outlive this.
-    Contract(const TrialSetup& setup, const sim::Trace& trace, const WhiteBox& white_box);
+    Contract(const RunConfig& setup, const sim::Trace& trace, const WhiteBox& white_box);
     ~Contract();
 
     /// Adds this object and its parts, which get their events by themselves.
     void add_to(Router& router);
     void on_event(const Events& event);
 
-    const TrialSetup& setup() const { return setup_; }
+    const RunConfig& setup() const { return setup_; }
     const LossOracle& losses() const { return losses_; }
     const Processes& processes() const { return processes_; }
     const DownReasons& down_reasons() const { return down_reasons_; }
@@ -155,13 +155,13 @@ private:
     std::optional<std::string> excuse_by_damaged_message(Reach reach, sim::EventId until) const;
     std::optional<std::string> excuse_by_split_batch(const ProducerSetup& producer) const;
 
-    const TrialSetup& setup_;
+    const RunConfig& setup_;
     const sim::Trace& trace_;
     const LossOracle& losses_;
     const KraftChecker& quorum_;
     const RetentionChecker& retention_;
     const ForgottenRecords& forgotten_;
-    const SilentDifferences& differences_;
+    const UndetectedDivergences& differences_;
     Processes processes_;
     DamagedMessages damaged_messages_{trace_};
     DownReasons down_reasons_{trace_};

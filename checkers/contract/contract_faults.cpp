@@ -69,7 +69,7 @@ std::optional<std::string> Contract::excuse_by_silent_difference(const Violation
     constexpr auto kAboutRoles = std::to_array<std::string_view>(
         {"R1", "R2", "R4", "R14", "R16", "R19", "L8", "K1", "K2", "K10", "K12", "K14"});
     if (std::ranges::count(kAboutRoles, violation.invariant) > 0) return std::nullopt;
-    const SilentDifference* difference = differences_.first_in(violation.partition);
+    const UndetectedDivergence* difference = differences_.first_in(violation.partition);
     if (!difference || difference->since > violation.seen_at) return std::nullopt;
     return fmt::format("a replica of {} may differ from the others: {}", violation.partition,
                        to_string(difference->cause));

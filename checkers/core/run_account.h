@@ -26,7 +26,7 @@ std::string_view to_string(Harm harm);
 
 /// The records that one kind of harm befell. There may be several of one kind: records that are in
 /// the log twice, and records that a group processed twice.
-struct HarmAccount {
+struct ImpactTotal {
     Harm harm;
     std::int64_t records;  // At least 1.
     std::int64_t of;       // All that it could have befallen: 60 068 acknowledged records.
@@ -86,7 +86,7 @@ struct LatencyAccount {
 
 /// The results of a run for its users, in numbers that add up.
 /// Invariant: sent = acknowledged + the records of `failed` + unanswered.
-struct RunAccount {
+struct RunImpact {
     std::int64_t sent = 0;
     std::int64_t acknowledged = 0;
     std::int64_t unanswered = 0;  // Sends that had no end when the run ended.
@@ -101,7 +101,7 @@ struct RunAccount {
     std::int64_t elections = 0;  // In all partitions.
     std::vector<LatencyAccount> latency =
         {};  // By period; those without an acknowledged send are not here.
-    std::vector<HarmAccount> harms = {};  // The worst first; empty if nothing befell anybody.
+    std::vector<ImpactTotal> harms = {};  // The worst first; empty if nothing befell anybody.
 };
 
 }  // namespace assize::checkers

@@ -6,34 +6,34 @@
 
 namespace assize::checkers {
 
-const TopicSetup* TrialSetup::topic(std::string_view name) const {
+const TopicSetup* RunConfig::topic(std::string_view name) const {
     const auto found = std::ranges::find(topics, name, &TopicSetup::name);
     return found == topics.end() ? nullptr : &*found;
 }
 
-const TopicSetup* TrialSetup::topic_at(std::int32_t node, std::string_view name) const {
+const TopicSetup* RunConfig::topic_at(std::int32_t node, std::string_view name) const {
     const auto own = std::ranges::find(nodes, node, &NodeSetup::id);
     if (own == nodes.end()) return topic(name);
     const auto found = std::ranges::find(own->topics, name, &TopicSetup::name);
     return found == own->topics.end() ? topic(name) : &*found;
 }
 
-const ProducerSetup* TrialSetup::producer(std::string_view name) const {
+const ProducerSetup* RunConfig::producer(std::string_view name) const {
     const auto found = std::ranges::find(producers, name, &ProducerSetup::name);
     return found == producers.end() ? nullptr : &*found;
 }
 
-const ConsumerSetup* TrialSetup::consumer(std::string_view name) const {
+const ConsumerSetup* RunConfig::consumer(std::string_view name) const {
     const auto found = std::ranges::find(consumers, name, &ConsumerSetup::name);
     return found == consumers.end() ? nullptr : &*found;
 }
 
-const PipelineSetup* TrialSetup::pipeline(std::string_view group) const {
+const PipelineSetup* RunConfig::pipeline(std::string_view group) const {
     const auto found = std::ranges::find(pipelines, group, &PipelineSetup::group);
     return found == pipelines.end() ? nullptr : &*found;
 }
 
-std::vector<std::string> TrialSetup::partitions_of(std::string_view name) const {
+std::vector<std::string> RunConfig::partitions_of(std::string_view name) const {
     std::vector<std::string> partitions;
     const TopicSetup* found = topic(name);
     for (std::int32_t i = 0; found && i < found->partitions; ++i) {
@@ -42,7 +42,7 @@ std::vector<std::string> TrialSetup::partitions_of(std::string_view name) const 
     return partitions;
 }
 
-std::string TrialSetup::node_name(std::int32_t id) const {
+std::string RunConfig::node_name(std::int32_t id) const {
     const auto found = std::ranges::find(nodes, id, &NodeSetup::id);
     return found == nodes.end() ? fmt::format("broker-{}", id) : found->name;
 }

@@ -141,7 +141,7 @@ struct ClusterSetup {
     bool operator==(const ClusterSetup&) const = default;
 };
 
-struct TrialSetup {
+struct RunConfig {
     ClusterSetup cluster = {};
     std::vector<TopicSetup> topics = {};
     std::vector<ProducerSetup> producers = {};

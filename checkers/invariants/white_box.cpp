@@ -10,21 +10,21 @@ WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
       violations_(std::move(on_violation)),
       shadows_(trace),
       differences_(shadows_),
-      damage_(trace, shadows_, lives_, indexes_, differences_),
-      losses_(shadows_, lives_, damage_, differences_),
+      damage_(trace, shadows_, node_tracker_, indexes_, differences_),
+      losses_(shadows_, node_tracker_, damage_, differences_),
       quorum_(violations_),
-      producers_(shadows_, lives_, violations_),
-      indexes_(shadows_, lives_, violations_),
+      producers_(shadows_, node_tracker_, violations_),
+      indexes_(shadows_, node_tracker_, violations_),
       retention_(shadows_, indexes_, violations_),
       logs_(shadows_, damage_, violations_),
-      replication_(shadows_, lives_, damage_, losses_, violations_),
+      replication_(shadows_, node_tracker_, damage_, losses_, violations_),
       controllers_(shadows_, quorum_, replication_, violations_),
       groups_(violations_),
       offsets_(shadows_, violations_),
       transactions_(trace, shadows_, violations_),
       open_transactions_(shadows_, damage_, transactions_, differences_, violations_),
       sessions_(violations_),
-      directories_(shadows_, lives_, damage_, violations_) {
+      directories_(shadows_, node_tracker_, damage_, violations_) {
     add_checkers();
     trace_.subscribe(*this);
 }
@@ -35,7 +35,7 @@ WhiteBox::~WhiteBox() {
 
 void WhiteBox::add_checkers() {
     router_.add<&WhiteBox::note_lives>(*this);
-    router_.add(lives_);
+    router_.add(node_tracker_);
     router_.add(differences_);
     router_.add(damage_);
     router_.add<&WhiteBox::note_losses_of_quorum>(*this);
@@ -69,12 +69,12 @@ void WhiteBox::judge_quorum(const KraftChecker::Events& event) {
 }
 
 void WhiteBox::note_losses_of_quorum(const EventOf<WorldFacts>& event) {
-    if (lives_.is_disaster(event)) {
-        for (const std::int32_t node : lives_.wiped_by(event)) quorum_.wiped(node);
+    if (node_tracker_.is_disaster(event)) {
+        for (const std::int32_t node : node_tracker_.wiped_by(event)) quorum_.wiped(node);
     }
     for (const LogDamage::Hit& hit : damage_.hits()) {
         const bool is_metadata = hit.partition->label == kMetadataLabel;
-        const bool is_wiped = lives_.node(hit.broker).wiped_at == event.id.value();
+        const bool is_wiped = node_tracker_.node(hit.broker).wiped_at == event.id.value();
         if (!is_metadata || is_wiped) continue;
         // A single voter also counts records that it has not synced yet.
         const auto voters = std::ranges::count_if(
@@ -86,17 +86,17 @@ void WhiteBox::note_losses_of_quorum(const EventOf<WorldFacts>& event) {
 /// Finds the node of a process in facts about logs, roles and starts.
 void WhiteBox::note_lives(const NodeFacts& event) {
     if (const auto* appended = event.as<model::BatchAppended>()) {
-        lives_.note(appended->broker, event);
+        node_tracker_.note(appended->broker, event);
     } else if (const auto* created = event.as<model::LogCreated>()) {
-        lives_.note(created->broker, event);
+        node_tracker_.note(created->broker, event);
     } else if (const auto* loaded = event.as<model::LogLoaded>()) {
-        lives_.note(loaded->broker, event);
+        node_tracker_.note(loaded->broker, event);
     } else if (const auto* leader = event.as<model::BecameLeader>()) {
-        lives_.note(leader->broker.value(), event);
+        node_tracker_.note(leader->broker.value(), event);
     } else if (const auto* follower = event.as<model::BecameFollower>()) {
-        lives_.note(follower->broker.value(), event);
+        node_tracker_.note(follower->broker.value(), event);
     } else if (const auto* started = event.as<model::KraftStarted>()) {
-        lives_.note(started->node, event);
+        node_tracker_.note(started->node, event);
     }
 }
 

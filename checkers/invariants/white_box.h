@@ -72,7 +72,7 @@ public:
     const TransactionChecker& transactions() const { return transactions_; }
     /// Returns the records that faults may have removed from logs, as of the last event.
     const LogDamage& damage() const { return damage_; }
-    const SilentDifferences& differences() const { return differences_; }
+    const UndetectedDivergences& differences() const { return differences_; }
     /// Sets the retention limits. Without them, brokers may delete any old records.
     void set_retention_rule(RetentionChecker::Rule rule) { retention_.set_rule(std::move(rule)); }
     /// Returns the records that retention and DeleteRecords have deleted.
@@ -89,9 +89,9 @@ private:
 
     sim::Trace& trace_;
     Violations violations_;
-    Lives lives_;
+    NodeTracker node_tracker_;
     Shadows shadows_;
-    SilentDifferences differences_;
+    UndetectedDivergences differences_;
     LogDamage damage_;
     LossOracle losses_;
     KraftChecker quorum_;

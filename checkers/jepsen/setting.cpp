@@ -62,7 +62,7 @@ Refusal take_line(std::string_view line, std::uint32_t number, GivenByKey& given
 }
 
 // The number that a text says, from 0 on; -1 when it says none.
-std::int64_t number_in(std::string_view text) {
+std::int64_t parse_number(std::string_view text) {
     std::int64_t number = -1;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
     return error == std::errc{} && end == text.data() + text.size() ? number : -1;
@@ -92,7 +92,7 @@ public:
     std::int64_t number(std::string_view key, std::int64_t least, std::int64_t otherwise) {
         const auto found = given_.find(key);
         if (found == given_.end()) return otherwise;
-        const std::int64_t number = number_in(found->second.value);
+        const std::int64_t number = parse_number(found->second.value);
         if (number >= least) return number;
         refuse(found->second, key, fmt::format("a number from {} on", least));
         return otherwise;

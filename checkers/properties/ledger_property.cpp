@@ -38,7 +38,7 @@ bool saw_records(const Ledger& ledger) {
     return !ledger.logs().written().empty() || ledger.readings().delivered() > 0;
 }
 
-PropertyVerdict calm_verdict(std::string_view property, const Contract& contract, bool tested) {
+PropertyVerdict initial_verdict(std::string_view property, const Contract& contract, bool tested) {
     Clause clause = contract.of(property);
     return {.name = std::string(property),
             .promise = clause.promise,

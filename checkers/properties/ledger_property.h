@@ -64,10 +64,10 @@ bool saw_records(const ledger::Ledger& ledger);
 
 /// Returns a verdict without violations: "held" if anything was tested, or else "vacuous". The
 /// promise is that of the whole run.
-PropertyVerdict calm_verdict(std::string_view property, const Contract& contract, bool tested);
+PropertyVerdict initial_verdict(std::string_view property, const Contract& contract, bool tested);
 /// Changes the verdict to "violated". The caller adds the summary and the fields after it.
 template <class Case>
-void condemn(PropertyVerdict& verdict, const Cases<Case>& cases) {
+void mark_violated(PropertyVerdict& verdict, const Cases<Case>& cases) {
     verdict.status = Status::kViolated;
     verdict.promise = cases.clause().promise;
     verdict.reason = cases.clause().reason;

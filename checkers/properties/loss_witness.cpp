@@ -9,12 +9,12 @@ namespace assize::checkers {
 
 namespace {
 
-using PartitionStory = PartitionStories::Story;
+using PartitionStory = PartitionEvents::WitnessBuilder;
 
 /// Returns the last change before the election that shrank the ISR. An election that removes the
 /// old leader from the ISR is a separate step.
 std::optional<WitnessStep> shrunken_isr(const PartitionStory& story, sim::EventId until) {
-    const PartitionStories::IsrChange* last = nullptr;
+    const PartitionEvents::IsrChange* last = nullptr;
     for (const auto& change : story.isr_changes) {
         if (change.event >= until) break;
         if (!change.elects) last = &change;
@@ -25,8 +25,8 @@ std::optional<WitnessStep> shrunken_isr(const PartitionStory& story, sim::EventI
 }
 
 /// Returns the election that may have lost the record: the first later leader without it.
-const PartitionStories::Lead* fatal_lead(const PartitionStory& story, const LostRecord& lost,
-                                         const Contract& contract) {
+const PartitionEvents::Lead* fatal_lead(const PartitionStory& story, const LostRecord& lost,
+                                        const Contract& contract) {
     const std::int32_t epoch = lost.append ? lost.append->leader_epoch : -1;
     const auto& losses = contract.losses().losses();
     for (const auto& lead : story.leads) {
@@ -42,9 +42,9 @@ const PartitionStories::Lead* fatal_lead(const PartitionStory& story, const Lost
 }
 
 /// Returns the first truncation of the record after its append. Prefers the leader that wrote it.
-const PartitionStories::Drop* drop_of(const PartitionStory& story, const LostRecord& lost) {
+const PartitionEvents::Drop* drop_of(const PartitionStory& story, const LostRecord& lost) {
     const sim::EventId since = lost.append ? lost.append->event : lost.acked_at;
-    const PartitionStories::Drop* first = nullptr;
+    const PartitionEvents::Drop* first = nullptr;
     for (const auto& drop : story.drops) {
         const bool takes = drop.to <= lost.offset && lost.offset < drop.from;
         if (!takes || drop.event < since || drop.event > lost.missed_at) continue;
@@ -54,20 +54,20 @@ const PartitionStories::Drop* drop_of(const PartitionStory& story, const LostRec
     return first;
 }
 
-std::string words_of(const PartitionStories::Drop& drop, const Contract& contract) {
+std::string words_of(const PartitionEvents::Drop& drop, const Contract& contract) {
     const std::string who = contract.setup().node_name(drop.broker);
     switch (drop.how) {
-        case PartitionStories::HowDropped::kTruncated:
+        case PartitionEvents::HowDropped::kTruncated:
             return fmt::format("{} truncates {} -> {}: drops it", who, drop.from, drop.to);
-        case PartitionStories::HowDropped::kNotRecovered:
+        case PartitionEvents::HowDropped::kNotRecovered:
             return fmt::format("{} finds its log end at {}, not {}", who, drop.to, drop.from);
-        case PartitionStories::HowDropped::kRestarted:
+        case PartitionEvents::HowDropped::kRestarted:
             return fmt::format("{} begins its log anew: drops it", who);
     }
     return who;
 }
 
-std::string words_of(const PartitionStories::Lead& lead, const Contract& contract) {
+std::string words_of(const PartitionEvents::Lead& lead, const Contract& contract) {
     for (const Loss& loss : contract.losses().losses()) {
         if (loss.elected_at != lead.event) continue;
         if (loss.excuse != Loss::Excuse::kUncleanElection) continue;
@@ -85,7 +85,7 @@ std::string in_ms(sim::Instant at) {
     return fmt::format("{}.{:03} ms", us / 1000, us % 1000);
 }
 
-std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const PartitionStories& stories,
+std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const PartitionEvents& stories,
                                          const Contract& contract) {
     const PartitionStory& story = stories.find(lost.partition);
     std::vector<WitnessStep> steps;

@@ -17,7 +17,7 @@ namespace assize::checkers {
 struct LostRecord {
     std::string_view partition;
     std::int64_t offset;
-    std::optional<PartitionStories::Append> append;  // The append that was acknowledged, if known.
+    std::optional<PartitionEvents::Append> append;  // The append that was acknowledged, if known.
     sim::EventId acked_at;
     sim::EventId missed_at;  // The event that shows the loss.
 };
@@ -25,7 +25,7 @@ struct LostRecord {
 /// Returns the events that led to the loss, at most seven: the ISR, the append, the
 /// acknowledgement, the crash of the leader, the election of a leader without the record, its
 /// truncation, and the read that misses it.
-std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const PartitionStories& stories,
+std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const PartitionEvents& stories,
                                          const Contract& contract);
 
 /// Formats a point in virtual time: "2192.880 ms".

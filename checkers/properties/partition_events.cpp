@@ -8,7 +8,7 @@
 
 namespace assize::checkers {
 
-const PartitionStories::Append* PartitionStories::Story::append_of(
+const PartitionEvents::Append* PartitionEvents::WitnessBuilder::append_of(
     std::int64_t offset, std::optional<std::int32_t> broker) const {
     for (auto it = appends.rbegin(); it != appends.rend(); ++it) {
         const Append& append = *it;
@@ -20,34 +20,34 @@ const PartitionStories::Append* PartitionStories::Story::append_of(
     return nullptr;
 }
 
-const PartitionStories::Story& PartitionStories::find(std::string_view partition) const {
-    static const Story kNone;
+const PartitionEvents::WitnessBuilder& PartitionEvents::find(std::string_view partition) const {
+    static const WitnessBuilder kNone;
     const auto found = stories_.find(partition);
     return found == stories_.end() ? kNone : found->second;
 }
 
-PartitionStories::Story* PartitionStories::story_of(const sim::Event& event,
-                                                    std::string_view topic_id) {
+PartitionEvents::WitnessBuilder* PartitionEvents::story_of(const sim::Event& event,
+                                                           std::string_view topic_id) {
     if (!deleted_topics_.empty() && deleted_topics_.contains(topic_id)) return nullptr;
     const auto partition = partition_of(event);
     return partition ? &stories_[std::string(trace_.name(*partition))] : nullptr;
 }
 
-void PartitionStories::drop(Story& story, Drop dropped) {
+void PartitionEvents::drop(WitnessBuilder& story, Drop dropped) {
     story.log_ends[dropped.broker] = dropped.to;
     if (dropped.to < dropped.from) story.drops.push_back(dropped);
 }
 
-void PartitionStories::forget(const model::TopicDeleted& topic) {
+void PartitionEvents::forget(const model::TopicDeleted& topic) {
     deleted_topics_.insert(topic.topic_id);
     for (auto& [name, story] : stories_) {
-        if (topic_of(name) == topic.topic) story = Story{.was_deleted = true};
+        if (topic_of(name) == topic.topic) story = WitnessBuilder{.was_deleted = true};
     }
 }
 
-void PartitionStories::on_event(const Events& event) {
+void PartitionEvents::on_event(const Events& event) {
     if (const auto* appended = event.as<model::BatchAppended>()) {
-        Story* story = story_of(event, appended->topic_id);
+        WitnessBuilder* story = story_of(event, appended->topic_id);
         if (!story) return;
         story->log_ends[appended->broker] = appended->end;
         if (appended->origin != model::AppendedBy::kClient) return;
@@ -57,29 +57,29 @@ void PartitionStories::on_event(const Events& event) {
                                   .leader_epoch = appended->leader_epoch,
                                   .event = event.id});
     } else if (const auto* leader = event.as<model::BecameLeader>()) {
-        Story* story = story_of(event, leader->topic_id);
+        WitnessBuilder* story = story_of(event, leader->topic_id);
         if (!story) return;
         story->leads.push_back({.broker = leader->broker.value(),
                                 .leader_epoch = leader->leader_epoch.value(),
                                 .log_end = leader->start_offset.value(),
                                 .event = event.id});
     } else if (const auto* cut = event.as<model::LogTruncated>()) {
-        Story* story = story_of(event, cut->topic_id);
+        WitnessBuilder* story = story_of(event, cut->topic_id);
         if (!story) return;
         drop(*story, {HowDropped::kTruncated, cut->broker, cut->from, cut->to, event.id});
     } else if (const auto* restarted = event.as<model::LogRestarted>()) {
-        Story* story = story_of(event, restarted->topic_id);
+        WitnessBuilder* story = story_of(event, restarted->topic_id);
         if (!story) return;
         drop(*story, {HowDropped::kRestarted, restarted->broker, restarted->from, 0, event.id});
         story->log_ends[restarted->broker] = restarted->at;
     } else if (const auto* loaded = event.as<model::LogLoaded>()) {
-        Story* story = story_of(event, loaded->topic_id);
+        WitnessBuilder* story = story_of(event, loaded->topic_id);
         if (!story) return;
         const std::int64_t before = story->log_ends[loaded->broker];
         drop(*story,
              {HowDropped::kNotRecovered, loaded->broker, before, loaded->log_end, event.id});
     } else if (const auto* created = event.as<model::LogCreated>()) {
-        Story* story = story_of(event, created->topic_id);
+        WitnessBuilder* story = story_of(event, created->topic_id);
         if (!story) return;
         const std::int64_t before = story->log_ends[created->broker];
         drop(*story,
@@ -87,7 +87,7 @@ void PartitionStories::on_event(const Events& event) {
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
         forget(*deleted);
     } else if (const auto* changed = event.as<model::PartitionChanged>()) {
-        Story& story = stories_[changed->topic + "-" + std::to_string(changed->partition)];
+        WitnessBuilder& story = stories_[changed->topic + "-" + std::to_string(changed->partition)];
         if (story.isr != changed->isr) {
             story.isr_changes.push_back({.before = story.isr,
                                          .now = changed->isr,

@@ -17,7 +17,7 @@
 namespace assize::checkers {
 
 /// The events of partitions and processes that can explain a loss.
-class PartitionStories {
+class PartitionEvents {
 public:
     using Events = EventOf<WorldFacts, model::BatchAppended, model::BecameLeader,
                            model::LogTruncated, model::LogRestarted, model::LogLoaded,
@@ -55,7 +55,7 @@ public:
         sim::EventId event;
     };
     /// The events of one partition, each list ordered by time.
-    struct Story {
+    struct WitnessBuilder {
         std::vector<Append> appends = {};
         std::vector<Lead> leads = {};
         std::vector<Drop> drops = {};
@@ -74,20 +74,20 @@ public:
     };
 
     /// Requires: `trace` outlives this object.
-    explicit PartitionStories(const sim::Trace& trace) : trace_(trace) {}
+    explicit PartitionEvents(const sim::Trace& trace) : trace_(trace) {}
 
     void on_event(const Events& event);
-    const Story& find(std::string_view partition) const;
+    const WitnessBuilder& find(std::string_view partition) const;
     const std::vector<Death>& deaths() const { return deaths_; }
 
 private:
-    Story* story_of(const sim::Event& event, std::string_view topic_id);
+    WitnessBuilder* story_of(const sim::Event& event, std::string_view topic_id);
     void forget(const model::TopicDeleted& topic);
-    void drop(Story& story, Drop dropped);
+    void drop(WitnessBuilder& story, Drop dropped);
 
     const sim::Trace& trace_;
-    std::map<std::string, Story, std::less<>> stories_;  // By partition: "orders-0".
-    std::set<std::string, std::less<>> deleted_topics_;  // By id.
+    std::map<std::string, WitnessBuilder, std::less<>> stories_;  // By partition: "orders-0".
+    std::set<std::string, std::less<>> deleted_topics_;           // By id.
     std::vector<Death> deaths_;
 };
 

@@ -46,7 +46,7 @@ bool has_quorum(const Contract& contract) {
 }  // namespace
 
 std::string why_unread(std::string_view partition, const Contract& contract) {
-    const LossOracle::InForce* state = contract.losses().in_force(partition);
+    const LossOracle::PartitionState* state = contract.losses().in_force(partition);
     if (state) {
         const LossOracle::Brokers eligible = state->eligible();
         std::vector<std::string> down;

@@ -16,16 +16,16 @@ using ledger::Send;
 using ledger::SendRef;
 using ledger::SentBatch;
 
-std::string Story::place(std::uint32_t partition, std::int64_t offset) const {
+std::string WitnessBuilder::place(std::uint32_t partition, std::int64_t offset) const {
     return fmt::format("{}@{}", ledger_.partition_name(partition), offset);
 }
 
-std::string Story::partition_of(SendRef send) const {
+std::string WitnessBuilder::partition_of(SendRef send) const {
     const std::uint32_t partition = ledger_.sends().at(send).partition;
     return partition == kNoNumber ? "" : ledger_.partition_name(partition);
 }
 
-std::string Story::outcome(SendRef ref) const {
+std::string WitnessBuilder::outcome(SendRef ref) const {
     const Send& send = ledger_.sends().at(ref);
     if (!send.outcome) return "not ended";
     std::string text(to_string(*send.outcome));
@@ -33,21 +33,21 @@ std::string Story::outcome(SendRef ref) const {
     return text;
 }
 
-void Story::step(sim::EventId event, std::string role) {
+void WitnessBuilder::step(sim::EventId event, std::string role) {
     if (event != kNoEvent) verdict_.witness.push_back({event, std::move(role)});
 }
 
-void Story::invoked(SendRef send) {
+void WitnessBuilder::invoked(SendRef send) {
     step(ledger_.sends().at(send).invoked, name(send) + " is asked for");
 }
 
-void Story::first_sent(SendRef send) {
+void WitnessBuilder::first_sent(SendRef send) {
     if (const SentBatch* batch = ledger_.sends().batch_of(send)) {
         step(batch->first_sent, name(send) + " goes out");
     }
 }
 
-void Story::retried(SendRef send) {
+void WitnessBuilder::retried(SendRef send) {
     const SentBatch* batch = ledger_.sends().batch_of(send);
     if (!batch || batch->retried == kNoEvent) return;
     const std::string error =
@@ -55,13 +55,13 @@ void Story::retried(SendRef send) {
     step(batch->retried, name(send) + " is to be sent again" + error);
 }
 
-void Story::ended(SendRef send) {
+void WitnessBuilder::ended(SendRef send) {
     const Send& known = ledger_.sends().at(send);
     const std::string_view how = known.acks == 0 ? " counts as sent" : " is acknowledged";
     step(known.ended, name(send) + (known.ok() ? std::string(how) : " ends: " + outcome(send)));
 }
 
-void Story::written(SendRef send, const Place& at) {
+void WitnessBuilder::written(SendRef send, const Place& at) {
     if (at.written == kNoNumber) {
         delivered(send, at);
         return;
@@ -70,12 +70,12 @@ void Story::written(SendRef send, const Place& at) {
     step(batch.written, fmt::format("{} is written at {}", name(send), at.offset));
 }
 
-void Story::delivered(SendRef send, const Place& at) {
+void WitnessBuilder::delivered(SendRef send, const Place& at) {
     const sim::EventId event = at.final_read != kNoEvent ? at.final_read : at.delivered;
     step(event, fmt::format("{} is read at {}", name(send), at.offset));
 }
 
-void Story::lost(SendRef send, const Place& place) {
+void WitnessBuilder::lost(SendRef send, const Place& place) {
     if (place.written == kNoNumber) return;
     const ledger::WrittenBatch& batch = ledger_.logs().written()[place.written];
     const auto& log = ledger_.logs().partitions()[place.partition];
@@ -85,21 +85,21 @@ void Story::lost(SendRef send, const Place& place) {
     step(batch.cut, fmt::format("a replica drops {}", name(send)));
 }
 
-void Story::about(SendRef send) {
+void WitnessBuilder::about(SendRef send) {
     verdict_.subjects.push_back({.kind = "send",
                                  .name = ledger_.sends().producer_name(send.producer),
                                  .begin = send.number,
                                  .end = std::int64_t{send.number} + 1});
 }
 
-void Story::about(std::uint32_t partition, std::int64_t offset) {
+void WitnessBuilder::about(std::uint32_t partition, std::int64_t offset) {
     verdict_.subjects.push_back({.kind = "records",
                                  .name = ledger_.partition_name(partition),
                                  .begin = offset,
                                  .end = offset + 1});
 }
 
-void Story::close() {
+void WitnessBuilder::close() {
     keep_few(verdict_.witness);
 }
 

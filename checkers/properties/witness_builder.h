@@ -10,10 +10,10 @@
 namespace assize::checkers {
 
 /// Describes the content of the ledger for users, and collects the events that prove it.
-class Story {
+class WitnessBuilder {
 public:
     /// Requires: the arguments outlive this object.
-    Story(PropertyVerdict& verdict, const ledger::Ledger& ledger)
+    WitnessBuilder(PropertyVerdict& verdict, const ledger::Ledger& ledger)
         : verdict_(verdict), ledger_(ledger) {}
 
     // --- Text.

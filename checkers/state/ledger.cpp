@@ -34,14 +34,14 @@ void Ledger::on_event(const Events& event) {
     }
 }
 
-const Account& Ledger::account() const {
+const RecordIndex& Ledger::account() const {
     if (!account_) {
         logs_.close();
         std::vector<bool> compacted(partitions_.size(), false);
         for (std::uint32_t i = 0; may_compact_ && i < partitions_.size(); ++i) {
             compacted[i] = may_compact_(partitions_[i]);
         }
-        account_ = std::make_unique<Account>(std::move(compacted), sends_, logs_, readings_);
+        account_ = std::make_unique<RecordIndex>(std::move(compacted), sends_, logs_, readings_);
     }
     return *account_;
 }

@@ -84,7 +84,7 @@ public:
     const Commits& commits() const { return commits_; }
     const Transactions& transactions() const { return transactions_; }
     /// Added up when it is first asked for: no fact may come afterwards.
-    const Account& account() const;
+    const RecordIndex& account() const;
 
     /// Returns the outcome of the transaction that a record was in. Requires: as account().
     TransactionFate fate_of(const OffsetRow& row) const;
@@ -117,7 +117,7 @@ private:
     Readings readings_{trace_, partitions_, words_, sends_, groups_, readers_};
     Commits commits_{trace_, partitions_, words_, groups_, readers_, transactions_};
     CompactionRule may_compact_;
-    mutable std::unique_ptr<Account> account_;
+    mutable std::unique_ptr<RecordIndex> account_;
 };
 
 }  // namespace assize::checkers::ledger

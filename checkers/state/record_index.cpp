@@ -40,8 +40,8 @@ std::string_view to_string(SendFate fate) {
     return "?";
 }
 
-Account::Account(std::vector<bool> compacted, const Sends& sends, const Logs& logs,
-                 const Readings& readings)
+RecordIndex::RecordIndex(std::vector<bool> compacted, const Sends& sends, const Logs& logs,
+                         const Readings& readings)
     : compacted_(std::move(compacted)),
       sends_(sends),
       logs_(logs),
@@ -69,7 +69,7 @@ Account::Account(std::vector<bool> compacted, const Sends& sends, const Logs& lo
     settle_places();
 }
 
-void Account::number_sends() {
+void RecordIndex::number_sends() {
     std::size_t count = 0;
     for (std::uint32_t producer = 0; producer < sends_.producers(); ++producer) {
         base_.push_back(count);
@@ -83,7 +83,7 @@ void Account::number_sends() {
     }
 }
 
-Place* Account::place(SendRef send, std::uint32_t partition, std::int64_t offset) {
+Place* RecordIndex::place(SendRef send, std::uint32_t partition, std::int64_t offset) {
     const std::size_t index = index_of(send);
     for (std::uint32_t at = first_place_[index]; at != kNoNumber; at = places_[at].next) {
         Place& known = places_[at];
@@ -96,7 +96,7 @@ Place* Account::place(SendRef send, std::uint32_t partition, std::int64_t offset
     return &places_.back();
 }
 
-void Account::enter_deliveries() {
+void RecordIndex::enter_deliveries() {
     const auto& all = readings_.all();
     for (std::uint32_t reading = 0; reading < all.size(); ++reading) {
         for (const Delivery& delivery : all[reading].deliveries) {
@@ -105,7 +105,7 @@ void Account::enter_deliveries() {
     }
 }
 
-void Account::enter_delivery(std::uint32_t reading, const Delivery& delivery) {
+void RecordIndex::enter_delivery(std::uint32_t reading, const Delivery& delivery) {
     const std::uint32_t partition = readings_.all()[reading].partition;
     OffsetRow& row = offsets_[partition].at(delivery.offset);
     if (row.send == delivery.send) return;
@@ -132,7 +132,7 @@ void Account::enter_delivery(std::uint32_t reading, const Delivery& delivery) {
                               .other_reading = reading});
 }
 
-void Account::enter_final_reads() {
+void RecordIndex::enter_final_reads() {
     for (const Reading* reading : final_) {
         if (!reading) continue;
         for (const Delivery& delivery : reading->deliveries) {
@@ -147,7 +147,7 @@ void Account::enter_final_reads() {
     }
 }
 
-void Account::enter_written() {
+void RecordIndex::enter_written() {
     const auto count = static_cast<std::uint32_t>(logs_.written().size());
     // Those that survive have the last word on what is at an offset.
     for (std::uint32_t number = 0; number < count; ++number) {
@@ -158,7 +158,7 @@ void Account::enter_written() {
     }
 }
 
-void Account::enter_written(std::uint32_t number) {
+void RecordIndex::enter_written(std::uint32_t number) {
     const WrittenBatch& batch = logs_.written()[number];
     const SentBatch* sent = batch.sent == kNoNumber ? nullptr : &sends_.batches()[batch.sent];
     if (sent && sends_.is_itemised(*sent)) {
@@ -174,7 +174,7 @@ void Account::enter_written(std::uint32_t number) {
     }
 }
 
-void Account::enter_written(std::uint32_t number, std::int64_t offset, SendRef send) {
+void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendRef send) {
     const WrittenBatch& batch = logs_.written()[number];
     OffsetRow& row = offsets_[batch.partition].at(offset);
     const bool read = row.fate == OffsetFate::kRead;
@@ -196,7 +196,7 @@ void Account::enter_written(std::uint32_t number, std::int64_t offset, SendRef s
     if (send.known() || !at->was_read_before(batch)) at->written = number;
 }
 
-void Account::enter_told() {
+void RecordIndex::enter_told() {
     for (std::uint32_t producer = 0; producer < sends_.producers(); ++producer) {
         const auto& sends = sends_.of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
@@ -213,7 +213,7 @@ void Account::enter_told() {
 
 /// Keeps the last committed record of each key: compaction may have deleted those before it, and
 /// those of aborted transactions.
-void Account::settle_compacted(std::uint32_t partition) {
+void RecordIndex::settle_compacted(std::uint32_t partition) {
     OffsetMap<OffsetRow>& rows = offsets_[partition];
     const auto key_of = [&](const OffsetRow& row) {
         return row.send.known() ? sends_.at(row.send).key : kNoNumber;
@@ -254,7 +254,7 @@ void Account::settle_compacted(std::uint32_t partition) {
 
 /// Marks the records that compaction deleted because of a committed batch that was lost afterwards:
 /// a later record of their key, the commit marker of that record, or their own abort marker.
-void Account::settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost) {
+void RecordIndex::settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost) {
     std::set<std::uint32_t> replaced_keys;
     for (std::size_t number = logs_.written().size(); number-- > 0;) {
         const WrittenBatch& batch = logs_.written()[number];
@@ -278,7 +278,7 @@ void Account::settle_compacted_before_loss(std::uint32_t partition, const LostMa
     }
 }
 
-void Account::settle_aborted_before_loss(const LostMarkers& lost) {
+void RecordIndex::settle_aborted_before_loss(const LostMarkers& lost) {
     for (std::size_t number = 0; number < lost.size(); ++number) {
         if (!lost[number].abort) continue;
         const WrittenBatch& batch = logs_.written()[number];
@@ -288,7 +288,7 @@ void Account::settle_aborted_before_loss(const LostMarkers& lost) {
     }
 }
 
-void Account::settle_offsets(std::uint32_t partition) {
+void RecordIndex::settle_offsets(std::uint32_t partition) {
     static const Logs::Partition kNothing;
     const auto& logs = logs_.partitions();
     const Logs::Partition& log = partition < logs.size() ? logs[partition] : kNothing;
@@ -313,7 +313,7 @@ void Account::settle_offsets(std::uint32_t partition) {
     for (const std::int64_t offset : beyond) rows.at(offset).fate = OffsetFate::kNotCommitted;
 }
 
-void Account::settle_places() {
+void RecordIndex::settle_places() {
     for (Place& place : places_) {
         const OffsetRow* row = offsets_[place.partition].find(place.offset);
         const Reading* last = final_[place.partition];
@@ -329,7 +329,7 @@ void Account::settle_places() {
     }
 }
 
-std::vector<Place> Account::places_of(SendRef send) const {
+std::vector<Place> RecordIndex::places_of(SendRef send) const {
     std::vector<Place> places;
     for_each_place(send, [&](const Place& place) { places.push_back(place); });
     std::ranges::sort(places, [](const Place& a, const Place& b) {
@@ -338,13 +338,13 @@ std::vector<Place> Account::places_of(SendRef send) const {
     return places;
 }
 
-bool Account::is_lost(SendRef send) const {
+bool RecordIndex::is_lost(SendRef send) const {
     if (!sends_.at(send).ok()) return false;
     const SendFate fate = row_of(send).fate;
     return fate == SendFate::kLost || fate == SendFate::kNeverWritten;
 }
 
-bool Account::is_duplicated(SendRef send) const {
+bool RecordIndex::is_duplicated(SendRef send) const {
     int surviving = 0, deleted = 0, delivered = 0;
     for_each_place(send, [&](const Place& place) {
         surviving += place.survives ? 1 : 0;
@@ -354,7 +354,7 @@ bool Account::is_duplicated(SendRef send) const {
     return surviving + deleted > 1 && (surviving > 0 || delivered > 1);
 }
 
-SendRow Account::row_of(SendRef ref) const {
+SendRow RecordIndex::row_of(SendRef ref) const {
     const Send& send = sends_.at(ref);
     std::size_t all = 0, surviving = 0, deleted = 0, unknown = 0;
     for_each_place(ref, [&](const Place& place) {

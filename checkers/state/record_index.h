@@ -89,12 +89,12 @@ struct Disagreement {
 };
 
 /// The ledger at the end of a run, added up: every offset of every partition and every send, once.
-class Account {
+class RecordIndex {
 public:
     /// Requires: all outlive this, and see no more facts.
     /// `compacted`: by partition, whether records give way to later ones of the same key.
-    Account(std::vector<bool> compacted, const Sends& sends, const Logs& logs,
-            const Readings& readings);
+    RecordIndex(std::vector<bool> compacted, const Sends& sends, const Logs& logs,
+                const Readings& readings);
 
     SendRow row_of(SendRef send) const;
     template <class Visit>

@@ -40,7 +40,7 @@ nlohmann::ordered_json in_ms(const std::vector<checkers::TimeSpan>& spans) {
 
 // --- Parts of the account of a run.
 
-nlohmann::ordered_json part_json(const checkers::HarmAccount& harm) {
+nlohmann::ordered_json part_json(const checkers::ImpactTotal& harm) {
     return {{"harm", checkers::to_string(harm.harm)},
             {"records", harm.records},
             {"of", harm.of},
@@ -127,7 +127,7 @@ nlohmann::ordered_json account_json(const checkers::Advice& advice) {
             {"present", advice.present},   {"proposed", advice.proposed}, {"cost", advice.cost}};
 }
 
-nlohmann::ordered_json account_json(const checkers::RunAccount& account) {
+nlohmann::ordered_json account_json(const checkers::RunImpact& account) {
     return {{"sent", account.sent},
             {"acknowledged", account.acknowledged},
             {"unanswered", account.unanswered},

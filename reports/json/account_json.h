@@ -24,7 +24,7 @@ nlohmann::ordered_json account_json(const checkers::Advice& advice);
 
 /// Returns the account of a run. Its members have the names of the fields; those that hold a time
 /// end in "_ms" and have milliseconds, with fractions.
-nlohmann::ordered_json account_json(const checkers::RunAccount& account);
+nlohmann::ordered_json account_json(const checkers::RunImpact& account);
 
 /// Returns a list of accounts.
 template <class Account>

@@ -30,7 +30,7 @@ std::vector<checkers::TimeSpan> read_spans(JsonMembers& members, std::string_vie
     return spans;
 }
 
-checkers::HarmAccount read_harm(JsonMembers& members) {
+checkers::ImpactTotal read_harm(JsonMembers& members) {
     using enum checkers::Harm;
     return {.harm = members.word("harm", {kLost, kTorn, kSkipped, kRepeated, kWrong, kReordered,
                                           kStuck, kRefused, kUnstable}),
@@ -85,7 +85,7 @@ std::vector<Part> read_parts(JsonMembers& account, std::string_view name,
 
 }  // namespace
 
-checkers::RunAccount read_run_account(JsonMembers& members, std::string& error) {
+checkers::RunImpact read_run_account(JsonMembers& members, std::string& error) {
     JsonMembers account(members.json()["account"], members.path_of("account"), error);
     return {.sent = account.number("sent"),
             .acknowledged = account.number("acknowledged"),

@@ -12,7 +12,7 @@ namespace assize::reports {
 // there is an error already.
 
 /// Reads the member "account". Requires: there is one.
-checkers::RunAccount read_run_account(JsonMembers& members, std::string& error);
+checkers::RunImpact read_run_account(JsonMembers& members, std::string& error);
 
 /// Reads one element of "advice"; `where` is its path.
 checkers::Advice read_advice(const nlohmann::ordered_json& json, const std::string& where,

@@ -93,9 +93,9 @@ std::vector<AccountWords> accounts_of(const checkers::Verdict& verdict) {
 namespace {
 
 // The number of causes that are shown of each account.
-Paper accounts_with_causes(const std::vector<AccountWords>& accounts, std::size_t indent,
-                           std::size_t columns, std::size_t causes_most) {
-    Paper paper(columns);
+TextWrapper accounts_with_causes(const std::vector<AccountWords>& accounts, std::size_t indent,
+                                 std::size_t columns, std::size_t causes_most) {
+    TextWrapper paper(columns);
     std::size_t left_out = 0;
     const std::string margin(indent, ' ');
     for (const AccountWords& account : accounts) {
@@ -117,10 +117,10 @@ std::vector<std::string> accounts_in_lines(const std::vector<AccountWords>& acco
                                            std::size_t indent, std::size_t columns,
                                            std::size_t lines_most) {
     for (std::size_t causes = lines_most + 1; causes > 0; --causes) {
-        const Paper paper = accounts_with_causes(accounts, indent, columns, causes - 1);
+        const TextWrapper paper = accounts_with_causes(accounts, indent, columns, causes - 1);
         if (paper.lines().size() <= lines_most) return paper.lines();
     }
-    Paper paper = accounts_with_causes(accounts, indent, columns, 0);
+    TextWrapper paper = accounts_with_causes(accounts, indent, columns, 0);
     paper.lines().resize(lines_most - 1);
     paper.line(fmt::format("{}and more, in report.html", std::string(indent, ' ')));
     return paper.lines();

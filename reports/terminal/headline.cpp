@@ -15,7 +15,7 @@ namespace {
 
 using checkers::Expectation;
 using checkers::Harm;
-using checkers::HarmAccount;
+using checkers::ImpactTotal;
 using checkers::Lead;
 using checkers::Promise;
 using checkers::PropertyVerdict;
@@ -51,11 +51,11 @@ std::string upper(std::string_view word) {
 }
 
 // "113 of 205 acknowledged records"
-std::string amount_of(const HarmAccount& harm) {
+std::string amount_of(const ImpactTotal& harm) {
     return fmt::format("{} of {} {}", grouped(harm.records), grouped(harm.of), harm.what);
 }
 
-std::string in_capitals(const HarmAccount& harm) {
+std::string in_capitals(const ImpactTotal& harm) {
     return fmt::format("{} {}", upper(to_string(harm.harm)), amount_of(harm));
 }
 
@@ -88,7 +88,7 @@ Headline violated(const Lead& lead) {
 }
 
 Headline harmed(const Lead& lead) {
-    const HarmAccount& harm = *lead.harm;
+    const ImpactTotal& harm = *lead.harm;
     const bool is_expected = lead.expectation && lead.expectation->met;
     return {.tone = is_expected ? Tone::kGood : Tone::kUnsure,
             .label = upper(to_string(harm.harm)),
@@ -128,7 +128,7 @@ Headline headline_for(const Lead& lead, const Verdict& verdict) {
 // reason for an exit code that the headline does not give.
 std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
     std::vector<std::string> also;
-    for (const HarmAccount& each : verdict.account.harms) {
+    for (const ImpactTotal& each : verdict.account.harms) {
         const bool is_worse = !lead.harm || each.harm < lead.harm->harm;
         const bool is_counted_nowhere = each.harm == Harm::kTorn || each.harm == Harm::kStuck;
         const bool is_told =

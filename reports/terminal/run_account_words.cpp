@@ -17,13 +17,13 @@ namespace {
 using checkers::FaultPeriod;
 using checkers::LatencyAccount;
 using checkers::PartitionOutage;
-using checkers::RunAccount;
+using checkers::RunImpact;
 
 void add_count(std::vector<std::string>& phrases, std::int64_t number, std::string_view what) {
     if (number > 0) phrases.push_back(fmt::format("{} {}", grouped(number), what));
 }
 
-AccountLine records_line(const RunAccount& account) {
+AccountLine records_line(const RunImpact& account) {
     AccountLine line{
         .of = "records",
         .phrases = {account.sent == account.acknowledged
@@ -41,7 +41,7 @@ AccountLine records_line(const RunAccount& account) {
 }
 
 // "3 failed with REQUEST_TIMED_OUT (1 of them is in the log)"
-AccountLine sends_line(const RunAccount& account) {
+AccountLine sends_line(const RunImpact& account) {
     AccountLine line{.of = "sends", .phrases = {}};
     for (const checkers::FailedSends& failed : account.failed) {
         std::string phrase =
@@ -74,7 +74,7 @@ void add_longest(std::vector<std::string>& phrases, const std::vector<PartitionO
     phrases.push_back(std::move(phrase));
 }
 
-AccountLine outages_line(const RunAccount& account) {
+AccountLine outages_line(const RunImpact& account) {
     AccountLine line{.of = "outages", .phrases = {}};
     add_longest(line.phrases, account.outages, &PartitionOutage::longest_without_leader,
                 "had no leader");
@@ -117,7 +117,7 @@ std::string in_one(const LatencyAccount& latency) {
 }
 
 // Without faults there is one period, and no word of it.
-AccountLine latency_line(const RunAccount& account) {
+AccountLine latency_line(const RunImpact& account) {
     AccountLine line{.of = "latency", .phrases = {}};
     for (const LatencyAccount& each : account.latency) {
         const bool is_alone = account.latency.size() == 1 && each.period == FaultPeriod::kBefore;
@@ -130,7 +130,7 @@ AccountLine latency_line(const RunAccount& account) {
 
 }  // namespace
 
-std::vector<AccountLine> in_lines(const RunAccount& account) {
+std::vector<AccountLine> in_lines(const RunImpact& account) {
     std::vector<AccountLine> lines{records_line(account), sends_line(account),
                                    outages_line(account), latency_line(account)};
     std::erase_if(lines, [](const AccountLine& line) { return line.phrases.empty(); });

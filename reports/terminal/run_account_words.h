@@ -17,7 +17,7 @@ struct AccountLine {
 /// Returns what users saw of a run, in a few lines: their records, the sends that failed, the times
 /// without a leader, and the latency of sends. Only the first line is always there; the others are
 /// left out if they would say nothing.
-std::vector<AccountLine> in_lines(const checkers::RunAccount& account);
+std::vector<AccountLine> in_lines(const checkers::RunImpact& account);
 
 /// Returns the changes of the configuration that would have prevented the harms, one each:
 /// "acks=all instead of 1 at producer-1: a send waits for all in-sync replicas". The same change at

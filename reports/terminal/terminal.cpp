@@ -135,7 +135,7 @@ private:
     // The steps and the picture. Where the picture would have no room, each step takes one line;
     // where that does not help, there is none.
     void write_story() {
-        const Paper before = paper_;
+        const TextWrapper before = paper_;
         for (const StepLines lines : {StepLines::kAsItTakes, StepLines::kOneEach}) {
             paper_ = before;
             write_witness(lines);
@@ -159,7 +159,7 @@ private:
     // The number of lines that a text takes if it is written next.
     template <class Write>
     std::size_t lines_of(const Write& write) {
-        const Paper before = paper_;
+        const TextWrapper before = paper_;
         write();
         const std::size_t lines = paper_.lines().size() - before.lines().size();
         paper_ = before;
@@ -309,7 +309,7 @@ private:
     const EventLog& log_;
     const TerminalOptions& options_;
     const Headline headline_;
-    Paper paper_{kColumns};
+    TextWrapper paper_{kColumns};
 };
 
 }  // namespace

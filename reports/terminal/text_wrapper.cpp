@@ -44,8 +44,8 @@ std::string clipped(std::string_view text, std::size_t columns) {
     return kept + "...";
 }
 
-void Paper::phrases(std::string_view head, const std::vector<std::string>& phrases,
-                    std::string_view gap, std::size_t indent) {
+void TextWrapper::phrases(std::string_view head, const std::vector<std::string>& phrases,
+                          std::string_view gap, std::size_t indent) {
     std::string line(head);
     bool fresh = true;  // Nothing is in the line yet but its beginning.
     for (const std::string& phrase : phrases) {
@@ -66,7 +66,7 @@ void Paper::phrases(std::string_view head, const std::vector<std::string>& phras
     if (!fresh) lines_.push_back(std::move(line));
 }
 
-void Paper::text(std::string_view head, std::string_view text) {
+void TextWrapper::text(std::string_view head, std::string_view text) {
     if (columns_of(head) + columns_of(text) <= columns_) return line(std::string(head) += text);
     const std::string margin(columns_of(head), ' ');
     std::string line(head);

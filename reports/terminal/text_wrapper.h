@@ -16,9 +16,9 @@ std::string clipped(std::string_view text, std::size_t columns);
 
 /// Lines of text, no wider than a page. Phrases that do not fit continue on the next line,
 /// indented.
-class Paper {
+class TextWrapper {
 public:
-    explicit Paper(std::size_t columns) : columns_(columns) {}
+    explicit TextWrapper(std::size_t columns) : columns_(columns) {}
 
     /// Writes one line, and clips it if it does not fit.
     void line(std::string_view text) { lines_.push_back(clipped(text, columns_)); }

@@ -73,7 +73,7 @@ std::string shortened(const std::string& text, std::size_t columns) {
 }
 
 // Leaves out of what happened what its role needs room for: that is what it means for the story.
-void shorten(const Paper& paper, std::vector<Step>& steps) {
+void shorten(const TextWrapper& paper, std::vector<Step>& steps) {
     for (Step& step : steps) {
         const std::size_t role = step.role.empty() ? 0 : kGap + columns_of(step.role);
         const std::size_t taken = columns_of(step.head) + role;
@@ -90,7 +90,7 @@ void shorten(const Paper& paper, std::vector<Step>& steps) {
 
 // The roles stand in a column of their own; where a line has no room for that, right after it, or
 // below.
-void write_steps(Paper& paper, const std::vector<Step>& steps) {
+void write_steps(TextWrapper& paper, const std::vector<Step>& steps) {
     const auto end = [](const Step& step) { return columns_of(step.head) + columns_of(step.what); };
     std::size_t column = 0;
     for (const Step& step : steps) {
@@ -114,7 +114,7 @@ void write_steps(Paper& paper, const std::vector<Step>& steps) {
 
 }  // namespace
 
-void write_witness_steps(Paper& paper, const std::vector<checkers::WitnessStep>& witness,
+void write_witness_steps(TextWrapper& paper, const std::vector<checkers::WitnessStep>& witness,
                          const EventLog& log, StepLines lines) {
     std::vector<Step> steps = steps_of(witness, log);
     if (lines == StepLines::kOneEach) shorten(paper, steps);

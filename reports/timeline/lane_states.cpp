@@ -10,7 +10,7 @@ namespace assize::reports {
 namespace {
 
 /// The state of one process.
-struct Standing {
+struct LaneStatus {
     bool down = true;
     bool paused = false;
     bool leads = false;
@@ -39,52 +39,52 @@ public:
     Walk(const EventLog& log, const Describer& describer, const GroupHistory& groups,
          const std::vector<Timeline::Lane>& lanes, std::string_view partition)
         : log_(log), describer_(describer), groups_(groups), lanes_(lanes), partition_(partition) {
-        standings_.resize(lanes.size());
+        statuses_.resize(lanes.size());
         // A log may begin after its processes started, but not after its groups began.
         for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
-            standings_[lane].down = lanes[lane].role == Timeline::Role::kGroup ||
-                                    is_started_in_log(lanes[lane].process);
+            statuses_[lane].down = lanes[lane].role == Timeline::Role::kGroup ||
+                                   is_started_in_log(lanes[lane].process);
         }
     }
 
-    const Standing& operator[](std::size_t lane) const { return standings_[lane]; }
+    const LaneStatus& operator[](std::size_t lane) const { return statuses_[lane]; }
 
     void on_event(std::size_t index) {
         const std::string_view kind = log_.kind_of(index);
         on_groups(index);
         on_served(index, kind);
         if (kind == "partition_changed") return on_decision(index);
-        Standing* standing = of(log_.process_of(index));
-        if (!standing) return;
-        if (kind.starts_with("process_")) on_process(*standing, kind.substr(8));
-        if (kind == "controller_activated") standing->is_active = true;
-        if (kind == "controller_resigned") standing->is_active = false;
+        LaneStatus* status = of(log_.process_of(index));
+        if (!status) return;
+        if (kind.starts_with("process_")) on_process(*status, kind.substr(8));
+        if (kind == "controller_activated") status->is_active = true;
+        if (kind == "controller_resigned") status->is_active = false;
         if (kind == "became_leader" || kind == "became_follower" || kind == "replica_stopped") {
-            if (is_ours(index)) standing->leads = kind == "became_leader";
+            if (is_ours(index)) status->leads = kind == "became_leader";
         }
         if (kind == "partition_assigned" || kind == "partition_revoked") {
-            if (is_ours(index)) standing->owns = kind == "partition_assigned";
+            if (is_ours(index)) status->owns = kind == "partition_assigned";
         }
     }
 
 private:
-    void on_process(Standing& standing, std::string_view what) {
-        if (what == "started") standing.down = false;
-        if (what == "paused") standing.paused = true;
-        if (what == "resumed") standing.paused = false;
+    void on_process(LaneStatus& status, std::string_view what) {
+        if (what == "started") status.down = false;
+        if (what == "paused") status.paused = true;
+        if (what == "resumed") status.paused = false;
         if (what != "died") return;
-        standing.down = true;
-        standing.paused = standing.leads = standing.is_active = standing.owns = false;
+        status.down = true;
+        status.paused = status.leads = status.is_active = status.owns = false;
     }
 
     void on_groups(std::size_t index) {
         using Phase = GroupHistory::Phase;
         const auto& periods = groups_.periods();
         for (; next_ < periods.size() && periods[next_].from <= index; ++next_) {
-            Standing* standing = of(LaneNames::of_group(periods[next_].group));
-            if (!standing) continue;
-            standing->down = periods[next_].phase == Phase::kNoCoordinator;
-            standing->rebalances = periods[next_].phase == Phase::kRebalance;
+            LaneStatus* status = of(LaneNames::of_group(periods[next_].group));
+            if (!status) continue;
+            status->down = periods[next_].phase == Phase::kNoCoordinator;
+            status->rebalances = periods[next_].phase == Phase::kRebalance;
         }
     }
 
@@ -92,7 +92,7 @@ private:
     void on_served(std::size_t index, std::string_view kind) {
         const std::string_view process = log_.process_of(index);
         if (kind == "process_died") {
-            for (Standing& each : standings_) {
+            for (LaneStatus& each : statuses_) {
                 if (each.served_by == process) each.down = true;
             }
         }
@@ -101,10 +101,10 @@ private:
         if (kind == "transaction_state_changed") {
             lane = LaneNames::of_transaction(log_.text(index, "transactional_id").value_or(""));
         }
-        Standing* standing = of(lane);
-        if (!standing) return;
-        standing->served_by = process;
-        standing->down = false;
+        LaneStatus* status = of(lane);
+        if (!status) return;
+        status->served_by = process;
+        status->down = false;
     }
 
     void on_decision(std::size_t index) {
@@ -112,12 +112,12 @@ private:
         const auto replicas = log_.numbers(index, "replicas");
         const auto isr = log_.numbers(index, "isr");
         if (!replicas || !isr) return;
-        for (Standing& each : standings_) each.is_replica = each.in_sync = false;
+        for (LaneStatus& each : statuses_) each.is_replica = each.in_sync = false;
         for (const std::int64_t id : *replicas) {
-            if (Standing* standing = of(describer_.node_name(id))) standing->is_replica = true;
+            if (LaneStatus* status = of(describer_.node_name(id))) status->is_replica = true;
         }
         for (const std::int64_t id : *isr) {
-            if (Standing* standing = of(describer_.node_name(id))) standing->in_sync = true;
+            if (LaneStatus* status = of(describer_.node_name(id))) status->in_sync = true;
         }
     }
 
@@ -132,10 +132,10 @@ private:
         }
         return false;
     }
-    Standing* of(std::string_view process) {
+    LaneStatus* of(std::string_view process) {
         const auto lane = std::ranges::find(lanes_, process, &Timeline::Lane::process);
         if (process.empty() || lane == lanes_.end()) return nullptr;
-        return &standings_[static_cast<std::size_t>(lane - lanes_.begin())];
+        return &statuses_[static_cast<std::size_t>(lane - lanes_.begin())];
     }
 
     const EventLog& log_;
@@ -143,7 +143,7 @@ private:
     const GroupHistory& groups_;
     const std::vector<Timeline::Lane>& lanes_;
     const std::string_view partition_;
-    std::vector<Standing> standings_;
+    std::vector<LaneStatus> statuses_;
     std::size_t next_ = 0;  // Index in the periods of the groups.
 };
 

@@ -92,7 +92,7 @@ private:
     const Known known_;
     const TimelineOptions& options_;
     const Steps steps_;
-    const ToldTransactions told_;
+    const ShownTransactions told_;
     bool plan_tells_of_faults_;
 };
 

@@ -7,7 +7,7 @@
 
 namespace assize::reports {
 
-ToldTransactions::ToldTransactions(const Known& known, const std::vector<std::size_t>& steps)
+ShownTransactions::ShownTransactions(const Known& known, const std::vector<std::size_t>& steps)
     : known_(known) {
     if (!known.focus.names_transactions()) return;
     learn_spans();
@@ -15,7 +15,7 @@ ToldTransactions::ToldTransactions(const Known& known, const std::vector<std::si
     learn_openings();
 }
 
-void ToldTransactions::learn_spans() {
+void ShownTransactions::learn_spans() {
     using Period = TransactionHistory::Period;
     std::map<std::string_view, std::pair<std::size_t, const Period*>> last;  // By transactional id.
     for (const Period& period : known_.transactions.periods()) {
@@ -36,7 +36,7 @@ void ToldTransactions::learn_spans() {
 }
 
 // A transaction that is told for its late request alone is told only from its end on.
-void ToldTransactions::choose_spans(const std::vector<std::size_t>& steps) {
+void ShownTransactions::choose_spans(const std::vector<std::size_t>& steps) {
     for (Span& span : spans_) span.is_told = steps.empty();
     for (const std::size_t step : steps) {
         if (Span* span = span_at(step)) span->is_told = true;
@@ -54,7 +54,7 @@ void ToldTransactions::choose_spans(const std::vector<std::size_t>& steps) {
     std::erase_if(spans_, [](const Span& span) { return !span.is_told; });
 }
 
-void ToldTransactions::learn_openings() {
+void ShownTransactions::learn_openings() {
     for (const TransactionHistory::Period& period : known_.transactions.periods()) {
         if (period.party == TransactionHistory::Party::kPartition &&
             known_.focus.has_transaction(period.transactional_id) && contains(period.from)) {
@@ -72,18 +72,18 @@ void ToldTransactions::learn_openings() {
     }
 }
 
-ToldTransactions::Span* ToldTransactions::span_at(std::size_t index) {
+ShownTransactions::Span* ShownTransactions::span_at(std::size_t index) {
     const auto found = std::ranges::find_if(
         spans_, [&](const Span& span) { return span.begin <= index && index < span.end; });
     return found == spans_.end() ? nullptr : &*found;
 }
 
-bool ToldTransactions::contains(std::size_t index) const {
+bool ShownTransactions::contains(std::size_t index) const {
     return std::ranges::any_of(
         spans_, [&](const Span& span) { return span.begin <= index && index < span.end; });
 }
 
-std::size_t ToldTransactions::begin(std::size_t first) const {
+std::size_t ShownTransactions::begin(std::size_t first) const {
     for (const Span& span : spans_) first = std::min(first, span.begin);
     return first;
 }

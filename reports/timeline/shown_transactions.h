@@ -14,7 +14,7 @@ namespace assize::reports {
 /// The transactions that a timeline shows: those in focus that have a step of the witness, and
 /// those whose late request to end them ended one of these. Without a witness, all transactions in
 /// focus. Units: places in the log.
-class ToldTransactions {
+class ShownTransactions {
 public:
     struct Known {
         const EventLog& log;
@@ -23,7 +23,7 @@ public:
         const Focus& focus;
     };
     /// Requires: all parts of `known` outlive this; `steps` are in order.
-    ToldTransactions(const Known& known, const std::vector<std::size_t>& steps);
+    ShownTransactions(const Known& known, const std::vector<std::size_t>& steps);
 
     /// Returns true if an event about a transaction in focus belongs to one of these transactions.
     bool contains(std::size_t index) const;

@@ -58,8 +58,8 @@ std::string unknown_argument(const CLI::App& line, const std::string& argument) 
 ExitCode refuse(const CLI::App& line, const CLI::ParseError& error) {
     const std::vector<std::string> unknown = line.remaining(true);
     if (!unknown.empty())
-        return complain(ExitCode::kUsage, unknown_argument(line, unknown.front()));
-    return complain(ExitCode::kUsage, error.what());
+        return print_error(ExitCode::kUsage, unknown_argument(line, unknown.front()));
+    return print_error(ExitCode::kUsage, error.what());
 }
 
 }  // namespace
@@ -113,11 +113,11 @@ ExitCode run_command_line(int argc, const char* const* argv) {
     const auto chosen =
         std::ranges::find_if(commands, [](const Command& each) { return each.parser->parsed(); });
     if (chosen == commands.end()) {
-        return complain(ExitCode::kUsage, fmt::format("which command? {} (see assize --help)",
-                                                      fmt::join(command_names(line), ", ")));
+        return print_error(ExitCode::kUsage, fmt::format("which command? {} (see assize --help)",
+                                                         fmt::join(command_names(line), ", ")));
     }
-    if (const auto wrong = check_color(common)) return complain(ExitCode::kUsage, *wrong);
-    if (const auto wrong = check_progress(common)) return complain(ExitCode::kUsage, *wrong);
+    if (const auto wrong = check_color(common)) return print_error(ExitCode::kUsage, *wrong);
+    if (const auto wrong = check_progress(common)) return print_error(ExitCode::kUsage, *wrong);
     return chosen->run();
 }
 

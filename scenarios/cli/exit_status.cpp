@@ -57,9 +57,9 @@ ExitCode exit_code_of(const Plan& plan, const RunResult& result, Strictness stri
     return code == ExitCode::kHeld && !result.errors.empty() ? ExitCode::kBadInput : code;
 }
 
-void complain_of_errors(const std::string& path, const RunResult& result) {
+void print_plan_errors(const std::string& path, const RunResult& result) {
     for (const std::string& error : errors_in_words(path, result)) {
-        complain(ExitCode::kBadInput, error);
+        print_error(ExitCode::kBadInput, error);
     }
 }
 
@@ -72,18 +72,20 @@ std::vector<std::string> errors_in_words(const std::string& path, const RunResul
     return words;
 }
 
-ExitCode complain_of_run(const Plan& plan, const std::string& path, const RunResult& result,
+ExitCode print_run_error(const Plan& plan, const std::string& path, const RunResult& result,
                          const std::string& reproduce) {
     const ExitCode code = exit_code_of(plan, result, Strictness::kByPromises);
     if (result.crash) {
-        complain(code, fmt::format("the code under test crashed, with seed {}: {}\nreproduce  {}",
-                                   seed_text(plan.seed), *result.crash, reproduce));
+        print_error(code,
+                    fmt::format("the code under test crashed, with seed {}: {}\nreproduce  {}",
+                                seed_text(plan.seed), *result.crash, reproduce));
     }
-    for (const std::string& error : result.file_errors) complain(code, error);
-    if (result.interrupted) complain(code, "interrupted: partial results were written");
-    complain_of_errors(path, result);
+    for (const std::string& error : result.file_errors) print_error(code, error);
+    if (result.interrupted) print_error(code, "interrupted: partial results were written");
+    print_plan_errors(path, result);
     if (code == ExitCode::kNothingRan) {
-        complain(code, fmt::format("{}: nothing ran: no producer has any records to send", path));
+        print_error(code,
+                    fmt::format("{}: nothing ran: no producer has any records to send", path));
     }
     return code;
 }

@@ -29,11 +29,11 @@ bool has_verdict(const Plan& plan, const RunResult& result);
 ExitCode exit_code_of(const Plan& plan, const RunResult& result, Strictness strictness);
 
 /// Prints the reason why a run has no verdict to standard error. Returns the exit code.
-ExitCode complain_of_run(const Plan& plan, const std::string& path, const RunResult& result,
+ExitCode print_run_error(const Plan& plan, const std::string& path, const RunResult& result,
                          const std::string& reproduce);
 
 /// Prints the errors of the plan to standard error: faults without effect.
-void complain_of_errors(const std::string& path, const RunResult& result);
+void print_plan_errors(const std::string& path, const RunResult& result);
 
 /// Returns the errors of the plan with their positions in the file: "x.toml:35: fault 1 ...".
 std::vector<std::string> errors_in_words(const std::string& path, const RunResult& result);

@@ -17,10 +17,10 @@ struct LiveRun {
 };
 
 struct LiveOptions {
-    std::string reproduce;        // The command that repeats this run.
-    std::string trace_file = {};  // File for all facts. Empty: no file.
-    Outside* outside = nullptr;   // See RunOptions.
-    bool ends_itself = false;     // True if `outside` reacts to Ctrl-C, and reports the progress.
+    std::string reproduce;               // The command that repeats this run.
+    std::string trace_file = {};         // File for all facts. Empty: no file.
+    ExternalClients* outside = nullptr;  // See RunOptions.
+    bool ends_itself = false;  // True if `outside` reacts to Ctrl-C, and reports the progress.
 };
 
 /// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under

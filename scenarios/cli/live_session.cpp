@@ -88,8 +88,8 @@ bool LiveSession::is_over(sim::Duration elapsed) {
 
 bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
     if (events_ > kSessionEventsMax) {
-        complain(ExitCode::kUndecided,
-                 fmt::format("the session ends at its limit of {} events", kSessionEventsMax));
+        print_error(ExitCode::kUndecided,
+                    fmt::format("the session ends at its limit of {} events", kSessionEventsMax));
         return true;
     }
     return InterruptGuard::asked_to_leave_off() || file_error_ ||

@@ -22,10 +22,10 @@ int main(int argc, char** argv) {
     try {
         code = run_command_line(argc, argv);
     } catch (const std::exception& error) {
-        code = complain(ExitCode::kInternal, error.what());
+        code = print_error(ExitCode::kInternal, error.what());
     }
     if (!standard_output_arrived()) {
-        code = complain(ExitCode::kCannotWrite, "standard output could not be written");
+        code = print_error(ExitCode::kCannotWrite, "standard output could not be written");
     }
     return static_cast<int>(code);
 }

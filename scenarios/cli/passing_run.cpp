@@ -27,9 +27,9 @@ sim::Result<ExaminedRun, LoadError> nearest_passing_run(const ExaminedRun& faile
             LoadError{ExitCode::kUsage,
                       fmt::format("{} has no failure to explain; name a second run", failed.path)});
     }
-    std::vector<FaultStory> faults = faults_in(failed.log);
+    std::vector<FaultList> faults = faults_in(failed.log);
     std::ranges::reverse(faults);
-    for (const FaultStory& fault : faults) {
+    for (const FaultList& fault : faults) {
         if (fault.fault >= failed.plan.faults.size()) continue;
         auto run = examine(without_fault(failed.plan, fault.fault),
                            fmt::format("the same without '{}'", fault.what), common);

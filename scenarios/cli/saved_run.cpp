@@ -36,7 +36,7 @@ std::string why_no_trace(const fs::path& path, const reports::TraceReadError& er
 
 }  // namespace
 
-sim::Result<KeptRun, std::string> read_kept_run(const std::string& folder) {
+sim::Result<SavedRun, std::string> read_kept_run(const std::string& folder) {
     std::error_code ignored;
     if (!fs::is_directory(folder, ignored)) return sim::Failure(why_no_folder(folder));
     const fs::path path(folder);
@@ -48,10 +48,10 @@ sim::Result<KeptRun, std::string> read_kept_run(const std::string& folder) {
     const fs::path trace = path / "trace.jsonl.zst";
     auto log = reports::read_trace(trace);
     if (!log) return sim::Failure(why_no_trace(trace, log.error()));
-    return KeptRun{.folder = folder,
-                   .summary = std::move(*summary),
-                   .log = std::move(*log),
-                   .plan = read_whole_file((path / "plan.toml").string()).value_or("")};
+    return SavedRun{.folder = folder,
+                    .summary = std::move(*summary),
+                    .log = std::move(*log),
+                    .plan = read_whole_file((path / "plan.toml").string()).value_or("")};
 }
 
 }  // namespace assize::scenarios

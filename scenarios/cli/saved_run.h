@@ -9,7 +9,7 @@
 namespace assize::scenarios {
 
 /// A run, read from its folder.
-struct KeptRun {
+struct SavedRun {
     std::string folder;  // As given by the user.
     reports::RunSummary summary;
     reports::EventLog log;
@@ -18,6 +18,6 @@ struct KeptRun {
 
 /// Reads verdict.json, trace.jsonl.zst and plan.toml of a run folder, such as out/latest.
 /// Fails: with a message that has the file, the error, and a solution.
-sim::Result<KeptRun, std::string> read_kept_run(const std::string& folder);
+sim::Result<SavedRun, std::string> read_kept_run(const std::string& folder);
 
 }  // namespace assize::scenarios

@@ -65,7 +65,7 @@ sim::Result<void, LoadError> write_standalone(const serve::StandalonePlan& made,
     const std::string now = violations_in(alone.result.verdict);
     const std::string before = violations_in(of_session);
     for (const std::string& note : made.notes) fmt::print(stderr, "assize: {}\n", note);
-    complain_of_errors(path, alone.result);
+    print_plan_errors(path, alone.result);
     fmt::print(stderr, "assize: wrote {}; it violates {}, {}\n", path, now,
                now == before ? "like the session" : "but the session violates " + before);
     return {};

@@ -11,7 +11,7 @@ namespace assize::scenarios {
 ExitCode compare_runs(const Plan& plan, const LiveRun& first, const LiveRun& second,
                       const std::string& reproduce) {
     if (second.result.trace_hash == first.result.trace_hash) return ExitCode::kHeld;
-    return complain(
+    return print_error(
         ExitCode::kNonDeterminism,
         fmt::format("two runs of the same plan differ, with seed {}: {}\nreproduce  {} "
                     "--check-determinism",

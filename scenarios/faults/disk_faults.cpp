@@ -19,13 +19,13 @@ namespace {
 Effect of_faults(const FaultTools& tools, Names targets, std::string what,
                  std::vector<sim::DiskFault> faults) {
     const World& world = tools.world;
-    Lives& lives = tools.lives;
+    DownCounts& lives = tools.lives;
     struct Installed {
         std::vector<sim::DiskFaultGuard> guards;
         std::uint64_t struck = 0;  // By faults that have ended.
     };
     const auto installed = std::make_shared<Installed>();
-    const auto strikes = [installed] {
+    const auto hits = [installed] {
         std::uint64_t sum = installed->struck;
         for (const sim::DiskFaultGuard& guard : installed->guards) sum += guard.strikes();
         return sum;
@@ -41,13 +41,13 @@ Effect of_faults(const FaultTools& tools, Names targets, std::string what,
                     }
                 }
             },
-        .take_back =
-            [&lives, installed, strikes, targets] {
-                installed->struck = strikes();
+        .revert =
+            [&lives, installed, hits, targets] {
+                installed->struck = hits();
                 installed->guards.clear();
                 for (const std::string& name : targets) lives.revive_if_dead(name);
             },
-        .strikes = strikes};
+        .hits = hits};
 }
 
 std::string words_of(const sim::DiskFault& fault) {

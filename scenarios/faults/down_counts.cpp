@@ -14,7 +14,7 @@ constexpr sim::Duration kLookAgainAfter = sim::Duration::milliseconds(10);
 
 }  // namespace
 
-void Lives::bring_down(const std::string& name, Death death) {
+void DownCounts::bring_down(const std::string& name, Death death) {
     reasons_to_be_dead_[name] += 1;
     switch (death) {
         case Death::kCrash: return world_.process(name).crash();
@@ -27,45 +27,45 @@ void Lives::bring_down(const std::string& name, Death death) {
     shutting_down_.insert(name);
 }
 
-void Lives::bring_up(const std::string& name) {
+void DownCounts::bring_up(const std::string& name) {
     int& reasons = reasons_to_be_dead_[name];
     if (reasons > 0) reasons -= 1;
     if (reasons == 0 && !world_.is_alive(name)) world_.revive(name);
     await_shutdowns();
 }
 
-void Lives::freeze(const std::string& name) {
+void DownCounts::freeze(const std::string& name) {
     reasons_to_be_frozen_[name] += 1;
     world_.process(name).pause();
 }
 
-void Lives::thaw(const std::string& name) {
+void DownCounts::thaw(const std::string& name) {
     int& reasons = reasons_to_be_frozen_[name];
     if (reasons > 0) reasons -= 1;
     if (reasons == 0) world_.process(name).resume();
 }
 
-void Lives::revive_if_dead(const std::string& name) {
+void DownCounts::revive_if_dead(const std::string& name) {
     if (has_no_reason_to_be_dead(name) && !world_.is_alive(name)) world_.revive(name);
 }
 
-void Lives::restart(const std::string& name) {
+void DownCounts::restart(const std::string& name) {
     if (!shutting_down_.insert(name).second) return;
     world_.cluster().shut_down(name);
 }
 
-bool Lives::has_no_reason_to_be_dead(const std::string& name) const {
+bool DownCounts::has_no_reason_to_be_dead(const std::string& name) const {
     const auto found = reasons_to_be_dead_.find(name);
     return found == reasons_to_be_dead_.end() || found->second == 0;
 }
 
-void Lives::crash_all_but(const std::set<std::string>& living) {
+void DownCounts::crash_all_but(const std::set<std::string>& living) {
     for (const std::string& name : world_.nodes()) {
         if (!living.contains(name)) bring_down(name, Death::kCrash);
     }
 }
 
-void Lives::heal(const std::set<std::string>& living) {
+void DownCounts::heal(const std::set<std::string>& living) {
     const std::map<std::string, int> were_dead = std::exchange(reasons_to_be_dead_, {});
     reasons_to_be_frozen_.clear();
     for (const std::string& name : world_.clients()) {
@@ -84,7 +84,7 @@ void Lives::heal(const std::set<std::string>& living) {
     }
 }
 
-void Lives::await_shutdowns() {
+void DownCounts::await_shutdowns() {
     tend();
     const bool awaits = std::ranges::any_of(
         shutting_down_, [this](const std::string& name) { return has_no_reason_to_be_dead(name); });
@@ -93,7 +93,7 @@ void Lives::await_shutdowns() {
     simulation.at(simulation.now() + kLookAgainAfter, [this] { await_shutdowns(); });
 }
 
-void Lives::tend() {
+void DownCounts::tend() {
     for (auto it = shutting_down_.begin(); it != shutting_down_.end();) {
         if (world_.is_alive(*it)) {
             ++it;

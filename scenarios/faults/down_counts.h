@@ -11,12 +11,12 @@ namespace assize::scenarios {
 
 /// Counts the reasons for which each process is down or paused. Faults can overlap: a process that
 /// two faults have killed restarts after both have ended.
-class Lives {
+class DownCounts {
 public:
     enum class Death : std::uint8_t { kCrash, kPowerLoss, kWipe, kShutDown };
 
     /// Requires: `world` outlives this object.
-    explicit Lives(World& world) : world_(world) {}
+    explicit DownCounts(World& world) : world_(world) {}
 
     /// Kills a process or starts its shutdown. Clients that cannot shut down are killed. A process
     /// that is down already can still lose its power or its disk.

@@ -19,9 +19,9 @@ namespace assize::scenarios {
 /// Objects that faults use.
 struct FaultTools {
     World& world;
-    Lives& lives;
+    DownCounts& lives;
     Operator& by_operator;
-    const AnswerWatch* answers;  // Null if no fault of the plan needs it.
+    const ResponseWatch* answers;  // Null if no fault of the plan needs it.
 };
 
 /// A fault with known targets, ready to begin.
@@ -30,9 +30,9 @@ struct Effect {
     std::string what;  // Description for the user.
     std::function<void()> act = {};
     /// Empty if the fault has no duration.
-    std::function<void()> take_back = {};
+    std::function<void()> revert = {};
     /// Returns the number of times it had an effect. Empty if it always has one.
-    std::function<std::uint64_t()> strikes = {};
+    std::function<std::uint64_t()> hits = {};
     /// The result of an operator's request, which takes time. Faults with `ask` have no `act`.
     struct Answer {
         std::string error;  // Empty on success.

@@ -24,7 +24,7 @@ EffectResult effect_of(const fault::SlowProcessing& slow, const FaultTools& tool
     const auto names = resolve(tools.world, slow.target);
     if (!names) return sim::Failure(names.error());
     for (const std::string& name : *names) {
-        ClientUser* user = tools.world.user_of(name);
+        Workload* user = tools.world.user_of(name);
         if (!user || !user->slow_down(sim::Duration::zero())) {
             return sim::Failure(fmt::format("{} processes no records of a group", name));
         }
@@ -36,7 +36,7 @@ EffectResult effect_of(const fault::SlowProcessing& slow, const FaultTools& tool
         .targets = *names,
         .what = fmt::format("slow {} down by {} per record", in_words(*names), to_words(slow.by)),
         .act = [slow_down, by = slow.by] { slow_down(by); },
-        .take_back = [slow_down, by = slow.by] { slow_down(-by); }};
+        .revert = [slow_down, by = slow.by] { slow_down(-by); }};
 }
 
 EffectResult effect_of(const fault::ReadOffsets& read, const FaultTools& tools) {
@@ -54,8 +54,8 @@ EffectResult effect_of(const fault::ReadOffsets& read, const FaultTools& tools) 
         .targets = {},
         .what = fmt::format("read the offsets of {} every {}", read.group, to_words(read.every)),
         .act = [&by = tools.by_operator, go_on_reading] { by.begin(go_on_reading); },
-        .take_back = [reader] { reader->stopped = true; },
-        .strikes = [reader] { return reader->answers; }};
+        .revert = [reader] { reader->stopped = true; },
+        .hits = [reader] { return reader->answers; }};
 }
 
 }  // namespace assize::scenarios

@@ -66,7 +66,7 @@ struct Picked {
     std::optional<std::string> transactional_id;  // Unset: any.
     std::optional<sim::HostSet> from;             // Unset: any host.
     std::optional<sim::HostSet> to;
-    const AnswerWatch* answers;
+    const ResponseWatch* answers;
 
     bool operator()(const sim::FrameInTransit& frame) const {
         if (from && !from->contains(frame.from.host)) return false;
@@ -115,8 +115,8 @@ EffectResult effect_of(const fault::Message& message, const FaultTools& tools) {
                           guard->emplace(world.simulation().network().install(
                               std::make_unique<sim::FrameRule>(what, count, nth, verdict)));
                       },
-                  .take_back = [guard] { guard->reset(); },
-                  .strikes = [matched, nth = message.nth]() -> std::uint64_t {
+                  .revert = [guard] { guard->reset(); },
+                  .hits = [matched, nth = message.nth]() -> std::uint64_t {
                       if (!nth) return *matched;
                       return *matched >= *nth ? 1 : 0;
                   }};

@@ -75,7 +75,7 @@ Effect of_rules(const World& world, Names targets, std::string what, MakeRules m
                     guards->push_back(world.simulation().network().install(std::move(rule)));
                 }
             },
-        .take_back = [guards] { guards->clear(); }};
+        .revert = [guards] { guards->clear(); }};
 }
 
 template <class Rule, class... Args>

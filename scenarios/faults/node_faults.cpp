@@ -10,18 +10,18 @@ namespace assize::scenarios {
 
 namespace {
 
-EffectResult death(const Target& target, Lives::Death how, std::string_view verb,
+EffectResult death(const Target& target, DownCounts::Death how, std::string_view verb,
                    const FaultTools& tools) {
     const auto names = resolve(tools.world, target);
     if (!names) return sim::Failure(names.error());
-    Lives& lives = tools.lives;
+    DownCounts& lives = tools.lives;
     return Effect{.targets = *names,
                   .what = fmt::format("{} {}", verb, in_words(*names)),
                   .act =
                       [&lives, names = *names, how] {
                           for (const std::string& name : names) lives.bring_down(name, how);
                       },
-                  .take_back =
+                  .revert =
                       [&lives, names = *names] {
                           for (const std::string& name : names) lives.bring_up(name);
                       }};
@@ -30,32 +30,32 @@ EffectResult death(const Target& target, Lives::Death how, std::string_view verb
 }  // namespace
 
 EffectResult effect_of(const fault::Crash& crash, const FaultTools& tools) {
-    return death(crash.target, Lives::Death::kCrash, "crash", tools);
+    return death(crash.target, DownCounts::Death::kCrash, "crash", tools);
 }
 
 EffectResult effect_of(const fault::PowerLoss& loss, const FaultTools& tools) {
-    return death(loss.target, Lives::Death::kPowerLoss, "cut the power of", tools);
+    return death(loss.target, DownCounts::Death::kPowerLoss, "cut the power of", tools);
 }
 
 EffectResult effect_of(const fault::Wipe& wipe, const FaultTools& tools) {
-    return death(wipe.target, Lives::Death::kWipe, "wipe the disk of", tools);
+    return death(wipe.target, DownCounts::Death::kWipe, "wipe the disk of", tools);
 }
 
 EffectResult effect_of(const fault::ShutDown& shut_down, const FaultTools& tools) {
-    return death(shut_down.target, Lives::Death::kShutDown, "shut down", tools);
+    return death(shut_down.target, DownCounts::Death::kShutDown, "shut down", tools);
 }
 
 EffectResult effect_of(const fault::Pause& pause, const FaultTools& tools) {
     const auto names = resolve(tools.world, pause.target);
     if (!names) return sim::Failure(names.error());
-    Lives& lives = tools.lives;
+    DownCounts& lives = tools.lives;
     return Effect{.targets = *names,
                   .what = fmt::format("pause {}", in_words(*names)),
                   .act =
                       [&lives, names = *names] {
                           for (const std::string& name : names) lives.freeze(name);
                       },
-                  .take_back =
+                  .revert =
                       [&lives, names = *names] {
                           for (const std::string& name : names) lives.thaw(name);
                       }};
@@ -87,7 +87,7 @@ EffectResult effect_of(const fault::ClockDrift& drift, const FaultTools& tools) 
                           for (const std::string& name : names)
                               world.host(name).set_wall_drift(wrong);
                       },
-                  .take_back =
+                  .revert =
                       [&world, names = *names] {
                           for (const std::string& name : names) {
                               world.host(name).set_wall_drift(world.clock_of(name).wall_drift);

@@ -17,7 +17,7 @@ namespace assize::scenarios {
 class NodeRestarts {
 public:
     /// Requires: the arguments outlive this object.
-    NodeRestarts(World& world, Lives& lives) : world_(world), lives_(lives) {}
+    NodeRestarts(World& world, DownCounts& lives) : world_(world), lives_(lives) {}
 
     /// Called repeatedly while the cluster recovers. `living`: the nodes that must run.
     void tend(const std::set<std::string>& living);
@@ -31,7 +31,7 @@ private:
     bool needs_start(const std::string& name) const;
 
     World& world_;
-    Lives& lives_;
+    DownCounts& lives_;
     std::map<std::string, NextStart> next_starts_;
 };
 

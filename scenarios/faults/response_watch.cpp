@@ -20,7 +20,7 @@ std::optional<Asked> asked_by(const sim::FrameInTransit& frame) {
     return Asked{request->api_key, transactional_id_in(frame.bytes)};
 }
 
-sim::Verdict AnswerWatch::on_frame(const sim::FrameInTransit& frame, sim::Random&) {
+sim::Verdict ResponseWatch::on_frame(const sim::FrameInTransit& frame, sim::Random&) {
     if (is_request(frame)) {
         if (const auto request = model::wire::peek_request(frame.bytes)) {
             under_way_.insert_or_assign({frame.connection, request->correlation_id},
@@ -37,7 +37,7 @@ sim::Verdict AnswerWatch::on_frame(const sim::FrameInTransit& frame, sim::Random
     return sim::Verdict::pass();
 }
 
-std::optional<Asked> AnswerWatch::answered_by(const sim::FrameInTransit& frame) const {
+std::optional<Asked> ResponseWatch::answered_by(const sim::FrameInTransit& frame) const {
     if (!answer_ || answer_->first != frame.message || is_request(frame)) return std::nullopt;
     return answer_->second;
 }

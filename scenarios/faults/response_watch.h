@@ -18,7 +18,7 @@ struct Asked {
 
 /// Records the API of each request and response after its installation. Must be installed before
 /// the rules that use it, so that it sees each frame first. Does not change any traffic.
-class AnswerWatch final : public sim::Rule {
+class ResponseWatch final : public sim::Rule {
 public:
     sim::Verdict on_frame(const sim::FrameInTransit& frame, sim::Random& random) override;
     std::string describe() const override { return "match responses to their requests"; }

@@ -154,7 +154,7 @@ const std::vector<Field<fault::SlowLink>>& fields() {
     }();
     return kFields;
 }
-void Whole<fault::SlowLink>::judge(Reading& reading, const Value& value, fault::SlowLink& slow) {
+void Whole<fault::SlowLink>::validate(Reading& reading, const Value& value, fault::SlowLink& slow) {
     if (slow.by > sim::Duration::zero() || slow.bandwidth_divisor > 1) return;
     reading.refuse(value.place, "a slow link needs 'by' or 'bandwidth_divisor', or both");
 }
@@ -211,21 +211,22 @@ constexpr std::array kTransactionalApis = {std::string_view("Produce"),
                                            std::string_view("TxnOffsetCommit"),
                                            std::string_view("EndTxn")};
 
-void judge_id_of_messages(Reading& reading, const Value& value, const fault::Message& message) {
+void validate_id_of_messages(Reading& reading, const Value& value, const fault::Message& message) {
     if (std::ranges::find(kTransactionalApis, message.api) == kTransactionalApis.end()) {
         reading.refuse(place_of(value, "transactional_id"),
                        fmt::format("{} has no transactional id; the requests with one are {}",
                                    message.api, fmt::join(kTransactionalApis, ", ")));
     }
-    reading.judge_later(place_of(value, "transactional_id"),
-                        [id = *message.transactional_id](const Scenario& scenario) {
-                            return judge_transactional_id(id, scenario);
-                        });
+    reading.validate_later(place_of(value, "transactional_id"),
+                           [id = *message.transactional_id](const Scenario& scenario) {
+                               return validate_transactional_id(id, scenario);
+                           });
 }
 
 }  // namespace
 
-void Whole<fault::Message>::judge(Reading& reading, const Value& value, fault::Message& message) {
+void Whole<fault::Message>::validate(Reading& reading, const Value& value,
+                                     fault::Message& message) {
     const bool delays = message.fate == fault::Message::Fate::kDelay;
     if (delays && message.by == sim::Duration::zero()) {
         reading.refuse(value.place, "the key 'by' is missing: the duration of the delay");
@@ -233,7 +234,7 @@ void Whole<fault::Message>::judge(Reading& reading, const Value& value, fault::M
     if (!delays && message.by != sim::Duration::zero()) {
         reading.refuse(place_of(value, "by"), "'by' is only allowed with fate = \"delay\"");
     }
-    if (message.transactional_id) judge_id_of_messages(reading, value, message);
+    if (message.transactional_id) validate_id_of_messages(reading, value, message);
 }
 
 template <>
@@ -276,7 +277,7 @@ const std::vector<Field<fault::Reassign>>& fields() {
             "replicas", "the ids of the new brokers, the preferred leader first", kRequired)};
     return kFields;
 }
-void Whole<fault::Reassign>::judge(Reading& reading, const Value& value, fault::Reassign& what) {
+void Whole<fault::Reassign>::validate(Reading& reading, const Value& value, fault::Reassign& what) {
     const std::set<std::int32_t> distinct(what.replicas.begin(), what.replicas.end());
     if (distinct.size() == what.replicas.size()) return;
     reading.refuse(place_of(value, "replicas"), "a broker is listed twice");

@@ -82,8 +82,8 @@ NodeScenario base_of(const ClusterScenario& cluster) {
             .start_up = cluster.start_up};
 }
 
-void judge_name(Reading& reading, const Entry& entry, const NodeScenario& node,
-                const ClusterScenario& cluster) {
+void validate_name(Reading& reading, const Entry& entry, const NodeScenario& node,
+                   const ClusterScenario& cluster) {
     const auto name = parse_node_name(entry.key);
     if (reading.is_plan()) {
         const bool is_broker = node.roles != ProcessRoles::kController;
@@ -112,7 +112,7 @@ void read_nodes(Reading& reading, const Value& value, ClusterScenario& cluster) 
         reading.node = each.key;
         read_onto(reading, each.value, node);
         reading.node = "";
-        judge_name(reading, each, node, cluster);
+        validate_name(reading, each, node, cluster);
         cluster.nodes.insert_or_assign(each.key, std::move(node));
     }
 }
@@ -172,7 +172,7 @@ const std::vector<Field<DiskProfile>>& fields() {
 
 template <>
 struct Whole<LinkProfile> {
-    static void judge(Reading& reading, const Value& value, LinkProfile& link) {
+    static void validate(Reading& reading, const Value& value, LinkProfile& link) {
         if (link.retransmit_first <= link.retransmit_most) return;
         reading.refuse(place_of(value, "retransmit_first"),
                        "'retransmit_first' is longer than 'retransmit_most'");
@@ -181,7 +181,7 @@ struct Whole<LinkProfile> {
 
 template <>
 struct Whole<DiskProfile> {
-    static void judge(Reading& reading, const Value& value, DiskProfile& disk) {
+    static void validate(Reading& reading, const Value& value, DiskProfile& disk) {
         const auto sum = [](sim::Chance a, sim::Chance b) {
             return a.per_million() + b.per_million();
         };
@@ -292,7 +292,8 @@ const std::vector<Field<ClusterScenario>>& fields() {
     return kFields;
 }
 
-void Whole<ClusterScenario>::judge(Reading& reading, const Value& value, ClusterScenario& cluster) {
+void Whole<ClusterScenario>::validate(Reading& reading, const Value& value,
+                                      ClusterScenario& cluster) {
     if (reading.is_plan() && cluster.nodes.empty()) {
         reading.refuse(value.place, "the key 'nodes' is missing: a plan lists all nodes");
     }
@@ -303,7 +304,7 @@ void Whole<ClusterScenario>::judge(Reading& reading, const Value& value, Cluster
     }
 }
 
-void judge_cluster(Reading& reading, const Value& file, const Scenario& scenario) {
+void validate_cluster(Reading& reading, const Value& file, const Scenario& scenario) {
     const model::ClusterConfig cluster = cluster_of(scenario.cluster);
     const auto place_of_key = [&](const std::string& node, const std::string& key) {
         for (const std::string& whose : {node, std::string()}) {

@@ -86,7 +86,7 @@ bool has_key(const Value& table, std::string_view key) {
     return table.table()->find(key) != nullptr;
 }
 
-void judge_subscription(Reading& reading, const Value& value) {
+void validate_subscription(Reading& reading, const Value& value) {
     const bool has_topics = has_key(value, "topics");
     const bool has_pattern = has_key(value, "pattern");
     if (has_topics && has_pattern) {
@@ -102,7 +102,7 @@ void judge_subscription(Reading& reading, const Value& value) {
                                       "these");
 }
 
-void judge_keys_of_members(Reading& reading, const Value& value) {
+void validate_keys_of_members(Reading& reading, const Value& value) {
     if (has_key(value, "group")) return;
     for (const std::string_view key :
          {"pattern", "commit", "processing", "concurrent", "joins", "leaves"}) {
@@ -116,17 +116,17 @@ void judge_keys_of_members(Reading& reading, const Value& value) {
 
 }  // namespace
 
-void Whole<ConsumerScenario>::judge(Reading& reading, const Value& value,
-                                    ConsumerScenario& consumer) {
-    judge_client_name(reading, value, consumer.name, "consumer");
+void Whole<ConsumerScenario>::validate(Reading& reading, const Value& value,
+                                       ConsumerScenario& consumer) {
+    validate_client_name(reading, value, consumer.name, "consumer");
     const std::set<std::string> distinct(consumer.topics.begin(), consumer.topics.end());
     if (distinct.size() != consumer.topics.size()) {
         reading.refuse(place_of(value, "topics"), "a topic is listed twice");
     }
-    judge_subscription(reading, value);
-    judge_keys_of_members(reading, value);
-    judge_lives(reading, value, consumer.joins, consumer.leaves,
-                {.count = consumer.count, .noun = "consumer", .key = "count"});
+    validate_subscription(reading, value);
+    validate_keys_of_members(reading, value);
+    validate_lives(reading, value, consumer.joins, consumer.leaves,
+                   {.count = consumer.count, .noun = "consumer", .key = "count"});
 }
 
 }  // namespace assize::scenarios::file

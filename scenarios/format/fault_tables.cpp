@@ -86,7 +86,7 @@ const std::vector<Field<DiskTable>>& fields() {
     return kFields;
 }
 
-void Whole<DiskTable>::judge(Reading& reading, const Value& value, DiskTable& disk) {
+void Whole<DiskTable>::validate(Reading& reading, const Value& value, DiskTable& disk) {
     const auto only_for = [&](bool given, std::string_view key, std::string_view effect) {
         if (!given || disk.effect == effect) return;
         reading.refuse(place_of(value, key),
@@ -167,7 +167,7 @@ struct EventNameForm {
 };
 
 struct AnyKey {
-    static void judge(Reading&, const Entry&) {}
+    static void validate(Reading&, const Entry&) {}
     static Table schema(Table of) { return map_schema(std::move(of)); }
 };
 
@@ -191,7 +191,7 @@ const std::vector<Field<EventPattern>>& fields() {
     return kFields;
 }
 
-void Whole<EventPattern>::judge(Reading& reading, const Value& value, EventPattern& pattern) {
+void Whole<EventPattern>::validate(Reading& reading, const Value& value, EventPattern& pattern) {
     if (const sim::LegendEntry* kind = find_event_kind(pattern.event)) {
         std::vector<std::string> known;
         for (const auto& field : kind->fields) known.emplace_back(field.name);
@@ -206,10 +206,10 @@ void Whole<EventPattern>::judge(Reading& reading, const Value& value, EventPatte
     }
     // Only topics of the scenario are checked, not internal ones and other names.
     if (pattern.partition && !pattern.partition->starts_with("__")) {
-        reading.judge_later(place_of(value, "partition"),
-                            [name = *pattern.partition](const Scenario& scenario) {
-                                return judge_partition(name, scenario);
-                            });
+        reading.validate_later(place_of(value, "partition"),
+                               [name = *pattern.partition](const Scenario& scenario) {
+                                   return validate_partition(name, scenario);
+                               });
     }
 }
 
@@ -294,7 +294,7 @@ const std::vector<Field<FaultTable>>& fields() {
     return kFields;
 }
 
-void Whole<FaultTable>::judge(Reading& reading, const Value& value, FaultTable& fault) {
+void Whole<FaultTable>::validate(Reading& reading, const Value& value, FaultTable& fault) {
     if (!fault.action) {
         std::vector<std::string_view> names;
         for (const FaultKind& each : fault_kinds()) names.push_back(each.name);
@@ -325,7 +325,7 @@ void Whole<FaultTable>::judge(Reading& reading, const Value& value, FaultTable& 
     for (const std::string_view key : {"at", "since"}) {
         const auto time = key == "at" ? fault.at : fault.since;
         if (!time) continue;
-        reading.judge_later(place_of(value, key), [at = *time](const Scenario& scenario) {
+        reading.validate_later(place_of(value, key), [at = *time](const Scenario& scenario) {
             if (at < scenario.phases.faults) return std::string();
             return fmt::format("the faults phase lasts {}: a fault at {} would never begin",
                                to_text(scenario.phases.faults), to_text(at));

@@ -100,19 +100,19 @@ const std::vector<Field<fault::ReadOffsets>>& fields();
 
 template <>
 struct Whole<fault::Message> {
-    static void judge(Reading& reading, const Value& value, fault::Message& message);
+    static void validate(Reading& reading, const Value& value, fault::Message& message);
 };
 template <>
 struct Whole<fault::SlowLink> {
-    static void judge(Reading& reading, const Value& value, fault::SlowLink& slow);
+    static void validate(Reading& reading, const Value& value, fault::SlowLink& slow);
 };
 template <>
 struct Whole<fault::Reassign> {
-    static void judge(Reading& reading, const Value& value, fault::Reassign& reassign);
+    static void validate(Reading& reading, const Value& value, fault::Reassign& reassign);
 };
 template <>
 struct Whole<DiskTable> {
-    static void judge(Reading& reading, const Value& value, DiskTable& disk);
+    static void validate(Reading& reading, const Value& value, DiskTable& disk);
 };
 
 }  // namespace assize::scenarios::file

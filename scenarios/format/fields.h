@@ -39,7 +39,7 @@ const std::vector<Field<S>>& fields();
 /// Checks of a struct as a whole, called after its fields were read. Can be specialized.
 template <class S>
 struct Whole {
-    static void judge(Reading&, const Value&, S&) {}
+    static void validate(Reading&, const Value&, S&) {}
 };
 
 namespace field_detail {
@@ -145,7 +145,7 @@ void read_onto(Reading& reading, const Value& value, S& into) {
                                                     each.documentation));
         }
     }
-    Whole<S>::judge(reading, value, into);
+    Whole<S>::validate(reading, value, into);
 }
 
 /// Writes the fields that differ from `base`; all fields if that is null. Always in the language of

@@ -217,7 +217,7 @@ struct ListForm {
 
 Table map_schema(Table of);
 
-/// A table whose keys are names. `KeyRule::judge(Reading&, const Entry&)` checks the keys.
+/// A table whose keys are names. `KeyRule::validate(Reading&, const Entry&)` checks the keys.
 template <class Form, class KeyRule>
 struct MapForm {
     using type = std::map<std::string, typename Form::type>;
@@ -229,7 +229,7 @@ struct MapForm {
         }
         type map;
         for (const Entry& each : table->entries) {
-            KeyRule::judge(reading, each);
+            KeyRule::validate(reading, each);
             if (auto read = Form::read(reading, each.value)) {
                 map.insert_or_assign(each.key, std::move(*read));
             }

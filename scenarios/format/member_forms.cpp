@@ -15,8 +15,8 @@ namespace assize::scenarios::file {
 
 namespace {
 
-void judge_times(Reading& reading, const Value& table, std::string_view key,
-                 const std::vector<sim::Duration>& times, const ClientCount& clients) {
+void validate_times(Reading& reading, const Value& table, std::string_view key,
+                    const std::vector<sim::Duration>& times, const ClientCount& clients) {
     if (times.empty()) return;
     if (times.size() > 1 && times.size() != static_cast<std::size_t>(clients.count)) {
         reading.refuse(place_of(table, key),
@@ -24,7 +24,7 @@ void judge_times(Reading& reading, const Value& table, std::string_view key,
                                    "found {}",
                                    clients.count, clients.noun, clients.key, times.size()));
     }
-    judge_time(reading, place_of(table, key), std::ranges::max(times));
+    validate_time(reading, place_of(table, key), std::ranges::max(times));
 }
 
 // Requires: each array has one time, or one for each client.
@@ -73,27 +73,27 @@ Table TimesForm::schema(Language language) {
     return either(One::schema(language), ListForm<One, 1>::schema(language));
 }
 
-void judge_time(Reading& reading, Place place, sim::Duration time) {
-    reading.judge_later(place, [time](const Scenario& scenario) {
+void validate_time(Reading& reading, Place place, sim::Duration time) {
+    reading.validate_later(place, [time](const Scenario& scenario) {
         if (time < scenario.phases.faults) return std::string();
         return fmt::format("the faults phase lasts {}: {} is after its end",
                            to_text(scenario.phases.faults), to_text(time));
     });
 }
 
-void judge_lives(Reading& reading, const Value& table, const std::vector<sim::Duration>& joins,
-                 const std::vector<sim::Duration>& leaves, const ClientCount& clients) {
+void validate_lives(Reading& reading, const Value& table, const std::vector<sim::Duration>& joins,
+                    const std::vector<sim::Duration>& leaves, const ClientCount& clients) {
     const std::size_t errors = reading.error_count();
-    judge_times(reading, table, "joins", joins, clients);
-    judge_times(reading, table, "leaves", leaves, clients);
+    validate_times(reading, table, "joins", joins, clients);
+    validate_times(reading, table, "leaves", leaves, clients);
     if (reading.error_count() == errors && leaves_before_it_joins(joins, leaves)) {
         reading.refuse(place_of(table, "leaves"),
                        fmt::format("a {} leaves after it has joined", clients.noun));
     }
 }
 
-void judge_idempotence(Reading& reading, const Value& table, std::string_view config,
-                       const model::config::Settings& settings) {
+void validate_idempotence(Reading& reading, const Value& table, std::string_view config,
+                          const model::config::Settings& settings) {
     model::config::Settings transactional = settings;
     transactional["transactional.id"] = "any";
     const auto error = error_of(transactional);

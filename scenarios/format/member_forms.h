@@ -48,7 +48,7 @@ struct TimesForm {
 };
 
 /// Rejects a time, relative to the start of the faults phase, that is after the end of that phase.
-void judge_time(Reading& reading, Place place, sim::Duration time);
+void validate_time(Reading& reading, Place place, sim::Duration time);
 
 /// The clients that a table defines.
 struct ClientCount {
@@ -58,12 +58,12 @@ struct ClientCount {
 };
 /// Rejects the keys `joins` and `leaves` unless they are one time or one for each client, within
 /// the faults phase, and no client leaves before it joins.
-void judge_lives(Reading& reading, const Value& table, const std::vector<sim::Duration>& joins,
-                 const std::vector<sim::Duration>& leaves, const ClientCount& clients);
+void validate_lives(Reading& reading, const Value& table, const std::vector<sim::Duration>& joins,
+                    const std::vector<sim::Duration>& leaves, const ClientCount& clients);
 
 /// Rejects a transactional producer that cannot be idempotent, at the setting that prevents it.
 /// `config`: the key with Kafka's settings.
-void judge_idempotence(Reading& reading, const Value& table, std::string_view config,
-                       const model::config::Settings& settings);
+void validate_idempotence(Reading& reading, const Value& table, std::string_view config,
+                          const model::config::Settings& settings);
 
 }  // namespace assize::scenarios::file

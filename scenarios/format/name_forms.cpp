@@ -7,7 +7,7 @@ namespace assize::scenarios::file {
 
 namespace {
 
-std::string judge_broker(std::int32_t id, const Scenario& scenario) {
+std::string validate_broker(std::int32_t id, const Scenario& scenario) {
     const auto nodes = cluster_of(scenario.cluster).nodes;
     const bool there = std::ranges::any_of(nodes, [id](const model::NodeConfig& node) {
         return node.is_broker() && node.id.value() == id;
@@ -17,11 +17,11 @@ std::string judge_broker(std::int32_t id, const Scenario& scenario) {
                        fmt::join(names_of_brokers(scenario), ", "));
 }
 
-std::string judge_random_partition(const std::string& text, const Scenario& scenario) {
+std::string validate_random_partition(const std::string& text, const Scenario& scenario) {
     constexpr std::string_view kOf = " of ";
     const std::string_view rest = std::string_view(text).substr(kRandomPartition.size());
     if (rest.empty()) return scenario.topics.empty() ? "a [[topic]] is missing" : "";
-    if (rest.starts_with(kOf)) return judge_topic(rest.substr(kOf.size()), scenario);
+    if (rest.starts_with(kOf)) return validate_topic(rest.substr(kOf.size()), scenario);
     return fmt::format("expected '{0}' or '{0} of TOPIC', found '{1}'", kRandomPartition, text);
 }
 
@@ -43,8 +43,8 @@ std::optional<Target> TargetForm::read(Reading& reading, const Value& value) {
         reading.refuse(value.place, fmt::format("'{}' is only allowed in scenarios", *text));
         return std::nullopt;
     }
-    reading.judge_later(value.place, [name = *text](const Scenario& scenario) {
-        return judge_target(name, scenario);
+    reading.validate_later(value.place, [name = *text](const Scenario& scenario) {
+        return validate_target(name, scenario);
     });
     return *text;
 }
@@ -63,8 +63,8 @@ Table TargetsForm::schema(Language language) {
 std::optional<std::string> TopicForm::read(Reading& reading, const Value& value) {
     auto name = TextForm::read(reading, value);
     if (!name) return std::nullopt;
-    reading.judge_later(value.place, [name = *name](const Scenario& scenario) {
-        return judge_topic(name, scenario);
+    reading.validate_later(value.place, [name = *name](const Scenario& scenario) {
+        return validate_topic(name, scenario);
     });
     return name;
 }
@@ -72,8 +72,8 @@ std::optional<std::string> TopicForm::read(Reading& reading, const Value& value)
 std::optional<std::string> GroupForm::read(Reading& reading, const Value& value) {
     auto name = TextForm::read(reading, value);
     if (!name) return std::nullopt;
-    reading.judge_later(value.place, [name = *name](const Scenario& scenario) {
-        return judge_group(name, scenario);
+    reading.validate_later(value.place, [name = *name](const Scenario& scenario) {
+        return validate_group(name, scenario);
     });
     return name;
 }
@@ -82,8 +82,9 @@ std::optional<std::string> PartitionForm::read(Reading& reading, const Value& va
     auto text = TextForm::read(reading, value);
     if (!text) return std::nullopt;
     const bool random = !reading.is_plan() && text->starts_with(kRandomPartition);
-    reading.judge_later(value.place, [text = *text, random](const Scenario& scenario) {
-        return random ? judge_random_partition(text, scenario) : judge_partition(text, scenario);
+    reading.validate_later(value.place, [text = *text, random](const Scenario& scenario) {
+        return random ? validate_random_partition(text, scenario)
+                      : validate_partition(text, scenario);
     });
     return text;
 }
@@ -91,8 +92,9 @@ std::optional<std::string> PartitionForm::read(Reading& reading, const Value& va
 std::optional<std::int32_t> BrokerForm::read(Reading& reading, const Value& value) {
     const auto id = NumberForm<std::int32_t, 0>::read(reading, value);
     if (!id) return std::nullopt;
-    reading.judge_later(
-        value.place, [id = *id](const Scenario& scenario) { return judge_broker(id, scenario); });
+    reading.validate_later(value.place, [id = *id](const Scenario& scenario) {
+        return validate_broker(id, scenario);
+    });
     return id;
 }
 

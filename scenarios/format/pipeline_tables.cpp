@@ -101,7 +101,7 @@ const std::vector<Field<PipelinePlan>>& fields() {
 
 namespace {
 
-std::string judge_pipeline_name(const std::string& name, const Scenario& scenario) {
+std::string validate_pipeline_name(const std::string& name, const Scenario& scenario) {
     const std::vector<std::string> topics = names_of_topics(scenario);
     if (std::ranges::find(topics, name) != topics.end()) {
         return fmt::format("'{0}' is a topic: the worker {0}-1 would have the name of a partition",
@@ -113,7 +113,7 @@ std::string judge_pipeline_name(const std::string& name, const Scenario& scenari
 
 // Outputs contain the names of their inputs: two groups with the same topics would produce equal
 // outputs.
-std::string judge_outputs(const PipelinePlan& pipeline, const Scenario& scenario) {
+std::string validate_outputs(const PipelinePlan& pipeline, const Scenario& scenario) {
     for (const PipelinePlan& other : scenario.pipelines) {
         if (other.to != pipeline.to || other.group == pipeline.group) continue;
         for (const std::string& topic : other.from) {
@@ -126,7 +126,7 @@ std::string judge_outputs(const PipelinePlan& pipeline, const Scenario& scenario
 }
 
 // Each output would become an input again, without end.
-std::string judge_cycle(const PipelinePlan& pipeline, const Scenario& scenario) {
+std::string validate_cycle(const PipelinePlan& pipeline, const Scenario& scenario) {
     std::set<std::string> reached{pipeline.to};
     const auto is_reached = [&](const std::string& topic) { return reached.contains(topic); };
     for (std::size_t round = 0; round < scenario.pipelines.size(); ++round) {
@@ -142,7 +142,7 @@ std::string judge_cycle(const PipelinePlan& pipeline, const Scenario& scenario) 
 }
 
 // Such a member would take inputs, and write no outputs.
-std::string judge_members(const PipelinePlan& pipeline, const Scenario& scenario) {
+std::string validate_members(const PipelinePlan& pipeline, const Scenario& scenario) {
     if (std::ranges::count(scenario.consumers, pipeline.group, &ConsumerScenario::group) == 0) {
         return "";
     }
@@ -152,7 +152,7 @@ std::string judge_members(const PipelinePlan& pipeline, const Scenario& scenario
 
 }  // namespace
 
-void Whole<PipelinePlan>::judge(Reading& reading, const Value& value, PipelinePlan& pipeline) {
+void Whole<PipelinePlan>::validate(Reading& reading, const Value& value, PipelinePlan& pipeline) {
     if (pipeline.group.empty()) pipeline.group = pipeline.name;
     if (pipeline.transactional_id.empty()) pipeline.transactional_id = pipeline.name;
     if (std::ranges::find(pipeline.from, pipeline.to) != pipeline.from.end()) {
@@ -166,18 +166,19 @@ void Whole<PipelinePlan>::judge(Reading& reading, const Value& value, PipelinePl
         reading.refuse(place_of(value, "group_metadata"),
                        "'group_metadata' is only allowed with offsets = \"in_transaction\"");
     }
-    judge_idempotence(reading, value, "producer_config", pipeline.producer_config);
-    judge_lives(reading, value, pipeline.joins, pipeline.leaves,
-                {.count = pipeline.workers, .noun = "worker", .key = "workers"});
-    reading.judge_later(place_of(value, "name"), [name = pipeline.name](const Scenario& scenario) {
-        return judge_pipeline_name(name, scenario);
+    validate_idempotence(reading, value, "producer_config", pipeline.producer_config);
+    validate_lives(reading, value, pipeline.joins, pipeline.leaves,
+                   {.count = pipeline.workers, .noun = "worker", .key = "workers"});
+    reading.validate_later(place_of(value, "name"),
+                           [name = pipeline.name](const Scenario& scenario) {
+                               return validate_pipeline_name(name, scenario);
+                           });
+    reading.validate_later(place_of(value, "to"), [pipeline](const Scenario& scenario) {
+        const std::string wrong = validate_outputs(pipeline, scenario);
+        return wrong.empty() ? validate_cycle(pipeline, scenario) : wrong;
     });
-    reading.judge_later(place_of(value, "to"), [pipeline](const Scenario& scenario) {
-        const std::string wrong = judge_outputs(pipeline, scenario);
-        return wrong.empty() ? judge_cycle(pipeline, scenario) : wrong;
-    });
-    reading.judge_later(value.place, [pipeline](const Scenario& scenario) {
-        return judge_members(pipeline, scenario);
+    reading.validate_later(value.place, [pipeline](const Scenario& scenario) {
+        return validate_members(pipeline, scenario);
     });
 }
 

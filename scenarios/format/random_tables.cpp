@@ -68,7 +68,7 @@ struct ReadyOrderWords {
 
 // A key of --set, such as "cluster.brokers".
 struct SettingKeyRule {
-    static void judge(Reading&, const Entry&) {}
+    static void validate(Reading&, const Entry&) {}
     static Table schema(Table of) { return map_schema(std::move(of)); }
 };
 
@@ -98,20 +98,20 @@ const std::vector<Field<RandomFaults>>& fields() {
     return kFields;
 }
 
-void Whole<RandomFaults>::judge(Reading& reading, const Value& value, RandomFaults& faults) {
-    reading.judge_later(place_of(value, "every"),
-                        [every = faults.every](const Scenario& scenario) -> std::string {
-                            const std::int64_t count = scenario.phases.faults / every;
-                            if (count <= kRandomFaultsMost) return "";
-                            return fmt::format("these would be {} faults; a run has at most {}",
-                                               count, kRandomFaultsMost);
-                        });
-    reading.judge_later(place_of(value, "kinds"),
-                        [kinds = faults.kinds](const Scenario& scenario) -> std::string {
-                            return scenario.topics.empty() && need_a_topic(kinds)
-                                       ? "some of these kinds need a [[topic]]"
-                                       : "";
-                        });
+void Whole<RandomFaults>::validate(Reading& reading, const Value& value, RandomFaults& faults) {
+    reading.validate_later(place_of(value, "every"),
+                           [every = faults.every](const Scenario& scenario) -> std::string {
+                               const std::int64_t count = scenario.phases.faults / every;
+                               if (count <= kRandomFaultsMost) return "";
+                               return fmt::format("these would be {} faults; a run has at most {}",
+                                                  count, kRandomFaultsMost);
+                           });
+    reading.validate_later(place_of(value, "kinds"),
+                           [kinds = faults.kinds](const Scenario& scenario) -> std::string {
+                               return scenario.topics.empty() && need_a_topic(kinds)
+                                          ? "some of these kinds need a [[topic]]"
+                                          : "";
+                           });
 }
 
 template <>
@@ -130,7 +130,7 @@ const std::vector<Field<SchedulePlan>>& fields() {
     return kFields;
 }
 
-void Whole<SchedulePlan>::judge(Reading& reading, const Value& value, SchedulePlan& schedule) {
+void Whole<SchedulePlan>::validate(Reading& reading, const Value& value, SchedulePlan& schedule) {
     if (!schedule.changes.empty() && schedule.order != sim::kernel::ReadyOrder::kPriority) {
         reading.refuse(place_of(value, "changes"),
                        "'changes' is only allowed with order = \"priority\"");

@@ -25,7 +25,7 @@ std::string name_of_file(std::string_view path) {
 }
 
 // Returns true if the rest of the file can be checked.
-bool judge_language(Reading& reading, const Table& table) {
+bool validate_language(Reading& reading, const Table& table) {
     const Entry* version = table.find("plan");
     if (table.entries.empty()) {
         reading.refuse({.line = 1, .column = 1},
@@ -75,7 +75,7 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     if (!table) return sim::Failure(std::vector{std::move(table.error())});
     const std::size_t lines = broker_file.properties.size();
     Reading reading(language, std::string(path), options_of(settings, broker_file), lines);
-    if (!judge_language(reading, *table)) return sim::Failure(reading.errors());
+    if (!validate_language(reading, *table)) return sim::Failure(reading.errors());
 
     Value all{.is = std::move(*table), .place = {.line = 1, .column = 1}};
     apply_broker_file(broker_file, all);
@@ -83,10 +83,10 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     hide_passwords(all);
     Scenario scenario{.name = name_of_file(path)};
     read_onto(reading, all, scenario);
-    reading.judge(scenario);
+    reading.validate(scenario);
     if (reading.names_are_certain()) {
-        judge_cluster(reading, all, scenario);
-        judge_amounts(reading, all, scenario);
+        validate_cluster(reading, all, scenario);
+        validate_amounts(reading, all, scenario);
     }
     if (reading.has_failed()) return sim::Failure(reading.errors());
     return scenario;

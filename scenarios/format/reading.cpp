@@ -24,18 +24,18 @@ void Reading::expect(const Value& value, std::string_view what, std::string_view
     refuse(value.place, fmt::format("expected {}, found {}{}", what, describe(value), meant));
 }
 
-void Reading::judge_later(Place place, Judge judge) {
-    pending_.push_back({.place = place, .judge = std::move(judge)});
+void Reading::validate_later(Place place, Validator validate) {
+    pending_.push_back({.place = place, .validate = std::move(validate)});
 }
 
-void Reading::judge_once(const std::string& key, Place place, Judge judge) {
-    if (once_.insert(key).second) judge_later(place, std::move(judge));
+void Reading::validate_once(const std::string& key, Place place, Validator validate) {
+    if (once_.insert(key).second) validate_later(place, std::move(validate));
 }
 
-void Reading::judge(const Scenario& scenario) {
+void Reading::validate(const Scenario& scenario) {
     if (!names_are_certain_) return;
     for (const Pending& each : pending_) {
-        if (std::string wrong = each.judge(scenario); !wrong.empty()) {
+        if (std::string wrong = each.validate(scenario); !wrong.empty()) {
             refuse(each.place, std::move(wrong));
         }
     }

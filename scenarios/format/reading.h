@@ -18,7 +18,7 @@ namespace assize::scenarios::file {
 class Reading {
 public:
     /// A check that runs after the whole file was read. Returns an error message, or an empty text.
-    using Judge = std::function<std::string(const Scenario&)>;
+    using Validator = std::function<std::string(const Scenario&)>;
 
     /// `options` are the names of the options in messages: "--set cluster.brokers=5". The first
     /// `broker_file_lines` of them are lines of the user's server.properties.
@@ -39,12 +39,12 @@ public:
     /// Adds an error for a value of the wrong type: "expected a duration ..., found 5", with a
     /// suggestion.
     void expect(const Value& value, std::string_view what, std::string_view meant = "");
-    void judge_later(Place place, Judge judge);
-    /// Like judge_later(), unless there is a check for that key already.
-    void judge_once(const std::string& key, Place place, Judge judge);
+    void validate_later(Place place, Validator validate);
+    /// Like validate_later(), unless there is a check for that key already.
+    void validate_once(const std::string& key, Place place, Validator validate);
 
     /// Runs all these checks, unless names are uncertain.
-    void judge(const Scenario& scenario);
+    void validate(const Scenario& scenario);
     /// Called after an error in a definition of names: unknown names are then not reported.
     void doubt_names() { names_are_certain_ = false; }
     bool names_are_certain() const { return names_are_certain_; }
@@ -75,7 +75,7 @@ private:
     };
     struct Pending {
         Place place;
-        Judge judge;
+        Validator validate;
     };
 
     Language language_;

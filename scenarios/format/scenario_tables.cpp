@@ -31,7 +31,7 @@ struct VariantWords {
 };
 
 struct PropertyRule {
-    static void judge(Reading& reading, const Entry& entry) {
+    static void validate(Reading& reading, const Entry& entry) {
         const std::vector<std::string>& known = property_names();
         if (std::ranges::find(known, entry.key) != known.end()) return;
         reading.refuse(entry.place,

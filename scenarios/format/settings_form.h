@@ -38,7 +38,7 @@ bool is_ignored_key(const Reading& reading, const std::string& key, const FlatSe
 /// Reports unknown keys and invalid values.
 /// C: as for model::config::parse_onto().
 template <class C>
-void judge_settings(Reading& reading, const FlatSettings& flat) {
+void validate_settings(Reading& reading, const FlatSettings& flat) {
     model::config::Settings left = flat.settings;
     bool failed = false;
     while (true) {
@@ -69,7 +69,7 @@ struct SettingsForm {
         const std::size_t errors = reading.error_count();
         auto flat = read_flat(reading, value);
         if (flat) {
-            judge_settings<C>(reading, *flat);
+            validate_settings<C>(reading, *flat);
             note_places(reading, *flat);
         }
         reading.forgive_since(errors);

@@ -123,51 +123,51 @@ const std::vector<Field<Scenario>>& fields();
 
 template <>
 struct Whole<ClusterScenario> {
-    static void judge(Reading& reading, const Value& value, ClusterScenario& cluster);
+    static void validate(Reading& reading, const Value& value, ClusterScenario& cluster);
 };
 template <>
 struct Whole<TopicPlan> {
-    static void judge(Reading& reading, const Value& value, TopicPlan& topic);
+    static void validate(Reading& reading, const Value& value, TopicPlan& topic);
 };
 template <>
 struct Whole<ProducerScenario> {
-    static void judge(Reading& reading, const Value& value, ProducerScenario& producer);
+    static void validate(Reading& reading, const Value& value, ProducerScenario& producer);
 };
 template <>
 struct Whole<ConsumerScenario> {
-    static void judge(Reading& reading, const Value& value, ConsumerScenario& consumer);
+    static void validate(Reading& reading, const Value& value, ConsumerScenario& consumer);
 };
 template <>
 struct Whole<PipelinePlan> {
-    static void judge(Reading& reading, const Value& value, PipelinePlan& pipeline);
+    static void validate(Reading& reading, const Value& value, PipelinePlan& pipeline);
 };
 template <>
 struct Whole<FaultTable> {
-    static void judge(Reading& reading, const Value& value, FaultTable& fault);
+    static void validate(Reading& reading, const Value& value, FaultTable& fault);
 };
 template <>
 struct Whole<SchedulePlan> {
-    static void judge(Reading& reading, const Value& value, SchedulePlan& schedule);
+    static void validate(Reading& reading, const Value& value, SchedulePlan& schedule);
 };
 template <>
 struct Whole<RandomFaults> {
-    static void judge(Reading& reading, const Value& value, RandomFaults& faults);
+    static void validate(Reading& reading, const Value& value, RandomFaults& faults);
 };
 template <>
 struct Whole<EventPattern> {
-    static void judge(Reading& reading, const Value& value, EventPattern& pattern);
+    static void validate(Reading& reading, const Value& value, EventPattern& pattern);
 };
 
 /// Returns the position of a key, or of the table if the key is missing.
 Place place_of(const Value& table, std::string_view key);
 
 /// Rejects a client in a plan without a unique name such as "producer-1".
-void judge_client_name(Reading& reading, const Value& client,
-                       const std::optional<std::string>& name, std::string_view kind);
+void validate_client_name(Reading& reading, const Value& client,
+                          const std::optional<std::string>& name, std::string_view kind);
 
 /// Check a scenario whose parts are valid: the cluster like Cluster::make(), and the amount of
 /// work.
-void judge_cluster(Reading& reading, const Value& file, const Scenario& scenario);
-void judge_amounts(Reading& reading, const Value& file, const Scenario& scenario);
+void validate_cluster(Reading& reading, const Value& file, const Scenario& scenario);
+void validate_amounts(Reading& reading, const Value& file, const Scenario& scenario);
 
 }  // namespace assize::scenarios::file

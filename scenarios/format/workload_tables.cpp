@@ -28,7 +28,7 @@ using ValueBytes = NumberForm<std::int32_t, 0, kValueBytesMost>;
 
 // --- Topics.
 
-std::string judge_assignment(const TopicPlan& topic) {
+std::string validate_assignment(const TopicPlan& topic) {
     if (topic.assignment.size() != static_cast<std::size_t>(topic.partitions)) {
         return fmt::format("'assignment' has {} partitions, but there are {}",
                            topic.assignment.size(), topic.partitions);
@@ -48,14 +48,14 @@ std::string judge_assignment(const TopicPlan& topic) {
     return "";
 }
 
-std::string judge_factor(const TopicPlan& topic, const Scenario& scenario) {
+std::string validate_factor(const TopicPlan& topic, const Scenario& scenario) {
     const std::size_t brokers = names_of_brokers(scenario).size();
     if (static_cast<std::size_t>(topic.replication_factor) <= brokers) return "";
     return fmt::format("a replication factor of {} needs as many brokers, but there are {}",
                        topic.replication_factor, brokers);
 }
 
-std::string judge_uniqueness(const std::string& name, const Scenario& scenario) {
+std::string validate_uniqueness(const std::string& name, const Scenario& scenario) {
     // The count is 0 if an operator creates the topic.
     const auto count = std::ranges::count(scenario.topics, name, &TopicPlan::name);
     return count <= 1 ? "" : fmt::format("the topic '{}' is defined {} times", name, count);
@@ -81,11 +81,11 @@ std::optional<sim::Duration> read_send_time(Reading& reading, const Value& value
     return sim::Duration::microseconds(*at);
 }
 
-void judge_send(Reading& reading, const Value& value, const SendPlan& send) {
+void validate_send(Reading& reading, const Value& value, const SendPlan& send) {
     const model::TopicPartition partition{send.topic, send.partition.value_or(0)};
-    reading.judge_once(to_string(partition), value.place, [partition](const Scenario& scenario) {
-        std::string wrong = judge_topic(partition.topic, scenario);
-        return wrong.empty() ? judge_partition(to_string(partition), scenario) : wrong;
+    reading.validate_once(to_string(partition), value.place, [partition](const Scenario& scenario) {
+        std::string wrong = validate_topic(partition.topic, scenario);
+        return wrong.empty() ? validate_partition(to_string(partition), scenario) : wrong;
     });
 }
 
@@ -105,7 +105,7 @@ std::optional<SendPlan> SendForm::read(Reading& reading, const Value& value) {
     SendPlan send{.at = *at, .topic = std::move(*topic), .value_bytes = *bytes};
     if (*partition >= 0) send.partition = *partition;
     if (!key->empty()) send.key = std::move(*key);
-    judge_send(reading, value, send);
+    validate_send(reading, value, send);
     return send;
 }
 
@@ -170,7 +170,7 @@ struct TimestampsForm {
     }
 };
 
-void judge_pace(Reading& reading, const Value& value, const ProducerScenario& producer) {
+void validate_pace(Reading& reading, const Value& value, const ProducerScenario& producer) {
     const auto has = [&](std::string_view key) { return value.table()->find(key) != nullptr; };
     const int paces = int{has("rate")} + int{has("every")} + int{has("sends")};
     if (paces == 0) {
@@ -195,8 +195,8 @@ void judge_pace(Reading& reading, const Value& value, const ProducerScenario& pr
 
 }  // namespace
 
-void judge_client_name(Reading& reading, const Value& value, const std::optional<std::string>& name,
-                       std::string_view kind) {
+void validate_client_name(Reading& reading, const Value& value,
+                          const std::optional<std::string>& name, std::string_view kind) {
     if (!reading.is_plan()) return;
     const bool good = name && name->starts_with(kind) && name->size() > kind.size() + 1 &&
                       (*name)[kind.size()] == '-' &&
@@ -205,12 +205,13 @@ void judge_client_name(Reading& reading, const Value& value, const std::optional
     if (!good) {
         reading.refuse(place_of(value, "name"), fmt::format("expected a name such as {}-1", kind));
     }
-    reading.judge_later(place_of(value, "name"), [name](const Scenario& scenario) -> std::string {
-        const auto is_it = [&](const auto& client) { return client.name == name; };
-        const auto count = std::ranges::count_if(scenario.producers, is_it) +
-                           std::ranges::count_if(scenario.consumers, is_it);
-        return count == 1 ? "" : fmt::format("the name '{}' is used {} times", *name, count);
-    });
+    reading.validate_later(
+        place_of(value, "name"), [name](const Scenario& scenario) -> std::string {
+            const auto is_it = [&](const auto& client) { return client.name == name; };
+            const auto count = std::ranges::count_if(scenario.producers, is_it) +
+                               std::ranges::count_if(scenario.consumers, is_it);
+            return count == 1 ? "" : fmt::format("the name '{}' is used {} times", *name, count);
+        });
 }
 
 template <>
@@ -230,7 +231,7 @@ const std::vector<Field<TopicPlan>>& fields() {
     return kFields;
 }
 
-void Whole<TopicPlan>::judge(Reading& reading, const Value& value, TopicPlan& topic) {
+void Whole<TopicPlan>::validate(Reading& reading, const Value& value, TopicPlan& topic) {
     if (!topic.assignment.empty()) {
         const Table& table = *value.table();
         if (!table.find("partitions")) {
@@ -241,7 +242,7 @@ void Whole<TopicPlan>::judge(Reading& reading, const Value& value, TopicPlan& to
             topic.replication_factor = static_cast<std::int16_t>(
                 std::min<std::size_t>(topic.assignment.front().size(), kReplicasMost));
         }
-        if (std::string wrong = judge_assignment(topic); !wrong.empty()) {
+        if (std::string wrong = validate_assignment(topic); !wrong.empty()) {
             reading.refuse(place_of(value, "assignment"), std::move(wrong));
         }
     }
@@ -252,10 +253,10 @@ void Whole<TopicPlan>::judge(Reading& reading, const Value& value, TopicPlan& to
                                    "digits, '.', '_' and '-', and no internal topic of Kafka",
                                    topic.name));
     }
-    reading.judge_later(place_of(value, "replication_factor"),
-                        [topic](const Scenario& all) { return judge_factor(topic, all); });
-    reading.judge_later(place_of(value, "name"), [name = topic.name](const Scenario& all) {
-        return judge_uniqueness(name, all);
+    reading.validate_later(place_of(value, "replication_factor"),
+                           [topic](const Scenario& all) { return validate_factor(topic, all); });
+    reading.validate_later(place_of(value, "name"), [name = topic.name](const Scenario& all) {
+        return validate_uniqueness(name, all);
     });
 }
 
@@ -344,9 +345,9 @@ const std::vector<Field<ProducerScenario>>& fields() {
 
 namespace {
 
-void judge_transactions(Reading& reading, const Value& value, const ProducerScenario& producer) {
+void validate_transactions(Reading& reading, const Value& value, const ProducerScenario& producer) {
     if (producer.transactional_id) {
-        judge_idempotence(reading, value, "config", producer.config);
+        validate_idempotence(reading, value, "config", producer.config);
         if (producer.resend) {
             reading.refuse(place_of(value, "resend"),
                            "'resend' is for producers without transactions: one that fails is "
@@ -365,21 +366,21 @@ void judge_transactions(Reading& reading, const Value& value, const ProducerScen
 
 }  // namespace
 
-void Whole<ProducerScenario>::judge(Reading& reading, const Value& value,
-                                    ProducerScenario& producer) {
-    judge_client_name(reading, value, producer.name, "producer");
-    judge_transactions(reading, value, producer);
-    if (producer.starts) judge_time(reading, place_of(value, "starts"), *producer.starts);
-    if (!reading.is_plan()) judge_pace(reading, value, producer);
+void Whole<ProducerScenario>::validate(Reading& reading, const Value& value,
+                                       ProducerScenario& producer) {
+    validate_client_name(reading, value, producer.name, "producer");
+    validate_transactions(reading, value, producer);
+    if (producer.starts) validate_time(reading, place_of(value, "starts"), *producer.starts);
+    if (!reading.is_plan()) validate_pace(reading, value, producer);
     if (!std::ranges::is_sorted(producer.sends, {}, &SendPlan::at)) {
         reading.refuse(place_of(value, "sends"), "'sends' must be in the order of time");
     }
     if (producer.partition && !producer.topic.empty()) {
         const model::TopicPartition partition{producer.topic, *producer.partition};
-        reading.judge_later(place_of(value, "partition"), [partition](const Scenario& scenario) {
+        reading.validate_later(place_of(value, "partition"), [partition](const Scenario& scenario) {
             // An unknown topic is reported separately.
             if (!find_topic(scenario, partition.topic)) return std::string();
-            return judge_partition(to_string(partition), scenario);
+            return validate_partition(to_string(partition), scenario);
         });
     }
 }
@@ -400,7 +401,7 @@ std::int64_t sends_of_one(const ProducerScenario& producer, sim::Duration time) 
 }
 
 // Checks the configuration of all topics together with that of the cluster.
-void judge_topic_configs(Reading& reading, const Value& file, const Scenario& scenario) {
+void validate_topic_configs(Reading& reading, const Value& file, const Scenario& scenario) {
     const model::ClusterConfig cluster = cluster_of(scenario.cluster);
     const auto node = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
     if (node == cluster.nodes.end()) return;  // A plan can list controllers only.
@@ -417,8 +418,8 @@ void judge_topic_configs(Reading& reading, const Value& file, const Scenario& sc
 
 }  // namespace
 
-void judge_amounts(Reading& reading, const Value& file, const Scenario& scenario) {
-    if (!reading.has_forgiven()) judge_topic_configs(reading, file, scenario);
+void validate_amounts(Reading& reading, const Value& file, const Scenario& scenario) {
+    if (!reading.has_forgiven()) validate_topic_configs(reading, file, scenario);
     if (scenario.producers.empty()) return;
     const Array& values = *file.table()->find("producer")->value.array();
     if (values.size() != scenario.producers.size()) return;

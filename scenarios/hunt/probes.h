@@ -50,7 +50,7 @@ private:
     Watch& watch_of(const sim::FactKind& kind);
 
     sim::Trace& trace_;
-    probes::Past past_;
+    probes::ProbeState past_;
     std::array<std::vector<Watch>, kSlots> watches_;  // By the hash of the kind's name.
     std::vector<std::string> reached_;                // In the order of time.
 };

@@ -160,13 +160,13 @@ std::string no_such_target(std::string_view text, const Scenario& scenario) {
 }
 
 // Groups and transactional ids have coordinators; a name used for both is ambiguous.
-std::string judge_coordinated(const std::string& name, const Scenario& scenario) {
+std::string validate_coordinated(const std::string& name, const Scenario& scenario) {
     const auto is_in = [&](const std::vector<std::string>& names) {
         return std::ranges::find(names, name) != names.end();
     };
     const std::vector<std::string> ids = names_of_transactional_ids(scenario);
     if (!is_in(ids)) {
-        const std::string wrong = judge_group(name, scenario);
+        const std::string wrong = validate_group(name, scenario);
         if (wrong.empty() || ids.empty()) return wrong;
         return fmt::format("{}; the transactional ids are {}", wrong, fmt::join(ids, ", "));
     }
@@ -174,9 +174,9 @@ std::string judge_coordinated(const std::string& name, const Scenario& scenario)
     return fmt::format("'{}' is a group and a transactional id: each has a coordinator", name);
 }
 
-std::string judge_membership(const TargetText& target, const Scenario& scenario) {
-    if (target.kind == Kind::kCoordinator) return judge_coordinated(target.name, scenario);
-    if (std::string wrong = judge_group(target.name, scenario); !wrong.empty()) return wrong;
+std::string validate_membership(const TargetText& target, const Scenario& scenario) {
+    if (target.kind == Kind::kCoordinator) return validate_coordinated(target.name, scenario);
+    if (std::string wrong = validate_group(target.name, scenario); !wrong.empty()) return wrong;
     const std::size_t members = names_of_members(scenario, target.name).size();
     if (target.kind != Kind::kMember || static_cast<std::size_t>(target.nth) < members) return "";
     return fmt::format("there is no member {} of {}: it has {}, counted from 0", target.nth,
@@ -196,7 +196,7 @@ std::optional<TargetText> parse_target(std::string_view text) {
     return TargetText{.kind = Kind::kName, .name = std::string(text)};
 }
 
-std::string judge_target(std::string_view text, const Scenario& scenario) {
+std::string validate_target(std::string_view text, const Scenario& scenario) {
     const auto target = parse_target(text);
     if (!target) return no_such_target(text, scenario);
     if (target->kind == Kind::kName) {
@@ -204,9 +204,9 @@ std::string judge_target(std::string_view text, const Scenario& scenario) {
         const bool there = std::ranges::find(names, target->name) != names.end();
         return there ? "" : no_such_target(text, scenario);
     }
-    if (is_of_a_group(target->kind)) return judge_membership(*target, scenario);
+    if (is_of_a_group(target->kind)) return validate_membership(*target, scenario);
     if (target->partition) {
-        std::string wrong = judge_partition(to_string(*target->partition), scenario);
+        std::string wrong = validate_partition(to_string(*target->partition), scenario);
         if (!wrong.empty()) return wrong;
         const std::int32_t followers =
             find_topic(scenario, target->partition->topic)->replication_factor - 1;
@@ -231,7 +231,7 @@ std::string judge_target(std::string_view text, const Scenario& scenario) {
     return "";
 }
 
-std::string judge_topic(std::string_view name, const Scenario& scenario) {
+std::string validate_topic(std::string_view name, const Scenario& scenario) {
     const std::vector<std::string> known = names_of_topics(scenario);
     if (std::ranges::find(known, name) != known.end()) return "";
     const std::string meant = did_you_mean(name, known);
@@ -241,7 +241,7 @@ std::string judge_topic(std::string_view name, const Scenario& scenario) {
                : fmt::format("there is no topic '{}'; there are {}", name, fmt::join(known, ", "));
 }
 
-std::string judge_group(std::string_view name, const Scenario& scenario) {
+std::string validate_group(std::string_view name, const Scenario& scenario) {
     const std::vector<std::string> known = names_of_groups(scenario);
     if (std::ranges::find(known, name) != known.end()) return "";
     if (known.empty()) {
@@ -252,7 +252,7 @@ std::string judge_group(std::string_view name, const Scenario& scenario) {
     return fmt::format("there is no group '{}'; there are {}", name, fmt::join(known, ", "));
 }
 
-std::string judge_transactional_id(std::string_view id, const Scenario& scenario) {
+std::string validate_transactional_id(std::string_view id, const Scenario& scenario) {
     const std::vector<std::string> known = names_of_transactional_ids(scenario);
     if (std::ranges::find(known, id) != known.end()) return "";
     if (known.empty()) {
@@ -262,13 +262,13 @@ std::string judge_transactional_id(std::string_view id, const Scenario& scenario
                        fmt::join(known, ", "));
 }
 
-std::string judge_partition(std::string_view text, const Scenario& scenario) {
+std::string validate_partition(std::string_view text, const Scenario& scenario) {
     const auto partition = parse_partition(text);
     if (!partition) {
         return fmt::format("expected a partition such as orders-0, found '{}'", text);
     }
     const auto topic = find_topic(scenario, partition->topic);
-    if (!topic) return judge_topic(partition->topic, scenario);
+    if (!topic) return validate_topic(partition->topic, scenario);
     const std::int32_t count = topic->partitions;
     if (partition->partition < count) return "";
     return fmt::format("there is no partition {}: {} has {}, counted from 0", text,

@@ -51,14 +51,14 @@ struct TargetText {
 std::optional<TargetText> parse_target(std::string_view text);
 
 /// Returns an error message if a target is misspelt or does not exist, else an empty text.
-std::string judge_target(std::string_view text, const Scenario& scenario);
+std::string validate_target(std::string_view text, const Scenario& scenario);
 
 /// Returns an error message if the topic of "orders-0" is unknown or has fewer partitions.
-std::string judge_partition(std::string_view text, const Scenario& scenario);
-std::string judge_topic(std::string_view name, const Scenario& scenario);
+std::string validate_partition(std::string_view text, const Scenario& scenario);
+std::string validate_topic(std::string_view name, const Scenario& scenario);
 /// Returns an error message if no consumer is a member of that group.
-std::string judge_group(std::string_view name, const Scenario& scenario);
+std::string validate_group(std::string_view name, const Scenario& scenario);
 /// Returns an error message if no producer has that transactional id.
-std::string judge_transactional_id(std::string_view id, const Scenario& scenario);
+std::string validate_transactional_id(std::string_view id, const Scenario& scenario);
 
 }  // namespace assize::scenarios::file

@@ -60,7 +60,7 @@ SettingsByScope settings_in(const Plan& plan) {
 }
 
 // Kafka silently uses the number of replicas if min.insync.replicas is higher.
-std::vector<std::string> notes_on_replicas(const checkers::TrialSetup& setup) {
+std::vector<std::string> notes_on_replicas(const checkers::RunConfig& setup) {
     std::vector<std::string> notes;
     for (const checkers::TopicSetup& topic : setup.topics) {
         const bool is_internal = topic.name.starts_with("__");
@@ -91,7 +91,7 @@ std::vector<std::string> notes_on_heartbeats(const checkers::ClusterSetup& clust
 }  // namespace
 
 std::vector<std::string> config_notes(const Plan& plan) {
-    const checkers::TrialSetup setup = trial_setup(plan);
+    const checkers::RunConfig setup = run_config(plan);
     std::vector<std::string> notes = notes_on_heartbeats(setup.cluster);
     std::ranges::move(notes_on_replicas(setup), std::back_inserter(notes));
     const SettingsByScope settings = settings_in(plan);

@@ -10,10 +10,10 @@ constexpr sim::Duration kBetweenLooks = 200_ms;
 
 }  // namespace
 
-Drain::Drain(World& world, Operator& by, const Workload& workload)
+Drain::Drain(World& world, Operator& by, const Workloads& workload)
     : world_(world), workload_(workload) {
     by.begin([this](sim::Fiber& fiber, model::client::Admin& admin) {
-        std::optional<Workload::Ends> before;
+        std::optional<Workloads::Ends> before;
         while (!done_ && !stopped_) {
             const auto ends = ask_for_ends(fiber, admin);
             done_ = ends && ends == before && workload_.pipelines_have_read(*ends);
@@ -24,8 +24,8 @@ Drain::Drain(World& world, Operator& by, const Workload& workload)
 }
 
 /// Returns nothing if a leader does not respond. Omits partitions without a leader.
-std::optional<Workload::Ends> Drain::ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin) {
-    Workload::Ends ends;
+std::optional<Workloads::Ends> Drain::ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin) {
+    Workloads::Ends ends;
     for (const model::TopicPartition& partition : world_.partitions()) {
         const auto* state = world_.registration(partition);
         if (!state || !state->leader) continue;

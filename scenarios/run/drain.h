@@ -18,17 +18,17 @@ namespace assize::scenarios {
 class Drain {
 public:
     /// Requires: the arguments outlive this object, which outlives the last run of the simulation.
-    Drain(World& world, Operator& by, const Workload& workload);
+    Drain(World& world, Operator& by, const Workloads& workload);
 
     bool is_done() const { return done_; }
     /// Stops checking.
     void stop() { stopped_ = true; }
 
 private:
-    std::optional<Workload::Ends> ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin);
+    std::optional<Workloads::Ends> ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin);
 
     World& world_;
-    const Workload& workload_;
+    const Workloads& workload_;
     bool done_ = false;
     bool stopped_ = false;
 };

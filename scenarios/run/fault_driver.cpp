@@ -56,7 +56,7 @@ FaultDriver::~FaultDriver() {
 }
 
 void FaultDriver::watch_answers() {
-    auto watch = std::make_unique<AnswerWatch>();
+    auto watch = std::make_unique<ResponseWatch>();
     tools_.answers = watch.get();
     answer_rule_.emplace(world_.simulation().network().install(std::move(watch)));
 }
@@ -128,7 +128,7 @@ void FaultDriver::begin(Course& course, std::optional<sim::EventId> cause) {
     sim::Simulation& simulation = world_.simulation();
     const FaultKind& kind = kind_of(course.plan->action);
     const bool lasts = kind.lasting == model::Lasting::kUntilEnd;
-    INVARIANT(lasts == (course.effect->take_back || course.effect->ask_back),
+    INVARIANT(lasts == (course.effect->revert || course.effect->ask_back),
               "only faults with a duration can be undone");
     std::vector<sim::EventId> causes;
     if (cause) causes.push_back(*cause);
@@ -181,7 +181,7 @@ void FaultDriver::end(Course& course) {
     course.state = Course::State::kOver;
     if (course.effect->ask_back) return ask_back(course);
     state_end(course);
-    if (course.effect->take_back) course.effect->take_back();
+    if (course.effect->revert) course.effect->revert();
 }
 
 /// Repeats the operator's request until it succeeds. After healing has begun, one failure ends it.
@@ -251,7 +251,7 @@ std::optional<std::string> FaultDriver::why_idle(const Course& course) {
         case Course::State::kBegun:
         case Course::State::kOver: break;
     }
-    const bool is_idle = course.effect->strikes && course.effect->strikes() == 0;
+    const bool is_idle = course.effect->hits && course.effect->hits() == 0;
     if (!is_idle) return std::nullopt;
     return "it was active, but nothing matched it";
 }

@@ -96,7 +96,7 @@ private:
 
     World& world_;
     Operator& operator_;
-    Lives lives_;
+    DownCounts lives_;
     NodeRestarts node_restarts_;
     std::optional<sim::RuleGuard> answer_rule_;
     FaultTools tools_;

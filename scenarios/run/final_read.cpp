@@ -73,7 +73,7 @@ void FinalRead::read(sim::Fiber& fiber, Spans spans) {
         }
         for (const model::client::PartitionRecords& some : *polled) {
             for (const model::wire::Record& record : some.records) {
-                if (const Outside* outside = world_.outside()) {
+                if (const ExternalClients* outside = world_.outside()) {
                     emit_delivered(fiber.life(), some.partition,
                                    outside->labelled(some.partition, record));
                 } else {

@@ -60,7 +60,7 @@ public:
     bool is_done(const std::map<model::TopicPartition, model::Offset>& ends) const;
 
 private:
-    ConsumerUser user_;
+    ConsumerWorkload user_;
 };
 
 }  // namespace assize::scenarios

@@ -49,7 +49,7 @@ std::vector<checkers::Expectation> expectations(const Plan& plan) {
 
 /// Returns how long a member may wait for the answer to a JoinGroup, which never comes if its
 /// coordinator lost power.
-sim::Duration longest_join(const checkers::TrialSetup& setup) {
+sim::Duration longest_join(const checkers::RunConfig& setup) {
     sim::Duration longest = sim::Duration::zero();
     for (const checkers::ConsumerSetup& each : setup.consumers) {
         if (each.membership) longest = std::max(longest, each.membership->max_poll_interval);
@@ -59,7 +59,7 @@ sim::Duration longest_join(const checkers::TrialSetup& setup) {
 
 /// Returns how long a transaction coordinator may wait for a write. A leader that waited for a
 /// replica outside the ISR raises its high watermark only with the next append or ISR change.
-sim::Duration longest_transaction(const checkers::TrialSetup& setup) {
+sim::Duration longest_transaction(const checkers::RunConfig& setup) {
     sim::Duration longest = sim::Duration::zero();
     for (const checkers::ProducerSetup& each : setup.producers) {
         if (!each.transactional_id.empty()) longest = std::max(longest, each.transaction_timeout);
@@ -83,8 +83,8 @@ public:
                        .link = plan.link,
                        .reproduce = options.reproduce,
                        .date_shift = options.outside ? options.outside->date_shift() : 0_s}),
-          judge_(trial_setup(plan), simulation_.trace(),
-                 {.on_violation = [this](std::string_view) { violated_ = true; }}) {}
+          checkers_(run_config(plan), simulation_.trace(),
+                    {.on_violation = [this](std::string_view) { violated_ = true; }}) {}
     /// Ends the fibers first: in a run that was stopped, they still use the objects below.
     ~Run() { simulation_.end(); }
     Run(const Run&) = delete;
@@ -126,13 +126,13 @@ private:
     std::set<std::string> living_;  // The nodes that run after healing.
     std::optional<sim::Reseeding> reseeding_;
     sim::Simulation simulation_;  // Outlives all objects that use it.
-    checkers::Judge judge_;
+    checkers::CheckerSet checkers_;
     std::vector<std::unique_ptr<sim::TraceSubscriber>> observers_;
     std::unique_ptr<sim::TraceFile> trace_file_;
     std::unique_ptr<World> world_;
     std::unique_ptr<Operator> operator_;
     std::unique_ptr<Topics> topics_;
-    std::unique_ptr<Workload> workload_;
+    std::unique_ptr<Workloads> workload_;
     std::unique_ptr<FaultDriver> faults_;
     std::unique_ptr<Drain> drain_;
     std::unique_ptr<FinalRead> final_read_;
@@ -198,8 +198,8 @@ bool Run::boot() {
 
 bool Run::warm_up() {
     begin(model::Phase::kWarmUp);
-    if (options_.outside) options_.outside->open(*world_, judge_.setup());
-    auto workload = Workload::start(*world_);
+    if (options_.outside) options_.outside->open(*world_, checkers_.setup());
+    auto workload = Workloads::start(*world_);
     if (!workload) {
         give_up(workload.error());
         return false;
@@ -238,7 +238,7 @@ bool Run::heal() {
     if (!find_living()) return false;
     faults_->heal(living_);
     while (is_serving() && go_on(kStep)) faults_->tend(living_);
-    const Wholeness wholeness(*world_, living_);
+    const RecoveryCheck wholeness(*world_, living_);
     const bool whole = await(plan_.phases.healing.within, [&] {
         faults_->tend(living_);
         return wholeness.is_whole();
@@ -264,8 +264,8 @@ bool Run::heal() {
 /// Lets the pipelines transform all their inputs, so that the final read finds the last outputs.
 void Run::drain_pipelines() {
     drain_ = std::make_unique<Drain>(*world_, *operator_, *workload_);
-    await(longest_join(judge_.contract().setup()),
-          [&] { return drain_->is_done() || !judge_.is_pending(); });
+    await(longest_join(checkers_.contract().setup()),
+          [&] { return drain_->is_done() || !checkers_.is_pending(); });
     await(plan_.phases.healing.within, [&] { return drain_->is_done(); });
     drain_->stop();
 }
@@ -278,10 +278,10 @@ bool Run::final_check() {
     if (has_transactions(plan_) && !options_.outside) {
         committed_read_ = std::make_unique<CommittedRead>(*world_);
     }
-    await(plan_.phases.healing.within + longest_join(judge_.contract().setup()),
-          [&] { return !judge_.is_pending(); });
+    await(plan_.phases.healing.within + longest_join(checkers_.contract().setup()),
+          [&] { return !checkers_.is_pending(); });
     const sim::Duration for_late_input =
-        has_late_input ? longest_transaction(judge_.contract().setup()) : 0_s;
+        has_late_input ? longest_transaction(checkers_.contract().setup()) : 0_s;
     const bool caught_up = await(plan_.phases.healing.within + for_late_input, [&] {
         return workload_->consumers_have_read(final_read_->ends()) &&
                (!committed_read_ || committed_read_->is_done(final_read_->ends()));
@@ -317,7 +317,7 @@ void Run::finish() {
         result_.stats.records_delivered = workload_->delivered();
     }
     if (options_.outside) options_.outside->report(result_);
-    result_.verdict = judge_.finish(expectations(plan_));
+    result_.verdict = checkers_.finish(expectations(plan_));
     if (options_.on_verdict) options_.on_verdict(result_.verdict);
     observers_.clear();
 }

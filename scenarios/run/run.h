@@ -15,7 +15,7 @@
 
 namespace assize::scenarios {
 
-class Outside;
+class ExternalClients;
 
 /// Options of a run. Except for `outside` they do not change its events, only when it is stopped.
 struct RunOptions {
@@ -34,7 +34,7 @@ struct RunOptions {
     bool stop_at_violation = false;  // Of a white-box invariant.
     std::uint64_t max_events = 100'000'000;
     sim::Duration max_time = sim::Duration::seconds(24 * 3600);  // Virtual.
-    Outside* outside = nullptr;  // Real clients. Null: the clients of the plan run.
+    ExternalClients* outside = nullptr;  // Real clients. Null: the clients of the plan run.
 };
 
 struct RunStats {

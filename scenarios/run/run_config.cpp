@@ -195,7 +195,7 @@ checkers::ConsumerSetup consumer_setup(const Plan& plan, const ConsumerPlan& con
 }
 
 /// Adds a pipeline, and both clients of each of its workers.
-void add_pipeline(checkers::TrialSetup& setup, const PipelinePlan& plan,
+void add_pipeline(checkers::RunConfig& setup, const PipelinePlan& plan,
                   const model::config::BrokerConfig& broker) {
     checkers::PipelineSetup pipeline{
         .group = plan.group,
@@ -237,11 +237,11 @@ checkers::NodeSetup node_setup(const model::NodeConfig& node) {
 
 }  // namespace
 
-checkers::TrialSetup trial_setup(const Plan& plan) {
+checkers::RunConfig run_config(const Plan& plan) {
     const model::config::BrokerConfig broker = broker_config(plan);
     const auto features = model::metadata::initial_levels(plan.cluster.features);
     const auto transaction_version = features.find(model::metadata::kTransactionVersion);
-    checkers::TrialSetup setup{
+    checkers::RunConfig setup{
         .cluster = cluster_setup(broker),
         .elr = features.contains(model::metadata::kEligibleLeaderReplicasVersion),
         .transaction_version =

@@ -6,8 +6,8 @@
 namespace assize::scenarios {
 
 /// Returns the parts of a plan that determine which guarantees hold, with Kafka's defaults for all
-/// missing values. Invalid values (which World and Workload reject) are replaced by defaults.
-checkers::TrialSetup trial_setup(const Plan& plan);
+/// missing values. Invalid values (which World and Workloads reject) are replaced by defaults.
+checkers::RunConfig run_config(const Plan& plan);
 
 /// Returns the same for a topic that a client has created in the cluster of a plan.
 checkers::TopicSetup setup_of_topic(const Plan& plan, const TopicPlan& topic);

@@ -28,8 +28,8 @@ model::rpc::Message message_of(const model::wire::RequestHeader& header, model::
 
 }  // namespace
 
-Gateway::Gateway(sim::Process& process, std::vector<ServedBroker> brokers, Witness& witness)
-    : process_(process), brokers_(std::move(brokers)), witness_(witness) {
+Gateway::Gateway(sim::Process& process, std::vector<ServedBroker> brokers, Recorder& recorder)
+    : process_(process), brokers_(std::move(brokers)), recorder_(recorder) {
     simulation().trace().subscribe(*this);
 }
 
@@ -71,7 +71,7 @@ void Gateway::apply(const Input& input) {
             return;
         case Input::Kind::kEnd:
             for (auto& [socket, link] : links_) close(link, Output::Kind::kClose);
-            witness_.finish();
+            recorder_.finish();
             ended_ = true;
             return;
     }
@@ -97,7 +97,7 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
         return drop(link.socket, DropReason::kHalfFrame);
     }
     std::vector<std::byte> bytes(frame.span().begin(), frame.span().end());
-    auto exchange = witness_.on_request(link.broker->id, bytes);
+    auto exchange = recorder_.on_request(link.broker->id, bytes);
     if (!exchange) return drop(link.socket, exchange.error());
     const auto request =
         std::make_shared<Request>(Request{std::move(*exchange), frame.size(), std::move(bytes)});
@@ -117,7 +117,7 @@ void Gateway::drop(SocketId socket, DropReason reason) {
 
 void Gateway::close(Link& link, Output::Kind how) {
     if (std::exchange(link.is_closed, true)) return;
-    for (const auto& request : link.unanswered) witness_.on_lost(request->exchange);
+    for (const auto& request : link.unanswered) recorder_.on_lost(request->exchange);
     link.unanswered.clear();
     outputs_.push_back({how, link.socket});
     link.changed.notify_all();
@@ -178,7 +178,7 @@ void Gateway::pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::M
     const auto side = model::MessageSide::kResponse;
     emit_received(exchange.client, message_of(*exchange.header, side, *link.broker, frame.size()),
                   message);
-    witness_.on_response(exchange, frame);
+    recorder_.on_response(exchange, frame);
 }
 
 }  // namespace assize::scenarios::serve

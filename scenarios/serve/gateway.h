@@ -42,7 +42,7 @@ struct Backlog {
 class Gateway final : public sim::TraceSubscriber {
 public:
     /// Requires: this object and `witness` outlive the simulation.
-    Gateway(sim::Process& process, std::vector<ServedBroker> brokers, Witness& witness);
+    Gateway(sim::Process& process, std::vector<ServedBroker> brokers, Recorder& recorder);
 
     /// Applies an input now, outside of all fibers. Ignores one for a connection that has ended.
     void apply(const Input& input);
@@ -92,7 +92,7 @@ private:
 
     sim::Process& process_;
     std::vector<ServedBroker> brokers_;
-    Witness& witness_;
+    Recorder& recorder_;
     std::map<SocketId, Link> links_;  // Each is removed by its own fiber.
     std::vector<Output> outputs_;
     std::int64_t requests_ = 0;

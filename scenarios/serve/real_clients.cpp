@@ -14,7 +14,7 @@
 
 namespace assize::scenarios::serve {
 
-void RealClients::open(World& world, checkers::TrialSetup& setup) {
+void RealClients::open(World& world, checkers::RunConfig& setup) {
     world_ = &world;
     setup_ = &setup;
     setup.date_shift = date_shift_;
@@ -39,8 +39,8 @@ void RealClients::open(World& world, checkers::TrialSetup& setup) {
         for (const auto& [name, id] : image->topics.ids_by_name()) names.add(to_string(id), name);
     }
     sim::Process& process = world.add_outside(*this);
-    witness_ = std::make_unique<Witness>(process.host(), setup, std::move(names));
-    gateway_ = std::make_unique<Gateway>(process, std::move(brokers), *witness_);
+    recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names));
+    gateway_ = std::make_unique<Gateway>(process, std::move(brokers), *recorder_);
     source_.on_ready(*gateway_);
 }
 
@@ -80,11 +80,11 @@ void RealClients::note_topics() {
 void RealClients::report(RunResult& result) const {
     result.served = true;
     if (!gateway_) return;
-    for (const SeenProducer& producer : witness_->producers()) {
+    for (const ObservedProducer& producer : recorder_->producers()) {
         result.stats.records_acked +=
-            std::ranges::count_if(producer.sends(), &SeenProducer::Send::acknowledged);
+            std::ranges::count_if(producer.sends(), &ObservedProducer::Send::acknowledged);
     }
-    for (const SeenConsumer& consumer : witness_->consumers()) {
+    for (const ObservedConsumer& consumer : recorder_->consumers()) {
         result.stats.records_delivered += consumer.delivered();
     }
     // Real clients decide what is sent and when the session ends, so the plan is not to blame.

@@ -13,24 +13,24 @@ namespace assize::scenarios::serve {
 
 /// The real clients of one run, live or recorded: see RunOptions::outside.
 /// Requires: the plan of the run comes from with_listeners(); this object outlives the run.
-class RealClients final : public Outside {
+class RealClients final : public ExternalClients {
 public:
     RealClients(const SessionHeader& header, InputSource& source)
         : date_shift_(header.date_shift), source_(source) {}
 
     sim::Duration date_shift() const override { return date_shift_; }
-    void open(World& world, checkers::TrialSetup& setup) override;
+    void open(World& world, checkers::RunConfig& setup) override;
     bool is_open() const override { return gateway_ && !gateway_->has_ended(); }
     void run_until(sim::Instant limit) override;
     model::wire::Record labelled(const model::TopicPartition& partition,
                                  const model::wire::Record& record) const override {
-        return witness_->names().labelled(partition, record);
+        return recorder_->names().labelled(partition, record);
     }
     void report(RunResult& result) const override;
 
     // --- For use after the run. Requires: it had a verdict.
 
-    const Witness& witness() const { return *witness_; }
+    const Recorder& recorder() const { return *recorder_; }
     std::int64_t requests() const { return gateway_->requests(); }
     /// Returns the topics that existed during the session, with their first settings.
     const std::map<std::string, TopicPlan>& topics() const { return topics_; }
@@ -43,8 +43,8 @@ private:
     sim::Duration date_shift_;
     InputSource& source_;
     World* world_ = nullptr;
-    checkers::TrialSetup* setup_ = nullptr;
-    std::unique_ptr<Witness> witness_;
+    checkers::RunConfig* setup_ = nullptr;
+    std::unique_ptr<Recorder> recorder_;
     std::unique_ptr<Gateway> gateway_;
     std::map<std::string, TopicPlan> topics_;
     model::Offset metadata_end_{0};  // When topics_ was updated.

@@ -36,7 +36,7 @@ std::optional<model::wire::RecordBatchView> valid_batch_in(
 
 }  // namespace
 
-Witness::Witness(sim::Host& host, checkers::TrialSetup& setup, TopicNames topics)
+Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics)
     : trace_(host.simulation().trace()),
       setup_(setup),
       processes_(host),
@@ -44,7 +44,7 @@ Witness::Witness(sim::Host& host, checkers::TrialSetup& setup, TopicNames topics
     trace_.subscribe(*this);
 }
 
-void Witness::on_event(const sim::Event& event) {
+void Recorder::on_event(const sim::Event& event) {
     if (const auto* created = event.as<model::TopicCreated>()) {
         topics_.add(created->topic_id, created->topic);
     }
@@ -58,8 +58,8 @@ void Witness::on_event(const sim::Event& event) {
 
 // --- Requests.
 
-sim::Result<Exchange, DropReason> Witness::on_request(model::BrokerId broker,
-                                                      std::span<std::byte> frame) {
+sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
+                                                       std::span<std::byte> frame) {
     using model::wire::ApiKey;
     frame = frame.subspan(model::wire::kFramePrefixSize);
     const auto copy = model::wire::Bytes::copy_of(frame);
@@ -88,8 +88,9 @@ sim::Result<Exchange, DropReason> Witness::on_request(model::BrokerId broker,
 }
 
 /// Requires: `request` was decoded from `copy`, which is a copy of `frame`.
-Witness::Status Witness::on_produce(Exchange& exchange, const model::wire::ProduceRequest& request,
-                                    const model::wire::Bytes& copy, std::span<std::byte> frame) {
+Recorder::Status Recorder::on_produce(Exchange& exchange,
+                                      const model::wire::ProduceRequest& request,
+                                      const model::wire::Bytes& copy, std::span<std::byte> frame) {
     // If a partition is listed twice, the broker takes its last batch.
     std::map<model::TopicPartition, model::wire::RecordBatchView> batches;
     std::int64_t count = 0;
@@ -108,7 +109,7 @@ Witness::Status Witness::on_produce(Exchange& exchange, const model::wire::Produ
     for (const auto& [partition, batch] : batches) {
         const auto records = batch.records_sharing(copy);
         if (!records || records->empty()) continue;
-        SeenProducer* producer = producer_of(exchange, request, batch);
+        ObservedProducer* producer = producer_of(exchange, request, batch);
         if (!producer) return sim::Failure(DropReason::kTooManyClients);
         const auto at = static_cast<std::size_t>(batch.bytes().data() - copy.data());
         const auto bytes = frame.subspan(at, batch.size_bytes());
@@ -119,12 +120,13 @@ Witness::Status Witness::on_produce(Exchange& exchange, const model::wire::Produ
 }
 
 /// Returns null if there are too many producers for a new one.
-SeenProducer* Witness::producer_of(const Exchange& exchange,
-                                   const model::wire::ProduceRequest& request,
-                                   const model::wire::RecordBatchView& batch) {
+ObservedProducer* Recorder::producer_of(const Exchange& exchange,
+                                        const model::wire::ProduceRequest& request,
+                                        const model::wire::RecordBatchView& batch) {
     const auto id = batch.producer_id();
     const std::string& client = exchange.client.process().name();
-    SeenProducer*& known = producer_of_[{id ? id->value() : -1, id ? "" : client, request.acks}];
+    ObservedProducer*& known =
+        producer_of_[{id ? id->value() : -1, id ? "" : client, request.acks}];
     if (known || processes_.is_full()) return known;
     const sim::Life life = processes_.add_producer(exchange.header->client_id.value_or(""));
     setup_.producers.push_back({.name = life.process().name(),
@@ -136,12 +138,12 @@ SeenProducer* Witness::producer_of(const Exchange& exchange,
     return known;
 }
 
-void Witness::on_fetch(Exchange& exchange, model::wire::Reader& body) {
+void Recorder::on_fetch(Exchange& exchange, model::wire::Reader& body) {
     auto request = body_of<model::wire::FetchRequest>(exchange, body);
     // Replicas, and clients that pose as one, also get records that are not committed.
     if (!request || request->replica_id != -1 || request->replica_state.replica_id != -1) return;
     const bool reads_committed = request->isolation_level == 1;
-    SeenConsumer*& known = consumer_of_[{exchange.client.process().name(), reads_committed}];
+    ObservedConsumer*& known = consumer_of_[{exchange.client.process().name(), reads_committed}];
     if (!known) {
         const sim::Life life = processes_.add_consumer(exchange.header->client_id.value_or(""));
         setup_.consumers.push_back(
@@ -153,7 +155,7 @@ void Witness::on_fetch(Exchange& exchange, model::wire::Reader& body) {
     exchange.fetch = std::move(*request);
 }
 
-void Witness::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
+void Recorder::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
     const auto request = body_of<model::wire::EndTxnRequest>(exchange, body);
     if (!request) return;
     // An older client has only the guarantees of the older protocol, in any cluster.
@@ -162,7 +164,7 @@ void Witness::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
     }
     const auto found = producer_of_.find({request->producer_id, "", -1});
     if (found == producer_of_.end() || !found->second) return;
-    SeenProducer& producer = *found->second;
+    ObservedProducer& producer = *found->second;
     exchange.client = producer.life();
     const auto ending = producer.transactions().begin_to_end(
         {.epoch = request->producer_epoch, .commits = request->committed});
@@ -174,7 +176,7 @@ void Witness::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
 
 // --- Responses.
 
-void Witness::on_response(const Exchange& exchange, const model::wire::Bytes& frame) {
+void Recorder::on_response(const Exchange& exchange, const model::wire::Bytes& frame) {
     if (!exchange.header || frame.size() < model::wire::kFramePrefixSize) return on_lost(exchange);
     const model::wire::RequestHeader& asked = *exchange.header;
     const model::wire::Bytes content = frame.slice(model::wire::kFramePrefixSize);
@@ -196,7 +198,7 @@ void Witness::on_response(const Exchange& exchange, const model::wire::Bytes& fr
     }
 }
 
-void Witness::on_produced(const Exchange& exchange, const model::wire::ProduceResponse& response) {
+void Recorder::on_produced(const Exchange& exchange, const model::wire::ProduceResponse& response) {
     using Result = model::wire::ProduceResponse::Response::PartitionResponse;
     std::map<model::TopicPartition, const Result*> results;
     for (const auto& topic : response.responses) {
@@ -216,12 +218,12 @@ void Witness::on_produced(const Exchange& exchange, const model::wire::ProduceRe
     }
 }
 
-void Witness::on_lost(const Exchange& exchange) {
+void Recorder::on_lost(const Exchange& exchange) {
     on_produced(exchange, {});
 }
 
-void Witness::finish() {
-    for (SeenProducer& producer : producers_) producer.finish();
+void Recorder::finish() {
+    for (ObservedProducer& producer : producers_) producer.finish();
     processes_.end();
 }
 

@@ -29,25 +29,25 @@ struct Exchange {
     bool has_response = true;
 
     struct Attempt {
-        SeenProducer* producer;
-        const SeenBatch* batch;
+        ObservedProducer* producer;
+        const ObservedBatch* batch;
     };
-    std::vector<Attempt> attempts = {};  // Of a Produce request.
-    SeenConsumer* consumer = nullptr;    // Of a Fetch request, with `fetch`.
+    std::vector<Attempt> attempts = {};    // Of a Produce request.
+    ObservedConsumer* consumer = nullptr;  // Of a Fetch request, with `fetch`.
     model::wire::FetchRequest fetch = {};
-    SeenTransactions* transactions = nullptr;  // Of an EndTxn request, with `ending`.
-    SeenTransactions::Ending ending = {};
+    ObservedTransactions* transactions = nullptr;  // Of an EndTxn request, with `ending`.
+    ObservedTransactions::Ending ending = {};
 };
 
 /// Turns the frames of real clients into the history that checkers read: sends, deliveries and
 /// transactions. Ignores invalid frames, which the broker refuses.
-class Witness final : public sim::TraceSubscriber {
+class Recorder final : public sim::TraceSubscriber {
 public:
     /// Adds clients to `setup`, and their processes to `host`. Requires: this object outlives the
     /// simulation; only producers() and consumers() may be called after that has ended.
-    Witness(sim::Host& host, checkers::TrialSetup& setup, TopicNames topics);
+    Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics);
 
-    /// May change the frame: see SeenProducer::on_sent(). Requires: it begins with its size.
+    /// May change the frame: see ObservedProducer::on_sent(). Requires: it begins with its size.
     /// Fails: kTooManyRecords, kTooManyClients.
     sim::Result<Exchange, DropReason> on_request(model::BrokerId broker,
                                                  std::span<std::byte> frame);
@@ -60,29 +60,31 @@ public:
     void on_event(const sim::Event& event) override;
 
     const RecordNames& names() const { return names_; }
-    const std::deque<SeenProducer>& producers() const { return producers_; }
-    const std::deque<SeenConsumer>& consumers() const { return consumers_; }
+    const std::deque<ObservedProducer>& producers() const { return producers_; }
+    const std::deque<ObservedConsumer>& consumers() const { return consumers_; }
 
 private:
     using Status = sim::Result<void, DropReason>;
     Status on_produce(Exchange& exchange, const model::wire::ProduceRequest& request,
                       const model::wire::Bytes& copy, std::span<std::byte> frame);
-    SeenProducer* producer_of(const Exchange& exchange, const model::wire::ProduceRequest& request,
-                              const model::wire::RecordBatchView& batch);
+    ObservedProducer* producer_of(const Exchange& exchange,
+                                  const model::wire::ProduceRequest& request,
+                                  const model::wire::RecordBatchView& batch);
     void on_produced(const Exchange& exchange, const model::wire::ProduceResponse& response);
     void on_fetch(Exchange& exchange, model::wire::Reader& body);
     void on_end_txn(Exchange& exchange, model::wire::Reader& body);
 
     sim::Trace& trace_;
-    checkers::TrialSetup& setup_;
+    checkers::RunConfig& setup_;
     ClientProcesses processes_;
     TopicNames topics_;
     RecordNames names_;
-    std::deque<SeenProducer> producers_;
-    std::deque<SeenConsumer> consumers_;
+    std::deque<ObservedProducer> producers_;
+    std::deque<ObservedConsumer> consumers_;
     /// By producer id, name and acks. The name is empty if there is a producer id.
-    std::map<std::tuple<std::int64_t, std::string, int>, SeenProducer*> producer_of_;
-    std::map<std::pair<std::string, bool>, SeenConsumer*> consumer_of_;  // By name and isolation.
+    std::map<std::tuple<std::int64_t, std::string, int>, ObservedProducer*> producer_of_;
+    std::map<std::pair<std::string, bool>, ObservedConsumer*>
+        consumer_of_;  // By name and isolation.
 };
 
 }  // namespace assize::scenarios::serve

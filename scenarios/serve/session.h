@@ -33,7 +33,7 @@ struct Input {
 
 /// The date and the addresses of a session. The responses of brokers depend on them.
 struct SessionHeader {
-    sim::Duration date_shift = sim::Duration::zero();  // See Outside::date_shift().
+    sim::Duration date_shift = sim::Duration::zero();  // See ExternalClients::date_shift().
     std::string host = "127.0.0.1";                    // As advertised.
     std::vector<std::uint16_t> ports = {};             // Of the brokers, in the plan's order.
     bool operator==(const SessionHeader&) const = default;

@@ -17,14 +17,14 @@ namespace assize::scenarios::serve {
 
 namespace {
 
-ProducerPlan simulated_producer(const SeenProducer& real, const RealClients& clients) {
+ProducerPlan simulated_producer(const ObservedProducer& real, const RealClients& clients) {
     const checkers::ProducerSetup& setup = real.setup();
     const bool is_idempotent = setup.enable_idempotence && setup.acks < 0;
     ProducerPlan plan{.name = {},
                       .config = {{"acks", setup.acks < 0 ? "all" : std::to_string(setup.acks)},
                                  {"enable.idempotence", is_idempotent ? "true" : "false"},
                                  {"linger.ms", "0"}}};
-    for (const SeenProducer::Send& send : real.sends()) {
+    for (const ObservedProducer::Send& send : real.sends()) {
         if (!send.batch) continue;
         const model::TopicPartition& to = send.batch->partition;
         const auto topic = clients.topics().find(to.topic);
@@ -45,12 +45,12 @@ ProducerPlan simulated_producer(const SeenProducer& real, const RealClients& cli
 }
 
 void add_simulated_clients(Plan& plan, const RealClients& clients) {
-    for (const SeenProducer& real : clients.witness().producers()) {
+    for (const ObservedProducer& real : clients.recorder().producers()) {
         ProducerPlan producer = simulated_producer(real, clients);
         producer.name = fmt::format("producer-{}", plan.producers.size() + 1);
         if (!producer.sends.empty()) plan.producers.push_back(std::move(producer));
     }
-    for (const SeenConsumer& real : clients.witness().consumers()) {
+    for (const ObservedConsumer& real : clients.recorder().consumers()) {
         if (real.setup().topics.empty()) continue;
         const char* isolation =
             real.setup().reads_committed ? "read_committed" : "read_uncommitted";

@@ -21,14 +21,14 @@ constexpr bool is_checked_topic(std::string_view name) {
 }
 
 /// Real clients that take the place of a plan's own clients: see scenarios/serve/.
-class Outside {
+class ExternalClients {
 public:
-    virtual ~Outside() = default;
+    virtual ~ExternalClients() = default;
 
     /// Returns the time from sim::kWallEpoch to the date at which the run starts.
     virtual sim::Duration date_shift() const = 0;
     /// Called when the cluster is ready. Clients and topics are added to `setup` as they appear.
-    virtual void open(World& world, checkers::TrialSetup& setup) = 0;
+    virtual void open(World& world, checkers::RunConfig& setup) = 0;
     /// Returns true from open() until the clients have finished.
     virtual bool is_open() const = 0;
     /// Runs the simulation up to `limit`, with the requests of the clients. Requires: is_open().

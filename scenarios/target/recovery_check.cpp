@@ -26,14 +26,14 @@ std::vector<model::TopicPartition> all_partitions(const World& world) {
 
 }  // namespace
 
-Wholeness::Wholeness(const World& world, std::set<std::string> living)
+RecoveryCheck::RecoveryCheck(const World& world, std::set<std::string> living)
     : world_(world), living_(std::move(living)) {}
 
-bool Wholeness::is_to_live(model::BrokerId broker) const {
+bool RecoveryCheck::is_to_live(model::BrokerId broker) const {
     return living_.contains(world_.name_of(broker));
 }
 
-bool Wholeness::has_a_quorum() const {
+bool RecoveryCheck::has_a_quorum() const {
     const auto& controllers = world_.controllers();
     const auto living = std::ranges::count_if(
         controllers, [&](const std::string& name) { return living_.contains(name); });
@@ -41,14 +41,14 @@ bool Wholeness::has_a_quorum() const {
 }
 
 // Asked every few milliseconds, so it stops at the first lack.
-bool Wholeness::is_whole() const {
+bool RecoveryCheck::is_whole() const {
     const auto* image = world_.cluster().image();
     return has_a_quorum() && image && brokers_missing(*image).empty() &&
            std::ranges::all_of(all_partitions(world_),
                                [&](const auto& partition) { return lacks_of(partition).empty(); });
 }
 
-std::string Wholeness::lacks() const {
+std::string RecoveryCheck::lacks() const {
     // A controller without a majority may not have noticed yet that it cannot commit.
     if (!has_a_quorum()) return "most of the controllers are down";
     const auto* image = world_.cluster().image();
@@ -60,7 +60,7 @@ std::string Wholeness::lacks() const {
     return fmt::format("{}", fmt::join(lacks, ", "));
 }
 
-std::vector<std::string> Wholeness::brokers_missing(
+std::vector<std::string> RecoveryCheck::brokers_missing(
     const model::metadata::MetadataImage& image) const {
     std::vector<std::string> missing;
     for (const std::string& name : world_.brokers()) {
@@ -76,7 +76,7 @@ std::vector<std::string> Wholeness::brokers_missing(
     return missing;
 }
 
-std::string Wholeness::lacks_of(const model::TopicPartition& partition) const {
+std::string RecoveryCheck::lacks_of(const model::TopicPartition& partition) const {
     const auto* state = world_.registration(partition);
     if (!state) return to_string(partition) + " does not exist";
     if (!state->leader) {
@@ -101,7 +101,8 @@ std::string Wholeness::lacks_of(const model::TopicPartition& partition) const {
     return "";
 }
 
-std::vector<std::string> Wholeness::names_of_dead(const model::metadata::BrokerIds& brokers) const {
+std::vector<std::string> RecoveryCheck::names_of_dead(
+    const model::metadata::BrokerIds& brokers) const {
     std::vector<std::string> names;
     for (const model::BrokerId broker : brokers) {
         if (!is_to_live(broker)) names.push_back(world_.name_of(broker));
@@ -109,7 +110,7 @@ std::vector<std::string> Wholeness::names_of_dead(const model::metadata::BrokerI
     return names;
 }
 
-std::string Wholeness::stuck_moves() const {
+std::string RecoveryCheck::stuck_moves() const {
     std::vector<std::string> moves;
     for (const model::TopicPartition& partition : all_partitions(world_)) {
         const auto* state = world_.registration(partition);
@@ -124,7 +125,7 @@ std::string Wholeness::stuck_moves() const {
     return fmt::format("{}", fmt::join(moves, ", "));
 }
 
-bool Wholeness::is_excused() const {
+bool RecoveryCheck::is_excused() const {
     if (is_whole()) return false;
     if (!has_a_quorum()) return true;
     const auto* image = world_.cluster().image();
@@ -135,7 +136,7 @@ bool Wholeness::is_excused() const {
 }
 
 /// Returns true if the partition has no leader, and no live node is in its ISR or ELR.
-bool Wholeness::cannot_be_led(const model::TopicPartition& partition) const {
+bool RecoveryCheck::cannot_be_led(const model::TopicPartition& partition) const {
     const auto* state = world_.registration(partition);
     if (!state || state->leader) return false;
     const auto nobody = [&](const model::metadata::BrokerIds& brokers) {

@@ -9,10 +9,10 @@
 namespace assize::scenarios {
 
 /// Checks whether the cluster has recovered after healing.
-class Wholeness {
+class RecoveryCheck {
 public:
     /// `living`: the nodes that must run. Requires: `world` outlives this object.
-    Wholeness(const World& world, std::set<std::string> living);
+    RecoveryCheck(const World& world, std::set<std::string> living);
 
     /// Returns true if there is a controller, all brokers in `living` run, and all partitions on
     /// them have a leader and are in sync.

@@ -6,9 +6,9 @@
 namespace assize::scenarios {
 
 /// The application that uses a Kafka client, through all incarnations of its process.
-class ClientUser {
+class Workload {
 public:
-    virtual ~ClientUser() = default;
+    virtual ~Workload() = default;
 
     /// The main function of its process.
     virtual void live(sim::Fiber& fiber) = 0;

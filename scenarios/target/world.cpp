@@ -58,7 +58,7 @@ bool World::is_client(std::string_view name) const {
     return std::ranges::find(clients_, name) != clients_.end();
 }
 
-sim::Process& World::add_client(const std::string& name, const ClientHost& host, ClientUser& user) {
+sim::Process& World::add_client(const std::string& name, const ClientHost& host, Workload& user) {
     clients_.push_back(name);
     users_[name] = &user;
     clocks_[name] = host.clock;
@@ -78,7 +78,7 @@ sim::Process& World::add_helper(const std::string& name, sim::FiberBody body,
     return process;
 }
 
-sim::Process& World::add_outside(const Outside& outside) {
+sim::Process& World::add_outside(const ExternalClients& outside) {
     outside_ = &outside;
     const std::string& name = clients_.emplace_back(kOutside);
     return add_helper(name, [](sim::Fiber& fiber) { fiber.wait(nullptr, sim::Deadline::never()); });
@@ -113,12 +113,12 @@ void World::revive(std::string_view name) {
 }
 
 bool World::shut_down(std::string_view name) {
-    if (ClientUser* user = user_of(name)) return user->shut_down();
+    if (Workload* user = user_of(name)) return user->shut_down();
     cluster_->shut_down(name);
     return true;
 }
 
-ClientUser* World::user_of(std::string_view client) const {
+Workload* World::user_of(std::string_view client) const {
     const auto user = users_.find(client);
     return user == users_.end() ? nullptr : user->second;
 }

@@ -20,7 +20,7 @@
 
 namespace assize::scenarios {
 
-class Outside;
+class ExternalClients;
 
 /// The cluster of a plan and its clients, each on its own host, in a simulation. Hosts and
 /// processes are identified by name: "broker-1", "producer-1".
@@ -50,14 +50,14 @@ public:
 
     /// Adds a host with one process, and starts it. Helpers such as "operator" are not clients of
     /// the plan. Requires: `user` outlives the last run of the simulation.
-    sim::Process& add_client(const std::string& name, const ClientHost& host, ClientUser& user);
+    sim::Process& add_client(const std::string& name, const ClientHost& host, Workload& user);
     sim::Process& add_helper(const std::string& name, sim::FiberBody body,
                              const ClientHost& host = {});
 
     /// Adds the host of real clients as the only client. Requires: `outside` outlives this object.
-    sim::Process& add_outside(const Outside& outside);
+    sim::Process& add_outside(const ExternalClients& outside);
     /// Returns null if the run has no real clients.
-    const Outside* outside() const { return outside_; }
+    const ExternalClients* outside() const { return outside_; }
 
     /// Requires, for all functions below: a process has that name.
     sim::Process& process(std::string_view name) const;
@@ -71,7 +71,7 @@ public:
     /// Starts the shutdown of a node or client. Returns false if it cannot shut down.
     bool shut_down(std::string_view name);
     /// Returns null if no client has that name.
-    ClientUser* user_of(std::string_view client) const;
+    Workload* user_of(std::string_view client) const;
 
     // --- State of the cluster.
 
@@ -98,7 +98,7 @@ private:
 
     sim::Simulation& simulation_;
     const Plan& plan_;
-    const Outside* outside_ = nullptr;
+    const ExternalClients* outside_ = nullptr;
     std::unique_ptr<model::Cluster> cluster_;
     std::vector<std::string> brokers_;
     std::vector<std::string> controllers_;
@@ -107,7 +107,7 @@ private:
     std::vector<model::TopicPartition> fixed_partitions_;           // Of all other topics.
     std::set<std::string> changed_topics_;                          // By an operator.
     std::map<std::string, sim::Process*, std::less<>> others_;      // Clients and helpers.
-    std::map<std::string, ClientUser*, std::less<>> users_;         // Of the clients.
+    std::map<std::string, Workload*, std::less<>> users_;           // Of the clients.
     std::map<std::string, sim::ClockOptions, std::less<>> clocks_;  // Of the clients.
 };
 

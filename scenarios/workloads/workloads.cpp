@@ -32,10 +32,10 @@ std::vector<model::TopicPartition> partitions_of(const World& world, const Consu
 
 }  // namespace
 
-// --- Workload
+// --- Workloads
 
-sim::Result<std::unique_ptr<Workload>, std::string> Workload::start(World& world) {
-    std::unique_ptr<Workload> workload(new Workload(world));
+sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& world) {
+    std::unique_ptr<Workloads> workload(new Workloads(world));
     if (world.outside()) return workload;
     for (const ConsumerPlan& plan : world.plan().consumers) {
         if (auto added = workload->add_consumer(plan); !added) return sim::Failure(added.error());
@@ -50,24 +50,24 @@ sim::Result<std::unique_ptr<Workload>, std::string> Workload::start(World& world
     return workload;
 }
 
-Workload::Status Workload::add_consumer(const ConsumerPlan& plan) {
+Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
     auto config = config_of<model::config::ConsumerConfig>(plan.name, settings_of(plan));
     if (!config) return sim::Failure(std::move(config.error()));
     const auto bootstrap = world_.cluster().bootstrap();
     if (!plan.membership) {
         consumers_.push_back(
-            std::make_unique<ConsumerUser>(partitions_of(world_, plan), *config, bootstrap));
+            std::make_unique<ConsumerWorkload>(partitions_of(world_, plan), *config, bootstrap));
         return {};
     }
     members_.push_back(
-        std::make_unique<MemberUser>(plan, *config, bootstrap, world_.plan().cluster.variant));
+        std::make_unique<MemberWorkload>(plan, *config, bootstrap, world_.plan().cluster.variant));
     Group& group = groups_[plan.membership->group];
     group.members.push_back(members_.back().get());
     std::ranges::move(subscribed_topics(world_.plan(), plan), std::back_inserter(group.topics));
     return {};
 }
 
-Workload::Status Workload::add_producer(const ProducerPlan& plan) {
+Workloads::Status Workloads::add_producer(const ProducerPlan& plan) {
     auto config = config_of<model::config::ProducerConfig>(plan.name, settings_of(plan));
     if (!config) return sim::Failure(std::move(config.error()));
     const auto bootstrap = world_.cluster().bootstrap();
@@ -75,14 +75,14 @@ Workload::Status Workload::add_producer(const ProducerPlan& plan) {
     if (plan.transactions) {
         const ChosenAborts aborts(world_.plan().seed, plan.name, plan.transactions->abort_ratio);
         producers_.push_back(
-            std::make_unique<TransactionUser>(plan, *config, bootstrap, begin, aborts));
+            std::make_unique<TransactionalWorkload>(plan, *config, bootstrap, begin, aborts));
     } else {
-        producers_.push_back(std::make_unique<ProducerUser>(plan, *config, bootstrap, begin));
+        producers_.push_back(std::make_unique<ProducerWorkload>(plan, *config, bootstrap, begin));
     }
     return {};
 }
 
-Workload::Status Workload::add_pipeline(const PipelinePlan& plan) {
+Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
     Group& group = groups_[plan.group];
     group.is_of_pipeline = true;
     std::ranges::copy(plan.from, std::back_inserter(group.topics));
@@ -91,31 +91,31 @@ Workload::Status Workload::add_pipeline(const PipelinePlan& plan) {
         if (!consumer) return sim::Failure(std::move(consumer.error()));
         auto producer = config_of<model::config::ProducerConfig>(worker.name, worker.producer);
         if (!producer) return sim::Failure(std::move(producer.error()));
-        workers_.push_back(std::make_unique<WorkerUser>(
-            plan, WorkerUser::Setup{.name = worker.name,
-                                    .consumer = *consumer,
-                                    .producer = *producer,
-                                    .bootstrap = world_.cluster().bootstrap(),
-                                    .variant = world_.plan().cluster.variant,
-                                    .seed = world_.plan().seed}));
+        workers_.push_back(std::make_unique<PipelineWorkload>(
+            plan, PipelineWorkload::Setup{.name = worker.name,
+                                          .consumer = *consumer,
+                                          .producer = *producer,
+                                          .bootstrap = world_.cluster().bootstrap(),
+                                          .variant = world_.plan().cluster.variant,
+                                          .seed = world_.plan().seed}));
         group.members.push_back(workers_.back().get());
     }
     return {};
 }
 
 /// Starts consumers first, each kind in the order of the plan. Requires: the warm-up begins now.
-void Workload::start_clients() {
+void Workloads::start_clients() {
     start_consumers();
     auto producer = producers_.begin();
     for (const ProducerPlan& plan : world_.plan().producers) {
-        SendingUser& user = **producer++;
+        SendingWorkload& user = **producer++;
         start_at(plan.starts,
                  [this, &plan, &user] { world_.add_client(plan.name, plan.host, user); });
     }
     start_pipelines();
 }
 
-void Workload::start_consumers() {
+void Workloads::start_consumers() {
     auto consumer = consumers_.begin();
     auto member = members_.begin();
     for (const ConsumerPlan& plan : world_.plan().consumers) {
@@ -128,7 +128,7 @@ void Workload::start_consumers() {
     }
 }
 
-void Workload::start_pipelines() {
+void Workloads::start_pipelines() {
     auto worker = workers_.begin();
     for (const PipelinePlan& plan : world_.plan().pipelines) {
         for (const WorkerPlan& each : workers_of(plan)) {
@@ -138,28 +138,28 @@ void Workload::start_pipelines() {
     }
 }
 
-void Workload::start_member(const std::string& name, const ClientHost& host,
-                            GroupMemberUser& member, const Stay& stay) {
+void Workloads::start_member(const std::string& name, const ClientHost& host,
+                             RestartingMember& member, const Stay& stay) {
     start_at(stay.joins, [this, name, host, &member] { world_.add_client(name, host, member); });
     if (stay.leaves) start_at(stay.leaves, [&member] { member.leave(); });
 }
 
 /// Starts at a time after the beginning of the phase of faults, or at once if unset.
-void Workload::start_at(std::optional<sim::Duration> time, std::function<void()> start) {
+void Workloads::start_at(std::optional<sim::Duration> time, std::function<void()> start) {
     if (!time) return start();
     sim::Simulation& simulation = world_.simulation();
     simulation.at(simulation.now() + world_.plan().phases.warm_up + *time, std::move(start));
 }
 
-void Workload::stop_sending() {
+void Workloads::stop_sending() {
     for (const auto& producer : producers_) producer->stop();
 }
 
-bool Workload::sends_have_ended() const {
+bool Workloads::sends_have_ended() const {
     return std::ranges::all_of(producers_, [](const auto& each) { return each->is_done(); });
 }
 
-sim::Duration Workload::longest_send() const {
+sim::Duration Workloads::longest_send() const {
     sim::Duration longest = sim::Duration::zero();
     for (const auto& producer : producers_) {
         longest = std::max(longest, producer->longest_send());
@@ -167,7 +167,7 @@ sim::Duration Workload::longest_send() const {
     return longest;
 }
 
-bool Workload::consumers_have_read(const Ends& ends) const {
+bool Workloads::consumers_have_read(const Ends& ends) const {
     const bool readers = std::ranges::all_of(consumers_, [&](const auto& consumer) {
         return std::ranges::all_of(consumer->partitions(), [&](const auto& partition) {
             const auto end = ends.find(partition);
@@ -178,31 +178,31 @@ bool Workload::consumers_have_read(const Ends& ends) const {
                           groups_, [&](const auto& group) { return has_read(group.second, ends); });
 }
 
-bool Workload::pipelines_have_read(const Ends& ends) const {
+bool Workloads::pipelines_have_read(const Ends& ends) const {
     return std::ranges::all_of(groups_, [&](const auto& group) {
         return !group.second.is_of_pipeline || has_read(group.second, ends);
     });
 }
 
-bool Workload::has_read(const Group& group, const Ends& ends) {
-    if (std::ranges::all_of(group.members, &GroupMemberUser::has_left)) return true;
+bool Workloads::has_read(const Group& group, const Ends& ends) {
+    if (std::ranges::all_of(group.members, &RestartingMember::has_left)) return true;
     return std::ranges::all_of(ends, [&](const auto& end) {
         const auto& [partition, offset] = end;
         if (std::ranges::find(group.topics, partition.topic) == group.topics.end()) return true;
-        return std::ranges::any_of(group.members, [&](const GroupMemberUser* member) {
+        return std::ranges::any_of(group.members, [&](const RestartingMember* member) {
             return member->has_reached(end.first, end.second);
         });
     });
 }
 
-std::int64_t Workload::acknowledged() const {
+std::int64_t Workloads::acknowledged() const {
     std::int64_t sum = 0;
     for (const auto& producer : producers_) sum += producer->acknowledged();
     for (const auto& worker : workers_) sum += worker->acknowledged();
     return sum;
 }
 
-std::int64_t Workload::delivered() const {
+std::int64_t Workloads::delivered() const {
     std::int64_t sum = 0;
     for (const auto& consumer : consumers_) sum += consumer->delivered();
     for (const auto& member : members_) sum += member->delivered();

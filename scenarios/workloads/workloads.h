@@ -19,11 +19,11 @@
 namespace assize::scenarios {
 
 /// The running producers, consumers and pipelines of a plan.
-class Workload {
+class Workloads {
 public:
     /// Fails: with a description, if a client's settings are invalid. Requires: `world` outlives
     /// this object.
-    static sim::Result<std::unique_ptr<Workload>, std::string> start(World& world);
+    static sim::Result<std::unique_ptr<Workloads>, std::string> start(World& world);
 
     /// Producers send no further records.
     void stop_sending();
@@ -44,7 +44,7 @@ public:
 private:
     struct Group {
         std::vector<std::string> topics;  // Subscribed to by any member.
-        std::vector<GroupMemberUser*> members;
+        std::vector<RestartingMember*> members;
         bool is_of_pipeline = false;
     };
     /// The time of a process in the phase of faults. Unset: starts with the warm-up, never leaves.
@@ -53,7 +53,7 @@ private:
         std::optional<sim::Duration> leaves;
     };
 
-    explicit Workload(World& world) : world_(world) {}
+    explicit Workloads(World& world) : world_(world) {}
 
     using Status = sim::Result<void, std::string>;
     Status add_consumer(const ConsumerPlan& plan);
@@ -62,17 +62,17 @@ private:
     void start_clients();
     void start_consumers();
     void start_pipelines();
-    void start_member(const std::string& name, const ClientHost& host, GroupMemberUser& member,
+    void start_member(const std::string& name, const ClientHost& host, RestartingMember& member,
                       const Stay& stay);
     void start_at(std::optional<sim::Duration> time, std::function<void()> start);
     static bool has_read(const Group& group, const Ends& ends);
 
     World& world_;
-    std::vector<std::unique_ptr<SendingUser>> producers_;
-    std::vector<std::unique_ptr<ConsumerUser>> consumers_;
-    std::vector<std::unique_ptr<MemberUser>> members_;
-    std::vector<std::unique_ptr<WorkerUser>> workers_;  // Of all pipelines, in their order.
-    std::map<std::string, Group> groups_;               // By group.id.
+    std::vector<std::unique_ptr<SendingWorkload>> producers_;
+    std::vector<std::unique_ptr<ConsumerWorkload>> consumers_;
+    std::vector<std::unique_ptr<MemberWorkload>> members_;
+    std::vector<std::unique_ptr<PipelineWorkload>> workers_;  // Of all pipelines, in their order.
+    std::map<std::string, Group> groups_;                     // By group.id.
 };
 
 /// The topics of a plan, which an operator creates concurrently.

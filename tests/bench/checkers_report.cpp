@@ -103,7 +103,7 @@ std::optional<Measured> measure(std::uint64_t operations) {
 // The facts of a run without faults.
 struct LegalFacts {
     const char* figure;
-    checkers::TrialSetup (*setup)();
+    checkers::RunConfig (*setup)();
     void (*tell)(sim::Trace& trace, std::int64_t records);
 };
 constexpr std::array<LegalFacts, 2> kLegalFacts = {
@@ -115,7 +115,7 @@ constexpr std::array<LegalFacts, 2> kLegalFacts = {
 bool judge(const LegalFacts& facts, std::uint64_t records, const std::string& result) {
     const auto begin = std::chrono::steady_clock::now();
     sim::Trace trace;
-    checkers::Judge judge(facts.setup(), trace);
+    checkers::CheckerSet judge(facts.setup(), trace);
     facts.tell(trace, static_cast<std::int64_t>(records));
     const checkers::Verdict verdict = judge.finish({});
     const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begin;

@@ -93,7 +93,7 @@ TEST(SumUp, properties_are_sorted_and_expectations_marked) {
 
 // --- The judge itself.
 
-TEST(Judge, each_property_is_answered_once) {
+TEST(CheckerSet, each_property_is_answered_once) {
     ToldTrial trial;
     std::set<std::string> names;
     for (const PropertyVerdict& each : trial.finish().properties) {
@@ -107,7 +107,7 @@ TEST(Judge, each_property_is_answered_once) {
     }
 }
 
-TEST(Judge, each_invariant_of_the_white_box_belongs_to_a_property_that_is_answered) {
+TEST(CheckerSet, each_invariant_of_the_white_box_belongs_to_a_property_that_is_answered) {
     ToldTrial trial;
     const Verdict& verdict = trial.finish();
     EXPECT_GE(all_invariants().size(), 38u);
@@ -118,7 +118,7 @@ TEST(Judge, each_invariant_of_the_white_box_belongs_to_a_property_that_is_answer
     EXPECT_EQ(property_of_invariant("L99"), "");
 }
 
-TEST(Judge, each_property_of_the_white_box_has_an_invariant) {
+TEST(CheckerSet, each_property_of_the_white_box_has_an_invariant) {
     for (const std::string_view property : white_box_properties()) {
         EXPECT_TRUE(std::ranges::any_of(all_invariants(), [&](std::string_view invariant) {
             return property_of_invariant(invariant) == property;
@@ -126,7 +126,7 @@ TEST(Judge, each_property_of_the_white_box_has_an_invariant) {
     }
 }
 
-TEST(Judge, a_good_run_holds) {
+TEST(CheckerSet, a_good_run_holds) {
     ToldTrial trial;
     trial.begin();
     trial.assign("consumer-1");

@@ -15,7 +15,7 @@ PropertyVerdict judged(std::string name, Status status, Promise promise = Promis
     return {.name = std::move(name), .promise = promise, .reason = "", .status = status};
 }
 
-HarmAccount harm(Harm kind, std::string property = "") {
+ImpactTotal harm(Harm kind, std::string property = "") {
     return {.harm = kind,
             .records = 3,
             .of = 10,
@@ -26,7 +26,7 @@ HarmAccount harm(Harm kind, std::string property = "") {
 
 /// The kind of the lead, and the property that explains it.
 std::pair<Lead::Kind, std::string> lead(std::vector<PropertyVerdict> properties,
-                                        std::vector<HarmAccount> harms,
+                                        std::vector<ImpactTotal> harms,
                                         std::vector<Expectation> expectations = {}) {
     Verdict verdict = sum_up(std::move(properties), std::move(expectations));
     verdict.account.harms = std::move(harms);
@@ -62,8 +62,8 @@ TEST(Lead, IsWhatTheScenarioExpectsUnlessRecordsWereLost) {
     const std::vector<PropertyVerdict> broken{judged("once", Status::kViolated, Promise::kNone),
                                               judged("order", Status::kViolated, Promise::kNone)};
     const std::vector<Expectation> expected{{"order", Status::kViolated}};
-    const HarmAccount repeated = harm(Harm::kRepeated, "once");
-    const HarmAccount reordered = harm(Harm::kReordered, "order");
+    const ImpactTotal repeated = harm(Harm::kRepeated, "once");
+    const ImpactTotal reordered = harm(Harm::kReordered, "order");
     EXPECT_EQ(lead(broken, {repeated, reordered}), Found(Lead::Kind::kRecords, "once"));
     EXPECT_EQ(lead(broken, {repeated, reordered}, expected), Found(Lead::Kind::kRecords, "order"));
     EXPECT_EQ(lead(broken, {repeated}, expected), Found(Lead::Kind::kExpected, "order"));

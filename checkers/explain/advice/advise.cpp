@@ -8,12 +8,12 @@
 
 namespace assize::checkers {
 
-std::vector<Advice> advise(const Verdict& verdict, const TrialSetup& setup,
+std::vector<Advice> advise(const Verdict& verdict, const RunConfig& setup,
                            const HarmedSends& harmed) {
     std::vector<Advice> all;
     std::set<std::pair<std::string, std::string_view>> given;
     std::set<Harm> treated;
-    for (const HarmAccount& harm : verdict.account.harms) {
+    for (const ImpactTotal& harm : verdict.account.harms) {
         if (!treated.insert(harm.harm).second) continue;
         for (const AdviceRow& row : advice_table()) {
             if (row.harm != harm.harm) continue;

@@ -12,7 +12,7 @@ namespace assize::checkers {
 /// Returns the changes of the configuration that would have prevented the harms of a run, those
 /// for the worst harm first, and each key of a client, topic or cluster once.
 /// Requires: the verdict has its account.
-std::vector<Advice> advise(const Verdict& verdict, const TrialSetup& setup,
+std::vector<Advice> advise(const Verdict& verdict, const RunConfig& setup,
                            const HarmedSends& harmed);
 
 }  // namespace assize::checkers

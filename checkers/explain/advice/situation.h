@@ -15,7 +15,7 @@ namespace assize::checkers {
 /// A run with a harm, as the table of advice looks at it.
 struct Situation {
     const Verdict& verdict;
-    const TrialSetup& setup;
+    const RunConfig& setup;
     const HarmedSends& harmed;
 };
 

@@ -6,18 +6,18 @@
 
 namespace assize::checkers {
 
-std::vector<WitnessStep> causes_among(std::span<const Precursor> precursors, sim::EventId harm) {
+std::vector<WitnessStep> causes_among(std::span<const Cause> precursors, sim::EventId harm) {
     const std::span earlier(precursors.begin(),
-                            std::ranges::upper_bound(precursors, harm, {}, &Precursor::effect));
+                            std::ranges::upper_bound(precursors, harm, {}, &Cause::effect));
     if (earlier.empty()) return {};
     std::vector<WitnessStep> steps;
     int taken = 0;
     for (auto each = earlier.rbegin(); each != earlier.rend() && taken < 2; ++each) {
-        if (each->kind == Precursor::Kind::kTruncation && each->effect != harm) continue;
+        if (each->kind == Cause::Kind::kTruncation && each->effect != harm) continue;
         if (steps.size() + each->steps.size() > kMaxCauses) break;
         steps.insert(steps.begin(), each->steps.begin(), each->steps.end());
         taken += 1;
-        if (each->kind == Precursor::Kind::kElectionAfterTruncation) break;  // The whole cause.
+        if (each->kind == Cause::Kind::kElectionAfterTruncation) break;  // The whole cause.
     }
     if (steps.empty()) return earlier.back().steps;
     keep_few(steps);  // Two precursors can share a step.

@@ -14,7 +14,7 @@ namespace assize::checkers {
 inline constexpr std::size_t kMaxCauses = 4;
 
 /// A few steps that often precede a broken promise. Invariant: 1 to kMaxCauses steps, in order.
-struct Precursor {
+struct Cause {
     enum class Kind : std::uint8_t { kOther, kTruncation, kElectionAfterTruncation };
 
     std::vector<WitnessStep> steps;
@@ -25,6 +25,6 @@ struct Precursor {
 /// Returns the steps of the last two precursors up to the harm. A truncation alone counts only if
 /// it is the harm, or if there is nothing else: all followers make one after an election, which
 /// would hide the cause. Requires: precursors are sorted by their effects.
-std::vector<WitnessStep> causes_among(std::span<const Precursor> precursors, sim::EventId harm);
+std::vector<WitnessStep> causes_among(std::span<const Cause> precursors, sim::EventId harm);
 
 }  // namespace assize::checkers

@@ -32,9 +32,9 @@ public:
 private:
     std::vector<WitnessStep> precursors_of(const PropertyVerdict& verdict) const;
 
-    ReplicationPrecursors replication_;
-    MetadataPrecursors metadata_;
-    TransactionPrecursors transactions_;
+    ReplicationCauses replication_;
+    MetadataCauses metadata_;
+    TransactionCauses transactions_;
 };
 
 }  // namespace assize::checkers

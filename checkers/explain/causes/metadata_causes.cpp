@@ -10,7 +10,7 @@
 
 namespace assize::checkers {
 
-void MetadataPrecursors::on_event(const Events& event) {
+void MetadataCauses::on_event(const Events& event) {
     if (const auto* advanced = event.as<model::KraftHighWatermarkAdvanced>()) {
         return on(*advanced, event.id);
     }
@@ -19,7 +19,7 @@ void MetadataPrecursors::on_event(const Events& event) {
     if (name && trace_.name(*name) == kMetadataLabel) on_log(event);
 }
 
-void MetadataPrecursors::on_log(const Events& event) {
+void MetadataCauses::on_log(const Events& event) {
     if (const auto* appended = event.as<model::BatchAppended>()) {
         Node& node = nodes_[appended->broker];
         node.log_end = appended->end;
@@ -35,7 +35,7 @@ void MetadataPrecursors::on_log(const Events& event) {
     }
 }
 
-void MetadataPrecursors::on_restart(std::int32_t id, std::int64_t log_end, sim::EventId event) {
+void MetadataCauses::on_restart(std::int32_t id, std::int64_t log_end, sim::EventId event) {
     Node& node = nodes_[id];
     if (log_end >= std::exchange(node.log_end, log_end)) return;
     node.loss.clear();
@@ -46,7 +46,7 @@ void MetadataPrecursors::on_restart(std::int32_t id, std::int64_t log_end, sim::
     precursors_.push_back({.steps = node.loss});
 }
 
-void MetadataPrecursors::on(const model::KraftHighWatermarkAdvanced& fact, sim::EventId event) {
+void MetadataCauses::on(const model::KraftHighWatermarkAdvanced& fact, sim::EventId event) {
     if (!fact.as_leader) return;
     for (auto& [id, node] : nodes_) {
         if (node.log_end < fact.to) continue;
@@ -56,7 +56,7 @@ void MetadataPrecursors::on(const model::KraftHighWatermarkAdvanced& fact, sim::
 }
 
 /// Shows the loss of the new controller, or else that of another node.
-void MetadataPrecursors::on(const model::KraftElectionWon& fact, sim::EventId event) {
+void MetadataCauses::on(const model::KraftElectionWon& fact, sim::EventId event) {
     if (fact.pre_vote) return;
     std::vector<WitnessStep> steps;
     for (const auto& [id, node] : nodes_) {

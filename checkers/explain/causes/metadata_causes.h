@@ -16,18 +16,18 @@ namespace assize::checkers {
 /// - a node loses records in a restart, which may have been committed before it had synced them
 ///   (KAFKA-10533);
 /// - a controller is elected after such a loss.
-class MetadataPrecursors {
+class MetadataCauses {
 public:
     using Events = EventOf<model::BatchAppended, model::RecoveryPointMoved, model::LogTruncated,
                            model::LogLoaded, model::LogCreated, model::KraftHighWatermarkAdvanced,
                            model::KraftElectionWon>;
 
     /// Requires: the trace outlives this object.
-    explicit MetadataPrecursors(const sim::Trace& trace) : trace_(trace) {}
+    explicit MetadataCauses(const sim::Trace& trace) : trace_(trace) {}
 
     void on_event(const Events& event);
 
-    std::span<const Precursor> all() const { return precursors_; }
+    std::span<const Cause> all() const { return precursors_; }
 
 private:
     struct Node {
@@ -45,7 +45,7 @@ private:
 
     const sim::Trace& trace_;
     std::map<std::int32_t, Node> nodes_;
-    std::vector<Precursor> precursors_;
+    std::vector<Cause> precursors_;
 };
 
 }  // namespace assize::checkers

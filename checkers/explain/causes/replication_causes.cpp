@@ -10,7 +10,7 @@
 
 namespace assize::checkers {
 
-void ReplicationPrecursors::on_event(const Events& event) {
+void ReplicationCauses::on_event(const Events& event) {
     if (!event.emitter) return;
     if (const auto* sent = event.as<model::MessageSent>()) {
         if (sent->error != "OFFSET_OUT_OF_RANGE") return;
@@ -31,11 +31,11 @@ void ReplicationPrecursors::on_event(const Events& event) {
     on_log(event, *partition);
 }
 
-ReplicationPrecursors::Partition& ReplicationPrecursors::find(std::string_view name) {
+ReplicationCauses::Partition& ReplicationCauses::find(std::string_view name) {
     return partitions_.try_emplace(std::string(name), Partition{std::string(name)}).first->second;
 }
 
-void ReplicationPrecursors::on_role(const Events& event, Partition& partition) {
+void ReplicationCauses::on_role(const Events& event, Partition& partition) {
     if (const auto* fetched = event.as<model::FollowerStateUpdated>()) {
         on(*fetched, event.id, partition);
     } else if (const auto* proposed = event.as<model::IsrChangeProposed>()) {
@@ -59,7 +59,7 @@ void ReplicationPrecursors::on_role(const Events& event, Partition& partition) {
     }
 }
 
-void ReplicationPrecursors::on_log(const Events& event, Partition& partition) {
+void ReplicationCauses::on_log(const Events& event, Partition& partition) {
     const auto restart = [&](Replica& replica, std::int64_t end) {
         replica.process = event.emitter->process;
         if (end >= std::exchange(replica.log_end, end)) return;
@@ -82,8 +82,8 @@ void ReplicationPrecursors::on_log(const Events& event, Partition& partition) {
 }
 
 /// Looks only at the first fetch in each epoch of the leader.
-void ReplicationPrecursors::on(const model::FollowerStateUpdated& fact, sim::EventId event,
-                               Partition& partition) {
+void ReplicationCauses::on(const model::FollowerStateUpdated& fact, sim::EventId event,
+                           Partition& partition) {
     const std::int32_t id = fact.follower.value(), epoch = fact.leader_epoch.value();
     partition.replicas[fact.broker.value()].fetched[id] = fact.end_offset.value();
     Replica& follower = partition.replicas[id];
@@ -101,8 +101,8 @@ void ReplicationPrecursors::on(const model::FollowerStateUpdated& fact, sim::Eve
     }
 }
 
-void ReplicationPrecursors::on(const model::IsrChangeProposed& fact, sim::EventId event,
-                               Partition& partition) {
+void ReplicationCauses::on(const model::IsrChangeProposed& fact, sim::EventId event,
+                           Partition& partition) {
     Replica& leader = partition.replicas[fact.broker.value()];
     leader.shrinks_since = event;
     leader.leaving.clear();
@@ -117,8 +117,8 @@ void ReplicationPrecursors::on(const model::IsrChangeProposed& fact, sim::EventI
     joining.proposed_in = fact.partition_epoch.value();
 }
 
-void ReplicationPrecursors::on(const model::HighWatermarkMoved& fact, sim::EventId event,
-                               Partition& partition) {
+void ReplicationCauses::on(const model::HighWatermarkMoved& fact, sim::EventId event,
+                           Partition& partition) {
     if (fact.reason != model::HighWatermarkReason::kLeader) return;
     Replica& leader = partition.replicas[fact.broker];
     const auto passed = std::ranges::find_if(
@@ -130,27 +130,27 @@ void ReplicationPrecursors::on(const model::HighWatermarkMoved& fact, sim::Event
     leader.leaving.clear();  // One precursor for each request.
 }
 
-void ReplicationPrecursors::on(const model::TruncationDecided& fact, sim::EventId event,
-                               Partition& partition) {
+void ReplicationCauses::on(const model::TruncationDecided& fact, sim::EventId event,
+                           Partition& partition) {
     if (fact.cause != "unknown_epoch" || fact.to != fact.high_watermark || fact.to >= fact.log_end)
         return;
     const WitnessStep step{event, "truncates to its own high watermark"};
     Replica& replica = partition.replicas[fact.broker.value()];
     replica.shortened = step;
     replica.has_truncated = true;
-    partition.precursors.push_back({.steps = {step}, .kind = Precursor::Kind::kTruncation});
+    partition.precursors.push_back({.steps = {step}, .kind = Cause::Kind::kTruncation});
 }
 
-void ReplicationPrecursors::on(const model::LogTruncated& fact, sim::EventId event,
-                               Partition& partition) {
+void ReplicationCauses::on(const model::LogTruncated& fact, sim::EventId event,
+                           Partition& partition) {
     Replica& replica = partition.replicas[fact.broker];
     replica.log_end = fact.to;
     if (!replica.shortened || !replica.has_truncated) return;
-    Precursor& last = partition.precursors.back();
+    Cause& last = partition.precursors.back();
     if (last.effect == replica.shortened->event) last.effect = event;
 }
 
-void ReplicationPrecursors::on(const model::PartitionChanged& fact, sim::EventId event) {
+void ReplicationCauses::on(const model::PartitionChanged& fact, sim::EventId event) {
     Partition& partition = find(fmt::format("{}-{}", fact.topic, fact.partition));
     for (std::size_t i = 0; i < fact.isr_broker_epochs.size(); ++i) {
         const Replica& member = partition.replicas[fact.isr[i]];
@@ -166,13 +166,13 @@ void ReplicationPrecursors::on(const model::PartitionChanged& fact, sim::EventId
     Replica& leader = partition.replicas[*fact.leader];
     const auto shortened = std::exchange(leader.shortened, std::nullopt);
     if (!shortened) return;
-    using enum Precursor::Kind;
+    using enum Cause::Kind;
     partition.precursors.push_back(
         {.steps = {*shortened, {event, "elected with that log"}},
          .kind = leader.has_truncated ? kElectionAfterTruncation : kOther});
 }
 
-void ReplicationPrecursors::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {
+void ReplicationCauses::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {
     if (fact.reason != model::PositionReason::kReset || !fact.position_before) return;
     const auto answer = out_of_range_.find(processes_.find(trace_.name(consumer)).host);
     if (answer == out_of_range_.end()) return;
@@ -186,8 +186,7 @@ void ReplicationPrecursors::on(const model::ConsumerPositionSet& fact, sim::Proc
     }
 }
 
-std::span<const Precursor> ReplicationPrecursors::about(
-    const std::vector<SubjectRange>& subjects) const {
+std::span<const Cause> ReplicationCauses::about(const std::vector<SubjectRange>& subjects) const {
     for (const SubjectRange& subject : subjects) {
         const auto found = partitions_.find(subject.name);
         if (found == partitions_.end() || found->second.precursors.empty()) continue;

@@ -25,7 +25,7 @@ namespace assize::checkers {
 /// - a leader no longer waits for a replica whose removal from the ISR is not confirmed (KIP-497);
 /// - a replica joins the ISR by a request from before its restart (KIP-903);
 /// - a replica is elected that has lost records in a restart (KIP-966).
-class ReplicationPrecursors {
+class ReplicationCauses {
 public:
     using Events =
         EventOf<model::BecameLeader, model::BecameFollower, model::FollowerStateUpdated,
@@ -35,14 +35,13 @@ public:
                 model::ConsumerPositionSet, model::TruncationDecided>;
 
     /// Requires: the arguments outlive this object.
-    ReplicationPrecursors(const sim::Trace& trace, const Processes& processes,
-                          const Shadows& shadows)
+    ReplicationCauses(const sim::Trace& trace, const Processes& processes, const Shadows& shadows)
         : trace_(trace), processes_(processes), shadows_(shadows) {}
 
     void on_event(const Events& event);
 
     /// Returns the precursors in the first partition among the subjects that has any.
-    std::span<const Precursor> about(const std::vector<SubjectRange>& subjects) const;
+    std::span<const Cause> about(const std::vector<SubjectRange>& subjects) const;
 
 private:
     struct Replica {
@@ -65,7 +64,7 @@ private:
     struct Partition {
         std::string name;
         std::map<std::int32_t, Replica> replicas = {};
-        std::vector<Precursor> precursors = {};
+        std::vector<Cause> precursors = {};
     };
     /// A response with OFFSET_OUT_OF_RANGE.
     struct OutOfRange {

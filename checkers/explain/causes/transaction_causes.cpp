@@ -6,7 +6,7 @@
 
 namespace assize::checkers {
 
-void TransactionPrecursors::on_event(const EventOf<model::TransactionStateChanged>& event) {
+void TransactionCauses::on_event(const EventOf<model::TransactionStateChanged>& event) {
     const auto& decision = *event.as<model::TransactionStateChanged>();
     if (decision.from != "Ongoing" || decision.reason != "its producer ended it") return;
     // The decision has incremented the epoch (KIP-890). In older versions, the epoch cannot tell.

@@ -11,18 +11,18 @@
 namespace assize::checkers {
 
 /// Collects the EndTxn requests that end a transaction of a later producer epoch (KAFKA-17754).
-class TransactionPrecursors {
+class TransactionCauses {
 public:
     /// Requires: the ledger outlives this object.
-    explicit TransactionPrecursors(const ledger::Ledger& ledger) : ledger_(ledger) {}
+    explicit TransactionCauses(const ledger::Ledger& ledger) : ledger_(ledger) {}
 
     void on_event(const EventOf<model::TransactionStateChanged>& event);
 
-    std::span<const Precursor> all() const { return precursors_; }
+    std::span<const Cause> all() const { return precursors_; }
 
 private:
     const ledger::Ledger& ledger_;
-    std::vector<Precursor> precursors_;
+    std::vector<Cause> precursors_;
 };
 
 }  // namespace assize::checkers

@@ -40,7 +40,7 @@ bool is_unread(const ledger::Ledger& ledger, const OffsetRow& row) {
 
 std::vector<DeletedUnread> find_deleted_unread(const ledger::Ledger& ledger) {
     std::map<ledger::Logs::DeletedBy, std::int64_t> records;
-    const ledger::Account& account = ledger.account();
+    const ledger::RecordIndex& account = ledger.account();
     const auto& logs = ledger.logs().partitions();
     for (std::uint32_t i = 0; i < account.partitions() && i < logs.size(); ++i) {
         if (logs[i].deletions.empty()) continue;
@@ -58,14 +58,14 @@ std::vector<DeletedUnread> find_deleted_unread(const ledger::Ledger& ledger) {
     return all;
 }
 
-std::vector<HarmAccount> find_expired(const std::vector<GroupDelivery::Part>& parts) {
+std::vector<ImpactTotal> find_expired(const std::vector<GroupDelivery::Part>& parts) {
     std::map<std::string, std::pair<std::int64_t, std::int64_t>> groups;  // Expired, and all.
     for (const GroupDelivery::Part& part : parts) {
         auto& [expired, all] = groups[part.group];
         expired += part.skips.expired;
         all += part.repeats.records + part.skips.skipped + part.skips.never_seen;
     }
-    std::vector<HarmAccount> harms;
+    std::vector<ImpactTotal> harms;
     for (const auto& [group, counts] : groups) {
         const auto& [expired, all] = counts;
         if (expired == 0) continue;

@@ -13,6 +13,6 @@ namespace assize::checkers {
 std::vector<DeletedUnread> find_deleted_unread(const ledger::Ledger& ledger);
 
 /// Returns the records that retention deleted before a consumer group came to them, by group.
-std::vector<HarmAccount> find_expired(const std::vector<GroupDelivery::Part>& parts);
+std::vector<ImpactTotal> find_expired(const std::vector<GroupDelivery::Part>& parts);
 
 }  // namespace assize::checkers

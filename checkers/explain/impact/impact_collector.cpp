@@ -21,7 +21,7 @@ namespace {
 using ledger::Ledger;
 using ledger::Send;
 
-void count_sends(RunAccount& account, const Ledger& ledger) {
+void count_sends(RunImpact& account, const Ledger& ledger) {
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
@@ -53,14 +53,14 @@ std::vector<FailedSends> failed_sends(const std::vector<ErrorAccount>& errors) {
 
 }  // namespace
 
-void Accountant::on_event(const Events& event) {
+void ImpactCollector::on_event(const Events& event) {
     faults_.on_event(event);
     latencies_.on_event(event);
     outages_.on_event(event);
 }
 
-RunAccount Accountant::add_up(const Verdict& verdict, const Contract& contract) const {
-    RunAccount account;
+RunImpact ImpactCollector::add_up(const Verdict& verdict, const Contract& contract) const {
+    RunImpact account;
     count_sends(account, ledger_);
     account.failed = failed_sends(verdict.errors);
     account.outages = outages_.account();
@@ -83,11 +83,11 @@ RunAccount Accountant::add_up(const Verdict& verdict, const Contract& contract) 
 }
 
 /// Elections before the first fault come from brokers that the controller takes for dead.
-std::optional<HarmAccount> Accountant::instability(const TrialSetup& setup) const {
+std::optional<ImpactTotal> ImpactCollector::instability(const RunConfig& setup) const {
     const std::int64_t elections = outages_.elections_without_fault();
     if (elections == 0) return std::nullopt;
     const ClusterSetup& cluster = setup.cluster;
-    return HarmAccount{
+    return ImpactTotal{
         .harm = Harm::kUnstable,
         .records = elections,
         .of = outages_.elections(),

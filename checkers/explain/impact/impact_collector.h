@@ -18,13 +18,13 @@ namespace assize::checkers {
 
 /// Counts what the users of a run saw: records by the ledger, times by the facts.
 /// Memory and time are linear in the sends.
-class Accountant {
+class ImpactCollector {
 public:
     using Events = EventOfAll<FaultTimes::Events, Latencies::Events, Outages::Events>;
 
     /// Requires: all outlive this, and the ledger sees each event.
-    Accountant(const sim::Trace& trace, const ledger::Ledger& ledger, const GroupDelivery& groups,
-               const RunClock& clock)
+    ImpactCollector(const sim::Trace& trace, const ledger::Ledger& ledger,
+                    const GroupDelivery& groups, const RunClock& clock)
         : ledger_(ledger), groups_(groups), outages_(trace, faults_, clock) {}
 
     /// It must see the run from its first fact on.
@@ -32,10 +32,10 @@ public:
 
     /// Returns the account of the run, with its harms. Requires: the verdict has all properties,
     /// groups, pipelines and errors, and no fact comes afterwards.
-    RunAccount add_up(const Verdict& verdict, const Contract& contract) const;
+    RunImpact add_up(const Verdict& verdict, const Contract& contract) const;
 
 private:
-    std::optional<HarmAccount> instability(const TrialSetup& setup) const;
+    std::optional<ImpactTotal> instability(const RunConfig& setup) const;
 
     const ledger::Ledger& ledger_;
     const GroupDelivery& groups_;

@@ -47,10 +47,10 @@ constexpr auto kProgress = std::to_array<Progress>({
 
 class HarmSearch {
 public:
-    HarmSearch(const RunAccount& account, const Verdict& verdict)
+    HarmSearch(const RunImpact& account, const Verdict& verdict)
         : account_(account), verdict_(verdict) {}
 
-    std::vector<HarmAccount> search() {
+    std::vector<ImpactTotal> search() {
         find_lost();
         find_torn();
         find_skipped();
@@ -63,7 +63,7 @@ public:
     }
 
 private:
-    void add(HarmAccount harm) {
+    void add(ImpactTotal harm) {
         if (harm.records == 0) return;
         harm.of = std::max(harm.of, harm.records);
         harms_.push_back(std::move(harm));
@@ -185,7 +185,7 @@ private:
     void add_incidents(Harm harm, std::int64_t records, std::int64_t of, const std::string& what,
                        std::string_view name, std::string_view property,
                        const std::vector<GroupCause>& causes) {
-        HarmAccount found{.harm = harm,
+        ImpactTotal found{.harm = harm,
                           .records = records,
                           .of = of,
                           .what = what,
@@ -217,14 +217,14 @@ private:
              .sentence = {}});
     }
 
-    const RunAccount& account_;
+    const RunImpact& account_;
     const Verdict& verdict_;
-    std::vector<HarmAccount> harms_;
+    std::vector<ImpactTotal> harms_;
 };
 
 }  // namespace
 
-void count_by_verdict(RunAccount& account, const Verdict& verdict) {
+void count_by_verdict(RunImpact& account, const Verdict& verdict) {
     // It also knows of records that were deleted before they were due.
     account.lost = std::max(account.lost, violations_of(verdict, property::kAckedSurvives));
     account.skipped = std::max(exposure_of(verdict, property::kAtLeastOnce, "passed_by_consumers"),
@@ -238,12 +238,12 @@ void count_by_verdict(RunAccount& account, const Verdict& verdict) {
     if (account.lost == 0) account.reordered += violations_of(verdict, property::kOffsetStable);
 }
 
-std::vector<HarmAccount> harms_of(const RunAccount& account, const Verdict& verdict) {
+std::vector<ImpactTotal> harms_of(const RunImpact& account, const Verdict& verdict) {
     return HarmSearch(account, verdict).search();
 }
 
-void sort_worst_first(std::vector<HarmAccount>& harms) {
-    std::ranges::stable_sort(harms, [](const HarmAccount& a, const HarmAccount& b) {
+void sort_worst_first(std::vector<ImpactTotal>& harms) {
+    std::ranges::stable_sort(harms, [](const ImpactTotal& a, const ImpactTotal& b) {
         return std::tie(a.harm, b.records) < std::tie(b.harm, a.records);
     });
 }

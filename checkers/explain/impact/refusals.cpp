@@ -40,7 +40,7 @@ bool is_refusal(const Send& send, std::string_view error, const FaultTimes& faul
     return send.transaction == kNoNumber && faults.is_before_faults(send.ended);
 }
 
-std::string too_large(const Ledger& ledger, const TrialSetup& setup, const Send& send,
+std::string too_large(const Ledger& ledger, const RunConfig& setup, const Send& send,
                       const std::string& name) {
     // A producer refuses a record itself if it exceeds max.request.size.
     const bool by_producer = send.batch == kNoNumber;
@@ -59,8 +59,8 @@ std::string too_large(const Ledger& ledger, const TrialSetup& setup, const Send&
 
 }  // namespace
 
-std::vector<HarmAccount> find_refusals(const Ledger& ledger, const FaultTimes& faults,
-                                       const TrialSetup& setup, std::int64_t sent) {
+std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& faults,
+                                       const RunConfig& setup, std::int64_t sent) {
     std::map<std::string_view, Refused> by_error;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
@@ -74,7 +74,7 @@ std::vector<HarmAccount> find_refusals(const Ledger& ledger, const FaultTimes& f
             refusal.records += 1;
         }
     }
-    std::vector<HarmAccount> harms;
+    std::vector<ImpactTotal> harms;
     for (const auto& [error, refusal] : by_error) {
         const Send& first = ledger.sends().at(refusal.first);
         const std::string& name = ledger.sends().producer_name(refusal.first.producer);
@@ -90,8 +90,8 @@ std::vector<HarmAccount> find_refusals(const Ledger& ledger, const FaultTimes& f
     return harms;
 }
 
-std::optional<HarmAccount> find_refused_producers(const Contract& contract) {
-    HarmAccount harm{.harm = Harm::kRefused,
+std::optional<ImpactTotal> find_refused_producers(const Contract& contract) {
+    ImpactTotal harm{.harm = Harm::kRefused,
                      .records = 0,
                      .of = std::ssize(contract.setup().producers),
                      .what = "producers",

@@ -15,10 +15,10 @@ namespace assize::checkers {
 /// Returns the sends that failed although nothing was wrong with the cluster, by error: because of
 /// the configuration, or before the first fault. Records of transactions count only for the former:
 /// they also fail when their transaction is aborted. `sent` is the number of all sends.
-std::vector<HarmAccount> find_refusals(const ledger::Ledger& ledger, const FaultTimes& faults,
-                                       const TrialSetup& setup, std::int64_t sent);
+std::vector<ImpactTotal> find_refusals(const ledger::Ledger& ledger, const FaultTimes& faults,
+                                       const RunConfig& setup, std::int64_t sent);
 
 /// Returns the transactional producers that Kafka gave no producer id, if there are any.
-std::optional<HarmAccount> find_refused_producers(const Contract& contract);
+std::optional<ImpactTotal> find_refused_producers(const Contract& contract);
 
 }  // namespace assize::checkers

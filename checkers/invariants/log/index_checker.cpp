@@ -36,7 +36,7 @@ std::optional<LogFiles::Sum> IndexChecker::sum(const ReplicaKey& replica,
 }
 
 bool IndexChecker::is_judged(const Place& place) const {
-    return lives_.node(place.broker).disk_erred_at == 0;
+    return node_tracker_.node(place.broker).disk_erred_at == 0;
 }
 
 void IndexChecker::violate(const Place& place, std::string_view what, const WrongMark& wrong) {

@@ -31,8 +31,8 @@ public:
                 model::LogTruncationFlushed, model::LogRestarted, model::SegmentRolled,
                 model::SegmentDeleted, model::LogCleaned, model::LogSetAside>;
 
-    IndexChecker(Shadows& shadows, const Lives& lives, Violations& violations)
-        : shadows_(shadows), lives_(lives), violations_(violations) {}
+    IndexChecker(Shadows& shadows, const NodeTracker& lives, Violations& violations)
+        : shadows_(shadows), node_tracker_(lives), violations_(violations) {}
 
     /// Requires: called before the replica's shadow is updated for this event.
     void on_event(const Events& event);
@@ -77,7 +77,7 @@ private:
     void violate(const Place& place, std::string_view what, const WrongMark& wrong);
 
     Shadows& shadows_;
-    const Lives& lives_;
+    const NodeTracker& node_tracker_;
     Violations& violations_;
     std::map<ReplicaKey, Log> logs_;
 };

@@ -59,7 +59,7 @@ void LogDamage::begin(sim::EventId event) {
 }
 
 void LogDamage::on_event(const Events& event) {
-    if (lives_.is_disaster(event)) return on_disaster(event);
+    if (node_tracker_.is_disaster(event)) return on_disaster(event);
     const std::string_view name = event.name();
     if (name == "disk_fault_struck") return on_fault(event);
     if (name == "bytes_corrupted") {
@@ -105,7 +105,7 @@ void LogDamage::on_log(const sim::Event& event) {
             if constexpr (std::is_same_v<F, model::LogCreated>) {
                 Log& log = logs_[{partition.number, fact.broker}];
                 if (is_in_failed_directory(log, fact.broker, fact.path)) log.lost_from = 0;
-                const std::pair place(lives_.host_of(fact.broker).value_or(-1),
+                const std::pair place(node_tracker_.host_of(fact.broker).value_or(-1),
                                       std::string(fact.path));
                 if (without_topic_id_.erase(place) > 0) log.lost_pages_from = 0;
                 read(fact, partition, 0);
@@ -134,20 +134,20 @@ bool LogDamage::is_in_failed_directory(const Log& log, std::int32_t broker,
 /// Recovery trusts the segments below the recovery point, so it does not end the log at lost ones.
 void LogDamage::note_silent_difference(const model::LogLoaded& fact,
                                        const PartitionShadow& partition) {
-    const auto add = [&](SilentDifference::Cause cause, std::int64_t from) {
+    const auto add = [&](UndetectedDivergence::Cause cause, std::int64_t from) {
         differences_.add(partition, fact.broker, cause, from, sim::EventId(now_));
     };
     const Log& log = logs_[{partition.number, fact.broker}];
     if (log.undone_from && *log.undone_from < fact.log_end) {
-        add(SilentDifference::Cause::kFalseSync, *log.undone_from);
+        add(UndetectedDivergence::Cause::kFalseSync, *log.undone_from);
     }
     const ReplicaShadow* shadow = partition.find(fact.broker);
     const bool was_emptied = shadow && fact.log_end < std::min(shadow->end, partition.cleaned_end);
     if (was_emptied && shadow->end_of_records_below(shadow->end) <= fact.log_end) {
-        add(SilentDifference::Cause::kEmptyEnd, fact.log_end);
+        add(UndetectedDivergence::Cause::kEmptyEnd, fact.log_end);
     }
     if (is_in_failed_directory(log, fact.broker, fact.path)) {
-        add(SilentDifference::Cause::kSecondLog, 0);
+        add(UndetectedDivergence::Cause::kSecondLog, 0);
     }
 }
 
@@ -157,7 +157,7 @@ void LogDamage::on_disaster(const sim::Event& event) {
     shadows_.for_each([&](const PartitionShadow& partition) {
         for (const auto& [broker, shadow] : partition.replicas) {
             if (!shadow.exists) continue;
-            const Lives::Node& node = lives_.node(broker);
+            const NodeTracker::Node& node = node_tracker_.node(broker);
             const Place place{partition, broker, shadow, logs_[{partition.number, broker}]};
             if (node.wiped_at == event.id.value()) {
                 place.log = {.directory = place.log.directory, .lost_from = 0};
@@ -288,7 +288,7 @@ template <class Visit>
 void LogDamage::for_logs_with(std::int64_t host, std::string_view path, Visit visit) {
     shadows_.for_each([&](const PartitionShadow& partition) {
         for (const auto& [broker, shadow] : partition.replicas) {
-            if (!shadow.exists || lives_.host_of(broker) != host) continue;
+            if (!shadow.exists || node_tracker_.host_of(broker) != host) continue;
             Log& log = logs_[{partition.number, broker}];
             // A checkpoint, or the parent directory of all logs, affects each of them.
             const std::string_view all = parent_of(log.directory);

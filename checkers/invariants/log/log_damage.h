@@ -27,7 +27,7 @@ namespace assize::checkers {
 /// - Bit rot and misdirected writes damage the log from their offset on. So do torn and lost pages
 ///   in a segment that recovery does not scan.
 ///
-/// A log that is read with records beyond an undone sync has a SilentDifference.
+/// A log that is read with records beyond an undone sync has a UndetectedDivergence.
 /// Crashes of a process, and slow, stuck or failing operations, remove no records.
 class LogDamage {
 public:
@@ -36,11 +36,11 @@ public:
                 model::LogRestarted, model::LogTruncationFlushed, model::LogDirectoryFailed>;
 
     /// Requires: the arguments outlive this object.
-    LogDamage(const sim::Trace& trace, Shadows& shadows, const Lives& lives,
-              const IndexChecker& indexes, SilentDifferences& differences)
+    LogDamage(const sim::Trace& trace, Shadows& shadows, const NodeTracker& lives,
+              const IndexChecker& indexes, UndetectedDivergences& differences)
         : trace_(trace),
           shadows_(shadows),
-          lives_(lives),
+          node_tracker_(lives),
           indexes_(indexes),
           differences_(differences) {}
 
@@ -113,9 +113,9 @@ private:
 
     const sim::Trace& trace_;
     Shadows& shadows_;
-    const Lives& lives_;
+    const NodeTracker& node_tracker_;
     const IndexChecker& indexes_;
-    SilentDifferences& differences_;
+    UndetectedDivergences& differences_;
     std::map<ReplicaKey, Log> logs_;
     std::vector<Hit> hits_;
     /// The hosts and directories of logs that are being created, and whose topic id is not synced.

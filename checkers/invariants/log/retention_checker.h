@@ -23,7 +23,7 @@ struct RetentionTerms {
     std::optional<std::int64_t> ms = std::nullopt;     // retention.ms; unset: no limit.
     std::optional<std::int64_t> bytes = std::nullopt;  // retention.bytes; unset: no limit.
     std::int64_t clock_ahead_ms = 0;  // Of the broker's wall clock; negative if it is behind.
-    sim::Duration date_shift = sim::Duration::zero();  // As in TrialSetup.
+    sim::Duration date_shift = sim::Duration::zero();  // As in RunConfig.
 };
 
 /// Records that retention or a DeleteRecords request removed from the log of a replica.

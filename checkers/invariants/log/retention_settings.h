@@ -22,7 +22,7 @@ public:
     using Events = EventOf<WorldFacts, model::ConfigChanged, model::MetadataApplied>;
 
     /// Requires: both outlive this.
-    RetentionSettings(const TrialSetup& setup, const sim::Trace& trace)
+    RetentionSettings(const RunConfig& setup, const sim::Trace& trace)
         : setup_(setup), trace_(trace) {}
 
     void on_event(const Events& event);
@@ -68,7 +68,7 @@ private:
     void apply(const Change& change, std::string_view topic, Limits& limits) const;
     std::int64_t clock_ahead_ms(std::int32_t broker, sim::Instant at) const;
 
-    const TrialSetup& setup_;
+    const RunConfig& setup_;
     const sim::Trace& trace_;
     std::vector<Change> changes_;  // By offset.
     std::map<std::int32_t, Applied> applied_;

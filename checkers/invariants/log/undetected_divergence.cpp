@@ -5,33 +5,33 @@
 
 namespace assize::checkers {
 
-std::string_view to_string(SilentDifference::Cause cause) {
+std::string_view to_string(UndetectedDivergence::Cause cause) {
     switch (cause) {
-        case SilentDifference::Cause::kFalseSync:
+        case UndetectedDivergence::Cause::kFalseSync:
             return "its disk had ignored or failed syncs and lost power, so records may be missing "
                    "in the middle of its log, or be back after a truncation";
-        case SilentDifference::Cause::kMissedMarker:
+        case UndetectedDivergence::Cause::kMissedMarker:
             return "compaction had removed a marker before this replica copied it "
                    "(delete.retention.ms), so the next marker ends that transaction";
-        case SilentDifference::Cause::kSecondLog:
+        case UndetectedDivergence::Cause::kSecondLog:
             return "it has a second log of the partition in a directory that had failed";
-        case SilentDifference::Cause::kEmptyEnd:
+        case UndetectedDivergence::Cause::kEmptyEnd:
             return "its log was truncated where compaction had left no record, so it ended earlier "
                    "after a restart";
-        case SilentDifference::Cause::kDeletedEpoch:
+        case UndetectedDivergence::Cause::kDeletedEpoch:
             return "it had kept divergent records where its leader had deleted all, and has the "
                    "producer states of these";
-        case SilentDifference::Cause::kDeletedDivergence:
+        case UndetectedDivergence::Cause::kDeletedDivergence:
             return "it had deleted divergent records, so it did not truncate, and never copied the "
                    "records at these offsets";
-        case SilentDifference::Cause::kCompactedEpoch:
+        case UndetectedDivergence::Cause::kCompactedEpoch:
             return "it had kept divergent records at offsets that its leader never got because of "
                    "compaction";
     }
     return "";
 }
 
-void SilentDifferences::on_event(const Events& event) {
+void UndetectedDivergences::on_event(const Events& event) {
     with_partition<model::BecameLeader>(
         shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
             compare_own_deleted(partition, fact.broker.value(), event.id);
@@ -45,7 +45,7 @@ void SilentDifferences::on_event(const Events& event) {
                 if (fact.reason != model::LogStartReason::kLeader) return;
                 compare_deleted(partition, fact.broker, fact.to, event.id);
             } else if constexpr (std::is_same_v<F, model::LogTruncated>) {
-                const SilentDifference* known = find(partition, fact.broker);
+                const UndetectedDivergence* known = find(partition, fact.broker);
                 if (known && known->from >= fact.to) of_replicas_.erase(key);
                 compare_deleted(partition, fact.broker, fact.to, event.id);
             } else {
@@ -56,21 +56,23 @@ void SilentDifferences::on_event(const Events& event) {
 
 /// A leader knows no epochs below its log start, so a follower truncates only down to there. No
 /// invariant compares deleted records, so first_in() need not know of it.
-void SilentDifferences::compare_deleted(const PartitionShadow& partition, std::int32_t broker,
-                                        std::int64_t below, sim::EventId now) {
+void UndetectedDivergences::compare_deleted(const PartitionShadow& partition, std::int32_t broker,
+                                            std::int64_t below, sim::EventId now) {
     if (partition.leaders.empty()) return;
     const ReplicaShadow* leader = partition.find(partition.leaders.rbegin()->second);
     const ReplicaShadow* follower = partition.find(broker);
     if (!leader || !follower) return;
-    add_first_conflict(
-        {partition.number, broker}, follower->runs, leader->deleted,
-        {.cause = SilentDifference::Cause::kDeletedEpoch, .from = 0, .end = below, .since = now});
+    add_first_conflict({partition.number, broker}, follower->runs, leader->deleted,
+                       {.cause = UndetectedDivergence::Cause::kDeletedEpoch,
+                        .from = 0,
+                        .end = below,
+                        .since = now});
 }
 
 /// A follower whose records are all deleted has no epoch for its fetch, and goes on from its end if
 /// the leader's log has grown that far. Called before it leads, when it may have later records.
-void SilentDifferences::compare_own_deleted(const PartitionShadow& partition, std::int32_t broker,
-                                            sim::EventId now) {
+void UndetectedDivergences::compare_own_deleted(const PartitionShadow& partition,
+                                                std::int32_t broker, sim::EventId now) {
     if (partition.leaders.empty()) return;
     const ReplicaShadow* leader = partition.find(partition.leaders.rbegin()->second);
     const ReplicaShadow* own = partition.find(broker);
@@ -78,7 +80,7 @@ void SilentDifferences::compare_own_deleted(const PartitionShadow& partition, st
     EpochRuns led = leader->deleted;
     led.append_from(leader->runs, leader->log_start, leader->end);
     add_first_conflict({partition.number, broker}, own->deleted, led,
-                       {.cause = SilentDifference::Cause::kDeletedDivergence,
+                       {.cause = UndetectedDivergence::Cause::kDeletedDivergence,
                         .from = 0,
                         .end = own->log_start,
                         .since = now});
@@ -86,8 +88,8 @@ void SilentDifferences::compare_own_deleted(const PartitionShadow& partition, st
 
 /// A leader that copied a compacted log takes the first batch that it got of an epoch for the begin
 /// of that epoch, so a follower truncates only down to there. Called before that follower leads.
-void SilentDifferences::compare_compacted(const PartitionShadow& partition, std::int32_t broker,
-                                          sim::EventId now) {
+void UndetectedDivergences::compare_compacted(const PartitionShadow& partition, std::int32_t broker,
+                                              sim::EventId now) {
     const ReplicaShadow* own = partition.find(broker);
     if (!own || partition.cleaned_end == 0) return;
     for (const auto& [id, other] : partition.replicas) {
@@ -99,7 +101,7 @@ void SilentDifferences::compare_compacted(const PartitionShadow& partition, std:
             EpochRuns skipped;
             skipped.append_from(other.runs, gap.begin, gap.end);
             add_first_conflict({partition.number, broker}, own->runs, skipped,
-                               {.cause = SilentDifference::Cause::kCompactedEpoch,
+                               {.cause = UndetectedDivergence::Cause::kCompactedEpoch,
                                 .from = 0,
                                 .end = gap.end,
                                 .since = now});
@@ -108,9 +110,9 @@ void SilentDifferences::compare_compacted(const PartitionShadow& partition, std:
 }
 
 /// Adds a difference that begins at the first conflict below its end.
-void SilentDifferences::add_first_conflict(ReplicaKey replica, const EpochRuns& own,
-                                           const EpochRuns& of_leader,
-                                           SilentDifference difference) {
+void UndetectedDivergences::add_first_conflict(ReplicaKey replica, const EpochRuns& own,
+                                               const EpochRuns& of_leader,
+                                               UndetectedDivergence difference) {
     const auto from = own.first_conflict_with(of_leader, difference.end);
     if (!from) return;
     difference.from = *from;
@@ -118,9 +120,10 @@ void SilentDifferences::add_first_conflict(ReplicaKey replica, const EpochRuns& 
     of_replicas_.try_emplace(replica, difference);
 }
 
-void SilentDifferences::add(const PartitionShadow& partition, std::int32_t broker,
-                            SilentDifference::Cause cause, std::int64_t from, sim::EventId now) {
-    SilentDifference difference{.cause = cause, .from = from, .end = from, .since = now};
+void UndetectedDivergences::add(const PartitionShadow& partition, std::int32_t broker,
+                                UndetectedDivergence::Cause cause, std::int64_t from,
+                                sim::EventId now) {
+    UndetectedDivergence difference{.cause = cause, .from = from, .end = from, .since = now};
     for (const auto& [id, replica] : partition.replicas) {
         difference.end = std::max(difference.end, replica.end);
     }
@@ -130,13 +133,13 @@ void SilentDifferences::add(const PartitionShadow& partition, std::int32_t broke
     known->second.end = std::max(known->second.end, difference.end);
 }
 
-const SilentDifference* SilentDifferences::find(const PartitionShadow& partition,
-                                                std::int32_t broker) const {
+const UndetectedDivergence* UndetectedDivergences::find(const PartitionShadow& partition,
+                                                        std::int32_t broker) const {
     const auto found = of_replicas_.find({partition.number, broker});
     return found == of_replicas_.end() ? nullptr : &found->second;
 }
 
-const SilentDifference* SilentDifferences::first_in(std::string_view partition) const {
+const UndetectedDivergence* UndetectedDivergences::first_in(std::string_view partition) const {
     const auto found = first_.find(partition);
     return found == first_.end() ? nullptr : &found->second;
 }

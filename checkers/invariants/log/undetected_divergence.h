@@ -13,7 +13,7 @@ namespace assize::checkers {
 
 /// A reason why the log of a replica may differ from the committed records below its end. Kafka
 /// does not notice that: the replica can join the ISR, and be elected.
-struct SilentDifference {
+struct UndetectedDivergence {
     enum class Cause : std::uint8_t {
         kFalseSync,     // Its disk lost writes or a truncation that it had reported as synced.
         kMissedMarker,  // Compaction removed a marker before the replica had copied it.
@@ -30,29 +30,29 @@ struct SilentDifference {
 };
 
 /// Returns a clause about the replica: "its disk had lost ...".
-std::string_view to_string(SilentDifference::Cause cause);
+std::string_view to_string(UndetectedDivergence::Cause cause);
 
-/// The replicas with a SilentDifference. Source: docs/kafka/rules.md#promises-after-faults.
-class SilentDifferences {
+/// The replicas with a UndetectedDivergence. Source: docs/kafka/rules.md#promises-after-faults.
+class UndetectedDivergences {
 public:
     using Events = EventOf<model::LogTruncated, model::LogCreated, model::LogRestarted,
                            model::LogStartMoved, model::BecameLeader>;
 
     /// Requires: `shadows` outlives this object.
-    explicit SilentDifferences(Shadows& shadows) : shadows_(shadows) {}
+    explicit UndetectedDivergences(Shadows& shadows) : shadows_(shadows) {}
 
     /// Adds the differences among deleted records, and removes all that a replica has truncated.
     /// Requires: the shadows do not show the event yet.
     void on_event(const Events& event);
     /// Adds a difference of all offsets from `from` on that any replica has now.
-    void add(const PartitionShadow& partition, std::int32_t broker, SilentDifference::Cause cause,
-             std::int64_t from, sim::EventId now);
+    void add(const PartitionShadow& partition, std::int32_t broker,
+             UndetectedDivergence::Cause cause, std::int64_t from, sim::EventId now);
 
     /// Returns null if the replica has no difference now.
-    const SilentDifference* find(const PartitionShadow& partition, std::int32_t broker) const;
+    const UndetectedDivergence* find(const PartitionShadow& partition, std::int32_t broker) const;
     /// Returns the first difference that any replica of "orders-0" ever had, or null. Followers may
     /// have copied it.
-    const SilentDifference* first_in(std::string_view partition) const;
+    const UndetectedDivergence* first_in(std::string_view partition) const;
 
 private:
     void compare_deleted(const PartitionShadow& partition, std::int32_t broker, std::int64_t below,
@@ -61,11 +61,11 @@ private:
                              sim::EventId now);
     void compare_compacted(const PartitionShadow& partition, std::int32_t broker, sim::EventId now);
     void add_first_conflict(ReplicaKey replica, const EpochRuns& own, const EpochRuns& of_leader,
-                            SilentDifference difference);
+                            UndetectedDivergence difference);
 
     Shadows& shadows_;
-    std::map<ReplicaKey, SilentDifference> of_replicas_;
-    std::map<std::string, SilentDifference, std::less<>> first_;  // By partition.
+    std::map<ReplicaKey, UndetectedDivergence> of_replicas_;
+    std::map<std::string, UndetectedDivergence, std::less<>> first_;  // By partition.
 };
 
 }  // namespace assize::checkers

@@ -182,7 +182,7 @@ void ProducerChecker::on(const ProducerStatesRebuilt& fact, const Place& place) 
 
 void ProducerChecker::judge_rebuilt(Log& log, const Memories& told, const Place& place) {
     for (const auto& [id, memory] : told) log.known.producers.try_emplace(id);
-    const bool is_judged = log.complete && lives_.node(place.broker).disk_erred_at == 0;
+    const bool is_judged = log.complete && node_tracker_.node(place.broker).disk_erred_at == 0;
     for (auto& [id, producer] : log.known.producers) {
         const auto found = told.find(id);
         const auto memory = found == told.end() ? std::nullopt : std::optional(found->second);

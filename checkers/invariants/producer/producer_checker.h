@@ -37,8 +37,8 @@ public:
                 model::LogRestarted, model::LogStartMoved, model::LogCleaned, model::LogClosed,
                 model::LogSetAside>;
 
-    ProducerChecker(Shadows& shadows, const Lives& lives, Violations& violations)
-        : shadows_(shadows), lives_(lives), violations_(violations) {}
+    ProducerChecker(Shadows& shadows, const NodeTracker& lives, Violations& violations)
+        : shadows_(shadows), node_tracker_(lives), violations_(violations) {}
 
     /// Requires: called before the shadows are updated for this event.
     void on_event(const Events& event);
@@ -94,7 +94,7 @@ private:
                  const std::optional<ProducerMemory>& observed, sim::EventId witness);
 
     Shadows& shadows_;
-    const Lives& lives_;
+    const NodeTracker& node_tracker_;
     Violations& violations_;
     std::map<ReplicaKey, Log> logs_;  // Only logs with idempotent producers.
     std::set<ReplicaKey> open_;       // Logs that were rebuilt since their last batch.

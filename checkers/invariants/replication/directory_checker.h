@@ -24,9 +24,9 @@ public:
                 model::FollowerStateUpdated, model::FollowerReadServed, model::IsrChangeProposed>;
 
     /// Requires: the arguments outlive this object.
-    DirectoryChecker(Shadows& shadows, const Lives& lives, const LogDamage& damage,
+    DirectoryChecker(Shadows& shadows, const NodeTracker& lives, const LogDamage& damage,
                      Violations& violations)
-        : shadows_(shadows), lives_(lives), damage_(damage), violations_(violations) {}
+        : shadows_(shadows), node_tracker_(lives), damage_(damage), violations_(violations) {}
 
     void on_event(const Events& event);
 
@@ -41,7 +41,7 @@ private:
                      std::int32_t broker);
 
     Shadows& shadows_;
-    const Lives& lives_;
+    const NodeTracker& node_tracker_;
     const LogDamage& damage_;
     Violations& violations_;
     std::map<std::int32_t, std::vector<Failure>> failures_;  // By broker.

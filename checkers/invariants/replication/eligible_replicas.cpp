@@ -21,7 +21,7 @@ void EligibleReplicas::on_change(const Change& change) {
     });
 }
 
-EligibleReplicas::Brokers EligibleReplicas::find(const Lives& lives,
+EligibleReplicas::Brokers EligibleReplicas::find(const NodeTracker& lives,
                                                  sim::EventId valid_since) const {
     Brokers eligible;
     for (const auto& [broker, member] : left_) {

@@ -31,7 +31,7 @@ struct Loss {
     sim::EventId elected_at;  // When the new leader began to lead.
     Excuse excuse;
     std::vector<sim::EventId> because = {};  // The election, or the faults.
-    std::optional<SilentDifference> difference = std::nullopt;
+    std::optional<UndetectedDivergence> difference = std::nullopt;
 
     bool is_legal() const { return excuse != Excuse::kNone; }
     /// Returns why it is allowed. Empty if it is not.

@@ -33,8 +33,8 @@ namespace assize::checkers {
 /// nothing.
 /// O1: each member of E that is not tainted has all committed records.
 /// O2: a loss is allowed after an unclean election that was permitted; or, from the offset on where
-///     the new leader is tainted, after all of E were tainted; or from the SilentDifference of the
-///     new leader on; or after an election from the ELR that a StaleMinIsr has made unclean.
+///     the new leader is tainted, after all of E were tainted; or from the UndetectedDivergence of
+///     the new leader on; or after an election from the ELR that a StaleMinIsr has made unclean.
 /// O3: what the next leader lacks is gone, and no longer committed.
 /// Source: docs/kafka/rules.md#loss-of-records.
 class LossOracle {
@@ -46,12 +46,12 @@ public:
     using Brokers = std::set<std::int32_t>;
 
     /// Requires: all outlive this.
-    LossOracle(Shadows& shadows, const Lives& lives, const LogDamage& damage,
-               const SilentDifferences& differences)
-        : shadows_(shadows), lives_(lives), damage_(damage), differences_(differences) {}
+    LossOracle(Shadows& shadows, const NodeTracker& lives, const LogDamage& damage,
+               const UndetectedDivergences& differences)
+        : shadows_(shadows), node_tracker_(lives), damage_(damage), differences_(differences) {}
 
     /// The state of a partition in the committed metadata.
-    struct InForce {
+    struct PartitionState {
         std::int32_t leader_epoch;
         std::int32_t partition_epoch = 0;
         std::optional<std::int32_t> leader = std::nullopt;
@@ -82,7 +82,7 @@ public:
 
     /// Requires: the shadows do not show the event yet, and LogDamage has seen it.
     void on_event(const Events& event);
-    void on_in_force(PartitionShadow& partition, InForce state);
+    void on_in_force(PartitionShadow& partition, PartitionState state);
     /// A leader asks the controller for an ISR. The controller elects from it if the same change
     /// ends a reassignment.
     void on_isr_proposed(const PartitionShadow& partition, std::int32_t partition_epoch,
@@ -110,9 +110,9 @@ public:
     const EpochRuns& committed(const PartitionShadow& partition);
     std::int64_t committed_end(const PartitionShadow& partition);
     /// Returns null if no controller said anything.
-    const InForce* in_force(const PartitionShadow& partition);
+    const PartitionState* in_force(const PartitionShadow& partition);
     /// The same by name, "orders-0": of the latest topic of that name. Null if it was deleted.
-    const InForce* in_force(std::string_view partition) const;
+    const PartitionState* in_force(std::string_view partition) const;
     /// Returns the logs of that partition. Null if no controller said anything.
     const PartitionShadow* logs_of(std::string_view partition) const;
     /// Returns the members of ISR and ELR.
@@ -150,7 +150,7 @@ private:
         const PartitionShadow* partition = nullptr;
         EpochRuns committed;
         std::int64_t committed_end = 0;
-        std::optional<InForce> in_force;
+        std::optional<PartitionState> in_force;
         EligibleReplicas elr;
         StaleMinIsr stale_min_isr;
         Brokers leader_isr;
@@ -169,7 +169,7 @@ private:
         std::int64_t late_end = 0;  // The highest of them, up to the log end of any later leader.
     };
     Ghost& ghost_of(const PartitionShadow& partition);
-    void add_loss_by_metadata(const PartitionShadow& partition, const InForce& state);
+    void add_loss_by_metadata(const PartitionShadow& partition, const PartitionState& state);
     void add_loss_of_late_leader(const PartitionShadow& partition, const model::BecameLeader& fact);
     void add_loss_by_old_metadata(const PartitionShadow& partition, const model::BecameLeader& fact,
                                   sim::EventId at);
@@ -179,21 +179,22 @@ private:
     static Brokers eligible_in(const Ghost& ghost);
     /// Returns also those that should be in the ELR.
     Brokers all_eligible_in(const Ghost& ghost) const;
-    static bool is_from_outside(const Ghost& ghost, const InForce& state);
-    bool is_permitted(const Ghost& ghost, const InForce& state) const;
-    void note_election(const PartitionShadow& partition, const InForce& state);
+    static bool is_from_outside(const Ghost& ghost, const PartitionState& state);
+    bool is_permitted(const Ghost& ghost, const PartitionState& state) const;
+    void note_election(const PartitionShadow& partition, const PartitionState& state);
     void update_stale_min_isr(Ghost& ghost) const;
     void on_log_start(const PartitionShadow& partition, const model::LogStartMoved& fact);
     void note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost);
-    static std::int64_t parting_of(const PartitionShadow& partition,
-                                   std::optional<std::int32_t> old_leader, std::int32_t leader);
+    static std::int64_t divergence_offset(const PartitionShadow& partition,
+                                          std::optional<std::int32_t> old_leader,
+                                          std::int32_t leader);
     std::optional<Loss> add_loss_by_faults(Loss loss, std::int64_t log_end,
                                            const std::optional<Taints>& all_lost);
 
     Shadows& shadows_;
-    const Lives& lives_;
+    const NodeTracker& node_tracker_;
     const LogDamage& damage_;
-    const SilentDifferences& differences_;
+    const UndetectedDivergences& differences_;
     UncleanRule may_elect_uncleanly_;
     bool has_elr_ = false;
     sim::EventId min_isr_changed_at_{0};

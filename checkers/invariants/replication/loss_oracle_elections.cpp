@@ -8,7 +8,7 @@
 
 namespace assize::checkers {
 
-LossOracle::Brokers LossOracle::InForce::eligible() const {
+LossOracle::Brokers LossOracle::PartitionState::eligible() const {
     Brokers both = isr;
     both.insert(elr.begin(), elr.end());
     return both;
@@ -20,7 +20,7 @@ LossOracle::Brokers LossOracle::eligible_in(const Ghost& ghost) {
 
 LossOracle::Brokers LossOracle::all_eligible_in(const Ghost& ghost) const {
     Brokers all = eligible_in(ghost);
-    if (has_elr_) all.merge(ghost.elr.find(lives_, min_isr_changed_at_));
+    if (has_elr_) all.merge(ghost.elr.find(node_tracker_, min_isr_changed_at_));
     return all;
 }
 
@@ -40,8 +40,8 @@ void LossOracle::on_isr_proposed(const PartitionShadow& partition, std::int32_t 
 /// Returns true if another leader is elected that was in neither ISR nor ELR. The replica that
 /// joins the ISR last, and so ends a reassignment, is elected by the change that lets it join.
 /// Source: Kafka, PartitionChangeBuilder.isValidNewLeader, which looks at the target ISR.
-bool LossOracle::is_from_outside(const Ghost& ghost, const InForce& state) {
-    const InForce& before = *ghost.in_force;
+bool LossOracle::is_from_outside(const Ghost& ghost, const PartitionState& state) {
+    const PartitionState& before = *ghost.in_force;
     // A reassignment that is cancelled can leave an ISR of a fenced replica, which leads later.
     if (!state.leader) return !std::ranges::includes(before.eligible(), state.isr);
     if (state.leader == before.leader) return false;
@@ -55,7 +55,8 @@ namespace {
 
 /// KIP-966: when ISR and ELR are empty, but for a broker that leaves just now, the last known
 /// leader is elected. It has all committed records, but for those that faults took.
-bool elects_last_known_leader(const LossOracle::InForce& before, const LossOracle::InForce& now) {
+bool elects_last_known_leader(const LossOracle::PartitionState& before,
+                              const LossOracle::PartitionState& now) {
     return now.leader && before.isr.empty() && before.elr.size() <= 1 &&
            before.last_known_elr == LossOracle::Brokers{*now.leader};
 }
@@ -63,13 +64,13 @@ bool elects_last_known_leader(const LossOracle::InForce& before, const LossOracl
 }  // namespace
 
 /// Returns true if an unclean election was allowed, or asked for.
-bool LossOracle::is_permitted(const Ghost& ghost, const InForce& state) const {
+bool LossOracle::is_permitted(const Ghost& ghost, const PartitionState& state) const {
     return state.by_operator || !may_elect_uncleanly_ ||
            may_elect_uncleanly_(ghost.partition->label);
 }
 
 void LossOracle::update_stale_min_isr(Ghost& ghost) const {
-    const InForce& state = *ghost.in_force;
+    const PartitionState& state = *ghost.in_force;
     const auto applied = metadata_begins_.find(state.leader.value_or(-1));
     ghost.stale_min_isr.update(
         {.leader = state.leader,
@@ -81,7 +82,7 @@ void LossOracle::update_stale_min_isr(Ghost& ghost) const {
 }
 
 /// Notes what the leader in the next state may lack. Requires: there is a state before it.
-void LossOracle::note_election(const PartitionShadow& partition, const InForce& state) {
+void LossOracle::note_election(const PartitionShadow& partition, const PartitionState& state) {
     Ghost& ghost = ghost_of(partition);
     const auto note_unclean = [&](Loss::Excuse excuse, std::int64_t from) {
         ghost.unclean = Unclean{.at = state.decided_at, .excuse = excuse, .from = from};
@@ -100,7 +101,7 @@ void LossOracle::note_election(const PartitionShadow& partition, const InForce& 
     }
 }
 
-void LossOracle::on_in_force(PartitionShadow& partition, InForce state) {
+void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     Ghost& ghost = ghost_of(partition);
     if (metadata_lost_) add_loss_by_metadata(partition, state);
     if (ghost.in_force) {
@@ -124,12 +125,12 @@ void LossOracle::on_in_force(PartitionShadow& partition, InForce state) {
     note_whether_all_lost(partition, ghost);
 }
 
-const LossOracle::InForce* LossOracle::in_force(const PartitionShadow& partition) {
+const LossOracle::PartitionState* LossOracle::in_force(const PartitionShadow& partition) {
     const Ghost& ghost = ghost_of(partition);
     return ghost.in_force ? &*ghost.in_force : nullptr;
 }
 
-const LossOracle::InForce* LossOracle::in_force(std::string_view partition) const {
+const LossOracle::PartitionState* LossOracle::in_force(std::string_view partition) const {
     const Ghost* ghost = latest_ghost(partition);
     if (!ghost) return nullptr;
     // A topic that is created again may have fewer partitions.

@@ -21,8 +21,9 @@ std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
 
 /// Returns the offset at which the new leader's log and that of the leader before it part. Until it
 /// hears of the election, the old leader acknowledges records from there on that nobody keeps.
-std::int64_t LossOracle::parting_of(const PartitionShadow& partition,
-                                    std::optional<std::int32_t> old_leader, std::int32_t leader) {
+std::int64_t LossOracle::divergence_offset(const PartitionShadow& partition,
+                                           std::optional<std::int32_t> old_leader,
+                                           std::int32_t leader) {
     const ReplicaShadow* now = partition.find(leader);
     const ReplicaShadow* old = old_leader ? partition.find(*old_leader) : nullptr;
     if (!now) return 0;
@@ -36,7 +37,7 @@ std::int64_t LossOracle::parting_of(const PartitionShadow& partition,
 /// The shadow of the leader does not show which records differ, so none is known to be missing.
 void LossOracle::add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,
                                         std::int32_t leader_epoch, sim::EventId at) {
-    const SilentDifference* difference = differences_.find(partition, leader);
+    const UndetectedDivergence* difference = differences_.find(partition, leader);
     if (!difference) return;
     losses_.push_back({.partition = partition.label,
                        .begin = difference->from,
@@ -99,7 +100,7 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     if (!unclean || missing.value_or(unclean->from) < unclean->from) {
         return add_loss_by_faults(std::move(loss), log_end, all_lost);
     }
-    const std::int64_t parting = parting_of(partition, old_leader, leader);
+    const std::int64_t parting = divergence_offset(partition, old_leader, leader);
     loss.begin = std::min({missing.value_or(parting), differs.value_or(parting), parting, log_end});
     loss.begin = std::max(loss.begin, std::min(unclean->from, log_end));
     if (!missing) loss.end = loss.begin;
@@ -157,16 +158,17 @@ std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_e
 
 /// Called for each change after metadata was lost. If that included the topic or an election, the
 /// records of the forgotten leaders are gone, although no new epoch begins.
-void LossOracle::add_loss_by_metadata(const PartitionShadow& partition, const InForce& state) {
+void LossOracle::add_loss_by_metadata(const PartitionShadow& partition,
+                                      const PartitionState& state) {
     const Ghost* lost = latest_ghost(partition.label);
     if (!lost) return;
-    const InForce& before = *lost->in_force;
+    const PartitionState& before = *lost->in_force;
     const bool is_new_topic = !ghost_of(partition).in_force;
     if (!is_new_topic && state.partition_epoch > before.partition_epoch) return;
     const bool has_leader = !is_new_topic && state.leader;
     losses_.push_back(
         {.partition = partition.label,
-         .begin = has_leader ? parting_of(partition, lost->latest_leader, *state.leader) : 0,
+         .begin = has_leader ? divergence_offset(partition, lost->latest_leader, *state.leader) : 0,
          .end = lost->committed_end,
          .leader = state.leader.value_or(-1),
          .leader_epoch = before.leader_epoch + 1,
@@ -211,7 +213,8 @@ void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
             continue;
         // A broker that starts may still have the metadata of an epoch that it has led before.
         if (partition.leaders.contains(fact.leader_epoch.value())) return;
-        loss.begin = std::min(loss.begin, parting_of(partition, fact.broker.value(), loss.leader));
+        loss.begin =
+            std::min(loss.begin, divergence_offset(partition, fact.broker.value(), loss.leader));
         return;
     }
 }

@@ -44,7 +44,7 @@ ReplicationChecker::Ghost& ReplicationChecker::ghost_of(const PartitionShadow& p
 
 ReplicationChecker::Replica& ReplicationChecker::replica_of(const Place& place) {
     Replica& replica = place.ghost.replicas[place.broker];
-    if (replica.since < lives_.node(place.broker).died_at) replica = Replica();
+    if (replica.since < node_tracker_.node(place.broker).died_at) replica = Replica();
     return replica;
 }
 
@@ -61,7 +61,7 @@ void ReplicationChecker::violate(std::string_view invariant, const Place& place,
                      .causes = std::move(causes)});
 }
 
-void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::InForce state) {
+void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::PartitionState state) {
     losses_.on_in_force(partition, std::move(state));
     Ghost& ghost = ghost_of(partition);
     for (auto& [broker, replica] : ghost.replicas) {
@@ -103,7 +103,7 @@ void ReplicationChecker::on(const BecameLeader& fact, Place place) {
     } else if (replica.role == Role::kNone && losses_.is_loss_legal(place.partition)) {
         // After the controllers lost their log, a broker that restarts leads in its old epoch
         // again. One that has not applied the later metadata yet is not the leader.
-        const LossOracle::InForce* in_force = losses_.in_force(place.partition);
+        const LossOracle::PartitionState* in_force = losses_.in_force(place.partition);
         const bool is_replaced = in_force && in_force->leader_epoch > epoch;
         if (!is_replaced && losses_.first_committed_missing(place.partition, place.broker)) {
             check_new_leader(place, place.ghost.latest_epoch + 1);
@@ -254,7 +254,7 @@ void ReplicationChecker::check_covered(const Place& place, const Replica& leader
                 is_short ? std::vector<WitnessStep>() : append_by_leader(place, *missing));
     };
     std::ranges::for_each(leader.maximal, check);
-    const LossOracle::InForce* in_force = losses_.in_force(place.partition);
+    const LossOracle::PartitionState* in_force = losses_.in_force(place.partition);
     if (!in_force || in_force->leader_epoch != leader.epoch) return;
     for (const std::int32_t broker : in_force->isr) {
         if (!leader.maximal.contains(broker)) check(broker);
@@ -281,7 +281,7 @@ bool ReplicationChecker::was_struck_since_fetch(const Place& place, const Replic
         fetch->second.is_of_earlier_life ? leader.since : fetch->second.event.value();
     if (damage_.struck_at(place.partition, follower) > sent_after) return true;
     const ReplicaShadow& shadow = place.partition.replicas.at(follower);
-    const LossOracle::InForce* in_force = losses_.in_force(place.partition);
+    const LossOracle::PartitionState* in_force = losses_.in_force(place.partition);
     const bool was_removed =
         in_force && in_force->leader_epoch > leader.epoch && !in_force->isr.contains(follower);
     // A leader that was paused reads fetches from before the deletion.
@@ -360,7 +360,7 @@ bool ReplicationChecker::is_sent_after(const FollowerStateUpdated& fact,
 
 void ReplicationChecker::on(const FollowerStateUpdated& fact, Place place) {
     const std::int32_t follower = fact.follower.value();
-    const std::uint64_t died_at = lives_.node(follower).died_at;
+    const std::uint64_t died_at = node_tracker_.node(follower).died_at;
     replica_of(place).fetches[follower] = {
         .event = violations_.event(),
         .is_of_earlier_life = died_at > 0 && !is_sent_after(fact, died_at)};
@@ -456,9 +456,9 @@ void ReplicationChecker::on(const FollowerReadServed& fact, Place place) {
 }
 
 void ReplicationChecker::check_maximal(const Place& place, const Replica& leader) {
-    const LossOracle::InForce* in_force = losses_.in_force(place.partition);
+    const LossOracle::PartitionState* in_force = losses_.in_force(place.partition);
     if (!in_force || leader.role != Role::kLeader) return;
-    if (leader.since < lives_.node(place.broker).died_at) return;
+    if (leader.since < node_tracker_.node(place.broker).died_at) return;
     if (leader.epoch != in_force->leader_epoch) return;
     if (!std::ranges::includes(leader.maximal, in_force->isr)) {
         violate("R4", place,

@@ -29,10 +29,10 @@ public:
                 model::ProduceFailed, model::LogTruncated, model::LogRestarted,
                 model::MinIsrChanged, model::FollowerReadServed, model::BrokerRegistered>;
 
-    ReplicationChecker(Shadows& shadows, const Lives& lives, const LogDamage& damage,
+    ReplicationChecker(Shadows& shadows, const NodeTracker& lives, const LogDamage& damage,
                        LossOracle& losses, Violations& violations)
         : shadows_(shadows),
-          lives_(lives),
+          node_tracker_(lives),
           damage_(damage),
           losses_(losses),
           violations_(violations) {}
@@ -41,7 +41,7 @@ public:
     void on_event(const Events& event);
 
     /// Called when the committed metadata of a partition has changed.
-    void on_in_force(PartitionShadow& partition, LossOracle::InForce state);
+    void on_in_force(PartitionShadow& partition, LossOracle::PartitionState state);
 
 private:
     using Brokers = std::set<std::int32_t>;
@@ -125,7 +125,7 @@ private:
                  std::vector<WitnessStep> causes = {});
 
     Shadows& shadows_;
-    const Lives& lives_;
+    const NodeTracker& node_tracker_;
     const LogDamage& damage_;
     LossOracle& losses_;
     Violations& violations_;

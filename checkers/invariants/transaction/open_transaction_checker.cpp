@@ -108,8 +108,8 @@ void OpenTransactionChecker::note_missed_markers(const BatchAppended& fact,
         const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
         if (std::none_of(first, end, was_compacted)) continue;
         // If it takes aborted records for committed ones, its cleaner removes earlier records.
-        differences_.add(place.partition, place.broker, SilentDifference::Cause::kMissedMarker, 0,
-                         violations_.event());
+        differences_.add(place.partition, place.broker, UndetectedDivergence::Cause::kMissedMarker,
+                         0, violations_.event());
     }
 }
 

@@ -20,7 +20,7 @@ namespace assize::checkers {
 /// Checks T8, T10 and T11: the transactions in each log, from their first record to their marker.
 ///
 /// Transactions are kept until their markers are committed. A replica that misses a marker has a
-/// SilentDifference.
+/// UndetectedDivergence.
 class OpenTransactionChecker {
 public:
     using Events =
@@ -30,8 +30,8 @@ public:
 
     /// Requires: the arguments outlive this object.
     OpenTransactionChecker(Shadows& shadows, const LogDamage& damage,
-                           const TransactionChecker& coordinators, SilentDifferences& differences,
-                           Violations& violations)
+                           const TransactionChecker& coordinators,
+                           UndetectedDivergences& differences, Violations& violations)
         : shadows_(shadows),
           damage_(damage),
           coordinators_(coordinators),
@@ -73,7 +73,7 @@ private:
     Shadows& shadows_;
     const LogDamage& damage_;
     const TransactionChecker& coordinators_;
-    SilentDifferences& differences_;
+    UndetectedDivergences& differences_;
     Violations& violations_;
     using Markers = std::set<std::pair<std::int64_t, std::int32_t>>;  // Offsets and leader epochs.
     /// The markers of each producer, by the number of the partition and its id.

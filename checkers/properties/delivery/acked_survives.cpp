@@ -75,11 +75,11 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
         *fact.offset < answer->second.end) {
         broker = answer->second.broker;
     }
-    const PartitionStories::Story& story = stories_.find(fact.partition);
+    const PartitionEvents::WitnessBuilder& story = stories_.find(fact.partition);
     const auto* append = story.append_of(*fact.offset, broker);
     // The topic was deleted before the producer got the response.
     if (!append && story.was_deleted) return;
-    std::optional<PartitionStories::Append> known;
+    std::optional<PartitionEvents::Append> known;
     if (append) known = *append;
     partitions_[std::string(fact.partition)].acked.push_back({.offset = *fact.offset,
                                                               .send = fact.send,

@@ -27,7 +27,7 @@ namespace assize::checkers {
 class AckedSurvives final : public PropertyChecker {
 public:
     using Events = EventOfAll<
-        PartitionStories::Events,
+        PartitionEvents::Events,
         EventOf<model::SendInvoked, model::SendEnded, model::TopicDeleted, model::ProducerBatchSent,
                 model::ProducerBatchAcknowledged, model::ProducerBatchFailed,
                 model::RecordDelivered, model::FinalReadEnded>>;
@@ -49,7 +49,7 @@ private:
         std::int8_t acks;
         sim::EventId event;
         sim::Instant at;
-        std::optional<PartitionStories::Append> append;  // The append that was acknowledged.
+        std::optional<PartitionEvents::Append> append;  // The append that was acknowledged.
     };
     struct FinalRead {
         std::int64_t from;
@@ -118,7 +118,7 @@ private:
 
     const sim::Trace& trace_;
     const ledger::Ledger& ledger_;
-    PartitionStories stories_;
+    PartitionEvents stories_;
     std::map<std::string, Partition, std::less<>> partitions_;
     std::multimap<std::string, std::vector<Acked>> of_deleted_topics_;  // By partition.
     std::map<std::pair<sim::ProcessId, std::int64_t>, Open> open_;      // By producer and send.

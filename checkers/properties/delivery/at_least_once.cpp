@@ -267,7 +267,7 @@ sim::EventId passed(const Reading& reading, std::int64_t offset) {
 
 /// Describes a record that a consumer skipped because its position was reset.
 void tell_of_reset(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing) {
-    Story story(verdict, ledger);
+    WitnessBuilder story(verdict, ledger);
     const std::string& reader = story.reader(*missing.reading);
     const std::string& partition = story.partition(missing.reading->partition);
     const Reading::Turn& reset = *missing.reset;
@@ -299,7 +299,7 @@ MissingSends find_missing(const Ledger& ledger, const Contract& contract,
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing) {
     if (missing.reset && missing.place) return tell_of_reset(verdict, ledger, missing);
-    Story story(verdict, ledger);
+    WitnessBuilder story(verdict, ledger);
     const std::string name = story.name(missing.send);
     const std::string partition = story.partition_of(missing.send);
     const bool unasked = ledger.sends().at(missing.send).acks == 0;
@@ -370,9 +370,9 @@ void add_to(PropertyVerdict& verdict, const Ledger& ledger, const MissingSends& 
 PropertyVerdict AtLeastOnce::finish(const Contract& contract) {
     const MissingSends missing = find_missing(ledger_, contract, property::kAtLeastOnce);
     PropertyVerdict verdict =
-        calm_verdict(property::kAtLeastOnce, contract, missing.acknowledged > 0);
+        initial_verdict(property::kAtLeastOnce, contract, missing.acknowledged > 0);
     if (missing.cases.first()) {
-        condemn(verdict, missing.cases);
+        mark_violated(verdict, missing.cases);
         tell(verdict, ledger_, *missing.cases.first());
     }
     count_risks(verdict, ledger_);

@@ -386,7 +386,7 @@ Cases<Duplicate> find_duplicates(const Ledger& ledger, const Contract& contract,
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Duplicate& found) {
-    Story story(verdict, ledger);
+    WitnessBuilder story(verdict, ledger);
     const std::string name = story.name(found.send);
     if (!found.reading) {
         const bool same = found.one.partition == found.other.partition;
@@ -430,9 +430,10 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Duplicate& found
 
 PropertyVerdict AtMostOnce::finish(const Contract& contract) {
     const auto cases = find_duplicates(ledger_, contract, property::kAtMostOnce);
-    PropertyVerdict verdict = calm_verdict(property::kAtMostOnce, contract, saw_records(ledger_));
+    PropertyVerdict verdict =
+        initial_verdict(property::kAtMostOnce, contract, saw_records(ledger_));
     if (cases.first()) {
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         tell(verdict, ledger_, *cases.first());
     }
     count_risks(verdict, ledger_);

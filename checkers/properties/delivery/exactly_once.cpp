@@ -36,7 +36,7 @@ Counts count_sends(const Ledger& ledger) {
 
 Counts count_offsets(const Ledger& ledger) {
     Counts counts = {};
-    const ledger::Account& account = ledger.account();
+    const ledger::RecordIndex& account = ledger.account();
     for (std::uint32_t partition = 0; partition < account.partitions(); ++partition) {
         account.offsets(partition).for_each([&](std::int64_t, const OffsetRow& row) {
             counts[static_cast<std::size_t>(row.fate)] += 1;
@@ -69,17 +69,17 @@ PropertyVerdict ExactlyOnce::finish(const Contract& contract) {
     const auto duplicates = find_duplicates(ledger_, contract, property::kExactlyOnce);
     const MissingSends missing = find_missing(ledger_, contract, property::kExactlyOnce);
     PropertyVerdict verdict =
-        calm_verdict(property::kExactlyOnce, contract, missing.acknowledged > 0);
+        initial_verdict(property::kExactlyOnce, contract, missing.acknowledged > 0);
     // A loss is worse than a duplicate, unless only the duplicate breaks a promise.
     const bool promised = duplicates.clause().promise == Promise::kPromised &&
                           missing.cases.clause().promise == Promise::kNone;
     const std::int64_t cases = duplicates.count() + missing.cases.count();
     if (missing.cases.first() && !(promised && duplicates.first())) {
-        condemn(verdict, missing.cases);
+        mark_violated(verdict, missing.cases);
         tell(verdict, ledger_, *missing.cases.first());
         verdict.cases = cases;
     } else if (duplicates.first()) {
-        condemn(verdict, duplicates);
+        mark_violated(verdict, duplicates);
         tell(verdict, ledger_, *duplicates.first());
         verdict.cases = cases;
     }

@@ -54,7 +54,7 @@ Cases<FalseFailure> find_false_failures(const Ledger& ledger, const Contract& co
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const FalseFailure& found) {
-    Story story(verdict, ledger);
+    WitnessBuilder story(verdict, ledger);
     const std::string name = story.name(found.send);
     verdict.summary = fmt::format("record {} failed for certain, but is in {}", name,
                                   story.partition(found.place.partition));
@@ -74,7 +74,7 @@ std::string key_text(const std::optional<std::string>& key) {
     return key ? fmt::format("the key '{}'", *key) : "no key";
 }
 
-void tell_never_sent(PropertyVerdict& verdict, Story& story, const std::string& reader,
+void tell_never_sent(PropertyVerdict& verdict, WitnessBuilder& story, const std::string& reader,
                      const Phantom& found) {
     verdict.summary = fmt::format("{} was given '{}', which was never sent", reader, found.value);
     verdict.expected =
@@ -84,7 +84,7 @@ void tell_never_sent(PropertyVerdict& verdict, Story& story, const std::string& 
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Phantom& found) {
-    Story story(verdict, ledger);
+    WitnessBuilder story(verdict, ledger);
     const std::string& reader = ledger.readings().reader_name(found.reader);
     if (found.kind == Phantom::Kind::kNeverSent) {
         tell_never_sent(verdict, story, reader, found);
@@ -122,7 +122,7 @@ PropertyVerdict NoPhantom::finish(const Contract& contract) {
     const auto& readings = ledger_.readings();
     const auto failures = find_false_failures(ledger_, contract);
     PropertyVerdict verdict =
-        calm_verdict(property::kNoPhantom, contract, readings.delivered() > 0);
+        initial_verdict(property::kNoPhantom, contract, readings.delivered() > 0);
     verdict.exposure["delivered"] = readings.delivered();
     verdict.cases = readings.phantom_count() + failures.count();
     if (verdict.cases == 0) return verdict;

@@ -170,7 +170,7 @@ PropertyVerdict CommitMonotonic::finish(const Contract& contract) {
         verdict_of(property::kCommitMonotonic, box_, contract, search.committed() > 0);
     const bool is_fenced = verdict.status != Status::kViolated;
     if (cases.first() && is_fenced) {
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         tell(verdict, ledger_, *cases.first());
     } else {
         verdict.cases += cases.count();

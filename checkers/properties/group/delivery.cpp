@@ -61,7 +61,7 @@ void settle_in_pipeline(Incident& incident, const PartitionHistory& history,
 }
 
 /// Whether the members of a group get no records of aborted transactions.
-bool reads_committed(const TrialSetup& setup, const std::string& group) {
+bool reads_committed(const RunConfig& setup, const std::string& group) {
     return std::ranges::any_of(setup.consumers, [&](const ConsumerSetup& consumer) {
         return consumer.membership && consumer.membership->group == group &&
                consumer.reads_committed;

@@ -72,7 +72,7 @@ void judge_groups(PropertyVerdict& verdict, GroupAnomaly anomaly, const GroupDel
 void judge_pipelines(PropertyVerdict& verdict, const GroupDelivery& delivery,
                      const ledger::Ledger& ledger, const Contract& contract);
 
-/// Returns the sums of each pipeline, in the order of TrialSetup::pipelines.
+/// Returns the sums of each pipeline, in the order of RunConfig::pipelines.
 std::vector<PipelineAccount> accounts_of_pipelines(const GroupDelivery& delivery,
                                                    const ledger::Ledger& ledger,
                                                    const Contract& contract);

@@ -34,14 +34,14 @@ void condemn_groups(PropertyVerdict& verdict, const Cases<const Incident*>& case
     const bool is_worse =
         cases.clause().promise == Promise::kPromised && verdict.promise == Promise::kNone;
     if (!is_violated || is_worse) {
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         tell(verdict, ledger, **cases.first());
     }
     verdict.cases = all;
 }
 
 /// Gives the reason of the first group that is promised the property, or else of any.
-void take_promise_of_groups(PropertyVerdict& verdict, const TrialSetup& setup) {
+void take_promise_of_groups(PropertyVerdict& verdict, const RunConfig& setup) {
     for (const std::string& group : groups_of(setup)) {
         Clause clause = promise_to_group(setup, verdict.name, group);
         const bool is_promised = clause.promise == Promise::kPromised;

@@ -131,7 +131,7 @@ PropertyVerdict OffsetsSurvive::finish(const Contract& contract) {
     const bool is_worse = cases.clause().promise == Promise::kPromised;
     if (cases.first() && (verdict.status != Status::kViolated || is_worse)) {
         const std::int64_t others = verdict.cases;
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         verdict.cases += others;
         const Stale& first = **cases.first();
         tell(verdict, first.group, first.partition, first.coordinator, first.fetched,

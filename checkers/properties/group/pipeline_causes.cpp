@@ -88,7 +88,7 @@ Clause no_claim(std::string reason) {
 }
 
 /// Returns why a worker of the pipeline is not promised exactly once; none if it is.
-std::optional<std::string> lack_of_worker(const TrialSetup& setup, const std::string& worker) {
+std::optional<std::string> lack_of_worker(const RunConfig& setup, const std::string& worker) {
     const ProducerSetup* producer = setup.producer(worker);
     const ConsumerSetup* consumer = setup.consumer(worker);
     if (producer && producer->transactional_id.empty()) {
@@ -101,7 +101,7 @@ std::optional<std::string> lack_of_worker(const TrialSetup& setup, const std::st
 }
 
 /// Whether all workers write with one transactional id, so that a new one fences the others.
-bool has_one_id(const TrialSetup& setup, const PipelineSetup& pipeline) {
+bool has_one_id(const RunConfig& setup, const PipelineSetup& pipeline) {
     std::set<std::string_view> ids;
     for (const std::string& worker : pipeline.workers) {
         const ProducerSetup* producer = setup.producer(worker);
@@ -121,7 +121,7 @@ void explain_by_transaction(Incident& incident, const PartitionHistory& history,
     }
 }
 
-Clause promise_to_pipeline(const TrialSetup& setup, const PipelineSetup& pipeline) {
+Clause promise_to_pipeline(const RunConfig& setup, const PipelineSetup& pipeline) {
     const std::string name = fmt::format("pipeline {}", pipeline.group);
     for (const std::string& worker : pipeline.workers) {
         if (auto lack = lack_of_worker(setup, worker)) return no_claim(std::move(*lack));

@@ -15,7 +15,7 @@ void explain_by_transaction(Incident& incident, const PartitionHistory& history,
 
 /// Returns whether the configuration promises a pipeline that each input takes effect exactly once,
 /// and why. Source: T12; KIP-447, KIP-890, KAFKA-17754.
-Clause promise_to_pipeline(const TrialSetup& setup, const PipelineSetup& pipeline);
+Clause promise_to_pipeline(const RunConfig& setup, const PipelineSetup& pipeline);
 
 /// Returns the same for the inputs of one partition: nothing is promised after an allowed loss in
 /// that partition, in the topic of the results, or in the topics of the coordinators.

@@ -100,7 +100,7 @@ Cases<PipelineCase> find_cases(const std::vector<PipelinePart>& parts, const led
 }
 
 /// Gives the reason of the first pipeline that is promised exactly once, or else of any.
-void take_promise_of_pipelines(PropertyVerdict& verdict, const TrialSetup& setup) {
+void take_promise_of_pipelines(PropertyVerdict& verdict, const RunConfig& setup) {
     std::optional<Clause> found;
     for (const PipelineSetup& pipeline : setup.pipelines) {
         Clause clause = promise_to_pipeline(setup, pipeline);
@@ -158,7 +158,7 @@ void judge_pipelines(PropertyVerdict& verdict, const GroupDelivery& delivery,
     const bool is_worse =
         cases.clause().promise == Promise::kPromised && verdict.promise == Promise::kNone;
     if (!was_violated || is_worse) {
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         const PipelineCase& first = *cases.first();
         if (first.incident) {
             tell_input(verdict, ledger, *first.incident);

@@ -307,7 +307,7 @@ std::optional<std::string> excuse_by_removed_offset(const Incident& incident) {
     return is_cause ? removal_of_last(incident) : std::nullopt;
 }
 
-std::vector<std::string> groups_of(const TrialSetup& setup) {
+std::vector<std::string> groups_of(const RunConfig& setup) {
     std::set<std::string> groups;
     for (const ConsumerSetup& consumer : setup.consumers) {
         if (!consumer.membership || setup.pipeline(consumer.membership->group)) continue;
@@ -316,8 +316,7 @@ std::vector<std::string> groups_of(const TrialSetup& setup) {
     return {groups.begin(), groups.end()};
 }
 
-Clause promise_to_group(const TrialSetup& setup, std::string_view property,
-                        std::string_view group) {
+Clause promise_to_group(const RunConfig& setup, std::string_view property, std::string_view group) {
     const std::string name = fmt::format("group {}", group);
     Clause clause = no_promise(name + " has no members");
     for (const ConsumerSetup& consumer : setup.consumers) {

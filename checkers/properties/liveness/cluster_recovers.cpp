@@ -19,7 +19,8 @@ bool is_down(std::int32_t id, const Contract& contract) {
 }
 
 /// Returns a text such as "orders-0 has no leader: both members of ISR and ELR are down (...)".
-std::optional<std::string> excuse_of(const std::string& partition, const LossOracle::InForce& state,
+std::optional<std::string> excuse_of(const std::string& partition,
+                                     const LossOracle::PartitionState& state,
                                      const Contract& contract) {
     std::vector<std::string> names;
     for (const std::int32_t broker : state.eligible()) {
@@ -64,7 +65,7 @@ std::vector<ClusterRecovers::Unled> ClusterRecovers::unled(const Contract& contr
     std::vector<Unled> unled;
     for (const TopicSetup& topic : contract.setup().topics) {
         for (std::string& name : contract.setup().partitions_of(topic.name)) {
-            const LossOracle::InForce* state = contract.losses().in_force(name);
+            const LossOracle::PartitionState* state = contract.losses().in_force(name);
             if (!state || (state->leader && !is_down(*state->leader, contract))) continue;
             unled.push_back({std::move(name), state});
         }
@@ -107,7 +108,7 @@ std::optional<std::string> ClusterRecovers::lagging_excuse(const Contract& contr
     std::optional<std::string> first;
     for (const TopicSetup& topic : contract.setup().topics) {
         for (const std::string& name : contract.setup().partitions_of(topic.name)) {
-            const LossOracle::InForce* state = contract.losses().in_force(name);
+            const LossOracle::PartitionState* state = contract.losses().in_force(name);
             const bool is_whole =
                 !state || std::ranges::all_of(state->replicas, [&](std::int32_t replica) {
                     return state->isr.contains(replica) || is_down(replica, contract);

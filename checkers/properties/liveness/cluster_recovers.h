@@ -46,7 +46,7 @@ private:
     };
     struct Unled {
         std::string partition;
-        const LossOracle::InForce* state;
+        const LossOracle::PartitionState* state;
     };
 
     std::vector<Unled> unled(const Contract& contract) const;

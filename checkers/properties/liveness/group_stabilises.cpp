@@ -10,7 +10,7 @@
 
 namespace assize::checkers {
 
-GroupStabilises::GroupStabilises(const sim::Trace& trace, const TrialSetup& setup,
+GroupStabilises::GroupStabilises(const sim::Trace& trace, const RunConfig& setup,
                                  const RunClock& clock, const LossOracle& losses)
     : trace_(trace), setup_(setup), clock_(clock), losses_(losses) {
     for (const TopicSetup& topic : setup.topics) {

@@ -31,7 +31,7 @@ public:
                            model::PhaseBegan, model::HealingEnded, model::ConsumersAwaited>>;
 
     /// Requires: all outlive this.
-    GroupStabilises(const sim::Trace& trace, const TrialSetup& setup, const RunClock& clock,
+    GroupStabilises(const sim::Trace& trace, const RunConfig& setup, const RunClock& clock,
                     const LossOracle& losses);
 
     void on_event(const Events& event);
@@ -61,7 +61,7 @@ private:
     void explain(const std::string& id, const Group& group, PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
-    const TrialSetup& setup_;
+    const RunConfig& setup_;
     const RunClock& clock_;
     const LossOracle& losses_;
     GroupStates states_{trace_};

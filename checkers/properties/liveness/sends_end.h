@@ -23,7 +23,7 @@ public:
     using Events = EventOfAll<Processes::Events, EventOf<model::SendInvoked, model::SendEnded>>;
 
     /// Requires: all outlive this.
-    SendsEnd(const sim::Trace& trace, const TrialSetup& setup, const RunClock& clock)
+    SendsEnd(const sim::Trace& trace, const RunConfig& setup, const RunClock& clock)
         : trace_(trace), setup_(setup), clock_(clock) {}
 
     void on_event(const Events& event);
@@ -52,7 +52,7 @@ private:
     void explain(PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
-    const TrialSetup& setup_;
+    const RunConfig& setup_;
     const RunClock& clock_;
     Processes processes_{trace_};
     std::map<Key, Send> open_;

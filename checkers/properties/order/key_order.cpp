@@ -58,7 +58,7 @@ Cases<Straying> find_strayings(const Ledger& ledger, const Contract& contract, A
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Straying& found) {
-    Story story(verdict, ledger);
+    WitnessBuilder story(verdict, ledger);
     const std::string key = ledger.word(ledger.sends().at(found.one).key);
     verdict.summary =
         fmt::format("records with the key '{}' went to two partitions: {} to {}, {} to {}", key,
@@ -99,12 +99,12 @@ PropertyVerdict KeyOrder::finish(const Contract& contract) {
         const auto created = created_.find(topic);
         return created == created_.end() ? std::size_t{1} : created->second.size();
     });
-    PropertyVerdict verdict = calm_verdict(property::kOrderKey, contract, has_keys(ledger_));
+    PropertyVerdict verdict = initial_verdict(property::kOrderKey, contract, has_keys(ledger_));
     if (overtakings.first()) {
-        condemn(verdict, overtakings);
+        mark_violated(verdict, overtakings);
         tell(verdict, ledger_, *overtakings.first());
     } else if (strayings.first()) {
-        condemn(verdict, strayings);
+        mark_violated(verdict, strayings);
         tell(verdict, ledger_, *strayings.first());
     }
     verdict.cases = overtakings.count() + strayings.count();

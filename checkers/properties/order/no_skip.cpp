@@ -131,7 +131,7 @@ private:
 };
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
-    Story story(verdict, ledger);
+    WitnessBuilder story(verdict, ledger);
     const std::string& reader = story.reader(*found.reading);
     const std::string place = story.place(found.reading->partition, found.offset);
     const std::string name = found.send.known() ? story.name(found.send) : "a record";
@@ -165,10 +165,10 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
 PropertyVerdict NoSkip::finish(const Contract& contract) {
     const auto cases = SkipSearch(ledger_, contract).search();
     PropertyVerdict verdict =
-        calm_verdict(property::kNoSkip, contract, ledger_.readings().delivered() > 0);
+        initial_verdict(property::kNoSkip, contract, ledger_.readings().delivered() > 0);
     verdict.exposure["delivered"] = ledger_.readings().delivered();
     if (cases.first()) {
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         tell(verdict, ledger_, *cases.first());
     }
     return verdict;

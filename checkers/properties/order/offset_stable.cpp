@@ -151,7 +151,7 @@ private:
 };
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found) {
-    Story story(verdict, ledger);
+    WitnessBuilder story(verdict, ledger);
     const std::string place = story.place(found.partition, found.offset);
     const std::string one = story.name(found.one);
     const std::string other = story.name(found.other);
@@ -182,7 +182,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found)
 PropertyVerdict OffsetStable::finish(const Contract& contract) {
     const auto cases = ConflictSearch(ledger_, contract).search();
     PropertyVerdict verdict =
-        calm_verdict(property::kOffsetStable, contract, ledger_.readings().delivered() > 0);
+        initial_verdict(property::kOffsetStable, contract, ledger_.readings().delivered() > 0);
     verdict.exposure["delivered"] = ledger_.readings().delivered();
     std::int64_t truncations = 0;
     for (const auto& partition : ledger_.logs().partitions()) {
@@ -190,7 +190,7 @@ PropertyVerdict OffsetStable::finish(const Contract& contract) {
     }
     verdict.exposure["truncations"] = truncations;
     if (cases.first()) {
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         verdict.cases += ledger_.account().disagreement_count() -
                          static_cast<std::int64_t>(ledger_.account().disagreements().size());
         tell(verdict, ledger_, *cases.first());

@@ -16,15 +16,15 @@ using ledger::Delivery;
 using ledger::Ledger;
 using ledger::Reading;
 
-struct StepBack {
+struct OffsetRegression {
     const Reading* reading;
     Delivery delivery;
     std::optional<Delivery> before;
     std::int64_t at_least;
 };
 
-void tell(PropertyVerdict& verdict, const Ledger& ledger, const StepBack& found) {
-    Story story(verdict, ledger);
+void tell(PropertyVerdict& verdict, const Ledger& ledger, const OffsetRegression& found) {
+    WitnessBuilder story(verdict, ledger);
     const std::string& reader = story.reader(*found.reading);
     const std::string& partition = story.partition(found.reading->partition);
     story.step(found.reading->assigned, fmt::format("{} begins to read {}", reader, partition));
@@ -62,15 +62,15 @@ Clause clause_of_order(const std::string& partition, sim::EventId delivered,
 }  // namespace
 
 PropertyVerdict PartitionOrder::finish(const Contract& contract) {
-    Cases<StepBack> cases;
+    Cases<OffsetRegression> cases;
     for (const Reading& reading : ledger_.readings().all()) {
         for_each_delivery(
             reading, [&](const Delivery& delivery, std::int64_t at_least, const Delivery* before) {
                 if (delivery.offset >= at_least) return;
-                StepBack found{.reading = &reading,
-                               .delivery = delivery,
-                               .before = std::nullopt,
-                               .at_least = at_least};
+                OffsetRegression found{.reading = &reading,
+                                       .delivery = delivery,
+                                       .before = std::nullopt,
+                                       .at_least = at_least};
                 if (before) found.before = *before;
                 cases.add(clause_of_order(ledger_.partition_name(reading.partition), delivery.event,
                                           contract),
@@ -78,11 +78,11 @@ PropertyVerdict PartitionOrder::finish(const Contract& contract) {
             });
     }
     PropertyVerdict verdict =
-        calm_verdict(property::kOrderPartition, contract, ledger_.readings().delivered() > 0);
+        initial_verdict(property::kOrderPartition, contract, ledger_.readings().delivered() > 0);
     verdict.exposure["delivered"] = ledger_.readings().delivered();
     verdict.exposure["readings"] = static_cast<std::int64_t>(ledger_.readings().all().size());
     if (cases.first()) {
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         tell(verdict, ledger_, *cases.first());
     }
     return verdict;

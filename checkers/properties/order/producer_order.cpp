@@ -32,7 +32,7 @@ public:
         }
     }
 
-    Cases<Overtaking> search() {
+    Cases<Reordering> search() {
         const auto& account = ledger_.account();
         for (std::uint32_t partition = 0; partition < account.partitions(); ++partition) {
             latest_.clear();
@@ -53,7 +53,7 @@ public:
     }
 
     /// Selects, among the sends that overtook this one, the first that was sent after it.
-    void choose_closest(Overtaking& found) const {
+    void choose_closest(Reordering& found) const {
         const Send& earlier = ledger_.sends().at(found.earlier);
         SendRef next = found.earlier;
         for (next.number += 1; next.number < found.later.number; ++next.number) {
@@ -99,14 +99,14 @@ private:
             return;
         }
         const SendRef later{ref.producer, latest->second.number};
-        const Overtaking found{.earlier = ref,
+        const Reordering found{.earlier = ref,
                                .earlier_at = place(ref, partition, offset),
                                .later = later,
                                .later_at = place(later, partition, latest->second.offset)};
         found_.add(clause(found), found);
     }
 
-    Clause clause(const Overtaking& found) const {
+    Clause clause(const Reordering& found) const {
         const SendRef earlier = found.earlier, later = found.later;
         const Send& given_up = ledger_.sends().at(earlier);
         const sim::EventId sent = sent_at(later);
@@ -160,7 +160,7 @@ private:
 
     /// Returns true if the earlier record may be of a log that was lost: later records get the
     /// offsets of lost ones. In one log neither time nor leader epoch decreases with the offset.
-    bool may_be_of_other_log(const Overtaking& found) const {
+    bool may_be_of_other_log(const Reordering& found) const {
         const std::uint32_t earlier = found.earlier_at.written, later = found.later_at.written;
         if (earlier < later || is_lost(found.earlier_at)) return true;
         return earlier != kNoNumber && epoch_of(ledger_, earlier) < epoch_of(ledger_, later);
@@ -170,7 +170,7 @@ private:
         return place.written != kNoNumber && !ledger_.logs().written()[place.written].survives;
     }
 
-    bool is_late_attempt(const Overtaking& found) const {
+    bool is_late_attempt(const Reordering& found) const {
         const Send& send = ledger_.sends().at(found.earlier);
         if (send.acks == 0 || !send.ok() || found.earlier_at.written == kNoNumber) return false;
         const ledger::WrittenBatch& late = ledger_.logs().written()[found.earlier_at.written];
@@ -186,7 +186,7 @@ private:
 
     /// Returns true if the producer expired between the last batch that the log took in order, and
     /// the one that overtook.
-    bool was_forgotten(const Overtaking& found) const {
+    bool was_forgotten(const Reordering& found) const {
         if (found.later_at.written == kNoNumber) return false;
         const auto& written = ledger_.logs().written();
         const ledger::WrittenBatch& later = written[found.later_at.written];
@@ -233,7 +233,7 @@ private:
     /// deleted it. Such a log accepts any first sequence number, although earlier batches may still
     /// be in flight to another broker. The log knows transactional producers before their first
     /// batch. Source: Kafka, ProducerAppendInfo.checkSequence.
-    bool had_no_batch_before(const Overtaking& found) const {
+    bool had_no_batch_before(const Reordering& found) const {
         const SendRef earlier = found.earlier;
         const std::string& name = ledger_.sends().producer_name(earlier.producer);
         const ProducerSetup* producer = contract_.setup().producer(name);
@@ -263,7 +263,7 @@ private:
 
     /// Returns the offset of the last record that the log took in order, before the one that
     /// overtook. Requires: that one was written.
-    std::optional<std::int64_t> last_in_order(const Overtaking& found) const {
+    std::optional<std::int64_t> last_in_order(const Reordering& found) const {
         const ledger::WrittenBatch& later = ledger_.logs().written()[found.later_at.written];
         std::optional<std::int64_t> last;
         const auto look_at_row = [&](std::int64_t offset, const OffsetRow& row) {
@@ -302,12 +302,12 @@ private:
     /// The number of the first record in the partition, by producer and incarnation.
     std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint32_t> first_;
     std::map<Stream, Latest> latest_;
-    Cases<Overtaking> found_;
+    Cases<Reordering> found_;
 };
 
 }  // namespace
 
-Cases<Overtaking> find_overtakings(const Ledger& ledger, const Contract& contract,
+Cases<Reordering> find_overtakings(const Ledger& ledger, const Contract& contract,
                                    std::string_view property, OrderOf order) {
     OvertakingSearch search(ledger, contract, property, order);
     auto found = search.search();
@@ -315,8 +315,8 @@ Cases<Overtaking> find_overtakings(const Ledger& ledger, const Contract& contrac
     return found;
 }
 
-void tell(PropertyVerdict& verdict, const Ledger& ledger, const Overtaking& found) {
-    Story story(verdict, ledger);
+void tell(PropertyVerdict& verdict, const Ledger& ledger, const Reordering& found) {
+    WitnessBuilder story(verdict, ledger);
     const std::string earlier = story.name(found.earlier);
     const std::string later = story.name(found.later);
     const std::string& partition = story.partition(found.earlier_at.partition);
@@ -343,9 +343,9 @@ PropertyVerdict ProducerOrder::finish(const Contract& contract) {
     const auto cases =
         find_overtakings(ledger_, contract, property::kOrderProducer, OrderOf::kPartition);
     PropertyVerdict verdict =
-        calm_verdict(property::kOrderProducer, contract, saw_records(ledger_));
+        initial_verdict(property::kOrderProducer, contract, saw_records(ledger_));
     if (cases.first()) {
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         tell(verdict, ledger_, *cases.first());
     }
     count_risks(verdict, ledger_);

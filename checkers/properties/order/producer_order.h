@@ -7,7 +7,7 @@
 namespace assize::checkers {
 
 /// Two sends of one incarnation of a producer whose offsets are in the reverse order.
-struct Overtaking {
+struct Reordering {
     ledger::SendRef earlier;
     ledger::Place earlier_at;
     ledger::SendRef later;
@@ -19,9 +19,9 @@ enum class OrderOf : std::uint8_t { kPartition, kKey };
 
 /// Returns the sends whose offset is higher than that of a later send. If a send was written
 /// several times, the first copy counts: with retries, a batch may legally occur again.
-Cases<Overtaking> find_overtakings(const ledger::Ledger& ledger, const Contract& contract,
+Cases<Reordering> find_overtakings(const ledger::Ledger& ledger, const Contract& contract,
                                    std::string_view property, OrderOf order);
-void tell(PropertyVerdict& verdict, const ledger::Ledger& ledger, const Overtaking& found);
+void tell(PropertyVerdict& verdict, const ledger::Ledger& ledger, const Reordering& found);
 
 /// order.producer: the records that one incarnation of a producer sends to a partition are there in
 /// the order of their sends. Promised with idempotence, with

@@ -195,7 +195,7 @@ private:
     const Ledger& ledger_;
     const BrokenTransaction& broken_;
     const Transaction& transaction_;
-    Story story_;
+    WitnessBuilder story_;
     sim::EventId first_marker_ = kNoEvent;
 };
 
@@ -203,7 +203,7 @@ private:
 
 PropertyVerdict Atomicity::finish(const Contract& contract) {
     const std::vector<TransactionTally> tallies = tally_transactions(ledger_);
-    PropertyVerdict verdict = calm_verdict(property::kAtomicity, contract, !tallies.empty());
+    PropertyVerdict verdict = initial_verdict(property::kAtomicity, contract, !tallies.empty());
     Cases<BrokenTransaction> cases;
     verdict.exposure = {{"transactions", std::ssize(tallies)}, {"committed", 0}, {"aborted", 0}};
     for (std::uint32_t number = 0; number < tallies.size(); ++number) {
@@ -216,7 +216,7 @@ PropertyVerdict Atomicity::finish(const Contract& contract) {
         cases.add(clause_of(broken, ledger_, contract), broken);
     }
     if (cases.first()) {
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         AtomicityStory(verdict, ledger_, *cases.first()).tell();
         const Transaction& transaction = ledger_.transactions().all()[cases.first()->number];
         ForgottenRecords::Query records = records_of(transaction, ledger_);

@@ -164,7 +164,7 @@ std::string about_transaction(PropertyVerdict& verdict, const Ledger& ledger,
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found) {
-    Story story(verdict, ledger);
+    WitnessBuilder story(verdict, ledger);
     const Reading& reading = *found.reading;
     const std::string& reader = story.reader(reading);
     const std::string place = story.place(reading.partition, found.delivery.offset);
@@ -207,12 +207,12 @@ PropertyVerdict ReadCommitted::finish(const Contract& contract) {
     DirtyReadSearch search(ledger_, contract);
     const auto cases = search.search();
     PropertyVerdict verdict =
-        calm_verdict(property::kReadCommitted, contract,
-                     search.delivered() > 0 && !ledger_.transactions().all().empty());
+        initial_verdict(property::kReadCommitted, contract,
+                        search.delivered() > 0 && !ledger_.transactions().all().empty());
     verdict.exposure["delivered"] = search.delivered();
     if (cases.first()) {
         verdict.exposure["aborted"] = search.aborted();
-        condemn(verdict, cases);
+        mark_violated(verdict, cases);
         tell(verdict, ledger_, *cases.first());
     }
     return verdict;

@@ -28,7 +28,7 @@ void DownReasons::on_event(const Events& event) {
     if (!event.emitter) return;
     const std::string_view name = event.name();
     const auto life = [&]() -> Life& {
-        return lives_[std::string(trace_.name(event.emitter->process))];
+        return node_tracker_[std::string(trace_.name(event.emitter->process))];
     };
     if (name == "process_started") {
         life() = {.alive = true};
@@ -43,13 +43,13 @@ void DownReasons::on_event(const Events& event) {
 }
 
 bool DownReasons::runs_after_failure(std::string_view process) const {
-    const auto found = lives_.find(process);
-    return found != lives_.end() && found->second.alive && !found->second.failure.empty();
+    const auto found = node_tracker_.find(process);
+    return found != node_tracker_.end() && found->second.alive && !found->second.failure.empty();
 }
 
 std::string DownReasons::of(std::string_view process) const {
-    const auto found = lives_.find(process);
-    if (found == lives_.end() || found->second.alive) return "";
+    const auto found = node_tracker_.find(process);
+    if (found == node_tracker_.end() || found->second.alive) return "";
     const Life& life = found->second;
     // A process that was killed did not end by its own failure.
     return life.death == "shut down" && !life.failure.empty() ? life.failure : life.death;

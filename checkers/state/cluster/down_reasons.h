@@ -33,7 +33,7 @@ private:
     };
 
     const sim::Trace& trace_;
-    std::map<std::string, Life, std::less<>> lives_;  // The latest of each process.
+    std::map<std::string, Life, std::less<>> node_tracker_;  // The latest of each process.
 };
 
 }  // namespace assize::checkers

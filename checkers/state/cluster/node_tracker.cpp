@@ -21,13 +21,13 @@ bool is_disk_error(const sim::Event& event) {
 }  // namespace
 
 template <class Mark>
-void Lives::for_nodes_of(std::int64_t host, Mark mark) {
+void NodeTracker::for_nodes_of(std::int64_t host, Mark mark) {
     for (const auto& [id, process] : processes_) {
         if (process.host == host && process.node) mark(nodes_[*process.node]);
     }
 }
 
-void Lives::on_event(const Events& event) {
+void NodeTracker::on_event(const Events& event) {
     const std::string_view name = event.name();
     const std::uint64_t id = event.id.value();
     if (name == "process_started" && event.emitter) {
@@ -46,7 +46,7 @@ void Lives::on_event(const Events& event) {
     }
 }
 
-void Lives::note(std::int32_t id, const sim::Event& event) {
+void NodeTracker::note(std::int32_t id, const sim::Event& event) {
     if (!event.emitter) return;
     Node& node = nodes_[id];
     if (node.process == event.emitter->process) return;
@@ -54,7 +54,7 @@ void Lives::note(std::int32_t id, const sim::Event& event) {
     processes_[event.emitter->process].node = id;
 }
 
-std::vector<std::int32_t> Lives::wiped_by(const sim::Event& event) const {
+std::vector<std::int32_t> NodeTracker::wiped_by(const sim::Event& event) const {
     std::vector<std::int32_t> wiped;
     for (const auto& [id, node] : nodes_) {
         if (node.wiped_at == event.id.value()) wiped.push_back(id);
@@ -62,13 +62,13 @@ std::vector<std::int32_t> Lives::wiped_by(const sim::Event& event) const {
     return wiped;
 }
 
-const Lives::Node& Lives::node(std::int32_t id) const {
+const NodeTracker::Node& NodeTracker::node(std::int32_t id) const {
     static const Node kUnknown;
     const auto found = nodes_.find(id);
     return found == nodes_.end() ? kUnknown : found->second;
 }
 
-std::optional<std::int64_t> Lives::host_of(std::int32_t id) const {
+std::optional<std::int64_t> NodeTracker::host_of(std::int32_t id) const {
     const std::optional<sim::ProcessId> process = node(id).process;
     const auto found = process ? processes_.find(*process) : processes_.end();
     return found == processes_.end() ? std::nullopt : found->second.host;

@@ -12,7 +12,7 @@ namespace assize::checkers {
 
 /// Maps nodes to their processes and hosts, and tracks faults of their disks. Facts of the
 /// simulation are found by name, which is stable.
-class Lives {
+class NodeTracker {
 public:
     using Events = EventOf<WorldFacts>;
 

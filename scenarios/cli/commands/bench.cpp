@@ -40,31 +40,31 @@ std::optional<fs::path> find_bench_program() {
 ExitCode measure_into(const fs::path& path, const std::vector<std::string>& command) {
     // Opens the file first, so that an invalid path is reported before the long measurement.
     auto file = OutputFile::create(path);
-    if (!file) return complain(ExitCode::kCannotWrite, file.error());
+    if (!file) return print_error(ExitCode::kCannotWrite, file.error());
 
     const std::optional<Finished> finished = run_and_capture(command);
     if (!finished || finished->exit_status >= 128) {
-        return complain(ExitCode::kInternal, fmt::format("{} crashed", command.front()));
+        return print_error(ExitCode::kInternal, fmt::format("{} crashed", command.front()));
     }
     if (finished->exit_status != 0) return static_cast<ExitCode>(finished->exit_status);
 
     const auto written = file->write(finished->standard_output);
-    return written ? ExitCode::kHeld : complain(ExitCode::kCannotWrite, written.error());
+    return written ? ExitCode::kHeld : print_error(ExitCode::kCannotWrite, written.error());
 }
 
 ExitCode run_bench(const BenchOptions& options, const CommonOptions& common) {
     if (std::ranges::find(kBenchmarks, options.benchmark) == kBenchmarks.end()) {
-        return complain(ExitCode::kUsage,
-                        unknown_word("benchmark", options.benchmark, kBenchmarks));
+        return print_error(ExitCode::kUsage,
+                           unknown_word("benchmark", options.benchmark, kBenchmarks));
     }
     const std::optional<fs::path> program = find_bench_program();
-    if (!program) return complain(ExitCode::kInternal, "assize-bench is not installed");
+    if (!program) return print_error(ExitCode::kInternal, "assize-bench is not installed");
 
     std::vector<std::string> command{program->string(), options.benchmark};
     if (common.json) command.emplace_back("--json");
     if (!options.out.empty()) return measure_into(options.out, command);
     become(command);
-    return complain(ExitCode::kInternal, fmt::format("cannot start {}", program->string()));
+    return print_error(ExitCode::kInternal, fmt::format("cannot start {}", program->string()));
 }
 
 }  // namespace

@@ -54,7 +54,7 @@ ExitCode exit_code_of(checkers::Validity validity) {
 
 ExitCode run_check(const CheckOptions& options, const CommonOptions& common) {
     if (std::ranges::find(kSubVias, options.sub_via) == kSubVias.end()) {
-        return complain(
+        return print_error(
             ExitCode::kUsage,
             fmt::format("--sub-via is '{}'{}; it is one of {}", options.sub_via,
                         did_you_mean(options.sub_via, kSubVias), fmt::join(kSubVias, ", ")));
@@ -66,11 +66,11 @@ ExitCode run_check(const CheckOptions& options, const CommonOptions& common) {
     };
     if (!options.contract.empty()) {
         const auto contract = read_file(options.contract, checkers::read_contract);
-        if (!contract) return complain(ExitCode::kBadInput, contract.error());
+        if (!contract) return print_error(ExitCode::kBadInput, contract.error());
         setting.contract = *contract;
     }
     const auto file = read_file(options.history, checkers::read_history);
-    if (!file) return complain(ExitCode::kBadInput, file.error());
+    if (!file) return print_error(ExitCode::kBadInput, file.error());
 
     const checkers::HistoryVerdict verdict = checkers::check_history(file->history, setting);
     const HistoryReport report{

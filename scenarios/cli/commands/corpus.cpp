@@ -61,16 +61,16 @@ std::optional<std::string> find_smaller(const std::string& folder, const Failing
 
 ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common) {
     if (options.plan.empty()) {
-        return complain(ExitCode::kUsage, "corpus add: which run or plan? (RUN|PLAN)");
+        return print_error(ExitCode::kUsage, "corpus add: which run or plan? (RUN|PLAN)");
     }
     const auto failing = find_failing_plan(options.plan, {}, options.judged);
-    if (!failing) return complain_of_lines(failing.error().code, failing.error().why);
+    if (!failing) return print_error_lines(failing.error().code, failing.error().why);
     const auto text = read_text(failing->path);
     const std::string note = text ? note_in(comment_at_top(*text)) : "";
     const auto smaller = find_smaller(options.folder, *failing);
     const auto path =
         smaller ? *smaller : keep(options.folder, failing->plan, failing->failure, note);
-    if (!path) return complain(ExitCode::kCannotWrite, path.error());
+    if (!path) return print_error(ExitCode::kCannotWrite, path.error());
     if (common.json) {
         fmt::print("{}\n", CorpusJson{{"path", *path}}.dump(2));
     } else if (!common.quiet) {
@@ -98,10 +98,11 @@ ExitCode list_corpus(const std::vector<KeptFailure>& corpus, const CommonOptions
 
 // --- verify
 
-std::vector<Standing> find_standings(const std::vector<KeptFailure>& corpus,
-                                     const CorpusOptions& options, const CommonOptions& common) {
+std::vector<CorpusStatus> find_standings(const std::vector<KeptFailure>& corpus,
+                                         const CorpusOptions& options,
+                                         const CommonOptions& common) {
     ProgressLine progress(common, "verifying");
-    std::vector<Standing> standings(corpus.size(), Standing::kStale);
+    std::vector<CorpusStatus> standings(corpus.size(), CorpusStatus::kStale);
     std::size_t ended = 0;
     const auto interrupted = [&] {
         progress.show([&] { return fmt::format("{} of {} plans", ended, corpus.size()); });
@@ -126,18 +127,19 @@ std::vector<Standing> find_standings(const std::vector<KeptFailure>& corpus,
     return standings;
 }
 
-ExitCode exit_code_of_standings(const std::vector<Standing>& standings) {
-    const auto has = [&](Standing standing) {
+ExitCode exit_code_of_standings(const std::vector<CorpusStatus>& standings) {
+    const auto has = [&](CorpusStatus standing) {
         return std::ranges::find(standings, standing) != standings.end();
     };
-    if (has(Standing::kFailsAgain) || has(Standing::kFailsAnew) || has(Standing::kFixed)) {
+    if (has(CorpusStatus::kFailsAgain) || has(CorpusStatus::kFailsAnew) ||
+        has(CorpusStatus::kFixed)) {
         return ExitCode::kViolated;
     }
-    return has(Standing::kStale) ? ExitCode::kBadInput : ExitCode::kHeld;
+    return has(CorpusStatus::kStale) ? ExitCode::kBadInput : ExitCode::kHeld;
 }
 
-void print_standings(const std::vector<KeptFailure>& corpus, const std::vector<Standing>& standings,
-                     const CommonOptions& common) {
+void print_standings(const std::vector<KeptFailure>& corpus,
+                     const std::vector<CorpusStatus>& standings, const CommonOptions& common) {
     CorpusJson all = CorpusJson::array();
     for (std::size_t i = 0; i < corpus.size(); ++i) {
         const std::string_view standing = to_string(standings[i]);
@@ -147,19 +149,20 @@ void print_standings(const std::vector<KeptFailure>& corpus, const std::vector<S
         } else if (!common.quiet || exit_code_of_standings({standings[i]}) != ExitCode::kHeld) {
             fmt::print("{:<20}  {}\n", standing, corpus[i].path);
         }
-        if (!corpus[i].error.empty()) complain_of_lines(ExitCode::kBadInput, corpus[i].error);
+        if (!corpus[i].error.empty()) print_error_lines(ExitCode::kBadInput, corpus[i].error);
     }
     if (common.json) fmt::print("{}\n", CorpusJson{{"corpus", all}}.dump(2));
 }
 
 /// Turns the failures that were fixed into regression tests.
-ExitCode update_corpus(const std::vector<KeptFailure>& corpus, std::vector<Standing>& standings) {
+ExitCode update_corpus(const std::vector<KeptFailure>& corpus,
+                       std::vector<CorpusStatus>& standings) {
     for (std::size_t i = 0; i < corpus.size(); ++i) {
-        if (standings[i] != Standing::kFixed) continue;
+        if (standings[i] != CorpusStatus::kFixed) continue;
         if (const auto marked = mark_fixed(corpus[i]); !marked) {
-            return complain(ExitCode::kCannotWrite, marked.error());
+            return print_error(ExitCode::kCannotWrite, marked.error());
         }
-        standings[i] = Standing::kStillHolds;
+        standings[i] = CorpusStatus::kStillHolds;
     }
     return exit_code_of_standings(standings);
 }
@@ -167,27 +170,28 @@ ExitCode update_corpus(const std::vector<KeptFailure>& corpus, std::vector<Stand
 ExitCode verify_corpus(const std::vector<KeptFailure>& corpus, const CorpusOptions& options,
                        const CommonOptions& common) {
     const InterruptGuard interrupt_guard;
-    std::vector<Standing> standings = find_standings(corpus, options, common);
+    std::vector<CorpusStatus> standings = find_standings(corpus, options, common);
     if (InterruptGuard::asked_to_leave_off())
-        return complain(ExitCode::kInterrupted, "interrupted");
+        return print_error(ExitCode::kInterrupted, "interrupted");
     print_standings(corpus, standings, common);
     if (options.update) return update_corpus(corpus, standings);
-    if (std::ranges::find(standings, Standing::kFixed) != standings.end()) {
-        complain(ExitCode::kViolated,
-                 "some failures are fixed; corpus verify --update makes them regression tests");
+    if (std::ranges::find(standings, CorpusStatus::kFixed) != standings.end()) {
+        print_error(ExitCode::kViolated,
+                    "some failures are fixed; corpus verify --update makes them regression tests");
     }
     return exit_code_of_standings(standings);
 }
 
 ExitCode run_corpus(const CorpusOptions& options, const CommonOptions& common) {
     if (std::ranges::find(kCorpusActions, options.action) == kCorpusActions.end()) {
-        return complain(ExitCode::kUsage, unknown_word("action", options.action, kCorpusActions));
+        return print_error(ExitCode::kUsage,
+                           unknown_word("action", options.action, kCorpusActions));
     }
     if (options.action == "add") return add_to_corpus(options, common);
     const auto corpus = read_corpus(options.folder);
-    if (!corpus) return complain(ExitCode::kBadInput, corpus.error());
+    if (!corpus) return print_error(ExitCode::kBadInput, corpus.error());
     if (corpus->empty()) {
-        complain(ExitCode::kNothingRan, fmt::format("there are no plans in {}", options.folder));
+        print_error(ExitCode::kNothingRan, fmt::format("there are no plans in {}", options.folder));
     }
     if (options.action == "list") return list_corpus(*corpus, common);
     return corpus->empty() ? ExitCode::kNothingRan : verify_corpus(*corpus, options, common);

@@ -64,8 +64,8 @@ std::string time_in(const ExaminedRun& run, const std::optional<ToldEvent>& even
     return event ? reports::milliseconds(run.log[event->index].at) : "-";
 }
 
-void write_rows(reports::Paper& paper, const RunComparison& comparison, const ExaminedRun& one,
-                const ExaminedRun& other) {
+void write_rows(reports::TextWrapper& paper, const RunComparison& comparison,
+                const ExaminedRun& one, const ExaminedRun& other) {
     std::size_t who = 0;
     for (const AlignedRow& row : comparison.rows) who = std::max(who, row.event().who.size());
     paper.line(fmt::format("{:>12}{:>13}", "first / ms", "second / ms"));
@@ -76,7 +76,7 @@ void write_rows(reports::Paper& paper, const RunComparison& comparison, const Ex
 }
 
 void print_diff(const RunComparison& comparison, const ExaminedRun& one, const ExaminedRun& other) {
-    reports::Paper paper(kPageWidth);
+    reports::TextWrapper paper(kPageWidth);
     paper.text("first    ", fmt::format("{}: {}", one.path, result_in_words(one, one)));
     paper.text("second   ", fmt::format("{}: {}", other.path, result_in_words(other, one)));
     paper.blank();
@@ -135,10 +135,10 @@ void print_diff_json(const RunComparison& comparison, const ExaminedRun& one,
 
 ExitCode run_diff(const DiffCommand& command, const CommonOptions& common) {
     const auto one = examine(command.one, common);
-    if (!one) return complain_of_lines(one.error().code, one.error().why);
+    if (!one) return print_error_lines(one.error().code, one.error().why);
     const auto other =
         command.other.empty() ? nearest_passing_run(*one, common) : examine(command.other, common);
-    if (!other) return complain_of_lines(other.error().code, other.error().why);
+    if (!other) return print_error_lines(other.error().code, other.error().why);
     const RunComparison comparison = compare(*one, *other, command.rows);
     if (common.json) {
         print_diff_json(comparison, *one, *other);

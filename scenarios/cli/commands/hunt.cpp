@@ -76,13 +76,13 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     if (ranks && settings.shard.empty()) settings.shard = "1/1";
     if (ranks && settings.workers.empty()) settings.workers = "1";
     auto options = hunt_options(settings);
-    if (!options) return complain_of_lines(options.error().code, options.error().why);
+    if (!options) return print_error_lines(options.error().code, options.error().why);
     options->ranks = ranks.get();
     if (!ranks || ranks->own() == 0) return lead_hunt(settings, std::move(*options), common);
     // If a rank ended at the SIGTERM of mpirun, rank 0 would be killed before its report.
     const InterruptGuard interrupt_guard;
     if (assist_hunt(*options)) return ExitCode::kHeld;
-    return complain(ExitCode::kInternal, "rank 0 does not answer");
+    return print_error(ExitCode::kInternal, "rank 0 does not answer");
 }
 
 }  // namespace

@@ -171,14 +171,15 @@ void print(const std::string& what) {
 
 ExitCode run_list(const std::string& what, const CommonOptions& common) {
     if (what.empty()) {
-        return complain(ExitCode::kUsage, fmt::format("which list? {}", fmt::join(kLists, ", ")));
+        return print_error(ExitCode::kUsage,
+                           fmt::format("which list? {}", fmt::join(kLists, ", ")));
     }
     if (std::ranges::find(kLists, what) == kLists.end()) {
-        return complain(ExitCode::kUsage, unknown_word("list", what, kLists));
+        return print_error(ExitCode::kUsage, unknown_word("list", what, kLists));
     }
     if (what == "scenarios" && library_folder().empty()) {
-        return complain(ExitCode::kInternal,
-                        "the folder of the scenario library was moved or deleted");
+        return print_error(ExitCode::kInternal,
+                           "the folder of the scenario library was moved or deleted");
     }
     if (common.json) {
         fmt::print("{}\n", Json{{what, json_of(what)}}.dump(2));

@@ -99,12 +99,12 @@ ExitCode run_log(const LogOptions& options, const CommonOptions& common) {
     for (const auto& failure : {check_kinds(options.kinds), take_about(options.about, filter),
                                 take_moment("--from", options.from, filter.from),
                                 take_moment("--to", options.to, filter.to)}) {
-        if (failure) return complain(ExitCode::kUsage, *failure);
+        if (failure) return print_error(ExitCode::kUsage, *failure);
     }
     const auto run = read_kept_run(options.run);
-    if (!run) return complain(ExitCode::kBadInput, run.error());
+    if (!run) return print_error(ExitCode::kBadInput, run.error());
     if (const auto failure = check_processes(options.processes, run->log)) {
-        return complain(ExitCode::kUsage, *failure);
+        return print_error(ExitCode::kUsage, *failure);
     }
     const auto events = reports::matching(run->log, filter);
     common.json ? print_json(run->log, events) : print(run->log, events);

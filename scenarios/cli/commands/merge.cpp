@@ -69,10 +69,10 @@ ExitCode run_merge(const MergeOptions& options, const CommonOptions& common) {
     std::optional<HuntResult> merged;
     for (const std::string& path : options.parts) {
         auto part = read_part(path);
-        if (!part) return complain_of_lines(part.error().code, part.error().why);
+        if (!part) return print_error_lines(part.error().code, part.error().why);
         if (merged && has_same_seeds(*merged, *part)) {
-            return complain(ExitCode::kBadInput,
-                            fmt::format("{} has the same seeds as an earlier part", path));
+            return print_error(ExitCode::kBadInput,
+                               fmt::format("{} has the same seeds as an earlier part", path));
         }
         if (merged) {
             merge(*merged, *part);

@@ -89,31 +89,31 @@ std::string what_differs(const Kept& kept, const reports::RunSummary& now,
 ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictness strictness,
                     const CommonOptions& common) {
     const auto kept = find_kept(path);
-    if (!kept) return complain_of_lines(kept.error().code, kept.error().why);
+    if (!kept) return print_error_lines(kept.error().code, kept.error().why);
     const auto plan = read_kept_plan(*kept);
-    if (!plan) return complain_of_lines(plan.error().code, plan.error().why);
+    if (!plan) return print_error_lines(plan.error().code, plan.error().why);
 
     const std::string reproduce = fmt::format("assize replay {}", path);
     const bool is_served = kept->is_served();
     if (!is_served && !as_plan.empty()) {
-        return complain(ExitCode::kUsage,
-                        fmt::format("--as-plan is for runs of assize serve; {} needs no session",
-                                    kept->plan_path));
+        return print_error(ExitCode::kUsage,
+                           fmt::format("--as-plan is for runs of assize serve; {} needs no session",
+                                       kept->plan_path));
     }
     const auto replayed = is_served ? replay_session(*plan, kept->plan_path, as_plan, common)
                                     : run_live(*plan, {.reproduce = reproduce}, common);
-    if (!replayed) return complain_of_lines(replayed.error().code, replayed.error().why);
+    if (!replayed) return print_error_lines(replayed.error().code, replayed.error().why);
     const LiveRun& again = *replayed;
     if (!has_verdict(*plan, again.result)) {
-        return complain_of_run(*plan, kept->plan_path, again.result, reproduce);
+        return print_run_error(*plan, kept->plan_path, again.result, reproduce);
     }
     reports::RunSummary summary = summary_of(*plan, kept->plan_path, again.result, reproduce);
     const bool is_same = !kept->summary || kept->summary->trace_hash == summary.trace_hash;
     if (kept->summary && is_same) summary.determinism = reports::Determinism::kChecked;
     print_report(summary, again, common);
-    complain_of_errors(kept->plan_path, again.result);
+    print_plan_errors(kept->plan_path, again.result);
     if (is_same) return exit_code_of(*plan, again.result, strictness);
-    return complain(ExitCode::kNonDeterminism, what_differs(*kept, summary, again.log));
+    return print_error(ExitCode::kNonDeterminism, what_differs(*kept, summary, again.log));
 }
 
 }  // namespace

@@ -31,10 +31,10 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     StepTimer phases(common.verbose);
     const std::string reproduce = command_for(choice, plan.seed);
     auto folder = RunFolder::create(options.out, run_name(plan.scenario, plan.seed));
-    if (!folder) return complain(ExitCode::kCannotWrite, folder.error());
+    if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     const std::string plan_text = to_toml(plan);
     if (auto written = folder->write(kPlanFile, plan_text); !written) {
-        return complain(ExitCode::kCannotWrite, written.error());
+        return print_error(ExitCode::kCannotWrite, written.error());
     }
     phases.done("the plan");
 
@@ -42,14 +42,14 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
         plan, {.reproduce = reproduce, .trace_file = folder->path_of(kTraceFile).string()}, common);
     phases.done("the run");
     if (!kept.result.file_errors.empty()) {
-        return complain_of_run(plan, choice.path, kept.result, reproduce);
+        return print_run_error(plan, choice.path, kept.result, reproduce);
     }
     if (auto written = write_record(*folder, kept); !written) {
-        return complain(ExitCode::kCannotWrite, written.error());
+        return print_error(ExitCode::kCannotWrite, written.error());
     }
     phases.done("the history");
     if (!has_verdict(plan, kept.result)) {
-        return complain_of_run(plan, choice.path, kept.result, reproduce);
+        return print_run_error(plan, choice.path, kept.result, reproduce);
     }
 
     reports::RunSummary summary = summary_of(plan, choice.path, kept.result, reproduce);
@@ -62,19 +62,19 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
         phases.done("the second run");
     }
     if (auto written = write_reports(*folder, summary, kept, plan_text, phases); !written) {
-        return complain(ExitCode::kCannotWrite, written.error());
+        return print_error(ExitCode::kCannotWrite, written.error());
     }
     print_report(summary, kept, common);
-    complain_of_errors(choice.path, kept.result);
+    print_plan_errors(choice.path, kept.result);
     if (determinism != ExitCode::kHeld) return determinism;
     return exit_code_of(plan, kept.result, strictness_of(options.strict));
 }
 
 ExitCode run_run(const RunCommandOptions& options, const CommonOptions& common) {
     const auto choice = choice_of(options);
-    if (!choice) return complain(ExitCode::kUsage, choice.error());
+    if (!choice) return print_error(ExitCode::kUsage, choice.error());
     const auto plan = load_plan(*choice);
-    if (!plan) return complain_of_lines(plan.error().code, plan.error().why);
+    if (!plan) return print_error_lines(plan.error().code, plan.error().why);
     return run_plan(*plan, *choice, options, common);
 }
 

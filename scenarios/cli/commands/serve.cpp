@@ -135,11 +135,11 @@ ExitCode with_command(ExitCode judged, const LiveSession& session, const ServeOp
                       const serve::RealClients& clients) {
     if (const auto& failure = session.command_failure(); failure && failure->exit_status != 0) {
         const auto status = static_cast<ExitCode>(failure->exit_status);
-        return complain(judged == ExitCode::kViolated ? judged : status, failure->what);
+        return print_error(judged == ExitCode::kViolated ? judged : status, failure->what);
     }
     if (judged != ExitCode::kHeld || options.command.empty() || clients.requests() > 0)
         return judged;
-    return complain(
+    return print_error(
         ExitCode::kNothingRan,
         fmt::format("nothing ran: {} sent no request; does it use KAFKA_BOOTSTRAP_SERVERS?",
                     options.command.front()));
@@ -150,15 +150,15 @@ ExitCode serve_plan(const Plan& plan, BrokerPorts open, const ServeOptions& opti
     StepTimer phases(common.verbose);
     const std::string path = options.path.empty() ? "serve" : options.path;
     const auto served = serve::with_listeners(plan, open.header);
-    if (!served) return complain(ExitCode::kBadInput, served.error());
+    if (!served) return print_error(ExitCode::kBadInput, served.error());
     // The port keeps the folders of simultaneous sessions apart.
     auto folder = RunFolder::create(
         options.out,
         fmt::format("{}-port{}", run_name(plan.scenario, plan.seed), open.header.ports.front()));
-    if (!folder) return complain(ExitCode::kCannotWrite, folder.error());
+    if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     const std::string plan_text = to_toml(plan);
     auto written = folder->write(kPlanFile, plan_text);
-    if (!written) return complain(ExitCode::kCannotWrite, written.error());
+    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
 
     const std::string reproduce = "assize replay " + for_shell(folder->path().string());
     LiveSession session({.bootstrap_servers = open.bootstrap_servers,
@@ -181,21 +181,22 @@ ExitCode serve_plan(const Plan& plan, BrokerPorts open, const ServeOptions& opti
     if (session.command_failure()) result.notes.push_back(session.command_failure()->what);
     written = write_record(*folder, kept);
     if (!written) result.file_errors.push_back(written.error());
-    if (!has_verdict(plan, result)) return complain_of_run(plan, path, result, reproduce);
+    if (!has_verdict(plan, result)) return print_run_error(plan, path, result, reproduce);
     reports::RunSummary summary = summary_of(plan, path, result, reproduce);
     written = write_reports(*folder, summary, kept, plan_text, phases);
-    if (!written) return complain(ExitCode::kCannotWrite, written.error());
+    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
     print_report(summary, kept, common);
     const ExitCode judged = exit_code_of(plan, result, strictness_of(options.strict));
     return with_command(judged, session, options, clients);
 }
 
 ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
-    if (const auto wrong = check_serve_options(options)) return complain(ExitCode::kUsage, *wrong);
+    if (const auto wrong = check_serve_options(options))
+        return print_error(ExitCode::kUsage, *wrong);
     const auto choice = choice_of(options);
-    if (!choice) return complain(ExitCode::kUsage, choice.error());
+    if (!choice) return print_error(ExitCode::kUsage, choice.error());
     const auto plan = options.path.empty() ? load_quiet_cluster(*choice) : load_plan(*choice);
-    if (!plan) return complain_of_lines(plan.error().code, plan.error().why);
+    if (!plan) return print_error_lines(plan.error().code, plan.error().why);
     if (serve::kind_of_address(options.listen) != serve::AddressKind::kLoopback) {
         fmt::print(stderr,
                    "assize: warning: anybody who can reach {} can use this cluster; it has "
@@ -203,7 +204,7 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
                    options.listen);
     }
     auto open = open_broker_ports(*plan, options);
-    if (!open) return complain(open.error().code, open.error().why);
+    if (!open) return print_error(open.error().code, open.error().why);
     return serve_plan(serve::without_workload(*plan), std::move(*open), options, common);
 }
 

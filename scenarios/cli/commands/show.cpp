@@ -33,7 +33,7 @@ std::optional<std::uint64_t> id_in(std::string_view text) {
 // Prints the details of one event.
 class EventPage {
 public:
-    EventPage(const KeptRun& run, std::size_t index)
+    EventPage(const SavedRun& run, std::size_t index)
         : run_(run), log_(run.log), index_(index), describer_(run.log) {}
 
     void print() const {
@@ -122,13 +122,13 @@ private:
         }
     }
 
-    const KeptRun& run_;
+    const SavedRun& run_;
     const reports::EventLog& log_;
     const std::size_t index_;
     const reports::Describer describer_;
 };
 
-void print_json(const KeptRun& run, std::size_t index) {
+void print_json(const SavedRun& run, std::size_t index) {
     const reports::Describer describer(run.log);
     auto json = event_json(run.log, describer, index);
     const auto near = reports::neighbours_of(run.log, index, kNeighbours);
@@ -143,15 +143,15 @@ ExitCode run_show(const std::string& folder, const std::string& event,
                   const CommonOptions& common) {
     const auto id = id_in(event);
     if (!id) {
-        return complain(
+        return print_error(
             ExitCode::kUsage,
             fmt::format("'{}' is not the id of an event; use an id such as #38", event));
     }
     const auto run = read_kept_run(folder);
-    if (!run) return complain(ExitCode::kBadInput, run.error());
+    if (!run) return print_error(ExitCode::kBadInput, run.error());
     const auto index = run->log.find(sim::EventId(*id));
     if (!index) {
-        return complain(
+        return print_error(
             ExitCode::kBadInput,
             run->log.empty()
                 ? fmt::format("the trace in {} has no events", folder)

@@ -113,24 +113,24 @@ void print_shrunk(const Shrunk& shrunk, const Plan& original, const std::string&
 ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& common) {
     const Stopwatch stopwatch;
     const auto failing = find_failing_plan(options.path, options.property, options.judged);
-    if (!failing) return complain_of_lines(failing.error().code, failing.error().why);
+    if (!failing) return print_error_lines(failing.error().code, failing.error().why);
     const std::string out = options.out.empty() ? default_output(*failing) : options.out;
     if (const auto file = OutputFile::create(out); !file) {
-        return complain(ExitCode::kCannotWrite, file.error());
+        return print_error(ExitCode::kCannotWrite, file.error());
     }
     const InterruptGuard interrupt_guard;
     PlanWriter writer(out, failing->plan);
     const Shrunk shrunk = shrink_live(*failing, options, writer, common);
     writer.write(shrunk);
-    if (!writer.error().empty()) return complain(ExitCode::kCannotWrite, writer.error());
+    if (!writer.error().empty()) return print_error(ExitCode::kCannotWrite, writer.error());
     if (common.json) {
         print_shrunk_json(shrunk, failing->plan, out, stopwatch.elapsed_ns());
     } else if (!common.quiet) {
         print_shrunk(shrunk, failing->plan, out);
     }
     if (!InterruptGuard::asked_to_leave_off()) return ExitCode::kHeld;
-    return complain(ExitCode::kInterrupted,
-                    fmt::format("interrupted; to go on: assize shrink {}", out));
+    return print_error(ExitCode::kInterrupted,
+                       fmt::format("interrupted; to go on: assize shrink {}", out));
 }
 
 }  // namespace

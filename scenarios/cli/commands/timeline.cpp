@@ -133,13 +133,13 @@ void print_json(const std::vector<reports::Timeline>& pages,
     fmt::print("{}\n", json.dump(2, ' ', false, Json::error_handler_t::replace));
 }
 
-ExitCode tell(const TimelineCommand& command, const KeptRun& run,
+ExitCode tell(const TimelineCommand& command, const SavedRun& run,
               const std::vector<reports::Timeline>& pages, const CommonOptions& common) {
     const TimelineOutput output{.run = run, .pages = pages, .text = command.text};
     std::vector<std::string> written;
     for (const std::string& path : command.outputs) {
         if (const auto failure = output.write(path, written)) {
-            return complain(failure->code, failure->why);
+            return print_error(failure->code, failure->why);
         }
     }
     if (common.json) {
@@ -164,22 +164,22 @@ ExitCode run_timeline(const TimelineCommand& command, const CommonOptions& commo
          {check_outputs(command.outputs), take_slices(command.slices, options.subjects),
           take_moment("--from", command.from, options.from),
           take_moment("--to", command.to, options.to)}) {
-        if (failure) return complain(ExitCode::kUsage, *failure);
+        if (failure) return print_error(ExitCode::kUsage, *failure);
     }
     // Output omits the nanoseconds, so --to includes all events that are shown with its value.
     if (options.to) options.to = *options.to + sim::Duration::nanoseconds(999);
     if (options.from && options.to && *options.to < *options.from) {
-        return complain(ExitCode::kUsage, "--to is before --from");
+        return print_error(ExitCode::kUsage, "--to is before --from");
     }
     if (command.text.width < kWidthLeast) {
-        return complain(ExitCode::kUsage, fmt::format("--width is {}; the minimum is {} columns",
-                                                      command.text.width, kWidthLeast));
+        return print_error(ExitCode::kUsage, fmt::format("--width is {}; the minimum is {} columns",
+                                                         command.text.width, kWidthLeast));
     }
-    if (command.rows < 2) return complain(ExitCode::kUsage, "the minimum of --rows is 2");
+    if (command.rows < 2) return print_error(ExitCode::kUsage, "the minimum of --rows is 2");
     const auto run = read_kept_run(command.run);
-    if (!run) return complain(ExitCode::kBadInput, run.error());
+    if (!run) return print_error(ExitCode::kBadInput, run.error());
     if (const auto failure = check_slices(options.subjects, run->log)) {
-        return complain(ExitCode::kUsage, *failure);
+        return print_error(ExitCode::kUsage, *failure);
     }
     return tell(command, *run, reports::make_timelines(run->log, run->summary.verdict, options),
                 common);

@@ -42,10 +42,11 @@ std::vector<sim::Instant> times_of(const std::vector<checkers::WitnessStep>& wit
 
 ExitCode run_why(const WhyCommand& command, const CommonOptions& common) {
     const auto run = examine(command.run, common);
-    if (!run) return complain_of_lines(run.error().code, run.error().why);
+    if (!run) return print_error_lines(run.error().code, run.error().why);
     const checkers::PropertyVerdict* property = violated_in(*run);
     if (!property) {
-        return complain(ExitCode::kUsage, fmt::format("{} has no failure to explain", run->path));
+        return print_error(ExitCode::kUsage,
+                           fmt::format("{} has no failure to explain", run->path));
     }
     ExplainOptions options = command.options;
     if (property->promise != checkers::Promise::kPromised) options.judged = Judged::kAll;
@@ -58,13 +59,14 @@ ExitCode run_why(const WhyCommand& command, const CommonOptions& common) {
     const auto explanation =
         explain(run->plan, property->name, times_of(property->witness, run->log), options);
     if (InterruptGuard::asked_to_leave_off()) {
-        return complain(ExitCode::kInterrupted, "interrupted");
+        return print_error(ExitCode::kInterrupted, "interrupted");
     }
     if (!explanation) {
-        return complain(ExitCode::kNonDeterminism,
-                        fmt::format("{} does not break {} any more; another version of Assize made "
-                                    "the run: assize replay {} compares them",
-                                    run->path, property->name, run->path));
+        return print_error(
+            ExitCode::kNonDeterminism,
+            fmt::format("{} does not break {} any more; another version of Assize made "
+                        "the run: assize replay {} compares them",
+                        run->path, property->name, run->path));
     }
     const WhyReport report{.run = *run, .property = *property, .explanation = *explanation};
     fmt::print("{}", common.json ? to_json(report) : to_text(report));

@@ -132,7 +132,7 @@ void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
                (kept.judged() == Judged::kAll && !settings.strict);
     });
     for (const KeptFailure& kept : options.corpus) {
-        if (!kept.error.empty()) complain_of_lines(ExitCode::kBadInput, kept.error);
+        if (!kept.error.empty()) print_error_lines(ExitCode::kBadInput, kept.error);
     }
 }
 

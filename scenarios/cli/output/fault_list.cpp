@@ -2,8 +2,8 @@
 
 namespace assize::scenarios {
 
-std::vector<FaultStory> faults_in(const reports::EventLog& log) {
-    std::vector<FaultStory> faults;
+std::vector<FaultList> faults_in(const reports::EventLog& log) {
+    std::vector<FaultList> faults;
     for (std::size_t i = 0; i < log.size(); ++i) {
         if (log.kind_of(i) != "fault_began") continue;
         faults.push_back({.fault = static_cast<std::size_t>(log.number(i, "fault").value_or(0)),

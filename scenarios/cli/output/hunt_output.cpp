@@ -99,8 +99,8 @@ ExitCode end_hunt(HuntResult result, const HuntDemands& demands, const HuntFiles
     }
     std::fflush(stdout);
     if (std::getenv("GITHUB_ACTIONS")) fmt::print(stderr, "{}", github_annotations(result));
-    for (const std::string& error : result.errors) complain(code, error);
-    if (!trouble.why.empty()) complain(code, trouble.why);
+    for (const std::string& error : result.errors) print_error(code, error);
+    if (!trouble.why.empty()) print_error(code, trouble.why);
     return code;
 }
 

@@ -119,7 +119,7 @@ public:
 private:
     const HuntResult& result_;
     const reports::Color color_;
-    reports::Paper paper_{kPageColumns};
+    reports::TextWrapper paper_{kPageColumns};
 };
 
 /// Escapes a text for a workflow command. `more` has the characters that end a property.

@@ -7,10 +7,10 @@
 namespace assize::scenarios {
 
 /// Prints a one-line error message to standard error.
-/// Returns `code`, so that a command can end with `return complain(...)`.
-ExitCode complain(ExitCode code, std::string_view why);
+/// Returns `code`, so that a command can end with `return print_error(...)`.
+ExitCode print_error(ExitCode code, std::string_view why);
 
-/// As complain(), once for each line of `whys`.
-ExitCode complain_of_lines(ExitCode code, std::string_view whys);
+/// As print_error(), once for each line of `whys`.
+ExitCode print_error_lines(ExitCode code, std::string_view whys);
 
 }  // namespace assize::scenarios

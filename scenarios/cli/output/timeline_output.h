@@ -27,7 +27,7 @@ struct OutputFailure {
 
 /// Writes the pages of a timeline to files.
 struct TimelineOutput {
-    const KeptRun& run;
+    const SavedRun& run;
     const std::vector<reports::Timeline>& pages;
     reports::TextOptions text;
 

@@ -44,12 +44,12 @@ void add_need(FaultRow& row, const NeededFault& needed, const ExaminedRun& run,
 }
 
 std::vector<FaultRow> faults_of(const WhyReport& report) {
-    const std::vector<FaultStory> stories = faults_in(report.run.log);
+    const std::vector<FaultList> stories = faults_in(report.run.log);
     const auto phase = start_of_faults(report.run.log);
     std::vector<FaultRow> rows;
     for (std::size_t i = 0; i < report.run.plan.faults.size(); ++i) {
         FaultRow row{.fault = i, .what = std::string(name_of(report.run.plan.faults[i].action))};
-        const auto story = std::ranges::find(stories, i, &FaultStory::fault);
+        const auto story = std::ranges::find(stories, i, &FaultList::fault);
         if (story != stories.end()) {
             row.what = story->what;
             row.at = story->at;
@@ -69,7 +69,7 @@ std::string range_of(const FaultRow& row) {
                        reports::milliseconds(*row.latest));
 }
 
-void write_needs(reports::Paper& paper, const WhyReport& report) {
+void write_needs(reports::TextWrapper& paper, const WhyReport& report) {
     const std::vector<FaultRow> faults = faults_of(report);
     paper.blank();
     paper.line(fmt::format("What is needed   {} of {} faults", report.explanation.needed.size(),
@@ -108,7 +108,7 @@ std::string point_in_words(const WhyReport& report) {
     return "none: after each step some futures do not fail";
 }
 
-void write_futures(reports::Paper& paper, const WhyReport& report) {
+void write_futures(reports::TextWrapper& paper, const WhyReport& report) {
     const auto& steps = report.explanation.steps;
     if (steps.empty()) return;
     paper.blank();
@@ -143,7 +143,7 @@ Slice slice_of(const WhyReport& report) {
 }
 
 /// Commands are never clipped, so that they can be copied.
-void write_commands(reports::Paper& paper, const WhyReport& report) {
+void write_commands(reports::TextWrapper& paper, const WhyReport& report) {
     const std::string& run = report.run.path;
     paper.blank();
     if (const Slice slice = slice_of(report); !slice.events.empty()) {
@@ -170,7 +170,7 @@ Json time_or_null(const std::optional<sim::Instant>& at) {
 std::string to_text(const WhyReport& report) {
     const reports::RunSummary& summary = report.run.summary;
     const reports::Headline headline = reports::headline_of(summary.verdict);
-    reports::Paper paper(kReportWidth);
+    reports::TextWrapper paper(kReportWidth);
     paper.phrases("", {headline.label + " " + headline.sentence, report.property.name}, "  ", 10);
     if (!headline.detail.empty()) paper.text("          ", headline.detail);
     paper.text("expected  ", report.property.expected);

@@ -13,7 +13,7 @@ constexpr std::array<std::string_view, 5> kFencingErrors{"ILLEGAL_GENERATION", "
                                                          "FENCED_INSTANCE_ID", "STALE_MEMBER_EPOCH",
                                                          "FENCED_MEMBER_EPOCH"};
 
-bool is_any_group_committing(const sim::Event& event, const Past& past) {
+bool is_any_group_committing(const sim::Event& event, const ProbeState& past) {
     return std::ranges::any_of(event.about.subjects, [&](const sim::Subject& subject) {
         return subject.kind == "group" && past.is_committing(subject.name);
     });
@@ -29,11 +29,12 @@ constexpr Rule kGroupRules[]{
     rule<model::OffsetCommitEnded>(
         "groups.commit-unknown", "a consumer did not learn whether its offsets were committed",
         [](const auto& fact) { return fact.outcome == model::CommitOutcome::kUnknown; }),
-    rule<model::CoordinatorLoaded>("groups.coordinator-moved-during-commit",
-                                   "the coordinator of a group moved during an offset commit",
-                                   [](const auto&, const sim::Event& event, const Past& past) {
-                                       return is_any_group_committing(event, past);
-                                   }),
+    rule<model::CoordinatorLoaded>(
+        "groups.coordinator-moved-during-commit",
+        "the coordinator of a group moved during an offset commit",
+        [](const auto&, const sim::Event& event, const ProbeState& past) {
+            return is_any_group_committing(event, past);
+        }),
     rule<model::GroupMemberRemoved>(
         "groups.session-expired", "a coordinator removed a member without heartbeats",
         [](const auto& fact) { return fact.reason == model::MemberRemoval::kSessionExpired; }),

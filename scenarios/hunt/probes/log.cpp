@@ -11,7 +11,7 @@ constexpr Rule kLogRules[]{
                              [](const auto& fact) { return fact.pages_torn > 0; }),
     rule<model::LogLoaded>("log.torn-tail-removed",
                            "a log was loaded after a power loss, and its damaged end was removed",
-                           [](const auto& fact, const sim::Event& event, const Past& past) {
+                           [](const auto& fact, const sim::Event& event, const ProbeState& past) {
                                return fact.bytes_cut > 0 &&
                                       past.has_lost_power(event.emitter->process);
                            }),
@@ -27,13 +27,13 @@ constexpr Rule kLogRules[]{
     rule<model::LogCleaned>(
         "log.records-compacted", "the cleaner removed records from a log",
         [](const auto& fact) { return fact.records_after < fact.records_before; }),
-    rule<model::LogStartMoved>("log.deleted-unread",
-                               "retention deleted records that no consumer had read",
-                               [](const auto& fact, const sim::Event& event, const Past& past) {
-                                   const auto name = subject_of(event, "records");
-                                   return fact.reason == model::LogStartReason::kRetention &&
-                                          name && fact.to > past.partitions.at(*name).consumed;
-                               }),
+    rule<model::LogStartMoved>(
+        "log.deleted-unread", "retention deleted records that no consumer had read",
+        [](const auto& fact, const sim::Event& event, const ProbeState& past) {
+            const auto name = subject_of(event, "records");
+            return fact.reason == model::LogStartReason::kRetention && name &&
+                   fact.to > past.partitions.at(*name).consumed;
+        }),
     rule<model::LogDirectoryFailed>("log.directory-failed",
                                     "a broker took a log directory offline after an I/O error"),
 };

@@ -11,107 +11,109 @@ namespace {
 
 template <sim::Fact F, class Add>
 constexpr Memory memory(Add) {
-    return {&sim::kFactKind<F>, [](const sim::Event& event, Past& past) {
+    return {&sim::kFactKind<F>, [](const sim::Event& event, ProbeState& past) {
                 Add{}(*static_cast<const F*>(event.fact), event, past);
             }};
 }
 
-void retire_leader(const sim::Event& event, Past& past) {
+void retire_leader(const sim::Event& event, ProbeState& past) {
     const auto partition = subject_of(event, "leader_epoch");
     if (partition) std::erase(past.partitions[*partition].leaders, event.emitter->process);
 }
 
-void set_fenced(Past& past, std::int32_t broker, bool fenced) {
+void set_fenced(ProbeState& past, std::int32_t broker, bool fenced) {
     std::erase(past.fenced_brokers, broker);
     if (fenced) past.fenced_brokers.push_back(broker);
 }
 
-Past::Transaction::State state_of(std::string_view name) {
-    using enum Past::Transaction::State;
+ProbeState::Transaction::State state_of(std::string_view name) {
+    using enum ProbeState::Transaction::State;
     if (name == "Ongoing") return kOngoing;
     return name.starts_with("Prepare") ? kDecided : kIdle;
 }
 
 constexpr Memory kMemories[]{
-    memory<model::BecameLeader>([](const auto& fact, const sim::Event& event, Past& past) {
+    memory<model::BecameLeader>([](const auto& fact, const sim::Event& event, ProbeState& past) {
         const auto name = subject_of(event, "leader_epoch");
         if (!name) return;
-        Past::Partition& partition = past.partitions[*name];
+        ProbeState::Partition& partition = past.partitions[*name];
         std::erase(partition.leaders, event.emitter->process);
         partition.leaders.push_back(event.emitter->process);
         partition.leader_epoch = std::max(partition.leader_epoch, fact.leader_epoch.value());
     }),
     memory<model::BecameFollower>(
-        [](const auto&, const sim::Event& event, Past& past) { retire_leader(event, past); }),
+        [](const auto&, const sim::Event& event, ProbeState& past) { retire_leader(event, past); }),
     memory<model::ReplicaStopped>(
-        [](const auto&, const sim::Event& event, Past& past) { retire_leader(event, past); }),
-    memory<model::RecordsConsumed>([](const auto& fact, const sim::Event& event, Past& past) {
+        [](const auto&, const sim::Event& event, ProbeState& past) { retire_leader(event, past); }),
+    memory<model::RecordsConsumed>([](const auto& fact, const sim::Event& event, ProbeState& past) {
         const auto name = subject_of(event, "records");
         if (!name) return;
         std::int64_t& consumed = past.partitions[*name].consumed;
         consumed = std::max(consumed, fact.position_after.value());
     }),
-    memory<model::PartitionChanged>([](const auto& fact, const sim::Event& event, Past& past) {
-        const auto name = subject_of(event, "leader_epoch");
-        if (!name) return;
-        past.partitions[*name].isr = fact.isr;
-        past.partitions[*name].elr = fact.elr;
-    }),
-    memory<model::BrokerRegistrationAccepted>([](const auto& fact, const sim::Event&, Past& past) {
+    memory<model::PartitionChanged>(
+        [](const auto& fact, const sim::Event& event, ProbeState& past) {
+            const auto name = subject_of(event, "leader_epoch");
+            if (!name) return;
+            past.partitions[*name].isr = fact.isr;
+            past.partitions[*name].elr = fact.elr;
+        }),
+    memory<model::BrokerRegistrationAccepted>(
+        [](const auto& fact, const sim::Event&, ProbeState& past) {
+            set_fenced(past, fact.broker, fact.fenced);
+        }),
+    memory<model::BrokerFencingChanged>([](const auto& fact, const sim::Event&, ProbeState& past) {
         set_fenced(past, fact.broker, fact.fenced);
     }),
-    memory<model::BrokerFencingChanged>([](const auto& fact, const sim::Event&, Past& past) {
-        set_fenced(past, fact.broker, fact.fenced);
-    }),
-    memory<model::ControllerActivated>([](const auto&, const sim::Event& event, Past& past) {
+    memory<model::ControllerActivated>([](const auto&, const sim::Event& event, ProbeState& past) {
         past.active_controllers.push_back(event.emitter->process);
     }),
-    memory<model::ControllerResigned>([](const auto&, const sim::Event& event, Past& past) {
+    memory<model::ControllerResigned>([](const auto&, const sim::Event& event, ProbeState& past) {
         std::erase(past.active_controllers, event.emitter->process);
     }),
-    memory<model::KraftElectionWon>([](const auto& fact, const sim::Event&, Past& past) {
+    memory<model::KraftElectionWon>([](const auto& fact, const sim::Event&, ProbeState& past) {
         if (!fact.pre_vote) past.metadata_epoch = std::max(past.metadata_epoch, fact.epoch);
     }),
-    memory<model::OffsetCommitBegan>([](const auto&, const sim::Event& event, Past& past) {
-        Past::Process& process = past.processes[event.emitter->process];
+    memory<model::OffsetCommitBegan>([](const auto&, const sim::Event& event, ProbeState& past) {
+        ProbeState::Process& process = past.processes[event.emitter->process];
         process.group = subject_of(event, "group");
         ++process.commits;
     }),
-    memory<model::OffsetCommitEnded>([](const auto&, const sim::Event& event, Past& past) {
+    memory<model::OffsetCommitEnded>([](const auto&, const sim::Event& event, ProbeState& past) {
         --past.processes[event.emitter->process].commits;
     }),
     memory<model::TransactionStateChanged>([](const auto& fact, const sim::Event& event,
-                                              Past& past) {
+                                              ProbeState& past) {
         const auto name = subject_of(event, "transaction");
         if (!name) return;
         past.transactions[*name] = {.state = state_of(fact.to), .producer_id = fact.producer_id};
     }),
-    memory<sim::ProcessStarted>([](const auto& fact, const sim::Event& event, Past& past) {
+    memory<sim::ProcessStarted>([](const auto& fact, const sim::Event& event, ProbeState& past) {
         past.processes[event.emitter->process].host = fact.host;
     }),
-    memory<sim::ProcessDied>([](const auto&, const sim::Event& event, Past& past) {
+    memory<sim::ProcessDied>([](const auto&, const sim::Event& event, ProbeState& past) {
         const sim::ProcessId process = event.emitter->process;
-        for (Past::Partition& each : past.partitions) std::erase(each.leaders, process);
+        for (ProbeState::Partition& each : past.partitions) std::erase(each.leaders, process);
         std::erase(past.active_controllers, process);
         past.processes[process].commits = 0;
     }),
-    memory<sim::HostLostPower>([](const auto& fact, const sim::Event&, Past& past) {
+    memory<sim::HostLostPower>([](const auto& fact, const sim::Event&, ProbeState& past) {
         past.power_losses.push_back(fact.host);
     }),
 };
 
 }  // namespace
 
-bool Past::is_fenced(std::int32_t broker) const {
+bool ProbeState::is_fenced(std::int32_t broker) const {
     return std::ranges::find(fenced_brokers, broker) != fenced_brokers.end();
 }
 
-bool Past::has_lost_power(sim::ProcessId process) const {
+bool ProbeState::has_lost_power(sim::ProcessId process) const {
     const std::optional<sim::HostId> host = processes.at(process).host;
     return host && std::ranges::find(power_losses, *host) != power_losses.end();
 }
 
-bool Past::is_committing(sim::NameId group) const {
+bool ProbeState::is_committing(sim::NameId group) const {
     return std::ranges::any_of(
         processes, [&](const Process& each) { return each.commits > 0 && each.group == group; });
 }

@@ -35,7 +35,7 @@ private:
 };
 
 /// The parts of earlier events that rules refer to.
-struct Past {
+struct ProbeState {
     struct Partition {
         std::vector<sim::ProcessId> leaders = {};  // Those that have not learned of another one.
         std::int32_t leader_epoch = -1;            // The newest epoch in which a replica led.
@@ -72,7 +72,7 @@ struct Past {
 /// Adds one kind of events to the past.
 struct Memory {
     const sim::FactKind* kind;
-    void (*add)(const sim::Event& event, Past& past);
+    void (*add)(const sim::Event& event, ProbeState& past);
 };
 std::span<const Memory> memories();
 

@@ -7,9 +7,9 @@ namespace assize::scenarios::probes {
 
 namespace {
 
-const Past::Partition& partition_of(const sim::Event& event, const Past& past,
-                                    std::string_view subject) {
-    static const Past::Partition kUnknown;
+const ProbeState::Partition& partition_of(const sim::Event& event, const ProbeState& past,
+                                          std::string_view subject) {
+    static const ProbeState::Partition kUnknown;
     const auto name = subject_of(event, subject);
     return name ? past.partitions.at(*name) : kUnknown;
 }
@@ -18,7 +18,7 @@ constexpr Rule kReplicationRules[]{
     rule<model::BecameLeader>(
         "replication.two-leaders",
         "a replica became the leader while another one did not know that it was replaced",
-        [](const auto&, const sim::Event& event, const Past& past) {
+        [](const auto&, const sim::Event& event, const ProbeState& past) {
             return std::ranges::any_of(
                 partition_of(event, past, "leader_epoch").leaders,
                 [&](sim::ProcessId leader) { return leader != event.emitter->process; });
@@ -26,14 +26,14 @@ constexpr Rule kReplicationRules[]{
     rule<model::BatchAppended>(
         "replication.old-leader-appends",
         "a leader appended records of a client although another one led in a newer epoch",
-        [](const auto& fact, const sim::Event& event, const Past& past) {
+        [](const auto& fact, const sim::Event& event, const ProbeState& past) {
             return fact.origin == model::AppendedBy::kClient &&
                    fact.leader_epoch < partition_of(event, past, "records").leader_epoch;
         }),
     rule<model::BatchAppended>(
         "replication.fenced-leader-appends",
         "a leader appended records of a client although the controller had fenced its broker",
-        [](const auto& fact, const sim::Event&, const Past& past) {
+        [](const auto& fact, const sim::Event&, const ProbeState& past) {
             return fact.origin == model::AppendedBy::kClient && past.is_fenced(fact.broker);
         }),
     rule<model::TruncationDecided>("replication.divergence-found",
@@ -42,11 +42,12 @@ constexpr Rule kReplicationRules[]{
     rule<model::TruncationDecided>("replication.truncated-below-high-watermark",
                                    "a follower had to truncate records below its high watermark",
                                    [](const auto& fact) { return fact.to < fact.high_watermark; }),
-    rule<model::LogTruncated>("replication.truncated-below-consumed",
-                              "a replica truncated records that a consumer had read",
-                              [](const auto& fact, const sim::Event& event, const Past& past) {
-                                  return fact.to < partition_of(event, past, "records").consumed;
-                              }),
+    rule<model::LogTruncated>(
+        "replication.truncated-below-consumed",
+        "a replica truncated records that a consumer had read",
+        [](const auto& fact, const sim::Event& event, const ProbeState& past) {
+            return fact.to < partition_of(event, past, "records").consumed;
+        }),
     rule<model::LogRestarted>(
         "replication.log-restarted",
         "a follower deleted its whole log, because the leader's log starts after its end"),

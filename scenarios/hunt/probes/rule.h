@@ -14,14 +14,14 @@ struct Rule {
     std::string_view name;
     std::string_view meaning;
     const sim::FactKind* kind;
-    bool (*holds)(const sim::Event& event, const Past& past);
+    bool (*holds)(const sim::Event& event, const ProbeState& past);
 };
 
 /// Makes a rule of a condition without captures: `bool(const F&)`, or
-/// `bool(const F&, const sim::Event&, const Past&)`.
+/// `bool(const F&, const sim::Event&, const ProbeState&)`.
 template <sim::Fact F, class Condition>
 constexpr Rule rule(std::string_view name, std::string_view meaning, Condition) {
-    return {name, meaning, &sim::kFactKind<F>, [](const sim::Event& event, const Past& past) {
+    return {name, meaning, &sim::kFactKind<F>, [](const sim::Event& event, const ProbeState& past) {
                 const F& fact = *static_cast<const F*>(event.fact);
                 if constexpr (requires { Condition{}(fact); }) {
                     return Condition{}(fact);

@@ -8,7 +8,8 @@ namespace assize::scenarios::probes {
 namespace {
 
 /// Returns true if any transaction that the new coordinator has loaded was in this state.
-bool has_transaction_in(Past::Transaction::State state, const sim::Event& event, const Past& past) {
+bool has_transaction_in(ProbeState::Transaction::State state, const sim::Event& event,
+                        const ProbeState& past) {
     return std::ranges::any_of(event.about.subjects, [&](const sim::Subject& subject) {
         return subject.kind == "transaction" && past.transactions.at(subject.name).state == state;
     });
@@ -20,19 +21,19 @@ constexpr Rule kTransactionRules[]{
         [](const auto& fact) { return fact.reason == "it timed out"; }),
     rule<model::TransactionCoordinatorLoaded>(
         "transactions.coordinator-moved-while-open", "the coordinator of an open transaction moved",
-        [](const auto&, const sim::Event& event, const Past& past) {
-            return has_transaction_in(Past::Transaction::State::kOngoing, event, past);
+        [](const auto&, const sim::Event& event, const ProbeState& past) {
+            return has_transaction_in(ProbeState::Transaction::State::kOngoing, event, past);
         }),
     rule<model::TransactionCoordinatorLoaded>(
         "transactions.coordinator-moved-during-end",
         "the coordinator of a transaction moved between its decision and its last marker",
-        [](const auto&, const sim::Event& event, const Past& past) {
-            return has_transaction_in(Past::Transaction::State::kDecided, event, past);
+        [](const auto&, const sim::Event& event, const ProbeState& past) {
+            return has_transaction_in(ProbeState::Transaction::State::kDecided, event, past);
         }),
     rule<model::TransactionStateChanged>(
         "transactions.producer-id-replaced",
         "a transactional id got a new producer id: its epochs were used up, or its state was lost",
-        [](const auto& fact, const sim::Event& event, const Past& past) {
+        [](const auto& fact, const sim::Event& event, const ProbeState& past) {
             const auto name = subject_of(event, "transaction");
             const std::int64_t before = name ? past.transactions.at(*name).producer_id : -1;
             return before >= 0 && before != fact.producer_id;

@@ -114,27 +114,27 @@ sim::Result<void, std::string> mark_fixed(const KeptFailure& kept) {
                                                    to_toml(plan, Defaults::kOmitted)));
 }
 
-std::string_view to_string(Standing standing) {
+std::string_view to_string(CorpusStatus standing) {
     switch (standing) {
-        case Standing::kStillFails: return "still fails";
-        case Standing::kFixed: return "fixed";
-        case Standing::kStillHolds: return "still holds";
-        case Standing::kFailsAgain: return "fails again";
-        case Standing::kFailsAnew: return "fails in another way";
-        case Standing::kStale: return "stale";
+        case CorpusStatus::kStillFails: return "still fails";
+        case CorpusStatus::kFixed: return "fixed";
+        case CorpusStatus::kStillHolds: return "still holds";
+        case CorpusStatus::kFailsAgain: return "fails again";
+        case CorpusStatus::kFailsAnew: return "fails in another way";
+        case CorpusStatus::kStale: return "stale";
     }
     return "";
 }
 
-Standing standing_of(const KeptFailure& kept, const Outcome& outcome) {
+CorpusStatus standing_of(const KeptFailure& kept, const Outcome& outcome) {
     if (!kept.error.empty() || outcome.ending == Outcome::Ending::kNoVerdict)
-        return Standing::kStale;
+        return CorpusStatus::kStale;
     const bool fails = !outcome.failures.empty();
-    if (!kept.is_open()) return fails ? Standing::kFailsAgain : Standing::kStillHolds;
-    if (!fails) return Standing::kFixed;
+    if (!kept.is_open()) return fails ? CorpusStatus::kFailsAgain : CorpusStatus::kStillHolds;
+    if (!fails) return CorpusStatus::kFixed;
     const auto same =
         std::ranges::find(outcome.failures, kept.failure.signature, &Failure::signature);
-    return same == outcome.failures.end() ? Standing::kFailsAnew : Standing::kStillFails;
+    return same == outcome.failures.end() ? CorpusStatus::kFailsAnew : CorpusStatus::kStillFails;
 }
 
 }  // namespace assize::scenarios

@@ -53,7 +53,7 @@ sim::Result<std::string, std::string> keep(const std::string& folder, const Plan
 sim::Result<void, std::string> mark_fixed(const KeptFailure& kept);
 
 /// The result of a plan of the corpus, compared with its file.
-enum class Standing : std::uint8_t {
+enum class CorpusStatus : std::uint8_t {
     kStillFails,  // An open failure happens as recorded.
     kFixed,       // An open failure does not happen any more, and nothing else fails.
     kStillHolds,  // A fixed failure stays fixed.
@@ -61,9 +61,9 @@ enum class Standing : std::uint8_t {
     kFailsAnew,   // An open failure was replaced by one with another signature.
     kStale,       // The run has no verdict: the plan does not fit this version of Assize.
 };
-std::string_view to_string(Standing standing);
+std::string_view to_string(CorpusStatus standing);
 
 /// Compares the outcome of the plan with the file.
-Standing standing_of(const KeptFailure& kept, const Outcome& outcome);
+CorpusStatus standing_of(const KeptFailure& kept, const Outcome& outcome);
 
 }  // namespace assize::scenarios

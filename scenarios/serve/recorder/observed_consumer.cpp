@@ -11,8 +11,8 @@
 
 namespace assize::scenarios::serve {
 
-void SeenConsumer::on_fetched(model::BrokerId broker, const model::wire::FetchRequest& request,
-                              const model::wire::FetchResponse& response) {
+void ObservedConsumer::on_fetched(model::BrokerId broker, const model::wire::FetchRequest& request,
+                                  const model::wire::FetchResponse& response) {
     if (is_error(response.error_code)) return;
     if (request.session_epoch <= 0) asked_.erase({broker, request.session_id});
     Positions& asked = asked_[{broker, response.session_id}];
@@ -33,8 +33,8 @@ void SeenConsumer::on_fetched(model::BrokerId broker, const model::wire::FetchRe
     }
 }
 
-void SeenConsumer::deliver(const model::TopicPartition& partition, model::Offset from,
-                           const model::wire::FetchResponse::Response::Partition& fetched) {
+void ObservedConsumer::deliver(const model::TopicPartition& partition, model::Offset from,
+                               const model::wire::FetchResponse::Response::Partition& fetched) {
     constexpr std::size_t kRecordsAtOnce = 10'000;
     if (std::ranges::count(setup_.topics, partition.topic) == 0) {
         setup_.topics.push_back(partition.topic);

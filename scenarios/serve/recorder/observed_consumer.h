@@ -15,11 +15,11 @@ namespace assize::scenarios::serve {
 /// The real consumers of one client id and isolation level. The records of a Fetch response count
 /// as delivered, except those that a correct client drops. A fetch that does not continue the last
 /// one counts as a new assignment: the wire does not tell a seek from a mistake.
-class SeenConsumer {
+class ObservedConsumer {
 public:
     /// Requires: `names` and `topics` outlive this object.
-    SeenConsumer(sim::Life life, checkers::ConsumerSetup setup, const RecordNames& names,
-                 const TopicNames& topics)
+    ObservedConsumer(sim::Life life, checkers::ConsumerSetup setup, const RecordNames& names,
+                     const TopicNames& topics)
         : life_(life), setup_(std::move(setup)), names_(names), topics_(topics) {}
 
     void on_fetched(model::BrokerId broker, const model::wire::FetchRequest& request,

@@ -10,7 +10,8 @@
 
 namespace assize::scenarios::serve {
 
-SeenProducer::SeenProducer(sim::Life life, checkers::ProducerSetup setup, RecordNames& names)
+ObservedProducer::ObservedProducer(sim::Life life, checkers::ProducerSetup setup,
+                                   RecordNames& names)
     : life_(life),
       setup_(std::move(setup)),
       name_(life.process().simulation().trace().intern(setup_.name)),
@@ -18,7 +19,7 @@ SeenProducer::SeenProducer(sim::Life life, checkers::ProducerSetup setup, Record
       transactions_(life, setup_.transactional_id) {}
 
 template <class Fact>
-void SeenProducer::emit(const Fact& fact, const SeenBatch& batch) const {
+void ObservedProducer::emit(const Fact& fact, const ObservedBatch& batch) const {
     std::vector<sim::Subject> runs;
     for (const std::int64_t number : batch.sends) {
         if (runs.empty() || runs.back().end != number) {
@@ -29,14 +30,14 @@ void SeenProducer::emit(const Fact& fact, const SeenBatch& batch) const {
     life_.emit(fact, {.changed = sim::Changed::kYes, .subjects = runs});
 }
 
-const SeenBatch& SeenProducer::on_sent(const model::TopicPartition& partition,
-                                       model::BrokerId broker, std::span<std::byte> bytes,
-                                       const std::vector<model::wire::Record>& records) {
+const ObservedBatch& ObservedProducer::on_sent(const model::TopicPartition& partition,
+                                               model::BrokerId broker, std::span<std::byte> bytes,
+                                               const std::vector<model::wire::Record>& records) {
     const auto view = model::wire::unchecked_batch(bytes);
-    SeenBatch seen{.producer = setup_.name, .partition = partition};
+    ObservedBatch seen{.producer = setup_.name, .partition = partition};
     for (const auto& record : records) seen.records.push_back(fingerprint_of(record));
     seen.sends = numbers_.of(seen, view.producer());
-    SeenBatch& batch = store(std::move(seen), bytes);
+    ObservedBatch& batch = store(std::move(seen), bytes);
     for (std::size_t i = 0; i < records.size(); ++i) {
         if (!send_at(batch.sends[i]).batch) invoke(batch.sends[i], batch, view, records[i]);
     }
@@ -57,10 +58,10 @@ const SeenBatch& SeenProducer::on_sent(const model::TopicPartition& partition,
     return batch;
 }
 
-SeenBatch& SeenProducer::store(SeenBatch batch, std::span<std::byte> bytes) {
+ObservedBatch& ObservedProducer::store(ObservedBatch batch, std::span<std::byte> bytes) {
     const auto view = model::wire::unchecked_batch(bytes);
     const std::string partition = to_string(batch.partition);
-    while (SeenBatch* same = names_.find(partition, view.crc())) {
+    while (ObservedBatch* same = names_.find(partition, view.crc())) {
         if (same->producer == batch.producer && same->sends == batch.sends) return *same;
         if (view.producer_id()) break;
         model::wire::set_producer(
@@ -70,9 +71,9 @@ SeenBatch& SeenProducer::store(SeenBatch batch, std::span<std::byte> bytes) {
     return names_.add(std::move(batch), view.crc());
 }
 
-void SeenProducer::invoke(std::int64_t number, const SeenBatch& batch,
-                          const model::wire::RecordBatchView& view,
-                          const model::wire::Record& record) {
+void ObservedProducer::invoke(std::int64_t number, const ObservedBatch& batch,
+                              const model::wire::RecordBatchView& view,
+                              const model::wire::Record& record) {
     Send& send = send_at(number);
     send = {.batch = &batch,
             .at = life_.process().simulation().now(),
@@ -92,7 +93,8 @@ void SeenProducer::invoke(std::int64_t number, const SeenBatch& batch,
                {.changed = sim::Changed::kYes, .subjects = {{"send", name_, number, number + 1}}});
 }
 
-void SeenProducer::on_acknowledged(const SeenBatch& batch, std::optional<model::Offset> base) {
+void ObservedProducer::on_acknowledged(const ObservedBatch& batch,
+                                       std::optional<model::Offset> base) {
     emit(model::ProducerBatchAcknowledged{.partition = to_string(batch.partition),
                                           .batch = batch.number,
                                           .records = static_cast<std::int32_t>(batch.sends.size()),
@@ -107,7 +109,7 @@ void SeenProducer::on_acknowledged(const SeenBatch& batch, std::optional<model::
     }
 }
 
-void SeenProducer::on_failed(const SeenBatch& batch, std::string_view error) {
+void ObservedProducer::on_failed(const ObservedBatch& batch, std::string_view error) {
     emit(model::ProducerBatchRetried{.partition = to_string(batch.partition),
                                      .batch = batch.number,
                                      .error = error,
@@ -117,17 +119,17 @@ void SeenProducer::on_failed(const SeenBatch& batch, std::string_view error) {
     if (!setup_.enable_idempotence) numbers_.expect_again(batch);
 }
 
-void SeenProducer::on_abort() {
+void ObservedProducer::on_abort() {
     numbers_.free_sequences([this](std::int64_t number) { return !send_at(number).acknowledged; });
 }
 
-void SeenProducer::finish() {
+void ObservedProducer::finish() {
     for (std::int64_t number = 0; number < std::ssize(sends_); ++number) {
         if (send_at(number).batch && !send_at(number).acknowledged) end(number, std::nullopt);
     }
 }
 
-void SeenProducer::end(std::int64_t number, std::optional<std::int64_t> offset) {
+void ObservedProducer::end(std::int64_t number, std::optional<std::int64_t> offset) {
     const Send& send = send_at(number);
     const std::string partition = to_string(send.batch->partition);
     std::vector<sim::Subject> subjects{{"send", name_, number, number + 1}};
@@ -145,7 +147,7 @@ void SeenProducer::end(std::int64_t number, std::optional<std::int64_t> offset) 
                {.changed = sim::Changed::kYes, .subjects = subjects});
 }
 
-SeenProducer::Send& SeenProducer::send_at(std::int64_t number) {
+ObservedProducer::Send& ObservedProducer::send_at(std::int64_t number) {
     const auto index = static_cast<std::size_t>(number);
     if (sends_.size() <= index) sends_.resize(index + 1);
     return sends_[index];

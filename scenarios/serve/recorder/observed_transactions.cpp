@@ -6,13 +6,13 @@
 namespace assize::scenarios::serve {
 
 template <class Fact>
-void SeenTransactions::emit(const Fact& fact, std::int64_t epoch) const {
+void ObservedTransactions::emit(const Fact& fact, std::int64_t epoch) const {
     const sim::NameId name = life_.process().simulation().trace().intern(id_);
     life_.emit(fact, {.changed = sim::Changed::kYes,
                       .subjects = {{"transaction", name, epoch, epoch + 1}}});
 }
 
-std::int64_t SeenTransactions::join(const model::wire::ProducerStamp& stamp) {
+std::int64_t ObservedTransactions::join(const model::wire::ProducerStamp& stamp) {
     const std::int64_t epoch = stamp.epoch.value();
     const auto found = open_.find(epoch);
     if (found != open_.end() && !found->second.is_ending) return found->second.number;
@@ -25,7 +25,7 @@ std::int64_t SeenTransactions::join(const model::wire::ProducerStamp& stamp) {
     return count_;
 }
 
-std::optional<SeenTransactions::Ending> SeenTransactions::begin_to_end(Ending ending) {
+std::optional<ObservedTransactions::Ending> ObservedTransactions::begin_to_end(Ending ending) {
     const auto found = open_.find(ending.epoch);
     if (found == open_.end()) return std::nullopt;
     found->second.is_ending = true;
@@ -37,7 +37,7 @@ std::optional<SeenTransactions::Ending> SeenTransactions::begin_to_end(Ending en
     return ending;
 }
 
-void SeenTransactions::on_ended(const Ending& ending) {
+void ObservedTransactions::on_ended(const Ending& ending) {
     const auto found = open_.find(ending.epoch);
     if (found == open_.end() || found->second.number != ending.transaction) return;
     open_.erase(found);

@@ -13,9 +13,9 @@ namespace assize::scenarios::serve {
 
 /// The transactions of one real producer. Each begins with its first record, and ends with a
 /// successful EndTxn. After an error its outcome stays unknown.
-class SeenTransactions {
+class ObservedTransactions {
 public:
-    SeenTransactions(sim::Life life, std::string id) : life_(life), id_(std::move(id)) {}
+    ObservedTransactions(sim::Life life, std::string id) : life_(life), id_(std::move(id)) {}
 
     /// Returns the number of the transaction that a new record belongs to, from 1.
     std::int64_t join(const model::wire::ProducerStamp& stamp);

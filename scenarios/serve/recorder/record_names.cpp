@@ -39,20 +39,20 @@ std::optional<std::string> printable_key(const model::wire::Record& record) {
     return fmt::format("#{:016x}", hash.value());
 }
 
-SeenBatch* RecordNames::find(const std::string& partition, std::uint32_t crc) {
+ObservedBatch* RecordNames::find(const std::string& partition, std::uint32_t crc) {
     const auto& by_crc = partitions_[partition].by_crc;
     const auto found = by_crc.find(crc);
     return found == by_crc.end() ? nullptr : found->second;
 }
 
-SeenBatch& RecordNames::add(SeenBatch batch, std::uint32_t crc) {
-    SeenBatch& stored = batches_.emplace_back(std::move(batch));
+ObservedBatch& RecordNames::add(ObservedBatch batch, std::uint32_t crc) {
+    ObservedBatch& stored = batches_.emplace_back(std::move(batch));
     partitions_[to_string(stored.partition)].by_crc[crc] = &stored;
     return stored;
 }
 
 void RecordNames::on_appended(const std::string& partition, const model::BatchAppended& fact) {
-    const SeenBatch* batch = find(partition, fact.sent_crc.value_or(fact.crc));
+    const ObservedBatch* batch = find(partition, fact.sent_crc.value_or(fact.crc));
     if (!batch) return;
     const std::size_t topic = topics_.emplace(fact.topic_id, topics_.size()).first->second;
     auto& copies = partitions_[partition].by_offset;

@@ -26,7 +26,7 @@ Fingerprint fingerprint_of(const model::wire::Record& record);
 std::optional<std::string> printable_key(const model::wire::Record& record);
 
 /// A batch that a real producer sent.
-struct SeenBatch {
+struct ObservedBatch {
     std::string producer;  // Name of its process.
     model::TopicPartition partition;
     std::vector<std::int64_t> sends = {};  // The number of each record's send.
@@ -40,9 +40,9 @@ struct SeenBatch {
 class RecordNames {
 public:
     /// Returns the last batch with that checksum, or null.
-    SeenBatch* find(const std::string& partition, std::uint32_t crc);
+    ObservedBatch* find(const std::string& partition, std::uint32_t crc);
     /// Returns the stored batch, which stays valid.
-    SeenBatch& add(SeenBatch batch, std::uint32_t crc);
+    ObservedBatch& add(ObservedBatch batch, std::uint32_t crc);
     void on_appended(const std::string& partition, const model::BatchAppended& fact);
 
     /// Returns the record with the name of its send as value, such as "rdkafka/41". The value is
@@ -52,18 +52,18 @@ public:
 
 private:
     struct Copy {
-        const SeenBatch* batch;
+        const ObservedBatch* batch;
         std::uint32_t index;
         std::int32_t leader_epoch;
         std::size_t topic;  // Higher if the topic was deleted and created again.
     };
     struct Partition {
-        std::map<std::uint32_t, SeenBatch*> by_crc;
+        std::map<std::uint32_t, ObservedBatch*> by_crc;
         std::multimap<std::int64_t, Copy> by_offset;
     };
     const Copy* copy_of(const std::string& partition, const model::wire::Record& record) const;
 
-    std::deque<SeenBatch> batches_;
+    std::deque<ObservedBatch> batches_;
     std::map<std::string, Partition> partitions_;
     std::map<std::string, std::size_t> topics_;  // By id: the order of their first appends.
 };

@@ -5,7 +5,7 @@
 
 namespace assize::scenarios::serve {
 
-std::vector<std::int64_t> SendNumbers::of(const SeenBatch& batch,
+std::vector<std::int64_t> SendNumbers::of(const ObservedBatch& batch,
                                           const std::optional<model::wire::ProducerStamp>& stamp) {
     constexpr std::int64_t kBatchesInFlight = 5;
     constexpr std::int64_t kReservableMax = 500'000;
@@ -26,7 +26,7 @@ std::vector<std::int64_t> SendNumbers::of(const SeenBatch& batch,
     return numbers;
 }
 
-void SendNumbers::expect_again(const SeenBatch& batch) {
+void SendNumbers::expect_again(const ObservedBatch& batch) {
     Failed& failed = failed_[batch.partition];
     for (std::size_t i = 0; i < batch.sends.size(); ++i) {
         failed.emplace(batch.records[i], batch.sends[i]);

@@ -21,10 +21,10 @@ namespace assize::scenarios::serve {
 /// a duplicate, but not a loss.
 class SendNumbers {
 public:
-    std::vector<std::int64_t> of(const SeenBatch& batch,
+    std::vector<std::int64_t> of(const ObservedBatch& batch,
                                  const std::optional<model::wire::ProducerStamp>& stamp);
     /// Called when an attempt of a batch without a producer id has failed.
-    void expect_again(const SeenBatch& batch);
+    void expect_again(const ObservedBatch& batch);
     /// Frees the last sequences of each partition, as far as `is_given_up` holds for their sends.
     void free_sequences(const std::function<bool(std::int64_t)>& is_given_up);
 

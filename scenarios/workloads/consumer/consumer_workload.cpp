@@ -8,14 +8,14 @@ namespace assize::scenarios {
 
 using namespace sim::literals;
 
-ConsumerUser::ConsumerUser(std::vector<model::TopicPartition> partitions,
-                           model::config::ConsumerConfig config,
-                           std::vector<sim::Address> bootstrap)
+ConsumerWorkload::ConsumerWorkload(std::vector<model::TopicPartition> partitions,
+                                   model::config::ConsumerConfig config,
+                                   std::vector<sim::Address> bootstrap)
     : partitions_(std::move(partitions)),
       config_(std::move(config)),
       bootstrap_(std::move(bootstrap)) {}
 
-void ConsumerUser::live(sim::Fiber& fiber) {
+void ConsumerWorkload::live(sim::Fiber& fiber) {
     positions_.clear();
     model::client::Consumer consumer(fiber, bootstrap_, config_);
     consumer.assign(partitions_);
@@ -35,7 +35,8 @@ void ConsumerUser::live(sim::Fiber& fiber) {
     }
 }
 
-void ConsumerUser::hand_over(const sim::Life& life, const model::client::PartitionRecords& some) {
+void ConsumerWorkload::hand_over(const sim::Life& life,
+                                 const model::client::PartitionRecords& some) {
     for (const model::wire::Record& record : some.records) {
         emit_delivered(life, some.partition, record);
         delivered_ += 1;
@@ -43,14 +44,15 @@ void ConsumerUser::hand_over(const sim::Life& life, const model::client::Partiti
 }
 
 /// Stores the positions. They also pass the markers of transactions, which are never delivered.
-void ConsumerUser::note_positions(sim::Fiber& fiber, model::client::Consumer& consumer) {
+void ConsumerWorkload::note_positions(sim::Fiber& fiber, model::client::Consumer& consumer) {
     for (const model::TopicPartition& partition : partitions_) {
         const auto position = consumer.position(fiber, partition, fiber.after(0_s));
         if (position) positions_.insert_or_assign(partition, *position);
     }
 }
 
-bool ConsumerUser::has_read_up_to(const model::TopicPartition& partition, model::Offset end) const {
+bool ConsumerWorkload::has_read_up_to(const model::TopicPartition& partition,
+                                      model::Offset end) const {
     const auto at = positions_.find(partition);
     return at != positions_.end() ? at->second >= end : end == model::Offset(0);
 }

@@ -17,10 +17,10 @@ namespace assize::scenarios {
 /// The application of a consumer without a group. It reads partitions until the simulation ends,
 /// and emits facts about them and the records that it gets.
 /// After a restart it begins at auto.offset.reset, since it has no committed offsets.
-class ConsumerUser final : public ClientUser {
+class ConsumerWorkload final : public Workload {
 public:
-    ConsumerUser(std::vector<model::TopicPartition> partitions,
-                 model::config::ConsumerConfig config, std::vector<sim::Address> bootstrap);
+    ConsumerWorkload(std::vector<model::TopicPartition> partitions,
+                     model::config::ConsumerConfig config, std::vector<sim::Address> bootstrap);
 
     void live(sim::Fiber& fiber) override;
 

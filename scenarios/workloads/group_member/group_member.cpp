@@ -30,14 +30,14 @@ model::client::Offsets ends_of(const std::vector<model::client::PartitionRecords
 
 }  // namespace
 
-MemberLife::MemberLife(sim::Fiber& fiber, const Setup& setup, MemberState& state)
+GroupMember::GroupMember(sim::Fiber& fiber, const Setup& setup, MemberState& state)
     : plan_(setup.plan),
       membership_(*setup.plan.membership),
       state_(state),
       processor_(membership_, state.slowed_by),
       consumer_(fiber, setup.bootstrap, setup.config, setup.variant) {}
 
-void MemberLife::run(sim::Fiber& fiber) {
+void GroupMember::run(sim::Fiber& fiber) {
     subscribe();
     sim::TaskGroup worker(fiber);
     if (membership_.concurrent) {
@@ -48,7 +48,7 @@ void MemberLife::run(sim::Fiber& fiber) {
     consumer_.close(fiber);
 }
 
-void MemberLife::subscribe() {
+void GroupMember::subscribe() {
     if (membership_.pattern) {
         consumer_.subscribe_pattern(*membership_.pattern, this);
     } else {
@@ -56,7 +56,7 @@ void MemberLife::subscribe() {
     }
 }
 
-void MemberLife::poll(sim::Fiber& fiber) {
+void GroupMember::poll(sim::Fiber& fiber) {
     const auto polled = consumer_.poll(fiber, kPollTimeout);
     if (!polled) {
         has_failed_ = !polled.error().partition;
@@ -71,7 +71,7 @@ void MemberLife::poll(sim::Fiber& fiber) {
     note_progress(fiber);
 }
 
-void MemberLife::deliver(const sim::Life& life, const Records& records) {
+void GroupMember::deliver(const sim::Life& life, const Records& records) {
     for (const model::client::PartitionRecords& some : records) {
         for (const model::wire::Record& record : some.records) {
             emit_delivered(life, some.partition, record);
@@ -84,7 +84,7 @@ void MemberLife::deliver(const sim::Life& life, const Records& records) {
 
 /// Returns false if the records must not be processed. A commit without a response is repeated:
 /// only a success guarantees that no other member gets the records, too.
-bool MemberLife::commit_first(sim::Fiber& fiber, const Records& records) {
+bool GroupMember::commit_first(sim::Fiber& fiber, const Records& records) {
     const model::client::Offsets ends = ends_of(records);
     for (;;) {
         const auto committed = consumer_.commit_sync(fiber, ends);
@@ -98,7 +98,7 @@ bool MemberLife::commit_first(sim::Fiber& fiber, const Records& records) {
     }
 }
 
-void MemberLife::read_again(const Records& records) {
+void GroupMember::read_again(const Records& records) {
     const Partitions assigned = consumer_.assignment();
     for (const model::client::PartitionRecords& some : records) {
         if (std::ranges::find(assigned, some.partition) == assigned.end()) continue;
@@ -106,12 +106,12 @@ void MemberLife::read_again(const Records& records) {
     }
 }
 
-bool MemberLife::commits_processed() const {
+bool GroupMember::commits_processed() const {
     return membership_.commits == Commits::kAfter || membership_.commits == Commits::kAsync;
 }
 
 /// Commits the new offsets. If that fails, the next commit contains them.
-void MemberLife::commit_processed(sim::Fiber& fiber) {
+void GroupMember::commit_processed(sim::Fiber& fiber) {
     if (processor_.processed() == committed_) return;
     fiber.sleep(kBeforeCommit);
     const model::client::Offsets processed = processor_.processed();
@@ -125,9 +125,9 @@ void MemberLife::commit_processed(sim::Fiber& fiber) {
 
 // --- Rebalances.
 
-void MemberLife::on_partitions_assigned(sim::Fiber&, const Partitions&) {}
+void GroupMember::on_partitions_assigned(sim::Fiber&, const Partitions&) {}
 
-void MemberLife::on_partitions_revoked(sim::Fiber& fiber, const Partitions& partitions) {
+void GroupMember::on_partitions_revoked(sim::Fiber& fiber, const Partitions& partitions) {
     for (const model::TopicPartition& each : partitions) state_.reached.erase(each);
     if (!commits_processed()) return;
     processor_.drop(fiber, partitions);
@@ -141,7 +141,7 @@ void MemberLife::on_partitions_revoked(sim::Fiber& fiber, const Partitions& part
     committed_ = processor_.processed();
 }
 
-void MemberLife::on_partitions_lost(sim::Fiber& fiber, const Partitions& partitions) {
+void GroupMember::on_partitions_lost(sim::Fiber& fiber, const Partitions& partitions) {
     for (const model::TopicPartition& each : partitions) state_.reached.erase(each);
     if (!commits_processed()) return;
     processor_.drop(fiber, partitions);
@@ -151,7 +151,7 @@ void MemberLife::on_partitions_lost(sim::Fiber& fiber, const Partitions& partiti
 
 // --- Progress.
 
-void MemberLife::note_progress(sim::Fiber& fiber) {
+void GroupMember::note_progress(sim::Fiber& fiber) {
     if (!processor_.is_idle()) return;
     for (const model::TopicPartition& partition : consumer_.assignment()) {
         const auto position = consumer_.position(fiber, partition, fiber.after(0_s));

@@ -22,7 +22,7 @@ namespace assize::scenarios {
 /// Before a partition is revoked, it commits the offsets of all processed records, if it commits
 /// after processing. If a commit before processing fails, it does not process the records, but
 /// reads them again.
-class MemberLife final : private model::client::RebalanceListener {
+class GroupMember final : private model::client::RebalanceListener {
 public:
     struct Setup {
         const ConsumerPlan& plan;  // With a membership.
@@ -32,7 +32,7 @@ public:
     };
 
     /// Requires: the arguments and the objects in `setup` outlive this object.
-    MemberLife(sim::Fiber& fiber, const Setup& setup, MemberState& state);
+    GroupMember(sim::Fiber& fiber, const Setup& setup, MemberState& state);
 
     /// Returns after it has closed its consumer: it was asked to stop, or poll() returned an error
     /// that does not concern a partition, such as FENCED_INSTANCE_ID.

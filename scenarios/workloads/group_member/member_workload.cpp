@@ -6,15 +6,16 @@
 
 namespace assize::scenarios {
 
-MemberUser::MemberUser(const ConsumerPlan& plan, model::config::ConsumerConfig config,
-                       std::vector<sim::Address> bootstrap, std::optional<model::Variant> variant)
+MemberWorkload::MemberWorkload(const ConsumerPlan& plan, model::config::ConsumerConfig config,
+                               std::vector<sim::Address> bootstrap,
+                               std::optional<model::Variant> variant)
     : plan_(plan),
       config_(std::move(config)),
       bootstrap_(std::move(bootstrap)),
       variant_(variant) {}
 
-void MemberUser::use_clients(sim::Fiber& fiber) {
-    MemberLife life(
+void MemberWorkload::use_clients(sim::Fiber& fiber) {
+    GroupMember life(
         fiber, {.plan = plan_, .config = config_, .bootstrap = bootstrap_, .variant = variant_},
         state_);
     life.run(fiber);

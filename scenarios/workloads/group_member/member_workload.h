@@ -12,12 +12,12 @@
 
 namespace assize::scenarios {
 
-/// The application of a consumer in a group: see MemberLife.
-class MemberUser final : public GroupMemberUser {
+/// The application of a consumer in a group: see GroupMember.
+class MemberWorkload final : public RestartingMember {
 public:
     /// Requires: `plan` outlives this object, and has a membership.
-    MemberUser(const ConsumerPlan& plan, model::config::ConsumerConfig config,
-               std::vector<sim::Address> bootstrap, std::optional<model::Variant> variant);
+    MemberWorkload(const ConsumerPlan& plan, model::config::ConsumerConfig config,
+                   std::vector<sim::Address> bootstrap, std::optional<model::Variant> variant);
 
 private:
     void use_clients(sim::Fiber& fiber) override;

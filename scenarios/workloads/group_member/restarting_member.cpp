@@ -11,7 +11,7 @@ constexpr sim::Duration kPauseAfterFailure = 1_s;
 
 }  // namespace
 
-void GroupMemberUser::live(sim::Fiber& fiber) {
+void RestartingMember::live(sim::Fiber& fiber) {
     state_.reached.clear();
     state_.stops = has_left_;
     while (!state_.stops) {
@@ -21,22 +21,23 @@ void GroupMemberUser::live(sim::Fiber& fiber) {
     }
 }
 
-bool GroupMemberUser::shut_down() {
+bool RestartingMember::shut_down() {
     state_.stops = true;
     return true;
 }
 
-bool GroupMemberUser::slow_down(sim::Duration by) {
+bool RestartingMember::slow_down(sim::Duration by) {
     state_.slowed_by += by;
     return true;
 }
 
-void GroupMemberUser::leave() {
+void RestartingMember::leave() {
     has_left_ = true;
     state_.stops = true;
 }
 
-bool GroupMemberUser::has_reached(const model::TopicPartition& partition, model::Offset end) const {
+bool RestartingMember::has_reached(const model::TopicPartition& partition,
+                                   model::Offset end) const {
     const auto reached = state_.reached.find(partition);
     return reached != state_.reached.end() && reached->second >= end;
 }

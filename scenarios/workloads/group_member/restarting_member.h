@@ -21,7 +21,7 @@ struct MemberState {
 
 /// The application of a group member, through all incarnations of its process. After an error of
 /// its clients it creates new ones.
-class GroupMemberUser : public ClientUser {
+class RestartingMember : public Workload {
 public:
     void live(sim::Fiber& fiber) final;
     bool shut_down() final;

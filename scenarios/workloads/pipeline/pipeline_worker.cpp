@@ -23,14 +23,14 @@ constexpr sim::Duration kBeforeConsumerCommits = 1_us;
 
 }  // namespace
 
-WorkerLife::WorkerLife(sim::Fiber& fiber, const Setup& setup, Lasting lasting)
+PipelineWorker::PipelineWorker(sim::Fiber& fiber, const Setup& setup, Lasting lasting)
     : plan_(setup.plan),
       lasting_(lasting),
       restorer_(setup.bootstrap, setup.plan.to),
       writer_(fiber, setup.bootstrap, setup.producer),
       consumer_(fiber, setup.bootstrap, setup.consumer, setup.variant) {}
 
-void WorkerLife::run(sim::Fiber& fiber) {
+void PipelineWorker::run(sim::Fiber& fiber) {
     has_failed_ = !writer_.init(fiber);
     if (!has_failed_) consumer_.subscribe(plan_.from, this);
     while (!lasting_.state.stops && !has_failed_) poll(fiber);
@@ -38,7 +38,7 @@ void WorkerLife::run(sim::Fiber& fiber) {
     consumer_.close(fiber);
 }
 
-void WorkerLife::poll(sim::Fiber& fiber) {
+void PipelineWorker::poll(sim::Fiber& fiber) {
     if (aborted_ >= kAbortsWithoutPause && !writer_.transaction())
         fiber.sleep(kPauseAfterPollError);
     const auto polled = consumer_.poll(fiber, kWorkerPollTimeout);
@@ -58,7 +58,7 @@ void WorkerLife::poll(sim::Fiber& fiber) {
     if (committed && transform_all(fiber, *polled)) note_progress(fiber);
 }
 
-void WorkerLife::deliver(const sim::Life& life, const Records& records) {
+void PipelineWorker::deliver(const sim::Life& life, const Records& records) {
     for (const model::client::PartitionRecords& some : records) {
         for (const model::wire::Record& record : some.records) {
             emit_delivered(life, some.partition, record);
@@ -69,7 +69,7 @@ void WorkerLife::deliver(const sim::Life& life, const Records& records) {
 
 /// Returns the new partitions in which the consumer has a position. Before that, the previous owner
 /// may have an open transaction with pending offsets, whose outputs are incomplete.
-WorkerLife::Partitions WorkerLife::take_partitions_to_restore(sim::Fiber& fiber) {
+PipelineWorker::Partitions PipelineWorker::take_partitions_to_restore(sim::Fiber& fiber) {
     Partitions ready;
     std::erase_if(to_restore_, [&](const model::TopicPartition& each) {
         if (!consumer_.position(fiber, each, fiber.after(0_s))) return false;
@@ -82,7 +82,7 @@ WorkerLife::Partitions WorkerLife::take_partitions_to_restore(sim::Fiber& fiber)
 // --- Transactions.
 
 /// Returns false if the transaction was aborted. Then the remaining records are read again.
-bool WorkerLife::transform_all(sim::Fiber& fiber, const Records& records) {
+bool PipelineWorker::transform_all(sim::Fiber& fiber, const Records& records) {
     for (const model::client::PartitionRecords& some : records) {
         for (const model::wire::Record& record : some.records) {
             if (!transform(fiber, some.partition, record)) return false;
@@ -91,8 +91,8 @@ bool WorkerLife::transform_all(sim::Fiber& fiber, const Records& records) {
     return true;
 }
 
-bool WorkerLife::transform(sim::Fiber& fiber, const model::TopicPartition& partition,
-                           const model::wire::Record& record) {
+bool PipelineWorker::transform(sim::Fiber& fiber, const model::TopicPartition& partition,
+                               const model::wire::Record& record) {
     if (!writer_.transaction() && !writer_.begin(fiber)) {
         has_failed_ = true;
         return false;
@@ -109,8 +109,8 @@ bool WorkerLife::transform(sim::Fiber& fiber, const model::TopicPartition& parti
 }
 
 /// Returns false if the producer rejects the output. Then the transaction can only be aborted.
-bool WorkerLife::send(sim::Fiber& fiber, const model::TopicPartition& partition,
-                      const model::wire::Record& record) {
+bool PipelineWorker::send(sim::Fiber& fiber, const model::TopicPartition& partition,
+                          const model::wire::Record& record) {
     const std::string key(record.key ? record.key->text() : std::string_view());
     const std::string output = keys_.fold({.partition = partition,
                                            .offset = record.offset,
@@ -135,14 +135,14 @@ bool WorkerLife::send(sim::Fiber& fiber, const model::TopicPartition& partition,
 
 /// Returns true if the transaction is committed, or none was open. Otherwise all records that were
 /// polled since the last commit are read again.
-bool WorkerLife::end_transaction(sim::Fiber& fiber) {
+bool PipelineWorker::end_transaction(sim::Fiber& fiber) {
     if (!writer_.transaction()) return true;
     const Ending ending = lasting_.aborts.next() ? writer_.abort(fiber) : commit(fiber);
     settle(fiber, ending);
     return ending == Ending::kCommitted;
 }
 
-Ending WorkerLife::commit(sim::Fiber& fiber) {
+Ending PipelineWorker::commit(sim::Fiber& fiber) {
     if (plan_.offsets == PipelineOffsets::kInTransaction) {
         writer_.add_offsets(fiber, inputs_.done(),
                             plan_.group_metadata
@@ -153,7 +153,7 @@ Ending WorkerLife::commit(sim::Fiber& fiber) {
 }
 
 /// Keeps the changes of the transaction, or discards them.
-void WorkerLife::settle(sim::Fiber& fiber, Ending ending) {
+void PipelineWorker::settle(sim::Fiber& fiber, Ending ending) {
     transformed_ = 0;
     aborted_ = ending == Ending::kCommitted ? 0 : aborted_ + 1;
     has_failed_ = has_failed_ || ending == Ending::kFailed;
@@ -171,7 +171,7 @@ void WorkerLife::settle(sim::Fiber& fiber, Ending ending) {
 }
 
 /// Returns to the offsets before the aborted transaction. The consumer does not do so by itself.
-void WorkerLife::read_again() {
+void PipelineWorker::read_again() {
     const Partitions assigned = consumer_.assignment();
     for (const auto& [partition, offset] : inputs_.begin()) {
         if (std::ranges::find(assigned, partition) != assigned.end()) {
@@ -182,22 +182,22 @@ void WorkerLife::read_again() {
 
 // --- Rebalances.
 
-void WorkerLife::on_partitions_assigned(sim::Fiber&, const Partitions& partitions) {
+void PipelineWorker::on_partitions_assigned(sim::Fiber&, const Partitions& partitions) {
     to_restore_.insert(to_restore_.end(), partitions.begin(), partitions.end());
 }
 
-void WorkerLife::on_partitions_revoked(sim::Fiber& fiber, const Partitions& partitions) {
+void PipelineWorker::on_partitions_revoked(sim::Fiber& fiber, const Partitions& partitions) {
     end_transaction(fiber);
     forget(partitions);
 }
 
 /// Aborts the open transaction: other members may own its partitions already.
-void WorkerLife::on_partitions_lost(sim::Fiber& fiber, const Partitions& partitions) {
+void PipelineWorker::on_partitions_lost(sim::Fiber& fiber, const Partitions& partitions) {
     if (writer_.transaction()) settle(fiber, writer_.abort(fiber));
     forget(partitions);
 }
 
-void WorkerLife::forget(const Partitions& partitions) {
+void PipelineWorker::forget(const Partitions& partitions) {
     for (const model::TopicPartition& each : partitions) {
         lasting_.state.reached.erase(each);
         std::erase(to_restore_, each);
@@ -208,7 +208,7 @@ void WorkerLife::forget(const Partitions& partitions) {
 
 // --- Progress.
 
-void WorkerLife::note_progress(sim::Fiber& fiber) {
+void PipelineWorker::note_progress(sim::Fiber& fiber) {
     if (writer_.transaction()) return;
     for (const model::TopicPartition& partition : consumer_.assignment()) {
         const auto position = consumer_.position(fiber, partition, fiber.after(0_s));

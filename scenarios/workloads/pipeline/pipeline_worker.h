@@ -28,7 +28,7 @@ namespace assize::scenarios {
 /// It follows Kafka's rules for exactly once: it ends its transaction before partitions are
 /// revoked. It restores the states of keys after partitions are assigned and their committed
 /// offsets are stable. After an abort it reads the same records again.
-class WorkerLife final : private model::client::RebalanceListener {
+class PipelineWorker final : private model::client::RebalanceListener {
 public:
     struct Setup {
         const PipelinePlan& plan;
@@ -46,7 +46,7 @@ public:
     };
 
     /// Requires: the arguments and the objects in them outlive this object.
-    WorkerLife(sim::Fiber& fiber, const Setup& setup, Lasting lasting);
+    PipelineWorker(sim::Fiber& fiber, const Setup& setup, Lasting lasting);
 
     /// Returns after it has closed its consumer: it was asked to stop, or a client failed.
     void run(sim::Fiber& fiber);

@@ -6,21 +6,21 @@
 
 namespace assize::scenarios {
 
-WorkerUser::WorkerUser(const PipelinePlan& plan, Setup setup)
+PipelineWorkload::PipelineWorkload(const PipelinePlan& plan, Setup setup)
     : plan_(plan),
       setup_(std::move(setup)),
       journal_(setup_.name, setup_.producer.acks),
       aborts_(setup_.seed, setup_.name, plan.abort_ratio) {}
 
-void WorkerUser::use_clients(sim::Fiber& fiber) {
+void PipelineWorkload::use_clients(sim::Fiber& fiber) {
     journal_.give_up_open(fiber.life());
-    WorkerLife life(fiber,
-                    {.plan = plan_,
-                     .consumer = setup_.consumer,
-                     .producer = setup_.producer,
-                     .bootstrap = setup_.bootstrap,
-                     .variant = setup_.variant},
-                    {.state = state_, .journal = journal_, .aborts = aborts_, .sends = sends_});
+    PipelineWorker life(fiber,
+                        {.plan = plan_,
+                         .consumer = setup_.consumer,
+                         .producer = setup_.producer,
+                         .bootstrap = setup_.bootstrap,
+                         .variant = setup_.variant},
+                        {.state = state_, .journal = journal_, .aborts = aborts_, .sends = sends_});
     life.run(fiber);
 }
 

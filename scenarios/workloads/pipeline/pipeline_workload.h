@@ -15,8 +15,8 @@
 
 namespace assize::scenarios {
 
-/// The application of one worker of a pipeline: see WorkerLife.
-class WorkerUser final : public GroupMemberUser {
+/// The application of one worker of a pipeline: see PipelineWorker.
+class PipelineWorkload final : public RestartingMember {
 public:
     struct Setup {
         std::string name;
@@ -28,7 +28,7 @@ public:
     };
 
     /// Requires: `plan` outlives this object.
-    WorkerUser(const PipelinePlan& plan, Setup setup);
+    PipelineWorkload(const PipelinePlan& plan, Setup setup);
 
     std::int64_t acknowledged() const { return journal_.acknowledged(); }
 

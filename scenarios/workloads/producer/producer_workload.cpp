@@ -6,31 +6,31 @@
 
 namespace assize::scenarios {
 
-ProducerUser::ProducerUser(const ProducerPlan& plan, model::config::ProducerConfig config,
-                           std::vector<sim::Address> bootstrap, sim::Instant begin)
+ProducerWorkload::ProducerWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
+                                   std::vector<sim::Address> bootstrap, sim::Instant begin)
     : plan_(plan),
       config_(std::move(config)),
       bootstrap_(std::move(bootstrap)),
       begin_(begin),
       journal_(plan.name, config_.acks) {}
 
-void ProducerUser::stop() {
+void ProducerWorkload::stop() {
     stopped_ = true;
     changed_.notify_all();
 }
 
-bool ProducerUser::is_done() const {
+bool ProducerWorkload::is_done() const {
     return journal_.is_idle() && resends_.empty() && (stopped_ || next_ == plan_.sends.size());
 }
 
-sim::Duration ProducerUser::longest_send() const {
+sim::Duration ProducerWorkload::longest_send() const {
     const sim::Duration one =
         config_.max_block + config_.delivery_timeout + config_.request_timeout;
     if (!plan_.resend) return one;
     return one + (one + plan_.resend->after) * plan_.resend->times;
 }
 
-void ProducerUser::live(sim::Fiber& fiber) {
+void ProducerWorkload::live(sim::Fiber& fiber) {
     const sim::Simulation& world = fiber.process().simulation();
     journal_.give_up_open(fiber.life());
     resends_.clear();  // They were lost with the process.
@@ -55,14 +55,14 @@ void ProducerUser::live(sim::Fiber& fiber) {
     producer.flush(fiber);
 }
 
-std::optional<sim::Instant> ProducerUser::next_due() const {
+std::optional<sim::Instant> ProducerWorkload::next_due() const {
     std::optional<sim::Instant> due;
     if (!stopped_ && next_ < plan_.sends.size()) due = begin_ + plan_.sends[next_].at;
     if (!resends_.empty() && (!due || resends_.front().due < *due)) due = resends_.front().due;
     return due;
 }
 
-ProducerUser::Attempt ProducerUser::take_next() {
+ProducerWorkload::Attempt ProducerWorkload::take_next() {
     const bool is_resend = !resends_.empty() && resends_.front().due == next_due();
     if (!is_resend) return Attempt{.record = next_++};
     Attempt attempt = std::move(resends_.front().attempt);
@@ -71,8 +71,8 @@ ProducerUser::Attempt ProducerUser::take_next() {
     return attempt;
 }
 
-void ProducerUser::send(sim::Fiber& fiber, model::client::Producer& producer,
-                        const Attempt& attempt) {
+void ProducerWorkload::send(sim::Fiber& fiber, model::client::Producer& producer,
+                            const Attempt& attempt) {
     const auto number = static_cast<std::int64_t>(next_ + resent_ - 1);
     JournalSend send = send_of(plan_, attempt.record, number, fiber.wall_time());
     send.repeats = attempt.first_send;
@@ -87,7 +87,7 @@ void ProducerUser::send(sim::Fiber& fiber, model::client::Producer& producer,
                   });
 }
 
-void ProducerUser::resend_later(const sim::Life& life, std::int64_t number, Attempt attempt) {
+void ProducerWorkload::resend_later(const sim::Life& life, std::int64_t number, Attempt attempt) {
     if (attempt.retries == plan_.resend->times) return;
     attempt.retries += 1;
     if (!attempt.first_send) attempt.first_send = number;

@@ -26,11 +26,11 @@ namespace assize::scenarios {
 /// the process was down are skipped. Sends in progress when the process crashed end with an unknown
 /// outcome (SendOutcome::kInfo) when it restarts. If the plan has a `resend`, a record whose send
 /// failed is sent again, as a new send.
-class ProducerUser final : public SendingUser {
+class ProducerWorkload final : public SendingWorkload {
 public:
     /// `begin` is the start of the warm-up. Requires: `plan` outlives this object.
-    ProducerUser(const ProducerPlan& plan, model::config::ProducerConfig config,
-                 std::vector<sim::Address> bootstrap, sim::Instant begin);
+    ProducerWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
+                     std::vector<sim::Address> bootstrap, sim::Instant begin);
 
     /// Runs in the process of the application. Returns when no send is left.
     void live(sim::Fiber& fiber) override;

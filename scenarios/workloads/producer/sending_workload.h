@@ -8,7 +8,7 @@
 namespace assize::scenarios {
 
 /// The application that sends the records of a ProducerPlan.
-class SendingUser : public ClientUser {
+class SendingWorkload : public Workload {
 public:
     /// Stops sending records of the plan.
     virtual void stop() = 0;

@@ -16,9 +16,10 @@ constexpr sim::Duration kPauseAfterFatalError = 1_s;
 
 }  // namespace
 
-TransactionUser::TransactionUser(const ProducerPlan& plan, model::config::ProducerConfig config,
-                                 std::vector<sim::Address> bootstrap, sim::Instant begin,
-                                 ChosenAborts aborts)
+TransactionalWorkload::TransactionalWorkload(const ProducerPlan& plan,
+                                             model::config::ProducerConfig config,
+                                             std::vector<sim::Address> bootstrap,
+                                             sim::Instant begin, ChosenAborts aborts)
     : plan_(plan),
       config_(std::move(config)),
       bootstrap_(std::move(bootstrap)),
@@ -26,21 +27,21 @@ TransactionUser::TransactionUser(const ProducerPlan& plan, model::config::Produc
       journal_(plan.name, config_.acks),
       aborts_(std::move(aborts)) {}
 
-void TransactionUser::stop() {
+void TransactionalWorkload::stop() {
     stopped_ = true;
     changed_.notify_all();
 }
 
-bool TransactionUser::is_done() const {
+bool TransactionalWorkload::is_done() const {
     return !has_work() && !is_writing_ && journal_.is_idle();
 }
 
 /// Includes the calls that begin and end the transaction.
-sim::Duration TransactionUser::longest_send() const {
+sim::Duration TransactionalWorkload::longest_send() const {
     return config_.max_block * 2 + config_.delivery_timeout + config_.request_timeout;
 }
 
-void TransactionUser::live(sim::Fiber& fiber) {
+void TransactionalWorkload::live(sim::Fiber& fiber) {
     journal_.give_up_open(fiber.life());
     is_writing_ = false;
     if (std::exchange(lived_before_, true)) skip_missed(fiber.process().simulation().now());
@@ -51,11 +52,11 @@ void TransactionUser::live(sim::Fiber& fiber) {
 }
 
 /// Skips records that were due while the process was down.
-void TransactionUser::skip_missed(sim::Instant now) {
+void TransactionalWorkload::skip_missed(sim::Instant now) {
     while (next_ < plan_.sends.size() && begin_ + plan_.sends[next_].at < now) ++next_;
 }
 
-void TransactionUser::use_producer(sim::Fiber& fiber) {
+void TransactionalWorkload::use_producer(sim::Fiber& fiber) {
     TransactionalWriter writer(fiber, bootstrap_, config_);
     bool is_usable = writer.init(fiber);
     while (is_usable && wait_for_next(fiber)) {
@@ -67,7 +68,7 @@ void TransactionUser::use_producer(sim::Fiber& fiber) {
 }
 
 /// Waits until the next record is due. Returns false if none is left.
-bool TransactionUser::wait_for_next(sim::Fiber& fiber) {
+bool TransactionalWorkload::wait_for_next(sim::Fiber& fiber) {
     const sim::Simulation& world = fiber.process().simulation();
     while (has_work()) {
         const sim::Instant due = begin_ + plan_.sends[next_].at;
@@ -78,7 +79,7 @@ bool TransactionUser::wait_for_next(sim::Fiber& fiber) {
     return false;
 }
 
-Ending TransactionUser::run_transaction(sim::Fiber& fiber, TransactionalWriter& writer) {
+Ending TransactionalWorkload::run_transaction(sim::Fiber& fiber, TransactionalWriter& writer) {
     if (!writer.begin(fiber)) return Ending::kFailed;
     for (std::int32_t i = 0; i < plan_.transactions->records && wait_for_next(fiber); ++i) {
         if (!send_next(fiber, writer)) return writer.abort(fiber);
@@ -87,7 +88,7 @@ Ending TransactionUser::run_transaction(sim::Fiber& fiber, TransactionalWriter& 
 }
 
 /// Returns false if the producer rejects the record. Then the transaction can only be aborted.
-bool TransactionUser::send_next(sim::Fiber& fiber, TransactionalWriter& writer) {
+bool TransactionalWorkload::send_next(sim::Fiber& fiber, TransactionalWriter& writer) {
     const std::size_t record = next_++;
     JournalSend send = send_of(plan_, record, static_cast<std::int64_t>(record), fiber.wall_time());
     send.transaction = writer.transaction();

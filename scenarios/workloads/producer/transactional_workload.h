@@ -23,12 +23,13 @@ namespace assize::scenarios {
 ///
 /// It continues after a restart of its process, or a failure of its producer. If another producer
 /// uses its transactional id, it ends, as Kafka's documentation requires.
-class TransactionUser final : public SendingUser {
+class TransactionalWorkload final : public SendingWorkload {
 public:
     /// `begin` is the start of the warm-up. Requires: `plan` outlives this object, and has
     /// transactions.
-    TransactionUser(const ProducerPlan& plan, model::config::ProducerConfig config,
-                    std::vector<sim::Address> bootstrap, sim::Instant begin, ChosenAborts aborts);
+    TransactionalWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
+                          std::vector<sim::Address> bootstrap, sim::Instant begin,
+                          ChosenAborts aborts);
 
     void live(sim::Fiber& fiber) override;
 

@@ -18,7 +18,7 @@ struct TwoBatches {
 };
 
 std::string survival_after(const TwoBatches& batches) {
-    TrialSetup setup = TransactionScript::transactional();
+    RunConfig setup = TransactionScript::transactional();
     setup.transaction_version = batches.transaction_version;
     TransactionScript script(setup);
     script.begin(1);
@@ -72,7 +72,7 @@ TEST(ReusedSequences, a_batch_that_expires_keeps_its_numbers) {
 /// A first batch is refused. A log that does not know the producer takes the second one, with the
 /// sequence number 1. The third one is acknowledged at its offset without being written.
 std::string survival_after_gap(std::int64_t third_sequence) {
-    TrialSetup setup = TransactionScript::transactional();
+    RunConfig setup = TransactionScript::transactional();
     setup.transaction_version = 1;
     TransactionScript script(setup);
     script.begin(1);

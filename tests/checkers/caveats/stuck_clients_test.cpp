@@ -16,7 +16,7 @@ using model::Phase;
 using testing::HasSubstr;
 
 TEST(StuckClients, only_a_damaged_record_that_a_follower_serves_stops_its_consumers) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     for (NodeSetup& node : setup.nodes) node.rack = "a";
     setup.consumers = {{.name = "consumer-1", .rack = "a"}, {.name = "consumer-2", .rack = "b"}};
     ToldTrial trial(setup);
@@ -61,7 +61,7 @@ sim::EventId respond(ToldTrial& trial, std::string_view broker, std::string_view
 }
 
 TEST(StuckClients, a_consumer_finds_the_cluster_unless_it_never_bootstraps_again) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.consumers = {{.name = "consumer-1"}, {.name = "consumer-2", .rebootstraps = false}};
     ToldTrial trial(setup);
     const sim::HostId host = start_client(trial, "consumer-2");
@@ -77,7 +77,7 @@ TEST(StuckClients, a_consumer_finds_the_cluster_unless_it_never_bootstraps_again
 }
 
 TEST(StuckClients, a_consumer_may_bootstrap_late_only_while_it_tries_several_dead_brokers) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.consumers = {{.name = "consumer-1"}};
     ToldTrial trial(setup);
     start_client(trial, "consumer-1");
@@ -102,7 +102,7 @@ TEST(StuckClients, a_consumer_may_bootstrap_late_only_while_it_tries_several_dea
 }
 
 TEST(StuckClients, the_metadata_that_a_worker_gets_may_be_for_its_producer) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.consumers = {{.name = "producer-1", .rebootstraps = false}};
     ToldTrial trial(setup);
     const sim::HostId host = start_client(trial, "producer-1");
@@ -116,7 +116,7 @@ TEST(StuckClients, the_metadata_that_a_worker_gets_may_be_for_its_producer) {
 }
 
 TEST(StuckClients, a_group_has_no_coordinator_if_too_few_brokers_run_to_create_its_topic) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.topics.push_back({.name = "__consumer_offsets", .replication_factor = 3});
     ToldTrial trial(setup);
     trial.begin();
@@ -129,7 +129,7 @@ TEST(StuckClients, a_group_has_no_coordinator_if_too_few_brokers_run_to_create_i
 
 /// Returns true if a group may be stuck whose member joins again in a phase.
 bool may_be_too_slow(sim::Duration processing, Phase phase, std::string_view reason) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.consumers = {
         {.name = "consumer-1",
          .membership = MembershipSetup{.group = "billing",
@@ -155,7 +155,7 @@ TEST(StuckClients, only_an_application_that_is_too_slow_after_the_faults_stops_i
 
 TEST(StuckClients, a_member_with_an_invalid_session_timeout_cannot_join) {
     for (const bool is_valid : {true, false}) {
-        TrialSetup setup = ToldTrial::usual();
+        RunConfig setup = ToldTrial::usual();
         setup.consumers = {{.name = "consumer-1",
                             .membership = MembershipSetup{.group = "billing",
                                                           .is_session_timeout_valid = is_valid}}};
@@ -173,7 +173,7 @@ TEST(StuckClients, a_member_with_an_invalid_session_timeout_cannot_join) {
 /// Returns true if a group may be stuck whose static member is replaced after these generations.
 bool may_skip_round(std::initializer_list<std::string_view> generations,
                     bool is_cooperative = true) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.consumers = {
         {.name = "consumer-1",
          .membership = MembershipSetup{.group = "billing", .is_cooperative = is_cooperative}}};
@@ -206,7 +206,7 @@ TEST(StuckClients, a_static_member_stops_a_cooperative_rebalance_only_between_it
 }
 
 bool may_miss_assignment(std::initializer_list<std::int32_t> ids) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.consumers = {{.name = "consumer-1", .membership = MembershipSetup{.group = "billing"}}};
     ToldTrial trial(setup);
     const sim::HostId host = start_client(trial, "consumer-1");
@@ -227,8 +227,8 @@ TEST(StuckClients, a_member_may_miss_its_assignment_only_after_a_late_heartbeat)
     EXPECT_TRUE(may_miss_assignment({8, 7, 9}));
 }
 
-TrialSetup with_pipeline() {
-    TrialSetup setup = ToldTrial::usual();
+RunConfig with_pipeline() {
+    RunConfig setup = ToldTrial::usual();
     setup.pipelines = {
         {.group = "sums", .workers = {"producer-1"}, .inputs = {}, .output = "orders"}};
     return setup;
@@ -251,7 +251,7 @@ TEST(StuckClients, timestamps_may_be_refused_only_after_clock_jumps_of_an_hour) 
 }
 
 TEST(StuckClients, a_transaction_may_time_out_as_much_later_as_the_clock_has_jumped) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.topics.push_back({.name = "__transaction_state"});
     ToldTrial trial(setup);
     const sim::HostId host = start_client(trial, "broker-1");
@@ -266,7 +266,7 @@ TEST(StuckClients, a_transaction_may_time_out_as_much_later_as_the_clock_has_jum
 /// Returns true if a group may be behind after a wait of a minute, in which it got its assignment
 /// after `assigned`. The clock of its coordinator has jumped by `jump`.
 bool may_be_assigned_late(sim::Duration jump, sim::Duration assigned) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.topics.push_back({.name = "__consumer_offsets"});
     ToldTrial trial(setup);
     const sim::HostId host = start_client(trial, "broker-1");
@@ -295,7 +295,7 @@ TEST(StuckClients, a_clock_jump_excuses_only_an_assignment_that_leaves_no_time_t
 
 TEST(StuckClients, sequence_numbers_stay_wrong_only_after_an_expiry_and_without_new_epochs) {
     for (const std::int32_t version : {1, 2}) {
-        TrialSetup setup = with_pipeline();
+        RunConfig setup = with_pipeline();
         setup.transaction_version = version;
         ToldTrial trial(setup);
         trial.begin();
@@ -317,7 +317,7 @@ TEST(StuckClients, sequence_numbers_stay_wrong_only_after_an_expiry_and_without_
 }
 
 TEST(StuckClients, only_the_end_offset_of_a_replaced_leader_may_be_stale) {
-    const TrialSetup setup = with_pipeline();
+    const RunConfig setup = with_pipeline();
     ToldTrial trial(setup);
     const sim::HostId worker = start_client(trial, "producer-1");
     const auto answer = [&](std::string_view broker) {
@@ -337,7 +337,7 @@ TEST(StuckClients, only_the_end_offset_of_a_replaced_leader_may_be_stale) {
 }
 
 TEST(StuckClients, only_a_broker_that_lacks_added_partitions_makes_a_worker_miss_results) {
-    const TrialSetup setup = with_pipeline();
+    const RunConfig setup = with_pipeline();
     const PipelineSetup& pipeline = setup.pipelines.front();
     ToldTrial trial(setup);
     const sim::HostId worker = start_client(trial, "producer-1");

@@ -84,7 +84,7 @@ TEST_F(RecoveryAfterFaults, a_partition_of_a_deleted_topic_needs_no_leader) {
 
 TEST(RecoveryWithRareHeartbeats, is_promised_only_if_a_session_lasts_until_the_next_one) {
     const auto promise_with = [](sim::Duration session) {
-        TrialSetup setup = ToldTrial::usual();
+        RunConfig setup = ToldTrial::usual();
         setup.cluster.heartbeat_interval = sim::Duration::seconds(2);
         setup.cluster.session_timeout = session;
         ToldTrial trial(setup);

@@ -95,7 +95,7 @@ TEST(ContractFaults, an_allowed_loss_of_records_does_not_let_a_reader_step_back)
 // --- Batches that are split.
 
 TEST(ContractFaults, a_batch_that_is_split_may_come_after_later_ones_without_any_retry) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.producers = {{.name = "producer-1", .retries = 0}};
     ToldTrial trial(setup);
     EXPECT_TRUE(is_promised(trial, property::kOrderProducer));
@@ -106,7 +106,7 @@ TEST(ContractFaults, a_batch_that_is_split_may_come_after_later_ones_without_any
 }
 
 TEST(ContractFaults, an_idempotent_producer_keeps_the_order_of_split_batches) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.producers = {{.name = "producer-1", .enable_idempotence = true}};
     ToldTrial trial(setup);
     trial.tell("producer-1",

@@ -46,7 +46,7 @@ bool is_promised(const Contract& contract, std::string_view property) {
 
 TEST(Contract, what_a_producer_is_promised_follows_from_its_settings) {
     for (const Row& row : kTable) {
-        TrialSetup setup = ToldTrial::usual();
+        RunConfig setup = ToldTrial::usual();
         setup.producers = {row.producer};
         ToldTrial trial(setup);
         const Contract& contract = trial.judge().contract();
@@ -62,7 +62,7 @@ TEST(Contract, what_a_producer_is_promised_follows_from_its_settings) {
 
 TEST(Contract, whatever_is_configured_these_are_promised) {
     for (const Row& row : kTable) {
-        TrialSetup setup = ToldTrial::usual();
+        RunConfig setup = ToldTrial::usual();
         setup.producers = {row.producer};
         setup.topics[0].unclean_leader_election = true;
         ToldTrial trial(setup);
@@ -77,7 +77,7 @@ TEST(Contract, whatever_is_configured_these_are_promised) {
 }
 
 TEST(Contract, what_is_promised_to_one_producer_is_promised_in_the_run) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.producers = {producer(1, 9, 5, false), producer(-1, 9, 5, false)};
     ToldTrial trial(setup);
     const Contract& contract = trial.judge().contract();
@@ -104,7 +104,7 @@ TEST(Contract, metadata_outlive_any_loss_of_power_but_of_the_only_voter) {
     for (const char* name : {"broker-1", "broker-2", "broker-3"}) trial.lose_power(name);
     EXPECT_TRUE(is_promised(trial.judge().contract(), property::kMetadataDurable));
 
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.nodes[1].is_voter = setup.nodes[2].is_voter = false;
     ToldTrial alone(setup);
     alone.lose_power("broker-2");
@@ -117,8 +117,8 @@ TEST(Contract, metadata_outlive_any_loss_of_power_but_of_the_only_voter) {
 
 class ContractOnLosses : public testing::Test {
 protected:
-    static TrialSetup setup(bool unclean) {
-        TrialSetup setup = ToldTrial::usual();
+    static RunConfig setup(bool unclean) {
+        RunConfig setup = ToldTrial::usual();
         setup.topics[0].unclean_leader_election = unclean;
         return setup;
     }

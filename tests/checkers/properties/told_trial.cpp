@@ -27,8 +27,8 @@ std::vector<BrokerId> ids(const std::vector<std::int32_t>& brokers) {
 
 }  // namespace
 
-TrialSetup ToldTrial::usual() {
-    TrialSetup setup;
+RunConfig ToldTrial::usual() {
+    RunConfig setup;
     setup.topics = {{.name = "orders", .min_insync_replicas = 2, .retention_bytes = 0}};
     setup.producers = {{.name = "producer-1"}};
     setup.consumers = {{.name = "consumer-1", .topics = {"orders"}}};
@@ -39,7 +39,7 @@ TrialSetup ToldTrial::usual() {
     return setup;
 }
 
-ToldTrial::ToldTrial(TrialSetup setup, JudgeOptions options)
+ToldTrial::ToldTrial(RunConfig setup, CheckerSetOptions options)
     : judge_(std::move(setup), trace_, std::move(options)) {
     for (const char* name : {"broker-1", "broker-2", "broker-3", "producer-1", "producer-2",
                              "consumer-1", "consumer-2", "reader-1"}) {

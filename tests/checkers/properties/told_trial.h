@@ -15,9 +15,9 @@
 
 namespace assize::checkers {
 
-/// A trial that is told by hand, fact by fact, to a Judge: brokers 1 to 3, which are voters of the
-/// quorum too, producers, consumers and a reader. It is about one partition, orders-0, unless said
-/// otherwise. Records are numbered: record n is the nth send of producer-1, "producer-1/n".
+/// A trial that is told by hand, fact by fact, to a CheckerSet: brokers 1 to 3, which are voters of
+/// the quorum too, producers, consumers and a reader. It is about one partition, orders-0, unless
+/// said otherwise. Records are numbered: record n is the nth send of producer-1, "producer-1/n".
 class ToldTrial {
 public:
     static constexpr const char* kPartition = "orders-0";
@@ -26,9 +26,9 @@ public:
 
     /// One topic with acks=all, min.insync.replicas=2, and no unclean elections. No replicas have
     /// to be eligible outside of the ISR (`elr`).
-    static TrialSetup usual();
+    static RunConfig usual();
 
-    explicit ToldTrial(TrialSetup setup = usual(), JudgeOptions options = {});
+    explicit ToldTrial(RunConfig setup = usual(), CheckerSetOptions options = {});
 
     // --- Time, and what befalls processes.
 
@@ -124,7 +124,7 @@ public:
             {.changed = sim::Changed::kYes,
              .subjects = {{"records", name, begin, end}, {"leader_epoch", name, 0, 1}}});
     }
-    Judge& judge() { return judge_; }
+    CheckerSet& judge() { return judge_; }
     sim::Trace& trace() { return trace_; }
 
 private:
@@ -144,7 +144,7 @@ private:
     std::optional<std::int32_t> leader_;  // As it was decided last.
     sim::Trace trace_;
     sim::Instant now_ = sim::Instant::origin();
-    Judge judge_;
+    CheckerSet judge_;
     std::optional<Verdict> verdict_;
 };
 

@@ -16,8 +16,8 @@ protected:
         trial.write(0);
     }
 
-    static TrialSetup setup(std::int32_t replicas) {
-        TrialSetup setup = ToldTrial::usual();
+    static RunConfig setup(std::int32_t replicas) {
+        RunConfig setup = ToldTrial::usual();
         setup.topics.front().replication_factor = replicas;
         return setup;
     }

@@ -309,7 +309,7 @@ TEST(Ledger, the_logs_of_the_cluster_itself_are_not_in_it) {
 
 TEST(Ledger, a_long_legal_run_is_held_by_all_that_it_decides) {
     sim::Trace trace;
-    Judge judge(setup_of_legal_run(), trace);
+    CheckerSet judge(setup_of_legal_run(), trace);
     tell_legal_run(trace, 2000);
     const Verdict verdict = judge.finish({});
     for (const PropertyVerdict& property : verdict.properties) {

@@ -315,8 +315,8 @@ private:
 
 }  // namespace
 
-TrialSetup setup_of_legal_pipeline() {
-    TrialSetup setup;
+RunConfig setup_of_legal_pipeline() {
+    RunConfig setup;
     setup.topics = {{.name = "orders", .partitions = 4}, {.name = "totals", .partitions = 4}};
     setup.producers = {{.name = "producer-1", .enable_idempotence = true}};
     for (const char* name : {"sums-1", "sums-2"}) {

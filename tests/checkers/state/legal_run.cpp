@@ -201,8 +201,8 @@ private:
 
 }  // namespace
 
-TrialSetup setup_of_legal_run() {
-    TrialSetup setup;
+RunConfig setup_of_legal_run() {
+    RunConfig setup;
     setup.topics = {{.name = "orders", .partitions = 4, .min_insync_replicas = 2}};
     for (const char* name : {"producer-1", "producer-2"}) {
         setup.producers.push_back({.name = name, .enable_idempotence = true});

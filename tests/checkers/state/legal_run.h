@@ -9,7 +9,7 @@ namespace assize::checkers {
 
 /// A run without faults, as facts: two producers, four partitions on three brokers, two consumers
 /// and a final read. Ten records a batch.
-TrialSetup setup_of_legal_run();
+RunConfig setup_of_legal_run();
 /// Tells it: about 7 facts a record.
 void tell_legal_run(sim::Trace& trace, std::int64_t records);
 

@@ -54,7 +54,7 @@ class RandomHistory {
 public:
     RandomHistory(std::uint64_t seed, Planted planted)
         : random_(sim::Random(seed).split("history")), planted_(planted) {
-        TrialSetup setup = Script::idempotent();
+        RunConfig setup = Script::idempotent();
         setup.producers.push_back({.name = "producer-2", .enable_idempotence = true});
         script.emplace(setup);
         for (const std::string& partition : kPartitions) {

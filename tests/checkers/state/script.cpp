@@ -20,8 +20,8 @@ struct Script::LedgerFeed final : sim::TraceSubscriber {
     ledger::Ledger& ledger;
 };
 
-TrialSetup Script::with(ProducerSetup producer) {
-    TrialSetup setup;
+RunConfig Script::with(ProducerSetup producer) {
+    RunConfig setup;
     setup.topics = {
         {.name = "orders", .partitions = 2, .min_insync_replicas = 2, .retention_bytes = 0}};
     setup.producers = {std::move(producer)};
@@ -32,15 +32,15 @@ TrialSetup Script::with(ProducerSetup producer) {
     return setup;
 }
 
-TrialSetup Script::usual() {
+RunConfig Script::usual() {
     return with({.name = "producer-1"});
 }
 
-TrialSetup Script::idempotent() {
+RunConfig Script::idempotent() {
     return with({.name = "producer-1", .enable_idempotence = true});
 }
 
-Script::Script(TrialSetup setup)
+Script::Script(RunConfig setup)
     : judge_(std::move(setup), trace_),
       ledger_(trace_),
       feed_(std::make_unique<LedgerFeed>(trace_, ledger_)) {}

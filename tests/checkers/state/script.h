@@ -16,8 +16,8 @@
 
 namespace assize::checkers {
 
-/// A history that is told by hand to a Judge, and to a Ledger of its own: what producers sent, in
-/// which batches, what leaders wrote, what readers were given. Sends are numbers: 41 is
+/// A history that is told by hand to a CheckerSet, and to a Ledger of its own: what producers sent,
+/// in which batches, what leaders wrote, what readers were given. Sends are numbers: 41 is
 /// "producer-1/41". Batches are numbers, too. Unless said otherwise it is about orders-0, and
 /// broker 1 leads it in epoch 0.
 class Script {
@@ -30,12 +30,12 @@ public:
     using Reads = std::vector<Read>;
 
     /// producer-1 writes with acks=all, in any order, as often as it takes.
-    static TrialSetup usual();
-    static TrialSetup with(ProducerSetup producer);
+    static RunConfig usual();
+    static RunConfig with(ProducerSetup producer);
     /// producer-1 is idempotent.
-    static TrialSetup idempotent();
+    static RunConfig idempotent();
 
-    explicit Script(TrialSetup setup = usual());
+    explicit Script(RunConfig setup = usual());
 
     // --- Where the next lines belong.
 
@@ -196,7 +196,7 @@ private:
     std::map<std::tuple<std::string, std::uint32_t, std::uint64_t>, Batch> batches_;
     std::map<std::pair<std::string, std::int64_t>, std::optional<std::string>> keys_;
     std::map<std::string, std::int64_t> log_start_;
-    Judge judge_;
+    CheckerSet judge_;
     ledger::Ledger ledger_;
     struct LedgerFeed;
     std::unique_ptr<sim::TraceSubscriber> feed_;

@@ -69,7 +69,7 @@ TEST(VerdictJson, WhatIsReadIsWhatWasWritten) {
 TEST(VerdictJson, HoldsTheAccountOfTheRunAndTheAdvice) {
     using namespace sim::literals;
     RunSummary run = losing_run();
-    checkers::RunAccount& account = run.verdict.account;
+    checkers::RunImpact& account = run.verdict.account;
     account.deleted_unread = {{"retention.ms", 4}};
     account.failed = {{"REQUEST_TIMED_OUT", 3, 1}};
     account.outages = {{.partition = "orders-0",

@@ -11,9 +11,9 @@ namespace {
 
 using namespace sim::literals;
 using checkers::FaultPeriod;
-using checkers::RunAccount;
+using checkers::RunImpact;
 
-std::string text_of(const RunAccount& account) {
+std::string text_of(const RunImpact& account) {
     std::string text;
     for (const AccountLine& line : in_lines(account)) {
         text += fmt::format("{}: {}\n", line.of, fmt::join(line.phrases, "; "));
@@ -21,11 +21,11 @@ std::string text_of(const RunAccount& account) {
     return text;
 }
 
-TEST(RunAccount, IsOneLineWhenNothingWentWrong) {
+TEST(RunImpact, IsOneLineWhenNothingWentWrong) {
     EXPECT_EQ(text_of({.sent = 1205, .acknowledged = 1205}), "records: 1 205 acknowledged\n");
 }
 
-TEST(RunAccount, CountsWhatBecameOfRecords) {
+TEST(RunImpact, CountsWhatBecameOfRecords) {
     EXPECT_EQ(text_of({.sent = 210,
                        .acknowledged = 205,
                        .lost = 113,
@@ -37,7 +37,7 @@ TEST(RunAccount, CountsWhatBecameOfRecords) {
               "40 deleted unread (retention.ms)\n");
 }
 
-TEST(RunAccount, NamesTheErrorsOfSendsAndTheRecordsThatAreInTheLogAllTheSame) {
+TEST(RunImpact, NamesTheErrorsOfSendsAndTheRecordsThatAreInTheLogAllTheSame) {
     EXPECT_EQ(text_of({.sent = 9,
                        .acknowledged = 2,
                        .unanswered = 1,
@@ -47,7 +47,7 @@ TEST(RunAccount, NamesTheErrorsOfSendsAndTheRecordsThatAreInTheLogAllTheSame) {
               "NOT_ENOUGH_REPLICAS; 1 without an answer to the end of the run\n");
 }
 
-TEST(RunAccount, HasTheLongestOutageOfEachKind) {
+TEST(RunImpact, HasTheLongestOutageOfEachKind) {
     EXPECT_EQ(text_of({.outages = {{.partition = "orders-0",
                                     .longest_without_leader = 9600_ms,
                                     .elections = 2,
@@ -62,8 +62,8 @@ TEST(RunAccount, HasTheLongestOutageOfEachKind) {
               "in-sync replicas than min.insync.replicas for 12 s; 3 elections (1 unclean)\n");
 }
 
-TEST(RunAccount, ComparesLatenciesWithThoseOfTheFaults) {
-    RunAccount account{.latency = {{FaultPeriod::kBefore, 40, 2100_us, 5_ms, 9_ms}}};
+TEST(RunImpact, ComparesLatenciesWithThoseOfTheFaults) {
+    RunImpact account{.latency = {{FaultPeriod::kBefore, 40, 2100_us, 5_ms, 9_ms}}};
     EXPECT_EQ(text_of(account),
               "records: 0 acknowledged\nlatency: median/99%/worst 2.1/5.0/9.0 ms\n");
     account.latency.push_back({FaultPeriod::kDuring, 40, 2_ms, 9_s, 10_s});

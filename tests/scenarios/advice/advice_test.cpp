@@ -22,7 +22,7 @@ namespace {
 
 using checkers::Advice;
 using checkers::Harm;
-using checkers::HarmAccount;
+using checkers::ImpactTotal;
 using checkers::Verdict;
 
 struct AdviceCase {
@@ -86,15 +86,15 @@ std::vector<AdviceCase> all_cases() {
     };
 }
 
-const HarmAccount* find(const Verdict& verdict, Harm harm) {
-    const auto found = std::ranges::find(verdict.account.harms, harm, &HarmAccount::harm);
+const ImpactTotal* find(const Verdict& verdict, Harm harm) {
+    const auto found = std::ranges::find(verdict.account.harms, harm, &ImpactTotal::harm);
     return found == verdict.account.harms.end() ? nullptr : &*found;
 }
 
 /// Says what a run did to its users, for messages.
 std::string harms_in(const Verdict& verdict) {
     std::string text;
-    for (const HarmAccount& each : verdict.account.harms) {
+    for (const ImpactTotal& each : verdict.account.harms) {
         text += std::string(to_string(each.harm)) + " " + std::to_string(each.records) + " of " +
                 std::to_string(each.of) + " " + each.what + " (" + each.property + each.sentence +
                 ")\n";

@@ -16,7 +16,7 @@ TEST(KeptFailures, StayFixed) {
     EXPECT_FALSE(all->empty());
     for (const KeptFailure& kept : *all) {
         const Outcome outcome = attempt(kept.plan);
-        EXPECT_EQ(to_string(standing_of(kept, outcome)), to_string(Standing::kStillHolds))
+        EXPECT_EQ(to_string(standing_of(kept, outcome)), to_string(CorpusStatus::kStillHolds))
             << kept.path << ": " << kept.failure.summary;
     }
 }

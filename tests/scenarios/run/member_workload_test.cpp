@@ -68,7 +68,7 @@ std::size_t committed_when_processed(const Recorded& run) {
     return count;
 }
 
-TEST(MemberUser, OfTheNewProtocolHasAnotherIdAfterARestart) {
+TEST(MemberWorkload, OfTheNewProtocolHasAnotherIdAfterARestart) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.resize(1);
     plan.consumers.front().config = {{"group.protocol", "consumer"}};
@@ -80,7 +80,7 @@ TEST(MemberUser, OfTheNewProtocolHasAnotherIdAfterARestart) {
     EXPECT_NE(added[0], added[1]);
 }
 
-TEST(MemberUser, CommitsWhenThePlanSays) {
+TEST(MemberWorkload, CommitsWhenThePlanSays) {
     const Recorded before = record(plan_with_group(Commits::kBefore));
     EXPECT_EQ(committed_when_processed(before), before.count("record_processed"));
     const Recorded after = record(plan_with_group(Commits::kAfter));
@@ -89,7 +89,7 @@ TEST(MemberUser, CommitsWhenThePlanSays) {
     EXPECT_EQ(record(plan_with_group(Commits::kNone)).count("offset_commit_began"), 0u);
 }
 
-TEST(MemberUser, TakesTheTimeOfThePlanForEachRecord) {
+TEST(MemberWorkload, TakesTheTimeOfThePlanForEachRecord) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.pop_back();
     plan.consumers.front().membership->processing = 5_ms;
@@ -102,7 +102,7 @@ TEST(MemberUser, TakesTheTimeOfThePlanForEachRecord) {
     EXPECT_TRUE(have_caught_up(run));
 }
 
-TEST(MemberUser, PollsOnWhileAWorkerProcessesRecords) {
+TEST(MemberWorkload, PollsOnWhileAWorkerProcessesRecords) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.front().membership->processing = 30_ms;
     plan.consumers.front().membership->concurrent = true;
@@ -122,7 +122,7 @@ TEST(MemberUser, PollsOnWhileAWorkerProcessesRecords) {
     EXPECT_EQ(committed_when_processed(run), 0u);
 }
 
-TEST(MemberUser, JoinsAndLeavesAtItsTimes) {
+TEST(MemberWorkload, JoinsAndLeavesAtItsTimes) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.back().membership->joins = 1_s;
     plan.consumers.back().membership->leaves = 3_s;
@@ -140,7 +140,7 @@ TEST(MemberUser, JoinsAndLeavesAtItsTimes) {
     EXPECT_TRUE(have_caught_up(run));
 }
 
-TEST(MemberUser, ClosesItsConsumerWhenItIsShutDownAndJoinsAgain) {
+TEST(MemberWorkload, ClosesItsConsumerWhenItIsShutDownAndJoinsAgain) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.faults = {fault_at(1_s, fault::ShutDown{"member(billing, 1)"}, 1_s)};
     const Recorded run = record(plan);
@@ -151,7 +151,7 @@ TEST(MemberUser, ClosesItsConsumerWhenItIsShutDownAndJoinsAgain) {
     EXPECT_TRUE(have_caught_up(run));
 }
 
-TEST(MemberUser, IsSlowedDownForAsLongAsTheFaultLasts) {
+TEST(MemberWorkload, IsSlowedDownForAsLongAsTheFaultLasts) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.pop_back();
     plan.faults = {fault_at(1_s, fault::SlowProcessing{"member(billing, 0)", 200_ms}, 2_s)};

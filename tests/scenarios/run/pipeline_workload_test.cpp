@@ -49,13 +49,13 @@ void expect_exactly_once(const Recorded& run) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(WorkerUser, TransformsEachRecordOnce) {
+TEST(PipelineWorkload, TransformsEachRecordOnce) {
     const Recorded run = record(plan_with_pipeline());
     expect_exactly_once(run);
     EXPECT_GE(run.count("transaction_ended"), 10u);
 }
 
-TEST(WorkerUser, RepeatsWhatItHasAborted) {
+TEST(PipelineWorkload, RepeatsWhatItHasAborted) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().abort_ratio = sim::Chance::percent(40);
     const Recorded run = record(plan);
@@ -63,14 +63,14 @@ TEST(WorkerUser, RepeatsWhatItHasAborted) {
     EXPECT_GT(run.count("record_transformed"), outputs_by_input(run).size());
 }
 
-TEST(WorkerUser, BeginsBehindDeletedInputsWithoutBreakingAPromise) {
+TEST(PipelineWorkload, BeginsBehindDeletedInputsWithoutBreakingAPromise) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().joins = {2_s, 2_s};
     plan.faults = {fault_at(1_s, fault::DeleteRecords{"orders-0"})};
     EXPECT_EQ(run(plan).verdict.result, checkers::Result::kHeld);
 }
 
-TEST(WorkerUser, CannotRestoreStatesFromDeletedResults) {
+TEST(PipelineWorkload, CannotRestoreStatesFromDeletedResults) {
     Plan plan = plan_with_pipeline();
     plan.faults = {fault_at(2_s, fault::Crash{"accounting-1"}, 500_ms),
                    fault_at(2_s, fault::Crash{"accounting-2"}, 500_ms),
@@ -82,19 +82,19 @@ TEST(WorkerUser, CannotRestoreStatesFromDeletedResults) {
     EXPECT_EQ(verdict.account.harms.front().harm, checkers::Harm::kWrong);
 }
 
-TEST(WorkerUser, IsRefusedWithATimeoutAboveTheMaximum) {
+TEST(PipelineWorkload, IsRefusedWithATimeoutAboveTheMaximum) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().producer_config["transaction.timeout.ms"] = "900001";
     plan.phases.healing.within = 10_s;
     const checkers::Verdict verdict = run(plan).verdict;
     EXPECT_NE(verdict.result, checkers::Result::kViolated);
     ASSERT_FALSE(verdict.account.harms.empty());
-    const checkers::HarmAccount& harm = verdict.account.harms.back();
+    const checkers::ImpactTotal& harm = verdict.account.harms.back();
     EXPECT_EQ(harm.harm, checkers::Harm::kRefused);
     EXPECT_TRUE(harm.sentence.starts_with("accounting-1 was told INVALID_TRANSACTION_TIMEOUT"));
 }
 
-TEST(WorkerUser, RestoresTheStatesOfKeysThatItTakesOver) {
+TEST(PipelineWorkload, RestoresTheStatesOfKeysThatItTakesOver) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().joins = {0_s, 2_s};
     plan.faults = {fault_at(3_s, fault::Crash{"member(accounting, 0)"})};
@@ -112,7 +112,7 @@ AtEvent when_transaction_is(std::string state, std::string epoch) {
 // accounting-1 stands still when its transaction has offsets, and no output is written yet. It
 // commits when it goes on, and crashes. By then accounting-2 has had its partitions for seconds,
 // but must not have restored the states of their keys.
-TEST(WorkerUser, RestoresStatesAfterTheLastTransactionOfTheFormerOwner) {
+TEST(PipelineWorkload, RestoresStatesAfterTheLastTransactionOfTheFormerOwner) {
     for (std::uint64_t seed = 1; seed <= 3; ++seed) {
         Plan plan = plan_with_pipeline(seed);
         for (ProducerPlan& each : plan.producers) each.config["linger.ms"] = "400";
@@ -128,7 +128,7 @@ TEST(WorkerUser, RestoresStatesAfterTheLastTransactionOfTheFormerOwner) {
     }
 }
 
-TEST(WorkerUser, RepeatsRecordsIfItsConsumerCommitsTheOffsets) {
+TEST(PipelineWorkload, RepeatsRecordsIfItsConsumerCommitsTheOffsets) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().offsets = PipelineOffsets::kByConsumer;
     plan.faults = {

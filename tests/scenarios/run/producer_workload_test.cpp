@@ -28,7 +28,7 @@ Plan plan_with_lost_answer() {
     return plan;
 }
 
-TEST(ProducerUser, GivesUpWhatFailedUnlessThePlanSaysOtherwise) {
+TEST(ProducerWorkload, GivesUpWhatFailedUnlessThePlanSaysOtherwise) {
     const Plan plan = plan_with_lost_answer();
     const Recorded run = record(plan);
 
@@ -37,7 +37,7 @@ TEST(ProducerUser, GivesUpWhatFailedUnlessThePlanSaysOtherwise) {
               static_cast<std::int64_t>(plan.producers.front().sends.size()));
 }
 
-TEST(ProducerUser, SendsAgainWhatFailedAsANewSendThatSaysWhichOneItRepeats) {
+TEST(ProducerWorkload, SendsAgainWhatFailedAsANewSendThatSaysWhichOneItRepeats) {
     Plan plan = plan_with_lost_answer();
     plan.producers.front().resend = ResendPlan{.after = 500_ms, .times = 2};
     const Recorded run = record(plan);
@@ -61,7 +61,7 @@ TEST(ProducerUser, SendsAgainWhatFailedAsANewSendThatSaysWhichOneItRepeats) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(ProducerUser, SendsARecordAgainOnlySoOften) {
+TEST(ProducerWorkload, SendsARecordAgainOnlySoOften) {
     Plan plan = plan_with_lost_answer();
     plan.producers.front().sends = {{.at = 2_s, .topic = "orders"}};
     plan.producers.front().resend = ResendPlan{.after = 100_ms, .times = 2};
@@ -86,7 +86,7 @@ sim::Duration next_acknowledged(const Recorded& run, sim::Duration from) {
     return sim::Duration::max();
 }
 
-TEST(ProducerUser, LosesOneRequestTimeoutToALeaderThatStandsStillForGood) {
+TEST(ProducerWorkload, LosesOneRequestTimeoutToALeaderThatStandsStillForGood) {
     for (std::uint64_t seed = 1; seed <= 6; ++seed) {
         Plan plan = small_plan(seed);
         plan.topics = {{.name = "orders", .assignment = {{1, 2, 3}, {1, 3, 2}}}};

@@ -22,7 +22,7 @@ std::int64_t ended(const Recorded& run, bool commit) {
     return count;
 }
 
-TEST(TransactionUser, SendsSoManyRecordsInEachTransaction) {
+TEST(TransactionalWorkload, SendsSoManyRecordsInEachTransaction) {
     const Recorded run = record(plan_with_transactions());
 
     EXPECT_TRUE(run.result.errors.empty());
@@ -37,7 +37,7 @@ TEST(TransactionUser, SendsSoManyRecordsInEachTransaction) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(TransactionUser, AbortsAsOftenAsThePlanSays) {
+TEST(TransactionalWorkload, AbortsAsOftenAsThePlanSays) {
     Plan plan = plan_with_transactions();
     for (ProducerPlan& each : plan.producers) {
         each.transactions->abort_ratio = sim::Chance::percent(50);
@@ -49,7 +49,7 @@ TEST(TransactionUser, AbortsAsOftenAsThePlanSays) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(TransactionUser, EndsWhenAnotherOneHasTakenOverItsTransactionalId) {
+TEST(TransactionalWorkload, EndsWhenAnotherOneHasTakenOverItsTransactionalId) {
     Plan plan = plan_with_transactions();
     plan.producers[1].transactions->transactional_id = "payments-1";
     plan.producers[1].starts = 2_s;

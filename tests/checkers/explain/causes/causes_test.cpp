@@ -47,10 +47,10 @@ TEST(Causes, later_truncations_do_not_hide_the_one_that_lost_the_record) {
 }
 
 TEST(Causes, a_truncation_that_is_the_violation_is_not_hidden_by_earlier_precursors) {
-    const std::vector<Precursor> precursors = {{.steps = {{sim::EventId(1), "earlier"}}},
-                                               {.steps = {{sim::EventId(5), "decided"}},
-                                                .kind = Precursor::Kind::kTruncation,
-                                                .effect = sim::EventId(6)}};
+    const std::vector<Cause> precursors = {{.steps = {{sim::EventId(1), "earlier"}}},
+                                           {.steps = {{sim::EventId(5), "decided"}},
+                                            .kind = Cause::Kind::kTruncation,
+                                            .effect = sim::EventId(6)}};
     EXPECT_EQ(causes_among(precursors, sim::EventId(6)).back().role, "decided");
     EXPECT_EQ(causes_among(precursors, sim::EventId(7)).back().role, "earlier");
 }
@@ -98,9 +98,9 @@ private:
 };
 
 /// Returns the precursors of a restart that loses the only record of the metadata log.
-std::vector<Precursor> lose_committed_metadata(bool is_synced) {
+std::vector<Cause> lose_committed_metadata(bool is_synced) {
     ToldTrial trial;
-    MetadataPrecursors precursors(trial.trace());
+    MetadataCauses precursors(trial.trace());
     Tap tap(trial, precursors);
     const char* log = kMetadataLabel.data();
     model::BatchAppended appended{};

@@ -15,12 +15,12 @@ namespace {
 
 using model::SendOutcome;
 
-const HarmAccount* harm_in(const RunAccount& account, Harm harm) {
-    const auto found = std::ranges::find(account.harms, harm, &HarmAccount::harm);
+const ImpactTotal* harm_in(const RunImpact& account, Harm harm) {
+    const auto found = std::ranges::find(account.harms, harm, &ImpactTotal::harm);
     return found == account.harms.end() ? nullptr : &*found;
 }
 
-std::int64_t failed_in(const RunAccount& account) {
+std::int64_t failed_in(const RunImpact& account) {
     return std::accumulate(
         account.failed.begin(), account.failed.end(), std::int64_t{0},
         [](std::int64_t sum, const FailedSends& each) { return sum + each.records; });
@@ -30,7 +30,7 @@ TEST(Account, of_records_that_all_arrive_has_no_harm) {
     Script script;
     for (int i = 0; i < 3; ++i) script.whole(i, i);
     script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
-    const RunAccount& account = script.finish().account;
+    const RunImpact& account = script.finish().account;
     EXPECT_EQ(account.sent, 3);
     EXPECT_EQ(account.acknowledged, 3);
     EXPECT_EQ(account.lost, 0);
@@ -51,7 +51,7 @@ TEST(Account, a_record_that_a_new_leader_lacks_is_lost_also_if_that_was_not_prom
     const Verdict& verdict = script.finish();
     EXPECT_EQ(verdict.account.lost, 1);
     ASSERT_FALSE(verdict.account.harms.empty());
-    const HarmAccount& worst = verdict.account.harms.front();
+    const ImpactTotal& worst = verdict.account.harms.front();
     EXPECT_EQ(worst.harm, Harm::kLost);
     EXPECT_EQ(worst.records, 1);
     EXPECT_EQ(worst.of, 2);
@@ -74,7 +74,7 @@ TEST(Account, sends_that_failed_count_by_error_and_may_be_in_the_log_all_the_sam
     script.give_up(2);
     script.send(2);  // It has no end.
     script.final_read(0, 1, {{0, 0}});
-    const RunAccount& account = script.finish().account;
+    const RunImpact& account = script.finish().account;
     EXPECT_EQ(account.sent, 3);
     EXPECT_EQ(account.acknowledged, 0);
     EXPECT_EQ(account.unanswered, 1);
@@ -90,7 +90,7 @@ TEST(Account, records_that_are_too_large_are_refused_with_the_limit_that_they_ex
     script.end_send(0, SendOutcome::kFail, std::nullopt, "MESSAGE_TOO_LARGE");
     script.final_read(0, 0, {});
     const Verdict& verdict = script.finish();
-    const HarmAccount* refused = harm_in(verdict.account, Harm::kRefused);
+    const ImpactTotal* refused = harm_in(verdict.account, Harm::kRefused);
     ASSERT_TRUE(refused);
     EXPECT_EQ(refused->records, 1);
     EXPECT_EQ(refused->sentence,
@@ -100,7 +100,7 @@ TEST(Account, records_that_are_too_large_are_refused_with_the_limit_that_they_ex
 }
 
 TEST(Account, a_consumer_whose_position_is_reset_to_the_end_skips_what_lies_between) {
-    TrialSetup setup = Script::usual();
+    RunConfig setup = Script::usual();
     setup.consumers.front().from_earliest = false;
     Script script(setup);
     for (int i = 0; i < 4; ++i) script.whole(i, i);
@@ -111,7 +111,7 @@ TEST(Account, a_consumer_whose_position_is_reset_to_the_end_skips_what_lies_betw
     script.final_read(0, 4, {{0, 0}, {1, 1}, {2, 2}, {3, 3}});
     const Verdict& verdict = script.finish();
     EXPECT_EQ(verdict.account.skipped, 2);
-    const HarmAccount* skipped = harm_in(verdict.account, Harm::kSkipped);
+    const ImpactTotal* skipped = harm_in(verdict.account, Harm::kSkipped);
     ASSERT_TRUE(skipped);
     EXPECT_EQ(skipped->records, 2);
     EXPECT_EQ(skipped->of, 4);
@@ -126,7 +126,7 @@ TEST(Account, records_that_nobody_read_before_they_were_deleted_count_by_limit) 
     script.read("consumer-1", {{0, 0}});
     script.delete_below(2, model::LogStartReason::kDeleteRecords);
     script.final_read(2, 3, {{2, 2}});
-    const RunAccount& account = script.finish().account;
+    const RunImpact& account = script.finish().account;
     ASSERT_EQ(account.deleted_unread.size(), 1u);
     EXPECT_EQ(account.deleted_unread[0].limit, "DeleteRecords");
     EXPECT_EQ(account.deleted_unread[0].records, 1);
@@ -183,7 +183,7 @@ RC_GTEST_PROP(Account, adds_up_whatever_befalls_the_sends, ()) {
         script.truncate(1, end, kept);
     }
     script.final_read(0, std::min<std::int64_t>(kept, end), there);
-    const RunAccount& account = script.finish().account;
+    const RunImpact& account = script.finish().account;
     RC_ASSERT(account.sent == sends);
     RC_ASSERT(account.sent == account.acknowledged + failed_in(account) + account.unanswered);
     RC_ASSERT(account.acknowledged == acknowledged);
@@ -195,7 +195,7 @@ RC_GTEST_PROP(Account, adds_up_whatever_befalls_the_sends, ()) {
         measured += each.sends;
     }
     RC_ASSERT(measured == acknowledged);
-    const HarmAccount* harm = harm_in(account, Harm::kLost);
+    const ImpactTotal* harm = harm_in(account, Harm::kLost);
     RC_ASSERT((harm ? harm->records : 0) == lost);
 }
 

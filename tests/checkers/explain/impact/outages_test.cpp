@@ -29,7 +29,7 @@ TEST(Outages, a_partition_has_no_leader_from_the_crash_on_until_another_leads) {
     trial.elect(2, 1, {2, 3});
     trial.wait(5_s);
     trial.write(0, 2, 1, {2, 3});
-    const RunAccount& account = trial.finish().account;
+    const RunImpact& account = trial.finish().account;
     ASSERT_EQ(account.outages.size(), 1u);
     const PartitionOutage& outage = account.outages[0];
     EXPECT_EQ(outage.partition, "orders-0");

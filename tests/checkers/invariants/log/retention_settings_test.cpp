@@ -52,7 +52,7 @@ protected:
     }
     std::optional<std::int64_t> ms() { return settings.terms("orders-0", 1, now)->ms; }
 
-    TrialSetup setup;
+    RunConfig setup;
     sim::Trace trace;
     RetentionSettings settings{setup, trace};
     sim::Instant now = sim::Instant::origin();

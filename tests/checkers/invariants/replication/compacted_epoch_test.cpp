@@ -48,8 +48,8 @@ TEST_F(CompactedEpoch, hides_nothing_from_a_leader_that_got_it) {
     EXPECT_FALSE(may_lose_after_copies());
 }
 
-TrialSetup with_unclean_elections() {
-    TrialSetup setup = ToldTrial::usual();
+RunConfig with_unclean_elections() {
+    RunConfig setup = ToldTrial::usual();
     setup.topics[0].unclean_leader_election = true;
     return setup;
 }

@@ -295,8 +295,8 @@ protected:
         trial.begin();
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     }
-    static TrialSetup setup() {
-        TrialSetup setup = ToldTrial::usual();
+    static RunConfig setup() {
+        RunConfig setup = ToldTrial::usual();
         setup.elr = true;
         return setup;
     }
@@ -404,8 +404,8 @@ protected:
         trial.decide({.isr = {1, 2}});
         trial.write(1, 1, 0, {1, 2});
     }
-    static TrialSetup setup() {
-        TrialSetup setup = ToldTrial::usual();
+    static RunConfig setup() {
+        RunConfig setup = ToldTrial::usual();
         setup.topics[0].unclean_leader_election = true;
         return setup;
     }

@@ -18,10 +18,10 @@ TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost
     for (const bool is_lost : {true, false}) {
         sim::Trace trace;
         Shadows shadows(trace);
-        Lives lives;
+        NodeTracker lives;
         Violations violations;
         const IndexChecker indexes(shadows, lives, violations);
-        SilentDifferences differences(shadows);
+        UndetectedDivergences differences(shadows);
         const LogDamage damage(trace, shadows, lives, indexes, differences);
         LossOracle oracle(shadows, lives, damage, differences);
         PartitionShadow before{.number = 0, .topic_id = "a", .label = "orders-0"};

@@ -181,7 +181,7 @@ TEST_F(AckedSurvivesTest, an_election_that_drops_a_record) {
 // --- What is lost, and was not promised.
 
 TEST_F(AckedSurvivesTest, acks_one_promises_nothing) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.producers[0].acks = 1;
     ToldTrial loose(setup);
     loose.begin();
@@ -222,8 +222,8 @@ protected:
         trial.begin();
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     }
-    static TrialSetup setup() {
-        TrialSetup setup = ToldTrial::usual();
+    static RunConfig setup() {
+        RunConfig setup = ToldTrial::usual();
         setup.topics[0].unclean_leader_election = true;
         return setup;
     }

@@ -106,7 +106,7 @@ TEST(AtLeastOnce, a_consumer_may_leave_out_what_its_application_has_it_pass) {
 }
 
 TEST(AtLeastOnce, a_consumer_that_begins_with_the_latest_record_skips_nothing) {
-    TrialSetup setup = Script::usual();
+    RunConfig setup = Script::usual();
     setup.consumers.front().from_earliest = false;
     Script script(setup);
     for (int i = 0; i < 4; ++i) script.whole(i, i);
@@ -120,7 +120,7 @@ TEST(AtLeastOnce, a_consumer_that_begins_with_the_latest_record_skips_nothing) {
 // --- Histories that it rejects, or does not know what to say of.
 
 TEST(AtLeastOnce, a_reset_of_the_position_to_the_latest_record_skips_those_before_it) {
-    TrialSetup setup = Script::usual();
+    RunConfig setup = Script::usual();
     setup.consumers.front().from_earliest = false;
     Script script(setup);
     for (int i = 0; i < 4; ++i) script.whole(i, i);

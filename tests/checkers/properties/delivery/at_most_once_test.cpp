@@ -265,7 +265,7 @@ TEST(AtMostOnce, a_leader_that_lacks_the_first_batch_takes_the_second_although_t
 /// That producer writes a record to orders-1, which an unclean election takes. Then producer-1
 /// writes a record to orders-0 in two epochs.
 std::string status_after_loss_of_record_of(std::string producer) {
-    TrialSetup setup = Script::idempotent();
+    RunConfig setup = Script::idempotent();
     setup.producers.push_back({.name = "producer-2"});
     setup.topics[0].unclean_leader_election = true;
     Script script(setup);
@@ -410,7 +410,7 @@ TEST(AtMostOnce, a_reader_that_is_given_an_offset_twice_is_given_a_record_twice)
 }
 
 TEST(AtMostOnce, of_two_duplicates_that_which_is_promised_not_to_be_is_told) {
-    TrialSetup setup = Script::usual();
+    RunConfig setup = Script::usual();
     setup.producers.push_back({.name = "producer-2", .retries = 0});
     Script script(setup);
     write_twice(script);

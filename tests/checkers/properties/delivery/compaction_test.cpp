@@ -9,8 +9,8 @@
 namespace assize::checkers {
 namespace {
 
-TrialSetup compacted(bool compacts) {
-    TrialSetup setup = Script::usual();
+RunConfig compacted(bool compacts) {
+    RunConfig setup = Script::usual();
     for (TopicSetup& topic : setup.topics) topic.compacts = compacts;
     return setup;
 }

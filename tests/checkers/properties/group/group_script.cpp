@@ -12,9 +12,8 @@ constexpr std::string_view kGroup = "billing";
 
 }  // namespace
 
-TrialSetup GroupScript::members(CommitTime commits, bool processes_before_poll,
-                                bool from_earliest) {
-    TrialSetup setup = usual();
+RunConfig GroupScript::members(CommitTime commits, bool processes_before_poll, bool from_earliest) {
+    RunConfig setup = usual();
     setup.topics[0].partitions = 1;
     setup.consumers.clear();
     for (const char* name : {"consumer-1", "consumer-2"}) {

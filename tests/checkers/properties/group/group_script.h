@@ -12,12 +12,12 @@ namespace assize::checkers {
 /// which has the records 0, 1, ... of producer-1 at the same offsets.
 class GroupScript : public Script {
 public:
-    static TrialSetup members(CommitTime commits, bool processes_before_poll = true,
-                              bool from_earliest = true);
+    static RunConfig members(CommitTime commits, bool processes_before_poll = true,
+                             bool from_earliest = true);
 
     explicit GroupScript(CommitTime commits = CommitTime::kAfterProcessing)
         : GroupScript(members(commits)) {}
-    explicit GroupScript(TrialSetup setup) : Script(std::move(setup)) {
+    explicit GroupScript(RunConfig setup) : Script(std::move(setup)) {
         start("consumer-1");
         start("consumer-2");
     }

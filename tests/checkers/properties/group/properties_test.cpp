@@ -439,7 +439,7 @@ TEST_F(ReplacedCoordinatorTest, does_not_if_it_leads_another_partition) {
 }
 
 TEST_F(GroupPropertiesTest, a_partition_that_an_operator_did_not_get_needs_no_reader) {
-    TrialSetup setup = GroupScript::members(CommitTime::kAfterProcessing);
+    RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing);
     setup.topics[0].partitions = 2;
     struct OpenScript : GroupScript {
         using GroupScript::GroupScript;

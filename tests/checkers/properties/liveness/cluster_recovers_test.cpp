@@ -135,7 +135,7 @@ TEST_F(ClusterRecoversTest, all_members_of_isr_and_elr_are_down) {
 }
 
 TEST_F(ClusterRecoversTest, both_members_are_down) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.nodes.push_back({.id = 4, .name = "controller-4", .is_broker = false});
     for (NodeSetup& node : setup.nodes) node.is_voter = false;
     ToldTrial other(setup);

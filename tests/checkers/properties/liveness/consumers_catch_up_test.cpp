@@ -95,7 +95,7 @@ TEST_F(ConsumersCatchUpTest, an_end_that_no_record_is_at) {
 }
 
 TEST(ConsumersCatchUp, who_reads_what_comes_later_may_have_got_nothing) {
-    TrialSetup setup = ToldTrial::usual();
+    RunConfig setup = ToldTrial::usual();
     setup.consumers[0].from_earliest = false;
     ToldTrial trial(setup);
     trial.assign("consumer-1");

@@ -14,8 +14,8 @@ using sim::Duration;
 /// producer-1 has 2 s to block, and 3 s to deliver; a second of grace comes on top.
 class SendsEndTest : public testing::Test {
 protected:
-    static TrialSetup setup() {
-        TrialSetup setup = ToldTrial::usual();
+    static RunConfig setup() {
+        RunConfig setup = ToldTrial::usual();
         setup.producers[0].max_block = Duration::seconds(2);
         setup.producers[0].delivery_timeout = Duration::seconds(3);
         return setup;

@@ -137,7 +137,7 @@ TEST_F(NoSkipTest, a_record_that_even_the_final_read_leaves_out) {
 
 TEST(NoSkip, a_replaced_record_may_be_left_out_only_after_a_replica_was_compacted) {
     for (const bool is_compacted_first : {true, false}) {
-        TrialSetup setup = Script::usual();
+        RunConfig setup = Script::usual();
         setup.topics = {{.name = "orders", .compacts = true}};
         Script script(setup);
         for (int i = 0; i < 2; ++i) script.whole(i, i, {.key = "same"});

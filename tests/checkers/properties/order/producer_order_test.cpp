@@ -68,7 +68,7 @@ TEST(ProducerOrder, partitions_have_no_order_between_them) {
 }
 
 TEST(ProducerOrder, producers_have_no_order_between_them) {
-    TrialSetup setup = Script::with(kOneInFlight);
+    RunConfig setup = Script::with(kOneInFlight);
     setup.producers.push_back({.name = "producer-2", .max_in_flight = 1});
     Script script(setup);
     script.whole(1, 0);

@@ -82,7 +82,7 @@ TEST(Atomicity, a_transaction_that_is_committed_in_one_partition_only) {
 }
 
 TEST(Atomicity, a_late_request_ends_the_next_transaction) {
-    TrialSetup setup = TransactionScript::transactional();
+    RunConfig setup = TransactionScript::transactional();
     setup.transaction_version = 1;
     TransactionScript script(setup);
     script.begin(1);

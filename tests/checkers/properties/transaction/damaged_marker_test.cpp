@@ -25,7 +25,7 @@ struct Circumstances {
 /// Broker 1 leads orders-0, and has a disk.
 class DiskScript : public TransactionScript {
 public:
-    explicit DiskScript(TrialSetup setup) : TransactionScript(std::move(setup)) {
+    explicit DiskScript(RunConfig setup) : TransactionScript(std::move(setup)) {
         tell("broker-1", sim::ProcessStarted{kHost}, {});
         create_partition(0);
         apply_metadata();
@@ -61,8 +61,8 @@ public:
     }
 
 private:
-    static TrialSetup setup_of(const Circumstances& given) {
-        TrialSetup setup = transactional();
+    static RunConfig setup_of(const Circumstances& given) {
+        RunConfig setup = transactional();
         setup.topics[0].partitions = 1;
         setup.consumers[0].reads_committed = given.reads_committed;
         if (given.is_in_group) {
@@ -132,7 +132,7 @@ TEST(DamagedMarker, hides_nothing_from_a_consumer_that_reads_uncommitted_records
 /// A transaction has offset 0, and another producer offset 1. The marker at 2 is not replicated
 /// when consumer-1 gets offset 1.
 std::string status_of_early_read(Damage damage, bool commit) {
-    TrialSetup setup = TransactionScript::transactional();
+    RunConfig setup = TransactionScript::transactional();
     setup.producers.push_back({.name = "producer-2"});
     DiskScript script(setup);
     script.producer("producer-2").send(0);

@@ -14,8 +14,8 @@ constexpr std::string_view kPipelineGroup = "sums";
 
 }  // namespace
 
-TrialSetup PipelineScript::pipeline() {
-    TrialSetup setup = idempotent();
+RunConfig PipelineScript::pipeline() {
+    RunConfig setup = idempotent();
     setup.topics = {{.name = "orders", .partitions = 1}, {.name = "totals", .partitions = 1}};
     setup.consumers.clear();
     for (const char* name : {"sums-1", "sums-2"}) {
@@ -35,7 +35,7 @@ TrialSetup PipelineScript::pipeline() {
     return setup;
 }
 
-PipelineScript::PipelineScript(TrialSetup setup) : TransactionScript(std::move(setup)) {
+PipelineScript::PipelineScript(RunConfig setup) : TransactionScript(std::move(setup)) {
     for (const char* name : {"sums-1", "sums-2"}) {
         tell(name, sim::ProcessStarted{sim::HostId(0)}, {});
     }

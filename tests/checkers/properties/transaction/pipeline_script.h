@@ -13,9 +13,9 @@ namespace assize::checkers {
 /// totals-0. The inputs 0, 1, ... of producer-1 are at the same offsets, all with the key "k".
 class PipelineScript : public TransactionScript {
 public:
-    static TrialSetup pipeline();
+    static RunConfig pipeline();
 
-    explicit PipelineScript(TrialSetup setup = pipeline());
+    explicit PipelineScript(RunConfig setup = pipeline());
 
     /// Writes the inputs [0, count).
     void write_inputs(std::int64_t count);

@@ -70,7 +70,7 @@ TEST(PipelineDelivery, each_input_has_one_committed_result) {
 
 TEST(PipelineDelivery, a_long_legal_run_is_held) {
     sim::Trace trace;
-    Judge judge(setup_of_legal_pipeline(), trace);
+    CheckerSet judge(setup_of_legal_pipeline(), trace);
     tell_legal_pipeline(trace, 2000);
     const Verdict verdict = judge.finish({});
     for (const std::string_view name :
@@ -146,7 +146,7 @@ TEST(PipelineDelivery, a_torn_transaction_loses_inputs) {
 }
 
 TEST(PipelineDelivery, offsets_outside_of_the_transaction_repeat_inputs_after_a_crash) {
-    TrialSetup setup = PipelineScript::pipeline();
+    RunConfig setup = PipelineScript::pipeline();
     setup.pipelines[0].offsets_in_transaction = false;
     PipelineScript script(setup);
     script.write_inputs(3);
@@ -166,7 +166,7 @@ TEST(PipelineDelivery, offsets_outside_of_the_transaction_repeat_inputs_after_a_
 }
 
 TEST(PipelineDelivery, a_worker_that_lost_its_partition_commits_all_the_same) {
-    TrialSetup setup = PipelineScript::pipeline();
+    RunConfig setup = PipelineScript::pipeline();
     setup.pipelines[0].names_member = false;
     PipelineScript script(setup);
     script.write_inputs(2);
@@ -201,7 +201,7 @@ TEST(PipelineDelivery, a_result_whose_fold_does_not_follow_from_its_inputs) {
 // --- The promise.
 
 TEST(PipelineDelivery, it_takes_transactions_of_version_2_to_be_promised) {
-    TrialSetup setup = PipelineScript::pipeline();
+    RunConfig setup = PipelineScript::pipeline();
     setup.transaction_version = 1;
     PipelineScript script(setup);
     script.write_inputs(1);

@@ -40,7 +40,7 @@ TEST(ReadCommittedTest, a_consumer_leaves_out_what_is_aborted) {
 }
 
 TEST(ReadCommittedTest, a_consumer_with_read_uncommitted_gets_all_and_is_promised_nothing) {
-    TrialSetup setup = TransactionScript::transactional();
+    RunConfig setup = TransactionScript::transactional();
     setup.consumers[0].reads_committed = false;
     TransactionScript script(setup);
     write_all(script);
@@ -127,7 +127,7 @@ TEST(ReadCommittedTest, a_marker_counts_when_it_is_committed) {
 }
 
 TEST(ReadCommittedTest, a_record_behind_the_last_stable_offset_is_delivered) {
-    TrialSetup setup = TransactionScript::transactional();
+    RunConfig setup = TransactionScript::transactional();
     setup.producers.push_back({.name = "producer-2", .enable_idempotence = true});
     TransactionScript script(setup);
     script.assign("consumer-1", 0);
@@ -193,7 +193,7 @@ TEST(TransactionsCloseTest, one_that_a_late_record_opened_again) {
 }
 
 TEST(TransactionsCloseTest, that_is_not_promised_without_verification) {
-    TrialSetup setup = TransactionScript::transactional();
+    RunConfig setup = TransactionScript::transactional();
     setup.transaction_version = 0;
     setup.verifies_transactions = false;
     TransactionScript script(setup);

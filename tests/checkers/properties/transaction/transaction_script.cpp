@@ -4,8 +4,8 @@ namespace assize::checkers {
 
 using namespace model;
 
-TrialSetup TransactionScript::transactional() {
-    TrialSetup setup = idempotent();
+RunConfig TransactionScript::transactional() {
+    RunConfig setup = idempotent();
     setup.producers[0].transactional_id = "id of producer-1";
     setup.consumers[0].reads_committed = true;
     return setup;

@@ -14,9 +14,9 @@ namespace assize::checkers {
 /// transaction. consumer-1 reads with read_committed.
 class TransactionScript : public Script {
 public:
-    static TrialSetup transactional();
+    static RunConfig transactional();
 
-    explicit TransactionScript(TrialSetup setup = transactional()) : Script(std::move(setup)) {}
+    explicit TransactionScript(RunConfig setup = transactional()) : Script(std::move(setup)) {}
 
     TransactionScript& partition(std::string name) {
         Script::partition(std::move(name));

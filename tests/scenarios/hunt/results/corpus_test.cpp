@@ -92,7 +92,7 @@ TEST_F(Corpus, NamesAFileThatIsNoPlanOfACorpus) {
 
 TEST_F(Corpus, CallsAPlanStaleThatCannotBeReadAnyMore) {
     std::ofstream(keep_lost(), std::ios::app) << "\n[[fault]]\nat = \"1s\"\nmelt = \"broker-1\"\n";
-    EXPECT_EQ(standing_of(only(), {}), Standing::kStale);
+    EXPECT_EQ(standing_of(only(), {}), CorpusStatus::kStale);
 }
 
 TEST_F(Corpus, ComparesAnOutcomeWithWhatWasRecorded) {
@@ -103,12 +103,12 @@ TEST_F(Corpus, ComparesAnOutcomeWithWhatWasRecorded) {
     other.failures[0].signature = "order.partition-1";
 
     KeptFailure kept = only();
-    EXPECT_EQ(standing_of(kept, same), Standing::kStillFails);
-    EXPECT_EQ(standing_of(kept, other), Standing::kFailsAnew);
-    EXPECT_EQ(standing_of(kept, held), Standing::kFixed);
+    EXPECT_EQ(standing_of(kept, same), CorpusStatus::kStillFails);
+    EXPECT_EQ(standing_of(kept, other), CorpusStatus::kFailsAnew);
+    EXPECT_EQ(standing_of(kept, held), CorpusStatus::kFixed);
     kept.is_marked_fixed = true;
-    EXPECT_EQ(standing_of(kept, held), Standing::kStillHolds);
-    EXPECT_EQ(standing_of(kept, same), Standing::kFailsAgain);
+    EXPECT_EQ(standing_of(kept, held), CorpusStatus::kStillHolds);
+    EXPECT_EQ(standing_of(kept, same), CorpusStatus::kFailsAgain);
 }
 
 TEST(PlanComment, NamesTheNeededFaultsAndTheirTimes) {

@@ -12,7 +12,7 @@ namespace {
 
 using Numbers = std::vector<std::int64_t>;
 
-SeenBatch seen(std::vector<Fingerprint> records, Numbers sends = {}) {
+ObservedBatch seen(std::vector<Fingerprint> records, Numbers sends = {}) {
     return {"shop", {"orders", 0}, std::move(sends), std::move(records)};
 }
 

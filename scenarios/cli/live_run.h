@@ -1,10 +1,12 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "reports/trace/event_log.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/plan/plan.h"
+#include "scenarios/cli/interrupt.h"
+#include "scenarios/plan.h"
 #include "scenarios/run/run.h"
 
 namespace assize::scenarios {
@@ -17,14 +19,22 @@ struct LiveRun {
 };
 
 struct LiveOptions {
-    std::string reproduce;               // The command that repeats this run.
-    std::string trace_file = {};         // File for all facts. Empty: no file.
-    ExternalClients* outside = nullptr;  // See RunOptions.
-    bool ends_itself = false;  // True if `outside` reacts to Ctrl-C, and reports the progress.
+    std::string reproduce;        // The command that repeats this run.
+    std::string trace_file = {};  // File for all facts. Empty: no file.
+    Outside* outside = nullptr;   // See RunOptions.
+    bool ends_itself = false;     // `outside` reacts to Ctrl-C and limits, and reports progress.
+    Limits limits = {};
 };
+
+/// Adds --max-memory, --max-events and --max-wall. Requires: `limits` outlives the parser.
+void add_limits(CLI::App& parser, Limits& limits);
+
+/// Returns true if the notes of a run say that a limit stopped it before its end.
+bool was_cut_short(const std::vector<std::string>& notes);
 
 /// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under
 /// test the program prints the seed and exits with ExitCode::kCrashed.
+/// A run that reaches a limit has a note that names it, and is undecided unless it broke a promise.
 LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptions& common);
 
 }  // namespace assize::scenarios

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "model/facts/trial.h"
+#include "scenarios/cli/exit_code.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/output/print_error.h"
 
@@ -19,8 +20,6 @@ namespace {
 
 /// The time between SIGTERM and SIGKILL, in which the command can still use the cluster.
 constexpr sim::Duration kCommandGrace = sim::Duration::seconds(5);
-/// The events of a run stay in memory for its reports.
-constexpr std::uint64_t kSessionEventsMax = 10'000'000;
 constexpr int kCannotStartStatus = 127;  // As in a shell.
 
 }  // namespace
@@ -52,7 +51,6 @@ void LiveSession::on_ready(sim::Trace& trace) {
 }
 
 void LiveSession::on_event(const sim::Event& event) {
-    events_ += 1;
     const auto say_now = [&](const std::string& what) {
         const std::int64_t ms = event.at.since_origin() / sim::Duration::milliseconds(1);
         say(fmt::format("{:4}.{:03} s  {}", ms / 1000, ms % 1000, what));
@@ -78,7 +76,7 @@ bool LiveSession::is_over(sim::Duration elapsed) {
     }
     if (is_asked_to_end(elapsed)) {
         // A command that a limit of Assize has stopped must not look like a success.
-        const auto code = events_ > kSessionEventsMax ? ExitCode::kUndecided : ExitCode::kHeld;
+        const auto code = LimitGuard::is_at_limit() ? ExitCode::kUndecided : ExitCode::kHeld;
         command_failure_ = {static_cast<int>(code), program + " was stopped before it had ended"};
         stopping_since_ = elapsed;
         child_.signal(SIGTERM);
@@ -87,12 +85,7 @@ bool LiveSession::is_over(sim::Duration elapsed) {
 }
 
 bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
-    if (events_ > kSessionEventsMax) {
-        print_error(ExitCode::kUndecided,
-                    fmt::format("the session ends at its limit of {} events", kSessionEventsMax));
-        return true;
-    }
-    return InterruptGuard::asked_to_leave_off() || file_error_ ||
+    return LimitGuard::is_at_limit() || InterruptGuard::asked_to_leave_off() || file_error_ ||
            (options_.length && elapsed >= *options_.length);
 }
 

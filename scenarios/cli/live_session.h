@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
 #include <filesystem>
 #include <fstream>
 #include <optional>
@@ -58,7 +57,6 @@ private:
     ChildProcess child_;
     std::optional<CommandFailure> command_failure_;
     std::optional<sim::Duration> stopping_since_;
-    std::uint64_t events_ = 0;
 };
 
 }  // namespace assize::scenarios

@@ -87,7 +87,7 @@ LoadError needs_standalone_plan(const std::string& plan_path) {
 }
 
 sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::string& plan_path,
-                                               const std::string& as_plan,
+                                               const std::string& as_plan, const Limits& limits,
                                                const CommonOptions& common) {
     if (std::error_code ignored; std::filesystem::equivalent(plan_path, as_plan, ignored)) {
         return sim::Failure(
@@ -101,9 +101,11 @@ sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::stri
     serve::Recording recording(*session);
     serve::RealClients clients(session->header, recording);
     const std::string reproduce = "assize replay " + for_shell(plan_path);
-    LiveRun again = run_live(*served, {.reproduce = reproduce, .outside = &clients}, common);
+    LiveRun again =
+        run_live(*served, {.reproduce = reproduce, .outside = &clients, .limits = limits}, common);
     if (!session->is_whole()) again.result.notes.emplace_back("the recording has no end");
-    if (as_plan.empty() || !has_verdict(plan, again.result)) return again;
+    if (as_plan.empty() || again.result.stopped_early || !has_verdict(plan, again.result))
+        return again;
     const auto written =
         write_standalone(standalone_plan(plan, clients), as_plan, again.result.verdict, common);
     if (!written) return sim::Failure(written.error());

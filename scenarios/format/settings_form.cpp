@@ -1,9 +1,11 @@
 #include "scenarios/format/settings_form.h"
 
+#include <charconv>
 #include <utility>
 
 #include "model/config/key_text.h"
 #include "model/config/unsupported.h"
+#include "scenarios/file/tables.h"
 
 namespace assize::scenarios::file {
 
@@ -88,6 +90,24 @@ Table key_schema(model::config::Scope scope, const model::config::KeyFacts& key)
     return schema;
 }
 
+// A broker creates all partitions of a topic within one event, where no limit of a run applies.
+void refuse_too_many_partitions(Reading& reading, const FlatSettings& flat) {
+    for (const char* key : {"num.partitions", "offsets.topic.num.partitions",
+                            "transaction.state.log.num.partitions"}) {
+        const auto found = flat.settings.find(key);
+        if (found == flat.settings.end()) continue;
+        const std::string& text = found->second;
+        const std::size_t begin = text.find_first_not_of(" \t\r\n+");
+        if (begin == std::string::npos) continue;
+        std::int32_t count = 0;  // Stays 0 for a text that judge_settings() refuses.
+        std::from_chars(text.data() + begin, text.data() + text.size(), count);
+        if (count <= kPartitionsMost) continue;
+        reading.refuse(flat.places.find(key)->second,
+                       fmt::format("'{}' is {}; a simulated topic has at most {} partitions", key,
+                                   count, kPartitionsMost));
+    }
+}
+
 }  // namespace
 
 std::optional<FlatSettings> read_flat(Reading& reading, const Value& value) {
@@ -108,6 +128,7 @@ Value write_settings(const model::config::Settings& settings) {
 }
 
 void note_node_keys(Reading& reading, const FlatSettings& flat) {
+    refuse_too_many_partitions(reading, flat);
     for (const auto& [key, place] : flat.places) {
         reading.node_keys.push_back({.node = reading.node, .key = key, .place = place});
     }

@@ -83,8 +83,8 @@ private:
     static void note_places(Reading& reading, const FlatSettings& flat);
 };
 
-/// Stores the positions of keys of nodes; refuse_unsupported_keys() rejects unsupported client
-/// keys.
+/// Stores the positions of keys of nodes, and rejects more partitions than a simulation can hold;
+/// refuse_unsupported_keys() rejects unsupported client keys.
 void note_node_keys(Reading& reading, const FlatSettings& flat);
 void refuse_unsupported_keys(Reading& reading, const FlatSettings& flat);
 

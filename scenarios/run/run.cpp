@@ -151,6 +151,7 @@ RunResult Run::go() {
     } catch (const sim::ProcessFailure& failure) {
         result_.crash = failure.what();
     }
+    if (options_.on_last_event) options_.on_last_event();
     finish();
     result_.stats.wall_ns = stopwatch.elapsed_ns();
     return std::move(result_);
@@ -185,15 +186,15 @@ bool Run::boot() {
     operator_ = std::make_unique<Operator>(*world_);
     const sim::Duration boot_limit = kBootLimit + longest_start_up(plan_.cluster);
     if (!await(boot_limit, [&] { return world_->cluster().is_up(); })) {
-        give_up("the cluster did not start");
+        if (!result_.stopped_early) give_up("the cluster did not start");
         return false;
     }
     topics_ = std::make_unique<Topics>(*world_, *operator_);
     const bool there =
         await(kBootLimit, [&] { return topics_->are_there() || !topics_->errors().empty(); });
     for (const std::string& error : topics_->errors()) give_up(error);
-    if (!there) give_up("the topics were not created in time");
-    return result_.errors.empty();
+    if (!there && !result_.stopped_early) give_up("the topics were not created in time");
+    return there && result_.errors.empty();
 }
 
 bool Run::warm_up() {
@@ -362,6 +363,7 @@ bool Run::await(sim::Duration limit, Predicate holds) {
 
 bool Run::has_to_stop() {
     if (options_.interrupted && options_.interrupted()) result_.interrupted = true;
+    if (options_.over_limit && options_.over_limit()) result_.stopped_early = true;
     if (options_.stop_at_violation && violated_) result_.stopped_early = true;
     if (simulation_.trace().size() > options_.max_events ||
         simulation_.now().since_origin() > options_.max_time) {

@@ -87,7 +87,7 @@ std::string what_differs(const Kept& kept, const reports::RunSummary& now,
 }
 
 ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictness strictness,
-                    const CommonOptions& common) {
+                    const Limits& limits, const CommonOptions& common) {
     const auto kept = find_kept(path);
     if (!kept) return print_error_lines(kept.error().code, kept.error().why);
     const auto plan = read_kept_plan(*kept);
@@ -100,9 +100,10 @@ ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictn
                            fmt::format("--as-plan is for runs of assize serve; {} needs no session",
                                        kept->plan_path));
     }
-    const auto replayed = is_served ? replay_session(*plan, kept->plan_path, as_plan, common)
-                                    : run_live(*plan, {.reproduce = reproduce}, common);
-    if (!replayed) return print_error_lines(replayed.error().code, replayed.error().why);
+    const auto replayed = is_served
+                              ? replay_session(*plan, kept->plan_path, as_plan, limits, common)
+                              : run_live(*plan, {.reproduce = reproduce, .limits = limits}, common);
+    if (!replayed) return complain_of_lines(replayed.error().code, replayed.error().why);
     const LiveRun& again = *replayed;
     if (!has_verdict(*plan, again.result)) {
         return print_run_error(*plan, kept->plan_path, again.result, reproduce);
@@ -111,9 +112,15 @@ ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictn
     const bool is_same = !kept->summary || kept->summary->trace_hash == summary.trace_hash;
     if (kept->summary && is_same) summary.determinism = reports::Determinism::kChecked;
     print_report(summary, again, common);
-    print_plan_errors(kept->plan_path, again.result);
-    if (is_same) return exit_code_of(*plan, again.result, strictness);
-    return print_error(ExitCode::kNonDeterminism, what_differs(*kept, summary, again.log));
+    complain_of_errors(kept->plan_path, again.result);
+    // A part of a run has another hash than the whole.
+    const bool is_partial =
+        again.result.stopped_early || (kept->summary && was_cut_short(kept->summary->notes));
+    if (!is_same && is_partial) {
+        complain(ExitCode::kUndecided, "the traces were not compared: a limit stopped a run");
+    }
+    if (is_same || is_partial) return exit_code_of(*plan, again.result, strictness);
+    return complain(ExitCode::kNonDeterminism, what_differs(*kept, summary, again.log));
 }
 
 }  // namespace
@@ -129,11 +136,13 @@ Command add_replay(CLI::App& line, const CommonOptions& common) {
                      "Write a plan with simulated clients in place of the real ones")
         ->type_name("FILE");
     add_strict(*parser, *strict);
+    const auto limits = std::make_shared<Limits>();
+    add_limits(*parser, *limits);
     parser->add_option("run", *path, "The folder of a run, such as out/latest, or a plan")
         ->type_name("RUN|PLAN")
         ->required();
-    return Command{.parser = parser, .run = [path, as_plan, strict, &common] {
-                       return run_replay(*path, *as_plan, strictness_of(*strict), common);
+    return Command{.parser = parser, .run = [path, as_plan, strict, limits, &common] {
+                       return run_replay(*path, *as_plan, strictness_of(*strict), *limits, common);
                    }};
 }
 

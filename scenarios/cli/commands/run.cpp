@@ -24,6 +24,7 @@ namespace {
 
 struct RunCommandOptions : PlanOptions {
     bool check_determinism = false;
+    Limits limits = {};
 };
 
 ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOptions& options,
@@ -38,8 +39,11 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     }
     phases.done("the plan");
 
-    const LiveRun kept = run_live(
-        plan, {.reproduce = reproduce, .trace_file = folder->path_of(kTraceFile).string()}, common);
+    const LiveRun kept = run_live(plan,
+                                  {.reproduce = reproduce,
+                                   .trace_file = folder->path_of(kTraceFile).string(),
+                                   .limits = options.limits},
+                                  common);
     phases.done("the run");
     if (!kept.result.file_errors.empty()) {
         return print_run_error(plan, choice.path, kept.result, reproduce);
@@ -54,9 +58,11 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
 
     reports::RunSummary summary = summary_of(plan, choice.path, kept.result, reproduce);
     ExitCode determinism = ExitCode::kHeld;
-    if (options.check_determinism) {
-        const LiveRun second = run_live(plan, {.reproduce = reproduce}, common);
-        determinism = compare_runs(plan, kept, second, reproduce);
+    if (options.check_determinism && !kept.result.stopped_early) {
+        const LiveRun second =
+            run_live(plan, {.reproduce = reproduce, .limits = options.limits}, common);
+        determinism = second.result.stopped_early ? ExitCode::kUndecided
+                                                  : compare_runs(plan, kept, second, reproduce);
         const bool is_same = determinism == ExitCode::kHeld;
         if (is_same) summary.determinism = reports::Determinism::kChecked;
         phases.done("the second run");
@@ -65,9 +71,10 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
         return print_error(ExitCode::kCannotWrite, written.error());
     }
     print_report(summary, kept, common);
-    print_plan_errors(choice.path, kept.result);
-    if (determinism != ExitCode::kHeld) return determinism;
-    return exit_code_of(plan, kept.result, strictness_of(options.strict));
+    complain_of_errors(choice.path, kept.result);
+    const ExitCode judged = exit_code_of(plan, kept.result, strictness_of(options.strict));
+    if (determinism == ExitCode::kUndecided && judged == ExitCode::kViolated) return judged;
+    return determinism == ExitCode::kHeld ? judged : determinism;
 }
 
 ExitCode run_run(const RunCommandOptions& options, const CommonOptions& common) {
@@ -89,6 +96,7 @@ Command add_run(CLI::App& line, const CommonOptions& common) {
         ->type_name("SCENARIO|PLAN")
         ->required();
     add_plan_options(*parser, *options);
+    add_limits(*parser, options->limits);
     parser->add_flag("--check-determinism", options->check_determinism,
                      "Run twice, and show the first event that differs, if any");
     return Command{.parser = parser,

@@ -28,6 +28,8 @@ namespace assize::scenarios {
 namespace {
 
 constexpr int kPortMax = 65'535;
+/// The events of a session stay in memory for its reports.
+constexpr std::uint64_t kSessionEventsDefault = 10'000'000;
 
 /// The scenario of `assize serve` without one.
 constexpr std::string_view kQuietCluster = R"(title = "A cluster for development"
@@ -47,6 +49,7 @@ struct ServeOptions : PlanOptions {
     std::string listen = "127.0.0.1";
     std::optional<std::string> advertise = std::nullopt;
     std::vector<std::string> command = {};
+    Limits limits = {.events = kSessionEventsDefault};
 };
 
 std::optional<std::string> check_serve_options(const ServeOptions& options) {
@@ -172,7 +175,8 @@ ExitCode serve_plan(const Plan& plan, BrokerPorts open, const ServeOptions& opti
                             {.reproduce = reproduce,
                              .trace_file = folder->path_of(kTraceFile).string(),
                              .outside = &clients,
-                             .ends_itself = true},
+                             .ends_itself = true,
+                             .limits = options.limits},
                             common);
     phases.done("the session");
 
@@ -232,6 +236,7 @@ Command add_serve(CLI::App& line, const CommonOptions& common,
     parser->add_option("--advertise", options->advertise, "The host that brokers name to clients")
         ->type_name("HOST");
     add_plan_options(*parser, *options);
+    add_limits(*parser, options->limits);
     return Command{.parser = parser,
                    .run = [options, &common] { return run_serve(*options, common); }};
 }

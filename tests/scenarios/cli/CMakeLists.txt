@@ -23,6 +23,7 @@ if(ASSIZE_WITH_MPI AND MPI_CXX_FOUND AND MPIEXEC_EXECUTABLE)
 endif()
 assize_script_test(hunt_command SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
                    ${mpirun})
+assize_script_test(limits SCRIPT limits_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(readme_run SCRIPT readme_run_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(run_command SCRIPT run_command_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(shrink_command SCRIPT shrink_command_test.py LABEL cli ARGUMENTS

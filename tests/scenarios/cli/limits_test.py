@@ -1,0 +1,110 @@
+#!/usr/bin/env python3
+"""No run takes the machine: limits and signals end it, even if virtual time stands still.
+
+    limits_test.py PROGRAM
+"""
+
+import json
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+LIBRARY = Path(__file__).resolve().parents[3] / "scenarios"
+SCENARIO = (LIBRARY / "offsets_topic_power_loss.toml").read_text(encoding="utf-8")
+# Its consumers loop without ever waiting.
+STUCK = SCENARIO.replace('"heartbeat.interval.ms" = 500', '"heartbeat.interval.ms" = 0')
+
+HELD, UNDECIDED, USAGE, BAD_INPUT, INTERRUPTED = 0, 2, 64, 65, 130
+PATIENCE = 120  # Seconds.
+
+
+def assize(*arguments):
+    return subprocess.run([PROGRAM, *arguments], capture_output=True, text=True, encoding="utf-8",
+                          timeout=PATIENCE, check=False)
+
+
+class Limits(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.path = Path(folder.name) / "small.toml"
+        self.out = Path(folder.name) / "out"
+
+    def run_it(self, *options, text=SCENARIO):
+        self.path.write_text(text, encoding="utf-8")
+        return assize("run", self.path, "--out", self.out, *options)
+
+    def assert_stopped_at(self, limit, answer):
+        self.assertEqual(answer.returncode, UNDECIDED, answer.stderr)
+        self.assertIn(limit, answer.stderr)
+        verdict = json.loads(answer.stdout)
+        self.assertEqual(verdict["result"], "undecided")
+        self.assertIn(limit, verdict["notes"][0])
+
+    def test_each_limit_ends_a_run_with_a_verdict_and_its_name(self):
+        for limit in ("--max-events 1", "--max-events 5000", "--max-memory 1MiB", "--max-wall 1us"):
+            with self.subTest(limit):
+                self.assert_stopped_at(limit, self.run_it("--json", *limit.split()))
+
+    def test_limits_that_are_not_reached_change_nothing(self):
+        self.assertEqual(self.run_it("--max-wall", "1h", "--max-memory", "1TiB").returncode, HELD)
+        self.assertEqual(assize("replay", self.out / "latest").returncode, HELD)
+
+    def test_a_part_of_a_run_is_not_called_different_from_the_whole(self):
+        self.run_it()
+        answer = assize("replay", self.out / "latest", "--json", "--max-events", "5000")
+        self.assert_stopped_at("--max-events 5000", answer)
+        self.run_it("--max-events", "5000")
+        self.assertEqual(assize("replay", self.out / "latest").returncode, HELD)
+
+    def test_a_limit_ends_a_session_that_can_be_replayed(self):
+        for command in ([], ["--", "sleep", "1000"]):
+            answer = assize("serve", "--port", "0", "--out", self.out, "--json",
+                            "--max-wall", "300ms", *command)
+            self.assert_stopped_at("--max-wall 300ms", answer)
+            self.assertEqual(assize("replay", self.out / "latest").returncode, HELD)
+
+    def test_a_limit_is_more_than_nothing(self):
+        for option in ("--max-events", "--max-memory", "--max-wall"):
+            for value in ("0", "much"):
+                answer = self.run_it(option, value)
+                self.assertEqual(answer.returncode, USAGE)
+                self.assertIn(f"{option} is '{value}'", answer.stderr)
+
+    def test_the_limit_of_real_time_ends_a_run_whose_time_stands_still(self):
+        answer = self.run_it("--max-wall", "1s", text=STUCK)
+        self.assertEqual(answer.returncode, UNDECIDED, answer.stderr)
+        self.assertIn("--max-wall 1s", answer.stderr)
+        self.assertEqual(list(self.out.glob("*/*.part")), [])
+
+    def test_one_signal_ends_a_run_whose_time_stands_still(self):
+        self.path.write_text(STUCK, encoding="utf-8")
+        for each in (signal.SIGINT, signal.SIGTERM):
+            process = subprocess.Popen([PROGRAM, "run", self.path, "--out", self.out],
+                                       stderr=subprocess.PIPE, text=True)
+            self.addCleanup(process.kill)
+            while process.poll() is None and not list(self.out.glob("*/*.part")):
+                time.sleep(0.01)
+            time.sleep(0.5)  # Time to get stuck. The result is the same if that takes longer.
+            process.send_signal(each)
+            _, errors = process.communicate(timeout=PATIENCE)
+            self.assertEqual(process.returncode, INTERRUPTED, errors)
+
+    def test_too_many_partitions_are_refused_with_their_line(self):
+        setting = '"offsets.topic.num.partitions" = 1'
+        line = SCENARIO.splitlines().index(setting) + 1
+        for key in ("num.partitions", "offsets.topic.num.partitions",
+                    "transaction.state.log.num.partitions"):
+            answer = self.run_it(text=SCENARIO.replace(setting, f'"{key}" = 1001'))
+            self.assertEqual(answer.returncode, BAD_INPUT, answer.stderr)
+            self.assertIn(f"small.toml:{line}:", answer.stderr)
+            self.assertIn(f"'{key}' is 1001", answer.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()

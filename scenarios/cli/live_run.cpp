@@ -49,6 +49,10 @@ void leave_open(checkers::Verdict& verdict) {
     std::erase_if(verdict.expectations, [&](const checkers::Expectation& each) {
         return !each.met && !is_violated(each.property);
     });
+    // What had no time to recover is not stuck.
+    std::erase_if(verdict.account.harms, [&](const checkers::HarmAccount& each) {
+        return each.harm == checkers::Harm::kStuck && !is_violated(each.property);
+    });
     const auto is_unexpected_violation = [&](const checkers::PropertyVerdict& each) {
         if (each.status != checkers::Status::kViolated) return false;
         const auto expected =

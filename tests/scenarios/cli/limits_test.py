@@ -51,6 +51,11 @@ class Limits(unittest.TestCase):
             with self.subTest(limit):
                 self.assert_stopped_at(limit, self.run_it("--json", *limit.split()))
 
+    def test_what_had_no_time_to_recover_is_not_called_stuck(self):
+        answer = self.run_it("--strict", "--max-events", "9000")
+        self.assertEqual(answer.returncode, UNDECIDED, answer.stdout)
+        self.assertNotIn("STUCK", answer.stdout)
+
     def test_limits_that_are_not_reached_change_nothing(self):
         self.assertEqual(self.run_it("--max-wall", "1h", "--max-memory", "1TiB").returncode, HELD)
         self.assertEqual(assize("replay", self.out / "latest").returncode, HELD)

@@ -45,6 +45,7 @@ add_library(
   failing_plan.cpp
   health.cpp
   interrupt.cpp
+  limits.cpp
   live_run.cpp
   live_session.cpp
   options/bug_name.cpp

@@ -9,12 +9,12 @@
 #include <memory>
 #include <string_view>
 
-#include "scenarios/cli/complain.h"
 #include "scenarios/cli/crash_guard.h"
 #include "scenarios/cli/interrupt.h"
-#include "scenarios/cli/progress.h"
-#include "scenarios/cli/seed.h"
-#include "scenarios/file/units.h"
+#include "scenarios/cli/options/seed.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/progress.h"
+#include "scenarios/format/units.h"
 #include "scenarios/run/history_file.h"
 
 namespace assize::scenarios {
@@ -50,7 +50,7 @@ void leave_open(checkers::Verdict& verdict) {
         return !each.met && !is_violated(each.property);
     });
     // What had no time to recover is not stuck.
-    std::erase_if(verdict.account.harms, [&](const checkers::HarmAccount& each) {
+    std::erase_if(verdict.account.harms, [&](const checkers::ImpactTotal& each) {
         return each.harm == checkers::Harm::kStuck && !is_violated(each.property);
     });
     const auto is_unexpected_violation = [&](const checkers::PropertyVerdict& each) {
@@ -68,7 +68,7 @@ void leave_open(checkers::Verdict& verdict) {
 void note_limit(RunResult& result, const std::string& limit) {
     const std::string note =
         fmt::format("{}{}", result.stopped_early ? kCutShortNote : kSessionLimitNote, limit);
-    complain(ExitCode::kUndecided, note);
+    print_error(ExitCode::kUndecided, note);
     result.notes.insert(result.notes.begin(), note);
     if (result.stopped_early) {
         leave_open(result.verdict);

@@ -5,8 +5,8 @@
 
 #include "reports/trace/event_log.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/interrupt.h"
-#include "scenarios/plan.h"
+#include "scenarios/cli/limits.h"
+#include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
 
 namespace assize::scenarios {
@@ -19,10 +19,10 @@ struct LiveRun {
 };
 
 struct LiveOptions {
-    std::string reproduce;        // The command that repeats this run.
-    std::string trace_file = {};  // File for all facts. Empty: no file.
-    Outside* outside = nullptr;   // See RunOptions.
-    bool ends_itself = false;     // `outside` reacts to Ctrl-C and limits, and reports progress.
+    std::string reproduce;               // The command that repeats this run.
+    std::string trace_file = {};         // File for all facts. Empty: no file.
+    ExternalClients* outside = nullptr;  // See RunOptions.
+    bool ends_itself = false;  // `outside` reacts to Ctrl-C and limits, and reports progress.
     Limits limits = {};
 };
 

@@ -12,6 +12,7 @@
 #include "model/facts/trial.h"
 #include "scenarios/cli/exit_code.h"
 #include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/limits.h"
 #include "scenarios/cli/output/print_error.h"
 
 namespace assize::scenarios {

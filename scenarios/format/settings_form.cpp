@@ -5,7 +5,7 @@
 
 #include "model/config/key_text.h"
 #include "model/config/unsupported.h"
-#include "scenarios/file/tables.h"
+#include "scenarios/format/tables.h"
 
 namespace assize::scenarios::file {
 
@@ -99,7 +99,7 @@ void refuse_too_many_partitions(Reading& reading, const FlatSettings& flat) {
         const std::string& text = found->second;
         const std::size_t begin = text.find_first_not_of(" \t\r\n+");
         if (begin == std::string::npos) continue;
-        std::int32_t count = 0;  // Stays 0 for a text that judge_settings() refuses.
+        std::int32_t count = 0;  // Stays 0 for a text that validate_settings() refuses.
         std::from_chars(text.data() + begin, text.data() + text.size(), count);
         if (count <= kPartitionsMost) continue;
         reading.refuse(flat.places.find(key)->second,

@@ -34,7 +34,7 @@ struct RunOptions {
     bool stop_at_violation = false;  // Of a white-box invariant.
     std::uint64_t max_events = 100'000'000;
     sim::Duration max_time = sim::Duration::seconds(24 * 3600);  // Virtual.
-    Outside* outside = nullptr;  // Real clients. Null: the clients of the plan run.
+    ExternalClients* outside = nullptr;  // Real clients. Null: the clients of the plan run.
     /// Called with `interrupted`. Returns true if the run has reached a limit of the caller.
     std::function<bool()> over_limit = {};
     /// Called after the last event, before the run is judged.

@@ -103,7 +103,7 @@ ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictn
     const auto replayed = is_served
                               ? replay_session(*plan, kept->plan_path, as_plan, limits, common)
                               : run_live(*plan, {.reproduce = reproduce, .limits = limits}, common);
-    if (!replayed) return complain_of_lines(replayed.error().code, replayed.error().why);
+    if (!replayed) return print_error_lines(replayed.error().code, replayed.error().why);
     const LiveRun& again = *replayed;
     if (!has_verdict(*plan, again.result)) {
         return print_run_error(*plan, kept->plan_path, again.result, reproduce);
@@ -112,15 +112,15 @@ ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictn
     const bool is_same = !kept->summary || kept->summary->trace_hash == summary.trace_hash;
     if (kept->summary && is_same) summary.determinism = reports::Determinism::kChecked;
     print_report(summary, again, common);
-    complain_of_errors(kept->plan_path, again.result);
+    print_plan_errors(kept->plan_path, again.result);
     // A part of a run has another hash than the whole.
     const bool is_partial =
         again.result.stopped_early || (kept->summary && was_cut_short(kept->summary->notes));
     if (!is_same && is_partial) {
-        complain(ExitCode::kUndecided, "the traces were not compared: a limit stopped a run");
+        print_error(ExitCode::kUndecided, "the traces were not compared: a limit stopped a run");
     }
     if (is_same || is_partial) return exit_code_of(*plan, again.result, strictness);
-    return complain(ExitCode::kNonDeterminism, what_differs(*kept, summary, again.log));
+    return print_error(ExitCode::kNonDeterminism, what_differs(*kept, summary, again.log));
 }
 
 }  // namespace

@@ -71,7 +71,7 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
         return print_error(ExitCode::kCannotWrite, written.error());
     }
     print_report(summary, kept, common);
-    complain_of_errors(choice.path, kept.result);
+    print_plan_errors(choice.path, kept.result);
     const ExitCode judged = exit_code_of(plan, kept.result, strictness_of(options.strict));
     if (determinism == ExitCode::kUndecided && judged == ExitCode::kViolated) return judged;
     return determinism == ExitCode::kHeld ? judged : determinism;

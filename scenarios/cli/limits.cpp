@@ -1,0 +1,147 @@
+#include "scenarios/cli/limits.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <charconv>
+#include <csignal>
+#include <cstdint>
+#include <fstream>
+#include <string_view>
+#include <utility>
+
+#include "scenarios/cli/exit_code.h"
+#include "scenarios/cli/interrupt.h"
+#include "scenarios/format/units.h"
+#include "scenarios/os/subprocess.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// In processor time, so that a run that waits for real clients does not seem to be stuck.
+constexpr long kLimitTickNs = 20'000'000;
+constexpr int kTicksOfStuckRun = 25;
+
+const long bytes_per_page = sysconf(_SC_PAGESIZE);
+std::atomic<LimitGuard*> active_limit_guard = nullptr;
+
+/// Returns 0 if the system does not tell. Safe in a signal handler.
+std::int64_t resident_memory_bytes() {
+    const int statm = ::open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
+    if (statm < 0) return 0;
+    std::array<char, 128> text{};
+    const ssize_t length = ::read(statm, text.data(), text.size());
+    ::close(statm);
+    const char* const begin = text.data();
+    const char* const end = begin + std::max<ssize_t>(length, 0);
+    const char* const space = std::find(begin, end, ' ');
+    std::int64_t pages = 0;
+    if (space != end) std::from_chars(space + 1, end, pages);
+    return pages * bytes_per_page;
+}
+
+void print_from_handler(std::string_view text) {
+    [[maybe_unused]] const auto written = ::write(STDERR_FILENO, text.data(), text.size());
+}
+
+}  // namespace
+
+std::int64_t default_memory_limit() {
+    constexpr std::int64_t kMiB = 1 << 20;
+    std::int64_t bytes = std::int64_t{sysconf(_SC_PHYS_PAGES)} * sysconf(_SC_PAGESIZE);
+    for (const char* path :
+         {"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"}) {
+        std::ifstream limit(path);
+        if (std::int64_t allowed = 0; limit >> allowed) bytes = std::min(bytes, allowed);
+    }
+    return bytes / 2 / kMiB * kMiB;
+}
+
+LimitGuard::LimitGuard(const Limits& limits, const std::string& reproduce, std::string half_written)
+    : limits_(limits),
+      memory_name_("--max-memory " + file::bytes_to_text(limits.memory_bytes)),
+      events_name_(fmt::format("--max-events {}", limits.events)),
+      wall_name_("--max-wall " + file::to_text(limits.wall)),
+      last_words_(fmt::format(" while virtual time stood still: there is no verdict\n"
+                              "reproduce  {}\n",
+                              reproduce)),
+      half_written_(std::move(half_written)) {
+    check_memory();
+    active_limit_guard = this;
+    // The handler stays installed: the last tick may arrive after the timer is gone.
+    struct sigaction action {};
+    action.sa_handler = &on_tick;
+    action.sa_flags = SA_RESTART | SA_ONSTACK;
+    sigaction(SIGALRM, &action, nullptr);
+    timer_t timer{};
+    if (timer_create(CLOCK_PROCESS_CPUTIME_ID, nullptr, &timer) != 0) return;
+    timer_ = timer;
+    const timespec tick{.tv_sec = 0, .tv_nsec = kLimitTickNs};
+    const itimerspec ticks{.it_interval = tick, .it_value = tick};
+    timer_settime(timer, 0, &ticks, nullptr);
+}
+
+bool LimitGuard::step(std::uint64_t events) {
+    ticks_since_step_.store(0, std::memory_order_relaxed);
+    if (events >= limits_.events) reach(events_name_);
+    check_wall();
+    return reached_ != nullptr;
+}
+
+void LimitGuard::stop_timer() {
+    active_limit_guard = nullptr;
+    if (timer_) timer_delete(*timer_);
+    timer_.reset();
+}
+
+std::optional<std::string> LimitGuard::reached() const {
+    const std::string* const limit = reached_;
+    return limit ? std::optional(*limit) : std::nullopt;
+}
+
+bool LimitGuard::is_at_limit() {
+    const LimitGuard* const guard = active_limit_guard;
+    return guard && guard->reached_ != nullptr;
+}
+
+void LimitGuard::on_tick(int) {
+    LimitGuard* const guard = active_limit_guard;
+    if (!guard) return;
+    const int errno_before = errno;
+    guard->check_memory();
+    guard->check_wall();
+    const bool is_stuck = ++guard->ticks_since_step_ >= kTicksOfStuckRun;
+    if (is_stuck && (InterruptGuard::asked_to_leave_off() || guard->reached_ != nullptr)) guard->end_program();
+    errno = errno_before;
+}
+
+void LimitGuard::reach(const std::string& limit) {
+    const std::string* none = nullptr;
+    reached_.compare_exchange_strong(none, &limit);
+}
+
+void LimitGuard::check_memory() {
+    if (resident_memory_bytes() >= limits_.memory_bytes) reach(memory_name_);
+}
+
+void LimitGuard::check_wall() {
+    if (limits_.wall == sim::Duration::max()) return;
+    if (stopwatch_.elapsed_ns() >= limits_.wall.nanoseconds()) reach(wall_name_);
+}
+
+void LimitGuard::end_program() const {
+    const bool is_interrupted = InterruptGuard::asked_to_leave_off();
+    print_from_handler(is_interrupted ? "assize: interrupted" : "assize: the run reached ");
+    if (!is_interrupted) print_from_handler(*reached_.load());
+    print_from_handler(last_words_);
+    if (!half_written_.empty()) unlink(half_written_.c_str());
+    ChildProcess::kill_latest();
+    _exit(static_cast<int>(is_interrupted ? ExitCode::kInterrupted : ExitCode::kUndecided));
+}
+
+}  // namespace assize::scenarios

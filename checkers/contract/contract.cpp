@@ -137,7 +137,7 @@ void Contract::on_event(const Events& event) {
     if (const auto* config = event.as<model::ConfigChanged>()) {
         const bool is_on =
             config->key == "unclean.leader.election.enable" && config->value == "true";
-        const std::string_view topic = config->resource_type == "topic" ? config->resource : "";
+        const std::string topic = config->resource_type == "topic" ? config->resource : "";
         if (is_on) unclean_topics_.emplace(topic);
         const bool compacts = config->key.ends_with("cleanup.policy") &&
                               config->value.value_or("").find("compact") != std::string::npos;

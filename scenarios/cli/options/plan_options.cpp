@@ -31,7 +31,7 @@ void add_plan_options(CLI::App& parser, PlanOptions& options) {
     parser.add_option("--out", options.out, "Parent of the folder of the run; default: out")
         ->type_name("DIR");
     parser
-        .add_option("--variant", options.variant,
+        .add_option("--variant,--bug", options.variant,
                     "Enable a historical bug in the cluster (see assize list variants)")
         ->type_name("NAME");
     add_strict(parser, options.strict);

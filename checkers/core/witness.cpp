@@ -7,8 +7,8 @@ namespace assize::checkers {
 void keep_few(std::vector<WitnessStep>& witness) {
     std::erase_if(witness, [](const WitnessStep& step) { return step.event.value() == 0; });
     std::ranges::stable_sort(witness, {}, &WitnessStep::event);
-    const auto same = std::ranges::unique(witness, {}, &WitnessStep::event);
-    witness.erase(same.begin(), same.end());
+    const auto same = [](const WitnessStep& a, const WitnessStep& b) { return a.event == b.event; };
+    witness.erase(std::unique(witness.begin(), witness.end(), same), witness.end());
     if (witness.size() <= kMaxWitness) return;
     witness[kMaxWitness - 1] = std::move(witness.back());
     witness.erase(witness.begin() + kMaxWitness, witness.end());

@@ -179,7 +179,8 @@ private:
             highest.push_back(highest.empty() ? each.offset
                                               : std::max(highest.back(), each.offset));
         }
-        const auto all = std::ranges::equal_range(logs_.entries(), key, {}, &Logs::Entry::key);
+        const std::span all(std::ranges::lower_bound(logs_.entries(), key, {}, &Logs::Entry::key),
+                            std::ranges::upper_bound(logs_.entries(), key, {}, &Logs::Entry::key));
         for (const Logs::Entry& entry : all) {
             if (std::ranges::binary_search(of_group.polled, entry.offset)) continue;
             if (!logs_.is_read_by_ok(entry.message)) continue;

@@ -70,9 +70,9 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
     if (!plan) return sim::Failure(plan.error());
     Outcome outcome = run_once(*plan, judged);
     // A plan of a corpus expects the failure that it was kept for.
-    std::ranges::stable_partition(outcome.failures, [&](const Failure& failure) {
-        return plan->expect.contains(failure.property);
-    });
+    std::stable_partition(
+        outcome.failures.begin(), outcome.failures.end(),
+        [&](const Failure& failure) { return plan->expect.contains(failure.property); });
     const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
         return property.empty() || failure.property == property;
     });

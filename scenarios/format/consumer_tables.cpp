@@ -13,8 +13,6 @@ namespace assize::scenarios::file {
 
 namespace {
 
-constexpr auto kOptional = Presence::kOptional;
-
 struct CommitsWords {
     using type = Commits;
     static auto all() {
@@ -47,7 +45,7 @@ const std::vector<Field<ConsumerScenario>>& fields() {
         field<&C::name, TextForm>("name", "the name: consumer-1, consumer-2 ...",
                                   Presence::kRequired, In::kPlans),
         field<&C::count, NumberForm<std::int32_t, 1, kClientsMost>>(
-            "count", "the number of clients; default: 1", kOptional, In::kScenarios),
+            "count", "the number of clients; default: 1", Presence::kOptional, In::kScenarios),
         field<&C::group, GroupNameForm>(
             "group", "Kafka's group.id; default: none, and each reads all partitions"),
         field<&C::topics, ListForm<TopicForm, 1>>(

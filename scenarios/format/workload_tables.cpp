@@ -286,34 +286,34 @@ const std::vector<Field<ClientHost>>& fields() {
 template <>
 const std::vector<Field<ProducerScenario>>& fields() {
     using P = ProducerScenario;
-    constexpr auto kOptional = Presence::kOptional;
     static const std::vector<Field<P>> kFields{
         field<&P::name, TextForm>("name", "the name: producer-1, producer-2 ...",
                                   Presence::kRequired, In::kPlans),
         field<&P::count, NumberForm<std::int32_t, 1, kClientsMost>>(
-            "count", "the number of clients; default: 1", kOptional, In::kScenarios),
-        field<&P::topic, TopicForm>("topic", "the topic to send to", kOptional, In::kScenarios),
+            "count", "the number of clients; default: 1", Presence::kOptional, In::kScenarios),
+        field<&P::topic, TopicForm>("topic", "the topic to send to", Presence::kOptional,
+                                    In::kScenarios),
         field<&P::rate, NumberForm<std::int64_t, 1, kRateMost>>(
             "rate",
             "the average number of records per second, for each producer; intervals are random "
             "(exponential)",
-            kOptional, In::kScenarios),
+            Presence::kOptional, In::kScenarios),
         field<&P::every, DurationForm<10'000, 24 * kHour>>(
-            "every", "instead of 'rate': the interval between two records", kOptional,
+            "every", "instead of 'rate': the interval between two records", Presence::kOptional,
             In::kScenarios),
         field<&P::records, NumberForm<std::int64_t, 1, kSendsMost>>(
             "records",
             "the maximum number of records, for each producer; default: no limit until the faults "
             "phase ends",
-            kOptional, In::kScenarios),
+            Presence::kOptional, In::kScenarios),
         field<&P::keys, NumberForm<std::int32_t, 0, 1'000'000'000>>(
-            "keys", "the number of different keys; default: 0, records without keys", kOptional,
-            In::kScenarios),
+            "keys", "the number of different keys; default: 0, records without keys",
+            Presence::kOptional, In::kScenarios),
         field<&P::value_bytes, ValueBytes>("value_bytes", "the size of a value; default: 100",
-                                           kOptional, In::kScenarios),
+                                           Presence::kOptional, In::kScenarios),
         field<&P::partition, PartitionNumber>(
-            "partition", "the partition to send to; default: chosen by the partitioner", kOptional,
-            In::kScenarios),
+            "partition", "the partition to send to; default: chosen by the partitioner",
+            Presence::kOptional, In::kScenarios),
         field<&P::config, SettingsForm<ProducerConfig>>("config", "Kafka's keys of producers"),
         field_onto<&P::host>("host", "the host that it runs on"),
         field<&P::starts, DurationForm<0>>("starts",

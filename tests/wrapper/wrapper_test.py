@@ -3,7 +3,11 @@
 other tools only log their calls."""
 
 import os
+import pty
+import re
+import select
 import shutil
+import signal
 import stat
 import subprocess
 import tempfile
@@ -15,7 +19,8 @@ ROOT = Path(__file__).resolve().parents[2]
 INTERNAL, CANNOT_WRITE = 70, 74  # As in scenarios/cli/exit_code.h.
 
 # Replacements for the tools. They log to $TREE/calls and read files that tests create: `absent`
-# (packages that are not installed), `broken` (the build fails), `changed` (the build has work).
+# (packages that are not installed), `broken` (the build fails), `changed` (the build has work),
+# `slow` (the build stays in its second step for as long as the file exists).
 TOOLS = {
     "dpkg-query": """
         shift 2
@@ -27,7 +32,12 @@ TOOLS = {
     "ninja": '[ -e $TREE/changed ] || echo "ninja: no work to do."',
     "ctest": 'echo "ctest $*"',
     "cmake": """
+        if [ "$1" = -S ]; then [ -e "$2/CMakePresets.json" ] || exit 1; shift 2; fi
         echo "cmake $*" >>$TREE/calls
+        if [ "$1" = --build ] && [ -e $TREE/slow ]; then
+            echo "[1/4] Building a.o"
+            (while [ -e $TREE/slow ]; do sleep 0.1; done)
+        fi
         mkdir $TREE/building || echo overlap >>$TREE/calls
         sleep 0.05
         rmdir $TREE/building
@@ -75,7 +85,8 @@ class Tree(unittest.TestCase):
         link.symlink_to(self.tree)
         return {
             "args": [*prefix, program or self.tree / "assize", *arguments],
-            "env": {"PATH": f"{self.folder}/tools:/usr/bin:/bin", "TREE": str(link)},
+            "env": {"PATH": f"{self.folder}/tools:/usr/bin:/bin", "TREE": str(link),
+                    "TERM": "xterm"},
             "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True,
         }
 
@@ -141,7 +152,8 @@ class Build(Tree):
         answer = self.run_it("doctor")
         self.assertEqual((answer.returncode, answer.stdout), (INTERNAL, ""))
         self.assertIn("a.cpp:1: error: no\n", answer.stderr)
-        self.assertTrue(answer.stderr.endswith(f"assize: failed: {CONFIGURES}\n"))
+        command = CONFIGURES.replace("cmake", f"cmake -S {self.tree}")
+        self.assertTrue(answer.stderr.endswith(f"assize: failed: {command}\n"))
         (self.tree / "broken").unlink()
         self.assert_ran(self.run_it("doctor"), said=SAYS_CONFIGURING)
 
@@ -182,6 +194,66 @@ class Build(Tree):
             self.assertEqual((call.communicate()[0], call.returncode), ("program: doctor\n", 5))
         self.assertEqual([line.split(" /")[0] for line in self.calls()],
                          [CONFIGURES, "cmake --build"])
+
+
+class Progress(Tree):
+    def start(self, open_ends):
+        """Starts a slow build whose stderr is a terminal (pty.openpty) or a pipe (os.pipe)."""
+        (self.tree / "slow").touch()
+        (self.tree / "changed").touch()
+        self.stderr, theirs = open_ends()
+        self.addCleanup(os.close, self.stderr)
+        self.addCleanup(os.close, theirs)
+        self.said = ""
+        # A test runner in the background ignores SIGINT, and the wrapper would inherit that.
+        command = self.command("doctor", prefix=["env", "--default-signal=INT"])
+        return subprocess.Popen(**{**command, "stderr": theirs})
+
+    def await_text(self, pattern: str):
+        """Reads stderr up to the end of the next match."""
+        deadline = time.monotonic() + 30
+        while not (match := re.search(pattern, self.said)):
+            self.assertLess(time.monotonic(), deadline, f"no {pattern} in {self.said!r}")
+            if select.select([self.stderr], [], [], 1)[0]:
+                self.said += os.read(self.stderr, 4096).decode()
+        self.said = self.said[match.end():]
+        return match[0]
+
+    def finish(self, call):
+        (self.tree / "slow").unlink()
+        return call.communicate(timeout=30)[0], call.returncode
+
+    def test_a_terminal_gets_one_line_that_ticks_during_a_step_and_is_cleared(self):
+        call = self.start(pty.openpty)
+        line = r"\rassize: \[#{5}-{15}\] 1 of 4 steps, 0:\d\d so far\x1b\[K"
+        self.assertNotEqual(self.await_text(line), self.await_text("^" + line))
+        self.assertEqual(self.finish(call), ("program: doctor\n", 5))
+        self.await_text(r"\r\x1b\[K\Z")
+
+    def test_a_log_gets_plain_lines(self):
+        script = self.tree / "assize"
+        script.write_text(script.read_text().replace("between_lines=30", "between_lines=1"))
+        call = self.start(os.pipe)
+        self.await_text(r"^[^\r\x1b]*\nassize: 1 of 4 steps, 0:\d\d so far\n")
+        self.assertEqual(self.finish(call), ("program: doctor\n", 5))
+
+    def test_a_failure_shows_the_log_on_a_cleared_line(self):
+        call = self.start(pty.openpty)
+        self.await_text("1 of 4")
+        (self.tree / "broken").touch()
+        self.assertEqual(self.finish(call), ("", INTERNAL))
+        self.await_text(r"\r\x1b\[K\[1/4\] Building a.o\r\na.cpp:1: error: no")
+
+    def test_a_signal_ends_the_build_and_frees_the_lock(self):
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+            with self.subTest(number.name):
+                call = self.start(pty.openpty)
+                self.await_text("1 of 4")
+                call.send_signal(number)
+                self.assertEqual((call.communicate(timeout=30)[0], call.returncode), ("", -number))
+                self.await_text(r"\r\x1b\[K\Z")
+                # Each process of the build inherits the lock, so it is free only if all have ended.
+                subprocess.run(["flock", "-w", "10", self.tree / "build/.lock", "true"], check=True)
 
 
 class Packages(Tree):

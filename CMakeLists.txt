@@ -17,6 +17,7 @@ option(ASSIZE_WITH_MPI "Let the ranks of mpirun share one hunt, if Open MPI is i
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(GNUInstallDirs)
 include(AssizeDependencies)
+include(AssizeCompilerCache)
 include(AssizeWarnings)
 include(AssizeDeterminism)
 include(AssizeLibrary)

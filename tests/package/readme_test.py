@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests that the example in README.md is the code that the package test builds."""
+"""Tests that the examples in docs/ are the code that the package tests build."""
 
 import re
 import unittest
@@ -9,10 +9,10 @@ ROOT = Path(__file__).resolve().parents[2]
 OUTSIDE = ROOT / "tests" / "package" / "outside"
 
 
-class Readme(unittest.TestCase):
+class Examples(unittest.TestCase):
     def assert_shows(self, language: str, file: Path):
-        readme = (ROOT / "README.md").read_text(encoding="utf-8")
-        blocks = re.findall(rf"^```{language}\n(.*?)^```$", readme, re.MULTILINE | re.DOTALL)
+        page = (ROOT / "docs/embedding.md").read_text(encoding="utf-8")
+        blocks = re.findall(rf"^```{language}\n(.*?)^```$", page, re.MULTILINE | re.DOTALL)
         self.assertIn(file.read_text(encoding="utf-8"), blocks)
 
     def test_the_cmake_example_is_the_one_we_build(self):

@@ -44,13 +44,41 @@ MODEL_ROOMS = {
     "controller": ["wire", "config", "metadata", "log"],
     "broker": ["wire", "config", "rpc", "metadata", "log", "replication", "coordinator",
                "group", "transaction", "controller"],
+    "node": ["wire", "config", "rpc", "metadata", "log", "replication", "controller", "broker"],
     "client": ["wire", "config", "rpc", "group"],
+}
+
+# Within these folders: the subfolders and the files beside them (without suffix), lowest first.
+# Each may include itself and those before it; "a+b" is one layer.
+LAYERS = {
+    "checkers": ["core+verdict", "history", "jepsen", "state", "invariants", "contract", "caveats",
+                 "properties", "explain", "check"],
+    "reports": ["trace", "words", "timeline", "drawing", "terminal", "json", "html"],
+    "scenarios": ["os", "plan", "generate", "format", "target", "workloads", "faults", "run",
+                  "hunt", "serve", "testing", "cli"],
+}
+
+# The includes that run upwards, by the including file: the contract and one invariant still ask the
+# caveats whether a violation is allowed. Do not add to this list.
+UPWARD_INCLUDES = {
+    "checkers/contract/contract.h": [
+        "checkers/caveats/damaged_messages.h",
+        "checkers/caveats/forgotten_records.h",
+        "checkers/caveats/stale_end_offsets.h",
+        "checkers/caveats/stale_partition_counts.h",
+        "checkers/caveats/unread_markers.h",
+    ],
+    "checkers/contract/contract.cpp": ["checkers/caveats/stuck_consumers.h"],
+    "checkers/invariants/transaction/transaction_checker.h": [
+        "checkers/caveats/forgotten_records.h",
+    ],
 }
 
 # Exceptions: the rule, the path or folder, and the reason.
 PLACES = [
     ("wall clock", "tests/bench/", "a benchmark measures real time"),
     ("wall clock", "scenarios/os/stopwatch.cpp", "the user is told how long a run took"),
+    ("wall clock", "scenarios/cli/limits.", "a timer ends a run whose virtual time stands still"),
     ("wall clock", "scenarios/serve/live/live_source.cpp", "real clients stamp the real date"),
     ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they are only carried"),
     ("wall clock", "sim/kernel/boost_algorithm.", "Boost asks for the type; it is not read"),
@@ -182,6 +210,30 @@ def check_rooms(path: str, source: CppSource) -> Iterator[Finding]:
                           f"may enter only {', '.join(MODEL_ROOMS[room]) or 'itself'}")
 
 
+def layer_of(path: str) -> int | None:
+    """Returns the position of a file in LAYERS, or None if its subfolder is not listed."""
+    folder, entry, *_ = path.split("/")
+    layers = enumerate(LAYERS[folder])
+    return next((at for at, names in layers if Path(entry).stem in names.split("+")), None)
+
+
+def check_layers(path: str, source: CppSource) -> Iterator[Finding]:
+    folder = path.split("/")[0]
+    if folder not in LAYERS:
+        return
+    own = layer_of(path)
+    if own is None:
+        yield Finding(path, 1, f"in no layer of {folder}; move it into one, or add to LAYERS")
+        return
+    for include in source.includes():
+        if not include.path.startswith(folder + "/"):
+            continue
+        is_listed = include.path in UPWARD_INCLUDES.get(path, [])
+        if (layer_of(include.path) or 0) > own and not is_listed:
+            yield Finding(path, include.line, f"upward include {include.path}; this file may "
+                          f"include only {', '.join(LAYERS[folder][:own + 1])}")
+
+
 def check_bans(path: str, source: CppSource) -> Iterator[Finding]:
     folder = path.split("/")[0]
     for ban, pattern in PATTERNS:
@@ -278,7 +330,8 @@ def check_tree(root: Path) -> Iterator[Finding]:
             yield from check_is_built(root, file)
         if file.suffix in CPP and path.split("/")[0] in MAY_INCLUDE:
             source = CppSource(text)
-            for check in (check_header, check_includes, check_rooms, check_bans, check_functions):
+            for check in (check_header, check_includes, check_rooms, check_layers, check_bans,
+                          check_functions):
                 yield from check(path, source)
             names_found += names(path, source)
     yield from check_hidden_names(names_found)

@@ -59,7 +59,7 @@ class Planted(unittest.TestCase):
             ("model/a.h", "// As protocol 3.2 has it.", "cites a section by its number"),
             ("model/a.h", "// See docs/kafka/rules.md#elections.", "has no such heading"),
             ("docs/README.md", "[rules](kafka/rulers.md)", "cites kafka/rulers.md, which is not"),
-            ("checkers/a.h", "violate(\"R71\");", "names R71, which docs/kafka/invariants.md"),
+            ("checkers/core/a.h", "violate(\"R71\");", "names R71, which docs/kafka/invariants.md"),
         ):
             text = f"{HEADER}{line}\n"
             found = findings({**rules, path: text})
@@ -72,7 +72,7 @@ class Planted(unittest.TestCase):
             **pages,
             "docs/README.md": "[rules](kafka/rules.md)\n",
             "model/a.h": HEADER + "// docs/kafka/rules.md#changes-of-the-isr\n",
-            "checkers/a.h": HEADER + "violate(\"R7\");  // README.md\n",
+            "checkers/verdict.h": HEADER + "violate(\"R7\");  // README.md\n",
         }), [])
 
     def test_a_hidden_type_or_constant_of_a_headers_name_is_caught(self):
@@ -100,7 +100,7 @@ class Planted(unittest.TestCase):
         clean("namespace assize::model {\nBatch Batch();\n}\n", hidden)
         open_name = hidden.replace("namespace {\n", "").replace("{};\n}\n", "{};\n")
         clean("namespace assize::model {\nstruct Batch {};\n}\n", open_name)
-        clean("namespace assize {\nstruct Batch {};\n}\n", hidden, "checkers/a.cpp")
+        clean("namespace assize {\nstruct Batch {};\n}\n", hidden, "checkers/core/a.cpp")
 
     def test_a_type_that_two_files_define_is_caught(self):
         log = "namespace assize::model::log {{\n{}\n}}\n"
@@ -156,7 +156,7 @@ class Planted(unittest.TestCase):
     def test_randomness_of_others_is_caught(self):
         for use in ("std::mt19937_64 engine;", "std::uniform_int_distribution<int> d(1, 6);",
                     "std::ranges::shuffle(v, engine);", "int n = rand();", "#include <random>"):
-            self.assert_caught("scenarios/a.cpp", use, 1, "random")
+            self.assert_caught("scenarios/os/a.cpp", use, 1, "random")
 
     def test_an_unordered_container_is_caught(self):
         self.assert_caught("sim/a.cpp", "std::unordered_map<int, int> m;", 1, "unordered")
@@ -169,21 +169,21 @@ class Planted(unittest.TestCase):
 
     def test_a_locale_is_caught(self):
         for use in ("#include <locale>", "setlocale(LC_ALL, name);", "out.imbue(mine);"):
-            self.assert_caught("reports/a.cpp", use, 1, "locale")
+            self.assert_caught("reports/trace/a.cpp", use, 1, "locale")
 
     def test_floating_point_is_caught_where_simulations_are_decided(self):
         self.assert_caught("sim/a.h", HEADER + "double x;\n", 2, "floating point")
         self.assert_caught("model/a.cpp", "auto y = std::log(x);\n", 1, "libm")
-        self.assert_clean("reports/a.cpp", "double x = std::log(y);\n")
+        self.assert_clean("reports/trace/a.cpp", "double x = std::log(y);\n")
 
     def test_a_forbidden_include_is_caught(self):
         for path, include in (
             ("sim/a.cpp", "model/leader.h"),
             ("model/a.cpp", "checkers/verdict.h"),
-            ("checkers/a.cpp", "sim/random.h"),
-            ("checkers/a.cpp", "model/leader.h"),
-            ("reports/a.cpp", "checkers/order.h"),
-            ("scenarios/a.cpp", "tests/world.h"),
+            ("checkers/core/a.cpp", "sim/random.h"),
+            ("checkers/core/a.cpp", "model/leader.h"),
+            ("reports/trace/a.cpp", "checkers/order.h"),
+            ("scenarios/os/a.cpp", "tests/world.h"),
             ("model/wire/a.cpp", "model/log/partition_log.h"),
             ("model/client/producer/a.cpp", "model/broker/broker.h"),
             ("model/controller/kraft/a.cpp", "model/rpc/client.h"),
@@ -202,10 +202,10 @@ class Planted(unittest.TestCase):
             ("model/log/a.cpp", "model/types.h"),
             ("model/log/a.cpp", "model/facts/log.h"),
             ("model/client/producer/a.cpp", "model/wire/bytes.h"),
-            ("checkers/a.cpp", "sim/trace.h"),
-            ("checkers/a.cpp", "model/facts.h"),
-            ("reports/a.cpp", "checkers/history.h"),
-            ("scenarios/a.cpp", "reports/page.h"),
+            ("checkers/core/a.cpp", "sim/trace.h"),
+            ("checkers/core/a.cpp", "model/facts.h"),
+            ("reports/trace/a.cpp", "checkers/history.h"),
+            ("scenarios/os/a.cpp", "reports/page.h"),
             ("tests/a.cpp", "scenarios/plan/plan.h"),
             ("sim/a.cpp", "vector"),
         ):
@@ -213,6 +213,19 @@ class Planted(unittest.TestCase):
 
     def test_a_room_of_the_model_that_nobody_knows_is_caught(self):
         self.assert_caught("model/attic/a.cpp", "\n", 1, "unknown room model/attic")
+
+    def test_an_include_of_a_higher_layer_is_caught(self):
+        for lower, higher in (("checkers/state/clients/a", "checkers/properties/order/b"),
+                              ("checkers/verdict", "checkers/check"),
+                              ("checkers/contract/a", "checkers/caveats/damaged_messages"),
+                              ("reports/trace/a", "reports/html/b"),
+                              ("scenarios/plan/a", "scenarios/format/b")):
+            self.assert_caught(f"{lower}.cpp", f'#include "{higher}.h"\n', 1, "upward include")
+            self.assert_clean(f"{higher}.cpp", f'#include "{lower}.h"\n')
+
+    def test_a_file_outside_of_all_layers_is_caught(self):
+        for path in ("checkers/attic/a.cpp", "reports/a.cpp", "scenarios/a.cpp"):
+            self.assert_caught(path, "\n", 1, "in no layer")
 
     def test_a_long_function_is_caught(self):
         just_right = "void f() {\n" + words_of(68) + "\n}\n"

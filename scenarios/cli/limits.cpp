@@ -116,7 +116,8 @@ void LimitGuard::on_tick(int) {
     guard->check_memory();
     guard->check_wall();
     const bool is_stuck = ++guard->ticks_since_step_ >= kTicksOfStuckRun;
-    if (is_stuck && (InterruptGuard::asked_to_leave_off() || guard->reached_ != nullptr)) guard->end_program();
+    if (is_stuck && (InterruptGuard::asked_to_leave_off() || guard->reached_ != nullptr))
+        guard->end_program();
     errno = errno_before;
 }
 

@@ -26,6 +26,8 @@ assize_script_test(hunt_command SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET
 assize_script_test(limits SCRIPT limits_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(readme_run SCRIPT readme_run_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(run_command SCRIPT run_command_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(scenario_names SCRIPT scenario_names_test.py LABEL cli ARGUMENTS
+                   $<TARGET_FILE:assize>)
 assize_script_test(shrink_command SCRIPT shrink_command_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)
 assize_script_test(kept_runs SCRIPT kept_run_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>

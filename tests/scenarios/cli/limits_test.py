@@ -14,8 +14,8 @@ import unittest
 from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
-LIBRARY = Path(__file__).resolve().parents[3] / "scenarios"
-SCENARIO = (LIBRARY / "offsets_topic_power_loss.toml").read_text(encoding="utf-8")
+LIBRARY = Path(__file__).resolve().parents[3] / "scenarios/library"
+SCENARIO = (LIBRARY / "groups/offsets_topic_power_loss.toml").read_text(encoding="utf-8")
 # Its consumers loop without ever waiting.
 STUCK = SCENARIO.replace('"heartbeat.interval.ms" = 500', '"heartbeat.interval.ms" = 0')
 

@@ -40,7 +40,7 @@ class ScenarioNames(unittest.TestCase):
 
     def test_each_file_of_the_library_is_listed_under_a_name_of_its_own(self):
         listed = json.loads(self.assize("list", "scenarios", "--json").stdout)
-        self.assertEqual([each["name"] for each in listed],
+        self.assertEqual([each["name"] for each in listed["scenarios"]],
                          sorted(path.stem for path in LIBRARY.rglob("*.toml")))
 
     def test_a_file_of_that_name_comes_before_the_library(self):

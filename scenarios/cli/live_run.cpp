@@ -49,7 +49,7 @@ void leave_open(checkers::Verdict& verdict) {
     std::erase_if(verdict.expectations, [&](const checkers::Expectation& each) {
         return !each.met && !is_violated(each.property);
     });
-    // What had no time to recover is not stuck.
+    // A client or node that had no time to recover is not stuck.
     std::erase_if(verdict.account.harms, [&](const checkers::ImpactTotal& each) {
         return each.harm == checkers::Harm::kStuck && !is_violated(each.property);
     });

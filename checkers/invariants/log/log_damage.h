@@ -27,7 +27,7 @@ namespace assize::checkers {
 /// - Bit rot and misdirected writes damage the log from their offset on. So do torn and lost pages
 ///   in a segment that recovery does not scan.
 ///
-/// A log that is read with records beyond an undone sync has a UndetectedDivergence.
+/// A log that is read with records beyond an undone sync has an UndetectedDivergence.
 /// Crashes of a process, and slow, stuck or failing operations, remove no records.
 class LogDamage {
 public:

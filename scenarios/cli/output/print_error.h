@@ -10,7 +10,7 @@ namespace assize::scenarios {
 /// Returns `code`, so that a command can end with `return print_error(...)`.
 ExitCode print_error(ExitCode code, std::string_view why);
 
-/// As print_error(), once for each line of `whys`.
+/// Calls print_error() once for each line of `whys`.
 ExitCode print_error_lines(ExitCode code, std::string_view whys);
 
 }  // namespace assize::scenarios

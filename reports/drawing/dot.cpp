@@ -27,19 +27,6 @@ std::size_t entity_length(std::string_view text, std::size_t at) {
     return end > first && end < text.size() && text[end] == ';' ? end - at : 0;
 }
 
-// Returns text for a quoted string of DOT. Graphviz replaces escapes such as \N (the name of the
-// node), and copies everything that looks like an entity into an SVG, whether XML knows it or not.
-// A character of no width (U+200B) prevents that.
-std::string dot_quoted(std::string_view text) {
-    std::string escaped = "\"";
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        if (text[at] == '"' || text[at] == '\\') escaped += '\\';
-        escaped += text[at] == '&' ? "&amp;" : std::string_view(&text[at], 1);
-        if (text[at] == '&' && entity_length(text, at) > 0) escaped += "\u200b";
-    }
-    return escaped + '"';
-}
-
 // Graphviz has bold text only in HTML-like labels, which are centred.
 bool is_html(const Text& text) {
     return text.weight == FontWeight::kBold;
@@ -218,6 +205,19 @@ void DotWriter::tag(const Tag& tag) {
 }
 
 }  // namespace
+
+// Graphviz replaces escapes such as \N (the name of the
+// node), and copies everything that looks like an entity into an SVG, whether XML knows it or not.
+// A character of no width (U+200B) prevents that.
+std::string dot_quoted(std::string_view text) {
+    std::string escaped = "\"";
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (text[at] == '"' || text[at] == '\\') escaped += '\\';
+        escaped += text[at] == '&' ? "&amp;" : std::string_view(&text[at], 1);
+        if (text[at] == '&' && entity_length(text, at) > 0) escaped += "\u200b";
+    }
+    return escaped + '"';
+}
 
 std::string to_dot(const Picture& picture) {
     return DotWriter(picture).write();

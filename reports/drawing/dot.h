@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "reports/drawing/picture.h"
 
@@ -10,5 +11,8 @@ namespace assize::reports {
 /// own (layout=nop2, which is `neato -n2`). Shapes are nodes; lines are edges between invisible
 /// points. The same picture gives the same bytes. Requires: texts are clean (text.h), ids differ.
 std::string to_dot(const Picture& picture);
+
+/// Returns clean text as a quoted string of DOT.
+std::string dot_quoted(std::string_view text);
 
 }  // namespace assize::reports

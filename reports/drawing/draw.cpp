@@ -58,22 +58,21 @@ std::optional<PictureFormat> picture_format_of(std::string_view file_name) {
 }
 
 tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format,
-                                      const DrawOptions& options) {
+                                      const LayoutOptions& options) {
     return draw(std::span(&page, 1), format, options);
 }
 
 tl::expected<Drawn, std::string> draw(std::span<const Timeline> pages, PictureFormat format,
-                                      const DrawOptions& options) {
-    const Picture picture = lay_out(pages, options.layout);
+                                      const LayoutOptions& options) {
+    const Picture picture = lay_out(pages, options);
     if (const auto refusal = too_large(picture, format)) return tl::unexpected(*refusal);
-    if (format == PictureFormat::kDot) return Drawn{to_dot(picture), {}};
-    std::size_t events = 0;
-    for (const Timeline& page : pages) events += page.rows.size() + page.arrows.size();
-    const bool many = events > kGraphvizEventsMost;
-    if (format == PictureFormat::kSvg && (many || options.svg_by == SvgBy::kOwn)) {
-        return Drawn{to_svg(picture), {}};
-    }
-    auto drawing = Graphviz().draw(to_dot(picture), graphviz_format(format));
+    if (format == PictureFormat::kSvg) return Drawn{to_svg(picture), {}};
+    return draw_dot(to_dot(picture), format);
+}
+
+tl::expected<Drawn, std::string> draw_dot(std::string dot, PictureFormat format) {
+    if (format == PictureFormat::kDot) return Drawn{std::move(dot), {}};
+    auto drawing = Graphviz().draw(dot, graphviz_format(format));
     if (!drawing) return tl::unexpected(drawing.error());
     return Drawn{std::move(drawing->bytes), std::move(drawing->remarks)};
 }

@@ -18,34 +18,22 @@ std::string_view to_string(PictureFormat format);
 /// Returns the format for a file name such as "x.svg"; none if it is no picture.
 std::optional<PictureFormat> picture_format_of(std::string_view file_name);
 
-/// The program that writes an SVG. Both write the same picture.
-enum class SvgBy : std::uint8_t {
-    /// Assize: 1 ms for a page, and 30 us for each further row. `assize run` uses it.
-    kOwn,
-    /// Graphviz, up to kGraphvizEventsMost: 30 ms for a page, and 50 ms to start.
-    kGraphviz,
-};
-/// The largest number of rows and arrows for which Graphviz writes an SVG.
-constexpr std::size_t kGraphvizEventsMost = 2000;
-
-struct DrawOptions {
-    LayoutOptions layout = {};
-    SvgBy svg_by = SvgBy::kOwn;
-};
-
 /// A picture, as the bytes of a file.
 struct Drawn {
     std::string bytes;
     std::vector<std::string> remarks;  // Warnings of Graphviz.
 };
 
-/// Draws pages, one below the other. Graphviz always writes PNG and PDF.
+/// Draws pages, one below the other. Graphviz writes PNG and PDF.
 /// Fails: if the picture is too large for the format, with advice (a PNG has at most 16 000 pixels
 /// in each direction, because its renderer would scale down a larger one; a PDF page has 200
 /// inches); and if Graphviz fails.
 tl::expected<Drawn, std::string> draw(std::span<const Timeline> pages, PictureFormat format,
-                                      const DrawOptions& options = {});
+                                      const LayoutOptions& options = {});
 tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format,
-                                      const DrawOptions& options = {});
+                                      const LayoutOptions& options = {});
+
+/// Draws a DOT graph with the layout engine that it names. Fails: if Graphviz fails.
+tl::expected<Drawn, std::string> draw_dot(std::string dot, PictureFormat format);
 
 }  // namespace assize::reports

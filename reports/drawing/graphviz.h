@@ -9,7 +9,7 @@
 
 namespace assize::reports {
 
-/// Draws graphs with given positions by Graphviz.
+/// Draws graphs by Graphviz: at their given positions, unless they name a `layout` engine.
 /// Graphviz has global state. Requires: one object at a time, in one thread. The first one costs
 /// about 30 ms, because Graphviz looks for fonts, and some memory that is never freed.
 class Graphviz {

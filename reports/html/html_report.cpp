@@ -1,9 +1,11 @@
 #include "reports/html/html_report.h"
 
+#include "reports/drawing/draw.h"
 #include "reports/html/event_columns.h"
 #include "reports/html/packed.h"
 #include "reports/html/page.h"
 #include "reports/html/run_data.h"
+#include "reports/timeline/cause_graph.h"
 #include "reports/words/describe.h"
 
 namespace assize::reports {
@@ -17,6 +19,13 @@ std::string html_report(const RunSummary& run, const EventLog& log, std::string_
     html += "</script>\n<script id=\"events\" type=\"text/plain\">";
     html += packed(event_columns(log, describer));
     html += "</script>\n";
+    if (const auto graph = make_cause_graph(log, run.verdict)) {
+        const auto svg = draw_dot(to_dot(*graph, ""), PictureFormat::kSvg);
+        html += "<figure id=\"causes\" aria-label=\"Happens-before graph of the violation\">";
+        html +=
+            svg ? svg->bytes.substr(svg->bytes.find("<svg")) : "Graphviz cannot draw the causes.";
+        html += "</figure>\n";
+    }
     for (const std::string_view piece : page_after_data()) html += piece;
     return html;
 }

@@ -46,6 +46,7 @@ async function main() {
     plots = showPlots(run, timeline.events, timeline.faults, timeline.describer);
   };
   chooseTheme(() => { if (timeline) { timeline.repaint(); drawPlots(); } });
+  if (byId("causes")) byId("overview").after(byId("causes"));
   showHead(run);
   showStory(run, (step) => { timeline?.selectStep(step); byId("timeline").scrollIntoView(); });
   showAccount(run, (id) => timeline?.selectId(id));

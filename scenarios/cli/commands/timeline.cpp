@@ -10,6 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "reports/drawing/draw.h"
+#include "reports/timeline/cause_graph.h"
 #include "reports/timeline/make_timeline.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/options/moment.h"
@@ -29,6 +31,7 @@ constexpr std::size_t kWidthLeast = 40;
 
 struct TimelineCommand {
     std::string run;
+    std::string view = "sequence";
     std::vector<std::string> outputs;
     std::vector<std::string> slices;
     std::string from;
@@ -152,7 +155,54 @@ ExitCode tell(const TimelineCommand& command, const SavedRun& run,
     return ExitCode::kHeld;
 }
 
-ExitCode run_timeline(const TimelineCommand& command, const CommonOptions& common) {
+ExitCode draw_causes(const TimelineCommand& command, const CLI::App& parser,
+                     const CommonOptions& common) {
+    for (const std::string option :
+         {"--slice", "--from", "--to", "--all", "--rows", "--width", "--ascii"}) {
+        if (parser.count(option) == 0) continue;
+        return print_error(ExitCode::kUsage, option + " does not apply to --view causes");
+    }
+    for (const std::string& path : command.outputs) {
+        if (reports::picture_format_of(path)) continue;
+        return print_error(ExitCode::kUsage,
+                           "--view causes writes .svg, .png, .pdf or .dot, not '" + path + "'");
+    }
+    const auto run = read_kept_run(command.run);
+    if (!run) return print_error(ExitCode::kBadInput, run.error());
+    const auto graph = reports::make_cause_graph(run->log, run->summary.verdict);
+    if (!graph) {
+        return print_error(ExitCode::kUsage,
+                           "this run has no violation with a witness; omit --view causes");
+    }
+    const std::string dot = reports::to_dot(*graph, "report.html");
+    std::vector<std::string> written;
+    for (const std::string& path : command.outputs) {
+        const auto drawn = reports::draw_dot(dot, *reports::picture_format_of(path));
+        if (!drawn) return print_error(ExitCode::kCannotWrite, path + ": " + drawn.error());
+        if (const auto failure = write_output(path, drawn->bytes, written)) {
+            return print_error(failure->code, failure->why);
+        }
+    }
+    if (common.json) {
+        const Json json{{"title", graph->title},
+                        {"shown_events", graph->nodes.size()},
+                        {"omitted_events", graph->omitted},
+                        {"files", written}};
+        fmt::print("{}\n", json.dump(2, ' ', false, Json::error_handler_t::replace));
+    } else {
+        fmt::print("{}",
+                   written.empty() ? dot : fmt::format("wrote {}\n", fmt::join(written, " ")));
+    }
+    return ExitCode::kHeld;
+}
+
+ExitCode run_timeline(const TimelineCommand& command, const CLI::App& parser,
+                      const CommonOptions& common) {
+    if (command.view == "causes") return draw_causes(command, parser, common);
+    if (command.view != "sequence") {
+        return print_error(ExitCode::kUsage,
+                           fmt::format("--view is '{}'; use sequence or causes", command.view));
+    }
     reports::TimelineOptions options{
         .all = command.all,
         // With --all, everything is on one long page unless --rows is given.
@@ -204,6 +254,10 @@ Command add_timeline(CLI::App& line, const CommonOptions& common) {
                      "Only events about this: orders-0, orders-0@41, producer-1/41")
         ->type_name("WHAT")
         ->allow_extra_args(false);
+    parser
+        ->add_option("--view", command->view,
+                     "sequence (default), or causes: the happens-before graph")
+        ->type_name("VIEW");
     parser->add_option("--from", command->from, "Start time: 2943.190 (in ms), 2.9s")
         ->type_name("TIME");
     parser->add_option("--to", command->to, "End time")->type_name("TIME");
@@ -212,8 +266,9 @@ Command add_timeline(CLI::App& line, const CommonOptions& common) {
     parser->add_option("--width", command->text.width, "Text width; default: 100")->type_name("N");
     parser->add_flag("--ascii", command->text.ascii, "Use only ASCII characters in text");
     parser->add_flag("--legend", command->text.legend, "Explain the symbols");
-    return Command{.parser = parser,
-                   .run = [command, &common] { return run_timeline(*command, common); }};
+    return Command{.parser = parser, .run = [command, parser, &common] {
+                       return run_timeline(*command, *parser, common);
+                   }};
 }
 
 }  // namespace assize::scenarios

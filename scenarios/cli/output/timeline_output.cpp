@@ -23,17 +23,6 @@ constexpr std::pair<std::string_view, Format> kSuffixes[] = {
     {".mmd", Format::kMermaid},
 };
 
-std::optional<OutputFailure> write_file(const std::string& path, std::string_view content,
-                                        std::vector<std::string>& written) {
-    auto file = OutputFile::create(path);
-    if (!file) return OutputFailure{ExitCode::kCannotWrite, file.error()};
-    if (const auto done = file->write(content); !done) {
-        return OutputFailure{ExitCode::kCannotWrite, done.error()};
-    }
-    written.push_back(path);
-    return std::nullopt;
-}
-
 // Returns a path such as "x-2of3.svg" for "x.svg".
 std::string page_path(const std::string& path, const reports::Timeline& page) {
     if (page.pages == 1) return path;
@@ -44,6 +33,17 @@ std::string page_path(const std::string& path, const reports::Timeline& page) {
 }
 
 }  // namespace
+
+std::optional<OutputFailure> write_output(const std::string& path, std::string_view content,
+                                          std::vector<std::string>& written) {
+    auto file = OutputFile::create(path);
+    if (!file) return OutputFailure{ExitCode::kCannotWrite, file.error()};
+    if (const auto done = file->write(content); !done) {
+        return OutputFailure{ExitCode::kCannotWrite, done.error()};
+    }
+    written.push_back(path);
+    return std::nullopt;
+}
 
 std::optional<TimelineFormat> timeline_format_of(std::string_view path) {
     for (const auto& [suffix, format] : kSuffixes) {
@@ -73,9 +73,9 @@ std::string pages_as_text(const std::vector<reports::Timeline>& pages,
 std::optional<OutputFailure> TimelineOutput::write(const std::string& path,
                                                    std::vector<std::string>& written) const {
     const Format format = timeline_format_of(path).value_or(Format::kText);
-    if (format == Format::kText) return write_file(path, pages_as_text(pages, text), written);
+    if (format == Format::kText) return write_output(path, pages_as_text(pages, text), written);
     if (format == Format::kHtml) {
-        return write_file(path, reports::html_report(run.summary, run.log, run.plan), written);
+        return write_output(path, reports::html_report(run.summary, run.log, run.plan), written);
     }
     for (const reports::Timeline& page : pages) {
         const std::string name = page_path(path, page);
@@ -90,7 +90,7 @@ std::optional<OutputFailure> TimelineOutput::write(const std::string& path,
             }
             content = std::move(drawn->bytes);
         }
-        if (auto failure = write_file(name, content, written)) return failure;
+        if (auto failure = write_output(name, content, written)) return failure;
     }
     return std::nullopt;
 }

@@ -25,6 +25,10 @@ struct OutputFailure {
     std::string why;
 };
 
+/// Writes a file, and appends its path to `written`.
+std::optional<OutputFailure> write_output(const std::string& path, std::string_view content,
+                                          std::vector<std::string>& written);
+
 /// Writes the pages of a timeline to files.
 struct TimelineOutput {
     const SavedRun& run;

@@ -92,6 +92,13 @@ TEST(HtmlReport, TextsOfTheRunCannotEndTheirScriptTag) {
     EXPECT_EQ(data["story"][3]["changes"][0], json({"log end", "42", "41"}));
 }
 
+TEST(HtmlReport, ShowsTheCausesOnlyOfAViolation) {
+    const std::string html = html_report(losing_run(), losing_events(), "");
+    EXPECT_NE(html.find("VIOLATION of", html.find("<figure id=\"causes\"")), std::string::npos);
+    EXPECT_EQ(html_report(quiet_run(), losing_events(), "").find("<figure id=\"causes\""),
+              std::string::npos);
+}
+
 TEST(HtmlReport, NothingIsAskedOfANetwork) {
     const std::string html = html_report(losing_run(), losing_events(), "");
     for (const char* reference : {"src=\"http", "href=\"http", "url(http", "@import"}) {

@@ -99,6 +99,25 @@ class TimelineCommand(unittest.TestCase):
         self.assertTrue(text.isascii())
         self.assertLessEqual(max(map(len, text.split("# leader")[0].splitlines())), 72)
 
+    def test_the_causes_are_a_graph_in_each_picture_format(self):
+        dot = self.text("--view", "causes")
+        self.assertIn("VIOLATION of durability.acked-survives", dot)
+        for suffix, start in (("svg", b"<?xml"), ("png", b"\x89PNG"), ("pdf", b"%PDF"),
+                              ("dot", dot.encode())):
+            path = self.path("causes." + suffix)
+            said = json.loads(self.text("--view", "causes", "--json", "-o", path))
+            self.assertEqual((said["files"], said["omitted_events"]), ([path], 0))
+            self.assertTrue(Path(path).read_bytes().startswith(start), suffix)
+        self.text("--view", "causes", "-o", self.path("again.svg"))
+        self.assertEqual(Path(self.path("again.svg")).read_bytes(),
+                         Path(self.path("causes.svg")).read_bytes())
+
+    def test_the_causes_refuse_other_formats_and_options_of_the_sequence(self):
+        self.assert_refused(USAGE, "use sequence or causes", "--view", "cause")
+        self.assert_refused(USAGE, "writes .svg, .png, .pdf or .dot",
+                            "--view", "causes", "-o", self.path("x.txt"))
+        self.assert_refused(USAGE, "--all does not apply", "--view", "causes", "--all")
+
     def test_json_says_what_was_written(self):
         path = self.path("x.txt")
         said = json.loads(self.text("--json", "-o", path))

@@ -1,0 +1,231 @@
+#include "reports/timeline/cause_graph.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <bitset>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "reports/drawing/dot.h"
+#include "reports/drawing/text.h"
+#include "reports/timeline/focus.h"
+#include "reports/timeline/make_timeline.h"
+#include "reports/timeline/messages.h"
+
+namespace assize::reports {
+
+namespace {
+
+/// Places in the log: (earlier, later), sorted by the later one.
+using HappensBefore = std::vector<std::pair<std::size_t, std::size_t>>;
+
+bool is_fault_event(const Describer& describer, std::size_t index) {
+    const EventWords* words = describer.words().find(index);
+    return words && words->mark >= Timeline::MarkKind::kCrash &&
+           words->mark <= Timeline::MarkKind::kRepair;
+}
+
+// Returns true for the fate of a frame that the network states within the send, before its event.
+bool is_within_send(const EventLog& log, std::size_t index) {
+    return log[index].message && index + 1 < log.size() &&
+           log[index + 1].message == log[index].message && log.kind_of(index + 1) == "message_sent";
+}
+
+// Returns the direct relations among the first `size` events.
+HappensBefore happens_before(const EventLog& log, const Describer& describer, std::size_t size) {
+    HappensBefore edges;
+    std::map<std::pair<std::string, std::int64_t>, std::size_t> last;  // By process, rule, fault...
+    std::multimap<std::uint64_t, std::size_t> of_message;
+    std::optional<std::size_t> fault;
+    for (std::size_t i = 0; i < size; ++i) {
+        const std::string_view kind = log.kind_of(i);
+        const auto follow = [&](const std::string& name, std::optional<std::int64_t> id, bool set) {
+            if (!id) return;
+            if (const auto at = last.find({name, *id}); at != last.end()) {
+                edges.emplace_back(at->second, i);
+            }
+            if (set) last[{name, *id}] = i;
+        };
+        const std::string who = log[i].process ? std::string(log.process_of(i)) : describer.who(i);
+        if (!who.empty()) follow(who, -1, true);
+        if (is_within_send(log, i)) follow(std::string(log.process_of(i + 1)), -1, false);
+        for (const std::uint64_t cause : log.causes_of(i)) {
+            if (const auto at = log.find(sim::EventId(cause))) edges.emplace_back(*at, i);
+        }
+        if (const auto message = log[i].message) {
+            const auto [first, end] = of_message.equal_range(*message);
+            for (auto at = first; at != end && kind != "message_sent"; ++at) {
+                edges.emplace_back(at->second, i);
+            }
+            of_message.emplace(*message, i);
+        }
+        if (!is_fault_event(describer, i)) continue;
+        follow("rule", log.number(i, "rule"), kind == "rule_installed");
+        follow("fault" + who, log.number(i, "fault"), true);  // Of the plan, or of a host's disk.
+        follow("connection", log.number(i, "connection"), kind == "frame_dropped");
+        // The trace does not link a fault to its effects: they follow at once, on its targets.
+        if (kind == "fault_began" || kind == "fault_ended") {
+            fault = i;
+        } else if (fault && log[*fault].at == log[i].at) {
+            const auto targets = fmt::format(" {} ", log.text(*fault, "targets").value_or(""));
+            if (kind == "rule_installed" ||
+                (!who.empty() && targets.find(' ' + who + ' ') != targets.npos)) {
+                edges.emplace_back(*fault, i);
+            }
+        }
+    }
+    return edges;
+}
+
+// Returns the events that deserve a node, the most important first: the witness; then, latest
+// first, faults, messages to the witness, decisions of the timeline, and messages to those.
+std::vector<std::size_t> ranked_events(const EventLog& log, const checkers::Verdict& verdict,
+                                       const Describer& describer, const HappensBefore& edges,
+                                       const std::map<std::size_t, std::string>& witness) {
+    const Messages messages(log, describer);
+    std::vector<bool> in_past(log.size());
+    for (const auto& step : witness) in_past[step.first] = true;
+    for (auto edge = edges.rbegin(); edge != edges.rend(); ++edge) {
+        if (in_past[edge->second]) in_past[edge->first] = true;
+    }
+    std::map<std::size_t, int> ranks;
+    const auto add = [&](std::size_t index, int rank) {
+        ranks.emplace(index, rank);
+        if (const Message* cause = messages.cause_of(index)) ranks.emplace(cause->sent, rank + 2);
+    };
+    for (const auto& step : witness) ranks[step.first] = 0;
+    for (const auto& step : witness) add(step.first, 0);
+    // A fault can do harm by preventing events, so it need not be in the past of the witness.
+    std::set<std::int64_t> rules;
+    for (std::size_t i = 0; i < witness.rbegin()->first; ++i) {
+        const auto rule = log[i].message ? log.number(i, "rule") : std::nullopt;
+        if (log.kind_of(i) == "fault_began") add(i, 1);
+        if (rule && i >= witness.begin()->first && rules.insert(*rule).second) add(i, 3);
+    }
+    for (const Timeline& page : make_timelines(log, verdict)) {
+        for (const Timeline::Row& row : page.rows) {
+            const auto at = log.find(row.event);
+            const EventWords* words = at && in_past[*at] ? describer.words().find(*at) : nullptr;
+            if (words && words->weight >= Weight::kHigh && words->scope != Scope::kRecords &&
+                !log.number(*at, "rule")) {
+                add(*at, words->weight == Weight::kHigh ? 4 : 3);
+            }
+        }
+    }
+    std::vector<std::size_t> ranked;
+    for (const auto& each : ranks) ranked.push_back(each.first);
+    std::ranges::sort(ranked, {}, [&](std::size_t at) { return std::pair(ranks[at], ~at); });
+    return ranked;
+}
+
+// Sets the parents to the transitive reduction. `shown` has the place in the log of each node.
+void connect_nodes(CauseGraph& graph, const std::vector<std::size_t>& shown,
+                   const HappensBefore& edges) {
+    // For each event, the nodes that are it or happen before it.
+    std::vector<std::bitset<CauseGraph::kNodesMost>> past(shown.back() + 1);
+    for (std::size_t n = 0; n < shown.size(); ++n) past[shown[n]].set(n);
+    for (const auto& [from, to] : edges) past[to] |= past[from];
+    for (std::size_t n = 0; n < shown.size(); ++n) {
+        auto open = past[shown[n]];
+        for (std::size_t parent = n; parent-- > 0;) {
+            if (!open[parent]) continue;
+            graph.nodes[n].parents.push_back(parent);
+            open &= ~past[shown[parent]];
+        }
+    }
+}
+
+std::string dot_label(const std::vector<std::string>& paragraphs, std::int32_t width) {
+    std::vector<std::string> lines;
+    for (const std::string& paragraph : paragraphs) {
+        for (const std::string& line :
+             wrapped(clean(paragraph), 11, FontWeight::kRegular, width, 4)) {
+            const std::string quoted = dot_quoted(line);
+            lines.push_back(quoted.substr(1, quoted.size() - 2));
+        }
+    }
+    return fmt::format("\"{}\"", fmt::join(lines, "\\n"));
+}
+
+}  // namespace
+
+std::optional<CauseGraph> make_cause_graph(const EventLog& log, const checkers::Verdict& verdict) {
+    const checkers::PropertyVerdict* property = property_told(verdict);
+    if (!property || property->status != checkers::Status::kViolated) return std::nullopt;
+    std::map<std::size_t, std::string> witness;  // Step and role, by place in the log.
+    int number = 0;
+    for (const checkers::WitnessStep& step : property->witness) {
+        number += 1;
+        if (const auto at = log.find(step.event)) {
+            witness[*at] = fmt::format("({}) {}", number, step.role);
+        }
+    }
+    if (witness.empty()) return std::nullopt;
+    const Describer describer(log);
+    const HappensBefore edges = happens_before(log, describer, witness.rbegin()->first + 1);
+    std::vector<std::size_t> shown = ranked_events(log, verdict, describer, edges, witness);
+    CauseGraph graph{.title = fmt::format("{}: {}", property->name, property->summary),
+                     .omitted = shown.size() - std::min(shown.size(), CauseGraph::kNodesMost)};
+    shown.resize(shown.size() - graph.omitted);
+    std::ranges::sort(shown);
+    for (const std::size_t at : shown) {
+        using Kind = CauseGraph::Kind;
+        const double ms =
+            static_cast<double>((log[at].at - sim::Instant::origin()).nanoseconds() / 1000);
+        CauseGraph::Node node{.event = log[at].id,
+                              .kind = at == shown.back()                        ? Kind::kViolation
+                                      : is_fault_event(describer, at)           ? Kind::kFault
+                                      : log.kind_of(at).starts_with("message_") ? Kind::kMessage
+                                                                                : Kind::kDecision,
+                              .in_witness = witness.contains(at),
+                              .label = {fmt::format("{:.3f} ms  {}", ms / 1000, describer.who(at)),
+                                        describer.line(at)}};
+        if (is_within_send(log, at)) {
+            node.label.push_back(describer.who(at + 1) + ": " + describer.line(at + 1));
+        }
+        if (node.in_witness) node.label.push_back(witness[at]);
+        if (at == shown.back()) node.label.push_back("VIOLATION of " + property->name);
+        graph.nodes.push_back(std::move(node));
+    }
+    connect_nodes(graph, shown, edges);
+    return graph;
+}
+
+std::string to_dot(const CauseGraph& graph, const std::string& report) {
+    // By CauseGraph::Kind. The shapes differ, so colour is not needed.
+    constexpr std::pair<std::string_view, std::string_view> kLooks[] = {
+        {"fault", R"(shape=box3d, fillcolor="#ffe2bf")"},
+        {"message", R"(shape=box, style="rounded,dashed")"},
+        {"decision", R"(shape=box, fillcolor="#e4eefb")"},
+        {"violation", R"(shape=doubleoctagon, fillcolor="#ffd6d6")"}};
+    std::vector<std::string> head{
+        graph.title, "Arrow: happens before. Thick border, (n): step of the explanation."};
+    if (graph.omitted > 0) {
+        head.push_back(fmt::format("{} more events are left out; arrows through them are kept.",
+                                   graph.omitted));
+    }
+    std::string dot = fmt::format(
+        "digraph causes {{\n  layout=dot; ranksep=0.25; nodesep=0.2; pad=0.1; labelloc=t;\n"
+        "  fontname=\"{0}\"; fontsize=12; label={1};\n"
+        "  node [fontname=\"{0}\", fontsize=11, style=filled, height=0.3];\n",
+        kFontName, dot_label(head, 440));
+    for (std::size_t n = 0; n < graph.nodes.size(); ++n) {
+        const CauseGraph::Node& node = graph.nodes[n];
+        dot += fmt::format("  n{} [{}, penwidth={}, label={}, URL={}, tooltip=\"event {}\"];\n", n,
+                           kLooks[static_cast<std::size_t>(node.kind)].second,
+                           node.in_witness ? 2.5 : 1, dot_label(node.label, 250),
+                           dot_quoted(fmt::format("{}#e{}", report, node.event.value())),
+                           node.event.value());
+        for (const std::size_t parent : node.parents) {
+            dot += fmt::format("  n{} -> n{};\n", parent, n);
+        }
+    }
+    dot += "  subgraph cluster_legend {\n    label=Legend; color=gray;\n";
+    for (const auto& [name, look] : kLooks) dot += fmt::format("    {} [{}];\n", name, look);
+    return dot + "    fault -> message -> decision -> violation [style=invis];\n  }\n}\n";
+}
+
+}  // namespace assize::reports

@@ -1,0 +1,122 @@
+#include "reports/timeline/cause_graph.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "reports/drawing/draw.h"
+#include "tests/reports/sample_events.h"
+#include "tests/reports/sample_run.h"
+
+namespace assize::reports {
+namespace {
+
+using Parents = std::vector<std::vector<std::size_t>>;
+
+// A log whose witness is chosen by the test. The id of an event is its place plus 1.
+struct WitnessedLog {
+    EventLog log;
+    checkers::PropertyVerdict property{.name = "durability.acked-survives",
+                                       .promise = checkers::Promise::kPromised,
+                                       .status = checkers::Status::kViolated};
+
+    void add(std::string_view process, std::string_view kind,
+             std::optional<std::uint64_t> message = std::nullopt) {
+        log.add({.id = sim::EventId(log.size() + 1),
+                 .at = sim::Instant::origin(),
+                 .kind = log.intern(kind),
+                 .process = process.empty() ? std::nullopt : std::optional(log.intern(process)),
+                 .incarnation = 1,
+                 .changed = true,
+                 .message = message});
+    }
+    void step(std::string_view process) {
+        add(process, "decided");
+        property.witness.push_back({sim::EventId(log.size()), "<b> \"&x;\" \\N \x01"});
+    }
+    void field(std::string_view name, std::string_view text) {
+        log.add_field(log.intern(name), {EventLog::Value::Type::kText, log.intern(text).value()});
+    }
+    CauseGraph graph() const {
+        checkers::Verdict verdict;
+        verdict.properties = {property};
+        return make_cause_graph(log, verdict).value();
+    }
+    Parents parents() const {
+        Parents all;
+        for (const CauseGraph::Node& node : graph().nodes) all.push_back(node.parents);
+        return all;
+    }
+};
+
+TEST(CauseGraph, OrdersProcessesOnlyByMessagesAndDropsImpliedEdges) {
+    WitnessedLog run;
+    run.step("a");
+    run.add("a", "message_sent", 1);
+    run.step("b");  // Concurrent with the first step.
+    run.add("b", "message_received", 1);
+    run.step("b");
+    run.add("b", "message_sent", 2);
+    run.step("a");  // Before the reply arrives.
+    run.add("a", "message_received", 2);
+    run.step("a");
+    EXPECT_EQ(run.parents(), (Parents{{}, {}, {1, 0}, {0}, {3, 2}}));
+}
+
+TEST(CauseGraph, LinksAFaultOnlyToItsTargets) {
+    WitnessedLog run;
+    run.add("", "fault_began");
+    run.field("targets", "a");
+    run.add("a", "process_paused");
+    run.add("b", "process_paused");
+    run.step("a");
+    run.step("b");
+    const CauseGraph graph = run.graph();
+    EXPECT_EQ(graph.nodes.front().kind, CauseGraph::Kind::kFault);
+    std::vector<bool> after_fault{true};
+    for (std::size_t n = 1; n < graph.nodes.size(); ++n) {
+        after_fault.push_back(std::ranges::any_of(
+            graph.nodes[n].parents, [&](std::size_t at) -> bool { return after_fault.at(at); }));
+    }
+    EXPECT_TRUE(after_fault[after_fault.size() - 2]);
+    EXPECT_FALSE(after_fault.back());
+}
+
+TEST(CauseGraph, KeepsToFortyNodesAndSaysHowManyAreLeftOut) {
+    WitnessedLog run;
+    run.step("a");
+    for (int i = 0; i < 50; ++i) run.add("a", "fault_began");
+    run.step("a");
+    const CauseGraph graph = run.graph();
+    ASSERT_EQ(graph.nodes.size(), 40u);
+    EXPECT_EQ(graph.omitted, 12u);
+    EXPECT_EQ(graph.nodes.front().event, sim::EventId(1));
+    // The first edge leads through the omitted events.
+    for (std::size_t n = 1; n < 40; ++n) EXPECT_EQ(graph.nodes[n].parents, std::vector{n - 1});
+    const auto svg = draw_dot(to_dot(graph, ""), PictureFormat::kSvg).value();
+    EXPECT_NE(svg.bytes.find("12 more events are left out"), std::string::npos);
+    EXPECT_EQ(svg.bytes.find("<b>"), std::string::npos);
+    EXPECT_TRUE(svg.remarks.empty());
+}
+
+// Edges that lead forward in time cannot form a cycle.
+TEST(CauseGraph, LeadsForwardInTimeToTheViolation) {
+    const CauseGraph graph = make_cause_graph(losing_events(), losing_run().verdict).value();
+    EXPECT_EQ(std::ranges::count(graph.nodes, true, &CauseGraph::Node::in_witness), 5);
+    EXPECT_EQ(graph.nodes.back().kind, CauseGraph::Kind::kViolation);
+    for (const CauseGraph::Node& node : graph.nodes) {
+        for (const std::size_t at : node.parents) EXPECT_LT(graph.nodes.at(at).event, node.event);
+    }
+}
+
+TEST(CauseGraph, NeedsAViolationAndItsEvents) {
+    EXPECT_FALSE(make_cause_graph(losing_events(), quiet_run().verdict));
+    EXPECT_FALSE(make_cause_graph(EventLog(), losing_run().verdict));
+}
+
+}  // namespace
+}  // namespace assize::reports

@@ -103,7 +103,7 @@ std::vector<std::size_t> ranked_events(const EventLog& log, const checkers::Verd
     for (std::size_t i = 0; i < witness.rbegin()->first; ++i) {
         const auto rule = log[i].message ? log.number(i, "rule") : std::nullopt;
         if (log.kind_of(i) == "fault_began") add(i, 1);
-        if (rule && i >= witness.begin()->first && rules.insert(*rule).second) add(i, 3);
+        if (rule && i + 1 >= witness.begin()->first && rules.insert(*rule).second) add(i, 3);
     }
     for (const Timeline& page : make_timelines(log, verdict)) {
         for (const Timeline::Row& row : page.rows) {
@@ -197,7 +197,7 @@ std::optional<CauseGraph> make_cause_graph(const EventLog& log, const checkers::
 std::string to_dot(const CauseGraph& graph, const std::string& report) {
     // By CauseGraph::Kind. The shapes differ, so colour is not needed.
     constexpr std::pair<std::string_view, std::string_view> kLooks[] = {
-        {"fault", R"(shape=box3d, fillcolor="#ffe2bf")"},
+        {"fault", R"(shape=box3d, margin=0.13, fillcolor="#ffe2bf")"},
         {"message", R"(shape=box, style="rounded,dashed")"},
         {"decision", R"(shape=box, fillcolor="#e4eefb")"},
         {"violation", R"(shape=doubleoctagon, fillcolor="#ffd6d6")"}};

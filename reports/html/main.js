@@ -46,7 +46,8 @@ async function main() {
     plots = showPlots(run, timeline.events, timeline.faults, timeline.describer);
   };
   chooseTheme(() => { if (timeline) { timeline.repaint(); drawPlots(); } });
-  if (byId("causes")) byId("overview").after(byId("causes"));
+  // A narrow window has no room for the causes beside the timeline: they follow it.
+  if (byId("causes")) byId(innerWidth >= 1600 ? "overview" : "details").after(byId("causes"));
   showHead(run);
   showStory(run, (step) => { timeline?.selectStep(step); byId("timeline").scrollIntoView(); });
   showAccount(run, (id) => timeline?.selectId(id));

@@ -3,6 +3,7 @@ assize_sources(
   HEADERS
   arrangement.h
   arrowhead.h
+  cause_graph.h
   dot.h
   draw.h
   graphviz.h
@@ -19,6 +20,7 @@ assize_sources(
   SOURCES
   arrangement.cpp
   arrowhead.cpp
+  cause_graph.cpp
   dot.cpp
   draw.cpp
   graphviz.cpp

@@ -1,11 +1,11 @@
 #include "reports/html/html_report.h"
 
+#include "reports/drawing/cause_graph.h"
 #include "reports/drawing/draw.h"
 #include "reports/html/event_columns.h"
 #include "reports/html/packed.h"
 #include "reports/html/page.h"
 #include "reports/html/run_data.h"
-#include "reports/timeline/cause_graph.h"
 #include "reports/words/describe.h"
 
 namespace assize::reports {

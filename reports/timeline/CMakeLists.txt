@@ -5,7 +5,6 @@ assize_sources(
   bands.h
   breaks.h
   canvas.h
-  cause_graph.h
   cause_rules.h
   focus.h
   lane_names.h
@@ -28,7 +27,6 @@ assize_sources(
   bands.cpp
   breaks.cpp
   canvas.cpp
-  cause_graph.cpp
   cause_rules.cpp
   focus.cpp
   lane_names.cpp

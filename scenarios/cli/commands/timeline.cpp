@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "reports/drawing/cause_graph.h"
 #include "reports/drawing/draw.h"
-#include "reports/timeline/cause_graph.h"
 #include "reports/timeline/make_timeline.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/options/moment.h"

@@ -2,6 +2,7 @@ assize_test(
   reports_drawing_test
   LABEL reports
   SOURCES
+  cause_graph_test.cpp
   draw_test.cpp
   graphviz_test.cpp
   layout_test.cpp

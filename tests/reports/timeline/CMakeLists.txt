@@ -3,7 +3,6 @@ assize_test(
   LABEL reports
   SOURCES
   ../drawing/sample_timeline.cpp
-  cause_graph_test.cpp
   cause_rules_test.cpp
   funnel_test.cpp
   golden.cpp

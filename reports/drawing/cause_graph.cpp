@@ -1,4 +1,4 @@
-#include "reports/timeline/cause_graph.h"
+#include "reports/drawing/cause_graph.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -10,6 +10,7 @@ assize_test(
   svg_test.cpp
   text_test.cpp
   DEPENDS
+  assize_sample_run
   assize::reports)
 target_compile_definitions(
   reports_drawing_test PRIVATE GOLDEN_FOLDER="${CMAKE_CURRENT_SOURCE_DIR}/golden")

@@ -156,6 +156,30 @@ const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict&
     return found == verdict.expectations.end() ? nullptr : &*found;
 }
 
+void judge_as_incomplete(Verdict& verdict) {
+    const auto is_violated = [&](const std::string& name) {
+        const PropertyVerdict* property = verdict.find(name);
+        return property && property->status == Status::kViolated;
+    };
+    std::erase_if(verdict.expectations, [&](const Expectation& each) {
+        return !each.met && !is_violated(each.property);
+    });
+    // A client or node that had no time to recover is not stuck.
+    std::erase_if(verdict.account.harms, [&](const ImpactTotal& each) {
+        return each.harm == Harm::kStuck && !is_violated(each.property);
+    });
+    const auto is_unexpected_violation = [&](const PropertyVerdict& each) {
+        if (each.status != Status::kViolated) return false;
+        const auto expected =
+            std::ranges::find(verdict.expectations, each.name, &Expectation::property);
+        if (expected != verdict.expectations.end()) return !expected->met;
+        return each.promise != Promise::kNone;
+    };
+    verdict.result = std::ranges::any_of(verdict.properties, is_unexpected_violation)
+                         ? Result::kViolated
+                         : Result::kUndecided;
+}
+
 bool has_harm_beyond_refusals(const RunImpact& account) {
     return std::ranges::any_of(account.harms,
                                [](const ImpactTotal& each) { return each.harm <= Harm::kStuck; });

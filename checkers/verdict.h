@@ -174,6 +174,11 @@ Lead lead_of(const Verdict& verdict);
 /// Returns the expectation about a property. Null if there is none.
 const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict& property);
 
+/// Corrects the verdict of a run that was stopped early. Such a run cannot show that all promises
+/// hold, or that an expected violation does not happen. The violations that it has seen still
+/// count.
+void judge_as_incomplete(Verdict& verdict);
+
 /// Returns true if records were lost, torn, skipped, repeated, wrong or reordered, or something is
 /// stuck: what `assize run --strict` does not accept.
 bool has_harm_beyond_refusals(const RunImpact& account);

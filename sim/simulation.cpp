@@ -67,6 +67,10 @@ void Simulation::run_until(Instant limit) {
         failure->process ? fmt::format("process {} (incarnation {})", failure->process->name(),
                                        failure->process->incarnation().value())
                          : "an action of the simulation";
+    if (!failure->exception) {
+        throw Livelock(fmt::format("{} waits at one instant, a livelock of {} at {}",
+                                   kernel::kLivelockWaits, who, milliseconds(now())));
+    }
     throw ProcessFailure(
         fmt::format("{} ended by an exception at {}, after event #{}: {}", who, milliseconds(now()),
                     trace_.size(), message_of(failure->exception)),

@@ -47,6 +47,12 @@ private:
     std::exception_ptr cause_;
 };
 
+/// Thrown when virtual time no longer advances. what() names the time and a process that loops.
+class Livelock : public std::runtime_error {
+public:
+    using std::runtime_error::runtime_error;
+};
+
 /// A simulated world: hosts, their processes, the network between them and one virtual time.
 ///
 /// A run depends only on the options and on the code that sets it up: the same seed gives the same
@@ -77,6 +83,8 @@ public:
     /// that.
     /// Requires: not called from inside a fiber.
     void run_until(Instant limit);
+    /// Makes run_until() throw Livelock if fibers keep waiting and waking at one instant.
+    void stop_at_livelock() { scheduler_.stop_at_livelock(); }
     void run_for(Duration duration) { run_until(now() + duration); }
     /// Runs until no event is left; now() is then the time of the last event.
     void run_until_idle() { run_until(Instant::never()); }

@@ -67,8 +67,12 @@ public:
     constexpr Duration since_origin() const { return since_origin_; }
 
     constexpr auto operator<=>(const TimePoint&) const = default;
+    /// Saturates at never(): Kafka's settings use the largest number for "never".
     friend constexpr TimePoint operator+(TimePoint at, Duration after) {
-        return TimePoint(at.since_origin_ + after);
+        std::int64_t sum = 0;
+        if (__builtin_add_overflow(at.since_origin_.nanoseconds(), after.nanoseconds(), &sum))
+            return after > Duration::zero() ? never() : TimePoint(-Duration::max());
+        return TimePoint(Duration::nanoseconds(sum));
     }
     friend constexpr TimePoint operator-(TimePoint at, Duration before) {
         return TimePoint(at.since_origin_ - before);

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <utility>
 
 #include "model/facts/log.h"
@@ -33,7 +34,8 @@ void LogManager::every(sim::TaskGroup& tasks, sim::Duration interval,
     if (interval == sim::Duration::max()) return;
     tasks.spawn([interval, action = std::move(action)](sim::Fiber& fiber) {
         while (true) {
-            fiber.sleep(interval);
+            // An interval of 0 must not stop virtual time.
+            fiber.sleep(std::max(interval, sim::Duration::milliseconds(1)));
             action(fiber);
         }
     });

@@ -67,7 +67,8 @@ log::LogConfig log_config_of(const config::TopicConfig& topic, const config::Bro
 
 log::LogCleanerOptions log_cleaner_options_of(const config::BrokerConfig& broker) {
     return {.enabled = broker.log_cleaner_enable,
-            .threads = broker.log_cleaner_threads,
+            // Each thread is a fiber with a stack, and all start within one event.
+            .threads = std::min(broker.log_cleaner_threads, 1000),
             .backoff = broker.log_cleaner_backoff,
             .dedupe_buffer_size = broker.log_cleaner_dedupe_buffer_size,
             .variant = broker.variant};

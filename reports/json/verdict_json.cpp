@@ -71,7 +71,7 @@ std::string hash_text(std::uint64_t hash) {
 }
 
 std::string to_verdict_json(const RunSummary& run) {
-    const Json json{
+    Json json{
         {"schema", kVerdictSchema},
         {"scenario", run.scenario},
         {"seed", run.seed},
@@ -98,6 +98,7 @@ std::string to_verdict_json(const RunSummary& run) {
         {"notes", run.notes},
         {"reproduce", run.reproduce},
     };
+    if (run.stopped_early) json["stopped_early"] = true;
     return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

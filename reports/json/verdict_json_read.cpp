@@ -221,6 +221,7 @@ RunSummary read_summary(const Json& json, std::string& error) {
                    .determinism = members.flag_or_no("determinism_checked")
                                       ? Determinism::kChecked
                                       : Determinism::kNotChecked,
+                   .stopped_early = members.flag_or_no("stopped_early"),
                    .verdict = read_verdict(members, error)};
     return run;
 }

@@ -43,6 +43,7 @@ struct RunSummary {
     std::vector<std::string> notes = {};  // Further remarks, in sentences.
     std::string reproduce;                // The whole command.
     Determinism determinism = Determinism::kNotChecked;
+    bool stopped_early = false;  // By a limit: the trace is only the first part of the run.
     checkers::Verdict verdict;
 };
 

@@ -51,6 +51,7 @@ add_library(
   options/bug_name.cpp
   options/hunt_plans.cpp
   options/hunt_settings.cpp
+  options/limit_options.cpp
   options/load_plan.cpp
   options/moment.cpp
   options/plan_options.cpp

@@ -1,13 +1,10 @@
 #include "scenarios/cli/limits.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
-#include <charconv>
 #include <csignal>
 #include <cstdint>
 #include <fstream>
@@ -17,6 +14,7 @@
 #include "scenarios/cli/exit_code.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/format/units.h"
+#include "scenarios/os/memory.h"
 #include "scenarios/os/subprocess.h"
 
 namespace assize::scenarios {
@@ -27,23 +25,7 @@ namespace {
 constexpr long kLimitTickNs = 20'000'000;
 constexpr int kTicksOfStuckRun = 25;
 
-const long bytes_per_page = sysconf(_SC_PAGESIZE);
 std::atomic<LimitGuard*> active_limit_guard = nullptr;
-
-/// Returns 0 if the system does not tell. Safe in a signal handler.
-std::int64_t resident_memory_bytes() {
-    const int statm = ::open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
-    if (statm < 0) return 0;
-    std::array<char, 128> text{};
-    const ssize_t length = ::read(statm, text.data(), text.size());
-    ::close(statm);
-    const char* const begin = text.data();
-    const char* const end = begin + std::max<ssize_t>(length, 0);
-    const char* const space = std::find(begin, end, ' ');
-    std::int64_t pages = 0;
-    if (space != end) std::from_chars(space + 1, end, pages);
-    return pages * bytes_per_page;
-}
 
 void print_from_handler(std::string_view text) {
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, text.data(), text.size());

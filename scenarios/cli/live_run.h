@@ -1,7 +1,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "reports/trace/event_log.h"
 #include "scenarios/cli/command.h"
@@ -25,12 +24,6 @@ struct LiveOptions {
     bool ends_itself = false;  // `outside` reacts to Ctrl-C and limits, and reports progress.
     Limits limits = {};
 };
-
-/// Adds --max-memory, --max-events and --max-wall. Requires: `limits` outlives the parser.
-void add_limits(CLI::App& parser, Limits& limits);
-
-/// Returns true if the notes of a run say that a limit stopped it before its end.
-bool was_cut_short(const std::vector<std::string>& notes);
 
 /// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under
 /// test the program prints the seed and exits with ExitCode::kCrashed.

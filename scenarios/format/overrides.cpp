@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <optional>
 #include <string_view>
@@ -126,12 +127,17 @@ bool is_password(std::string_view path) {
         (path.ends_with(".password") || path.ends_with(".secret"))) {
         return true;
     }
+    // An unknown key with one of these words may be a misspelt password.
+    const bool may_be_secret = std::ranges::any_of(
+        std::array{"ssl", "sasl", "jaas", "passw", "secret", "token", "keystore", "truststore"},
+        [&](const char* word) { return path.find(word) != std::string_view::npos; });
     while (true) {
-        // Each password of a client is also a key of the broker.
-        const auto* facts = model::config::find_key(Scope::kBroker, path);
-        if (facts && facts->type == KeyType::kPassword) return true;
+        for (const Scope scope : {Scope::kBroker, Scope::kProducer, Scope::kConsumer}) {
+            if (const auto* facts = model::config::find_key(scope, path))
+                return facts->type == KeyType::kPassword;
+        }
         const std::size_t dot = path.find('.');
-        if (dot == std::string_view::npos) return false;
+        if (dot == std::string_view::npos) return may_be_secret;
         path.remove_prefix(dot + 1);
     }
 }
@@ -184,6 +190,12 @@ void hide_passwords(Value& file) {
 
 std::string without_passwords(const std::string& setting) {
     const std::size_t equals = find_outside_quotes(setting, '=', 0);
+    // A key that is followed by another separator, or by an open quote, may precede a password.
+    const std::size_t key_end = setting.find_first_of("=: ");
+    if (key_end < equals && is_password("." + setting.substr(0, key_end)) &&
+        setting.find_first_not_of(' ', key_end) != equals) {
+        return setting.substr(0, key_end) + " [hidden]";
+    }
     if (equals == std::string::npos) return setting;
     std::string path = "." + setting.substr(0, equals);
     std::erase_if(path, [](char c) { return c == '"' || c == ' '; });

@@ -76,7 +76,8 @@ void set_ending(Outcome& outcome, const RunResult& result) {
         outcome.failures = {crash_failure(*result.crash)};
     } else if (result.stopped_early && outcome.failures.empty()) {
         outcome.ending = kOverLimit;
-        outcome.why = "it took more events or virtual time than a run may";
+        outcome.why =
+            result.livelock.value_or("it took more events or virtual time than a run may");
     } else if (result.lacks_verdict()) {
         outcome.ending = kNoVerdict;
         outcome.why = result.errors.front().what;
@@ -100,7 +101,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     Outcome outcome;
     const WitnessShapes* shapes = nullptr;
     const ProbeRecorder* probes = nullptr;
-    options.max_events = limits.max_events;
+    options.over_limit = [&](std::uint64_t events) { return events > limits.max_events; };
     options.max_time = limits.max_time;
     options.observers.push_back([&](sim::Trace& trace) {
         auto observer = std::make_unique<WitnessShapes>(trace);

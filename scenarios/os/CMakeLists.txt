@@ -6,6 +6,7 @@ assize_sources(
   cores.h
   input_file.h
   listening_port.h
+  memory.h
   output_file.h
   owned_descriptor.h
   stopwatch.h
@@ -15,6 +16,7 @@ assize_sources(
   cores.cpp
   input_file.cpp
   listening_port.cpp
+  memory.cpp
   output_file.cpp
   stopwatch.cpp
   subprocess.cpp)

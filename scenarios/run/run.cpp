@@ -141,6 +141,7 @@ private:
 
 RunResult Run::go() {
     const Stopwatch stopwatch;
+    simulation_.stop_at_livelock();
     reseed_in_time();
     for (const auto& make : options_.observers) {
         observers_.push_back(make(simulation_.trace()));
@@ -150,6 +151,9 @@ RunResult Run::go() {
                           final_check());
     } catch (const sim::ProcessFailure& failure) {
         result_.crash = failure.what();
+    } catch (const sim::Livelock& livelock) {
+        result_.livelock = livelock.what();
+        result_.stopped_early = true;
     }
     if (options_.on_last_event) options_.on_last_event();
     finish();
@@ -363,12 +367,10 @@ bool Run::await(sim::Duration limit, Predicate holds) {
 
 bool Run::has_to_stop() {
     if (options_.interrupted && options_.interrupted()) result_.interrupted = true;
-    if (options_.over_limit && options_.over_limit()) result_.stopped_early = true;
-    if (options_.stop_at_violation && violated_) result_.stopped_early = true;
-    if (simulation_.trace().size() > options_.max_events ||
-        simulation_.now().since_origin() > options_.max_time) {
+    if (options_.over_limit && options_.over_limit(simulation_.trace().size()))
         result_.stopped_early = true;
-    }
+    if (options_.stop_at_violation && violated_) result_.stopped_early = true;
+    if (simulation_.now().since_origin() > options_.max_time) result_.stopped_early = true;
     return result_.interrupted || result_.stopped_early;
 }
 

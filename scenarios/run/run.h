@@ -31,12 +31,11 @@ struct RunOptions {
     std::function<const Plan&()> branch = {};
     /// Called periodically. Returns true if the user wants to stop the run.
     std::function<bool()> interrupted = {};
-    bool stop_at_violation = false;  // Of a white-box invariant.
-    std::uint64_t max_events = 100'000'000;
+    bool stop_at_violation = false;                              // Of a white-box invariant.
     sim::Duration max_time = sim::Duration::seconds(24 * 3600);  // Virtual.
     ExternalClients* outside = nullptr;  // Real clients. Null: the clients of the plan run.
-    /// Called with `interrupted`. Returns true if the run has reached a limit of the caller.
-    std::function<bool()> over_limit = {};
+    /// Called periodically with the number of events. Returns true at a limit of the caller.
+    std::function<bool(std::uint64_t)> over_limit = {};
     /// Called after the last event, before the run is judged.
     std::function<void()> on_last_event = {};
 };
@@ -77,6 +76,7 @@ struct RunResult {
     bool interrupted = false;
     bool stopped_early = false;  // At a violation, or at a limit.
     bool served = false;         // It had real clients in place of those of the plan.
+    std::optional<std::string> livelock = std::nullopt;  // Its description, if one stopped the run.
 
     /// Returns true if an error of the plan left nothing to judge.
     bool lacks_verdict() const {

@@ -87,6 +87,8 @@ void Scheduler::set_limit(Instant limit) {
         if (has_to_unwind(self)) throw Killed{};
         return Wake::kKilled;
     }
+    if (--waits_until_check_ == 0) [[unlikely]]
+        check_progress(self);
     if (queue) queue->push_back(self);
     self.deadline_ = deadline;
     self.state_ = Fiber::State::kParked;
@@ -94,6 +96,12 @@ void Scheduler::set_limit(Instant limit) {
     switch_away(self);
     if (self.killed_ && has_to_unwind(self)) throw Killed{};
     return self.wake_;
+}
+
+[[gnu::noinline]] void Scheduler::check_progress(Fiber& self) {
+    waits_until_check_ = kLivelockWaits;
+    if (std::exchange(checked_at_, now_) == now_ && stops_at_livelock_)
+        fail(self.crew_->process, nullptr);
 }
 
 // Called when a killed fiber is about to wait. In its destructors the call returns; otherwise the
@@ -114,6 +122,8 @@ void Scheduler::set_limit(Instant limit) {
 void Scheduler::yield(Fiber& self) {
     INVARIANT(&self == current_, "a fiber waits that is not the one that runs");
     if (!self.killed_) {
+        if (--waits_until_check_ == 0) [[unlikely]]
+            check_progress(self);
         self.yields_ = true;
         make_ready(self);
         switch_away(self);

@@ -20,6 +20,8 @@ namespace assize::sim::kernel {
 
 class BoostAlgorithm;
 
+inline constexpr std::uint32_t kLivelockWaits = 500'000;
+
 /// Fibers of one incarnation of a process.
 struct Crew {
     Process* process = nullptr;
@@ -37,7 +39,6 @@ struct Crew {
 /// Uses the contexts of Boost.Fiber with its own blocking primitive: a waiting fiber chooses the
 /// next one itself. If none is ready, it runs events on its own stack until one is. So a message
 /// costs at most one switch, and the clock jumps from event to event.
-/// Invariant: exactly one fiber is running; `now()` never goes back.
 /// Invariant: exactly one fiber is running; `now()` never goes back.
 class Scheduler {
 public:
@@ -71,12 +72,15 @@ public:
     /// Instant::never(). Stops at an exception that leaves a fiber's body, and returns it.
     struct Failure {
         Process* process;
-        std::exception_ptr exception;
+        std::exception_ptr exception;  // Null: a livelock.
     };
     std::optional<Failure> run(Instant limit);
 
     /// Makes the next run() return this failure, unless there is an earlier one.
     void fail(Process* process, std::exception_ptr exception);
+
+    /// Makes run() fail if fibers wait kLivelockWaits times, or at most twice that, at one instant.
+    void stop_at_livelock() { stops_at_livelock_ = true; }
 
     Crew& open_crew(Process& process, Incarnation incarnation,
                     void (*when_first_is_done)(Process&));
@@ -107,6 +111,7 @@ private:
     void run_job(Fiber& self);
     void finish_job(Fiber& self);
 
+    void check_progress(Fiber& self);
     bool has_to_unwind(Fiber& self);
     void condemn(Fiber& fiber);
     void go_on_dying(Crew& crew);
@@ -145,6 +150,9 @@ private:
     std::optional<Failure> failure_;
     bool halted_ = false;  // Set after a failure: not even ready fibers run.
     bool ending_ = false;  // Fibers unwind; no event runs.
+    bool stops_at_livelock_ = false;
+    std::uint32_t waits_until_check_ = kLivelockWaits;
+    Instant checked_at_ = Instant::never();  // Time of the last check_progress().
 
     StackSlabs stacks_;
     std::vector<Fiber*> hired_;  // All fibers.

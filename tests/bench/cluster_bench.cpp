@@ -2,8 +2,8 @@
 
 #include <benchmark/benchmark.h>
 
+#include "scenarios/os/memory.h"
 #include "tests/bench/cluster_world.h"
-#include "tests/bench/resident.h"
 #include "tests/bench/transaction_world.h"
 
 namespace assize::bench {
@@ -76,9 +76,11 @@ void register_cluster_benchmarks() {
 
 double resident_bytes_of_a_minute() {
     ClusterWorld world(Writing::kOneByOne);
-    const double before = resident_bytes() - static_cast<double>(world.bytes_on_disk());
+    const double before = static_cast<double>(scenarios::resident_memory_bytes()) -
+                          static_cast<double>(world.bytes_on_disk());
     world.write_and_read_for(60_s);
-    return resident_bytes() - static_cast<double>(world.bytes_on_disk()) - before;
+    return static_cast<double>(scenarios::resident_memory_bytes()) -
+           static_cast<double>(world.bytes_on_disk()) - before;
 }
 
 double events_per_single_record() {

@@ -99,7 +99,9 @@ sim::Deadline GroupParticipant::next_poll(sim::MonotonicInstant now) const {
     sim::Deadline next = is_settled_ ? commits_.next_commit() : sim::Deadline::never();
     if (!is_subscribed_) return next;
     // A long poll() must not count as an application that has stopped polling.
-    const sim::Deadline still_there = sim::Deadline::at(now + config_.heartbeat_interval);
+    // With an interval of 0, poll() would spin: here it takes no time, unlike in Kafka.
+    const sim::Deadline still_there = sim::Deadline::at(
+        now + std::max(config_.heartbeat_interval, sim::Duration::milliseconds(1)));
     return std::min({next, membership_->next_poll(), still_there});
 }
 

@@ -13,6 +13,7 @@
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/live_run.h"
+#include "scenarios/cli/options/limit_options.h"
 #include "scenarios/cli/options/load_plan.h"
 #include "scenarios/cli/output/first_difference.h"
 #include "scenarios/cli/output/print_error.h"
@@ -115,7 +116,7 @@ ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictn
     print_plan_errors(kept->plan_path, again.result);
     // A part of a run has another hash than the whole.
     const bool is_partial =
-        again.result.stopped_early || (kept->summary && was_cut_short(kept->summary->notes));
+        again.result.stopped_early || (kept->summary && kept->summary->stopped_early);
     if (!is_same && is_partial) {
         print_error(ExitCode::kUndecided, "the traces were not compared: a limit stopped a run");
     }

@@ -9,6 +9,7 @@
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/live_run.h"
+#include "scenarios/cli/options/limit_options.h"
 #include "scenarios/cli/options/load_plan.h"
 #include "scenarios/cli/options/plan_options.h"
 #include "scenarios/cli/output/print_error.h"

@@ -15,6 +15,7 @@
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/live_session.h"
+#include "scenarios/cli/options/limit_options.h"
 #include "scenarios/cli/options/plan_options.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/run_output.h"

@@ -85,6 +85,7 @@ reports::RunSummary summary_of(const Plan& plan, const std::string& path, const 
             .trace_hash = result.trace_hash,
             .notes = std::move(notes),
             .reproduce = reproduce,
+            .stopped_early = result.stopped_early,
             .verdict = result.verdict};
 }
 

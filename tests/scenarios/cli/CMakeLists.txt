@@ -21,6 +21,8 @@ assize_script_test(documentation SCRIPT documentation_test.py LABEL cli ARGUMENT
 if(ASSIZE_WITH_MPI AND MPI_CXX_FOUND AND MPIEXEC_EXECUTABLE)
   set(mpirun "--mpirun=${MPIEXEC_EXECUTABLE}")
 endif()
+assize_script_test(extreme_values SCRIPT extreme_values_test.py LABEL cli ARGUMENTS
+                   $<TARGET_FILE:assize>)
 assize_script_test(hunt_command SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
                    ${mpirun})
 assize_script_test(limits SCRIPT limits_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)

@@ -99,7 +99,8 @@ std::vector<std::string> errors_of_sends(const Recorded& run) {
 
 TEST(Run, CanStopWhileClientsAreAtWork) {
     for (const std::uint64_t events : {4'000U, 6'000U, 10'000U}) {
-        const RunResult result = run(small_plan(), {.max_events = events});
+        const auto over_limit = [events](std::uint64_t so_far) { return so_far > events; };
+        const RunResult result = run(small_plan(), {.over_limit = over_limit});
         EXPECT_TRUE(result.stopped_early);
         EXPECT_FALSE(result.crash);
         EXPECT_GE(result.stats.events, events);

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/limits.h"
+
+namespace assize::scenarios {
+
+/// Adds --max-memory, --max-events and --max-wall. Requires: `limits` outlives the parser.
+void add_limits(CLI::App& parser, Limits& limits);
+
+}  // namespace assize::scenarios

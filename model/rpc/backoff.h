@@ -20,7 +20,8 @@ constexpr sim::Duration doubled(sim::Duration first, std::uint32_t times, sim::D
 inline sim::Duration backoff(sim::Duration first, std::uint32_t failures_before, sim::Duration most,
                              sim::Random& random) {
     if (first >= most) return most;
-    const sim::Duration middle = doubled(std::max(first, sim::Duration::zero()), failures_before, most);
+    const sim::Duration middle =
+        doubled(std::max(first, sim::Duration::zero()), failures_before, most);
     return std::min(random.between(middle * 4 / 5, middle * 6 / 5), most);
 }
 

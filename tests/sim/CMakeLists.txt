@@ -9,6 +9,7 @@ assize_test(
   kill_storm_test.cpp
   latency_test.cpp
   legend_test.cpp
+  livelock_test.cpp
   process_test.cpp
   random_test.cpp
   simulation_test.cpp

@@ -1,5 +1,6 @@
 #include "model/client/consumer/offset_commits.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -227,7 +228,8 @@ void OffsetCommits::commit_if_due(sim::Fiber& fiber) {
 }
 
 void OffsetCommits::restart_interval(sim::MonotonicInstant now) {
-    next_commit_ = now + config_.auto_commit_interval;
+    // With an interval of 0, poll() would spin: here it takes no time, unlike in Kafka.
+    next_commit_ = now + std::max(config_.auto_commit_interval, sim::Duration::milliseconds(1));
 }
 
 sim::Deadline OffsetCommits::next_commit() const {

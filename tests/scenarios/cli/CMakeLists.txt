@@ -5,7 +5,10 @@ assize_test(
   LABEL cli
   SOURCES
   aligned_runs_test.cpp
+  limit_guard_test.cpp
   second_run_test.cpp
+  "${cli}/interrupt.cpp"
+  "${cli}/limits.cpp"
   "${cli}/output/aligned_runs.cpp"
   "${cli}/output/print_error.cpp"
   "${cli}/output/first_difference.cpp"

@@ -16,8 +16,10 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 LIBRARY = Path(__file__).resolve().parents[3] / "scenarios/library"
 SCENARIO = (LIBRARY / "groups/offsets_topic_power_loss.toml").read_text(encoding="utf-8")
-# Its consumers loop without ever waiting.
-STUCK = SCENARIO.replace('"heartbeat.interval.ms" = 500', '"heartbeat.interval.ms" = 0')
+# Followers fetch again and again, and a fetch takes no time.
+LIVELOCK = [f"--set=cluster.{each}" for each in (
+    "link.latency=0s", "link.bandwidth=1000GB/s", "cpu.per_request=0s", "cpu.per_kib=0s",
+    "config.replica.fetch.wait.max.ms=0")]
 
 HELD, UNDECIDED, USAGE, BAD_INPUT, INTERRUPTED = 0, 2, 64, 65, 130
 PATIENCE = 120  # Seconds.
@@ -64,7 +66,8 @@ class Limits(unittest.TestCase):
         self.run_it()
         answer = assize("replay", self.out / "latest", "--json", "--max-events", "5000")
         self.assert_stopped_at("--max-events 5000", answer)
-        self.run_it("--max-events", "5000")
+        answer = self.run_it("--json", "--max-events", "5000")
+        self.assertIs(json.loads(answer.stdout)["stopped_early"], True)
         self.assertEqual(assize("replay", self.out / "latest").returncode, HELD)
 
     def test_a_limit_ends_a_session_that_can_be_replayed(self):
@@ -81,21 +84,23 @@ class Limits(unittest.TestCase):
                 self.assertEqual(answer.returncode, USAGE)
                 self.assertIn(f"{option} is '{value}'", answer.stderr)
 
-    def test_the_limit_of_real_time_ends_a_run_whose_time_stands_still(self):
-        answer = self.run_it("--max-wall", "1s", text=STUCK)
-        self.assertEqual(answer.returncode, UNDECIDED, answer.stderr)
-        self.assertIn("--max-wall 1s", answer.stderr)
+    def test_a_livelock_ends_with_a_verdict_that_names_a_process(self):
+        self.assert_stopped_at("a livelock of process ", self.run_it("--json", *LIVELOCK))
         self.assertEqual(list(self.out.glob("*/*.part")), [])
 
-    def test_one_signal_ends_a_run_whose_time_stands_still(self):
-        self.path.write_text(STUCK, encoding="utf-8")
+    def test_time_advances_with_a_heartbeat_interval_of_zero(self):
+        answer = self.run_it("--json", "--max-events", "50000",
+                             "--set", "consumer.0.config.heartbeat.interval.ms=0")
+        self.assert_stopped_at("--max-events 50000", answer)
+
+    def test_one_signal_ends_a_long_run(self):
+        self.path.write_text(SCENARIO.replace('faults = "14s"', 'faults = "1h"'), encoding="utf-8")
         for each in (signal.SIGINT, signal.SIGTERM):
             process = subprocess.Popen([PROGRAM, "run", self.path, "--out", self.out],
                                        stderr=subprocess.PIPE, text=True)
             self.addCleanup(process.kill)
             while process.poll() is None and not list(self.out.glob("*/*.part")):
                 time.sleep(0.01)
-            time.sleep(0.5)  # Time to get stuck. The result is the same if that takes longer.
             process.send_signal(each)
             _, errors = process.communicate(timeout=PATIENCE)
             self.assertEqual(process.returncode, INTERRUPTED, errors)

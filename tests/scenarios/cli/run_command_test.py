@@ -355,6 +355,12 @@ class BadInput(Runs):
         self.assert_refused(answer, BAD_INPUT, "ssl.key.password=[hidden]")
         self.assertNotIn(SECRET, answer.stderr)
 
+    def test_a_malformed_option_or_a_misspelt_key_does_not_show_a_password(self):
+        for start in ("ssl.key.password:", "ssl.key.password ", "ssl.key.pasword="):
+            answer = self.run_it("--set", f"cluster.config.{start}{SECRET}")
+            self.assertIn("[hidden]", answer.stdout + answer.stderr)
+            self.assertNotIn(SECRET, answer.stdout + answer.stderr)
+
     def test_what_is_wrong_in_server_properties_is_told_with_its_line(self):
         own = self.folder / "server.properties"
         own.write_text(SERVER_PROPERTIES.replace("num.partitions=3", "num.partitions=none"))

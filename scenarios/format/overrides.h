@@ -24,7 +24,7 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file);
 /// Replaces every password in the tables of a file by "[hidden]". The simulation needs none, and
 /// what it never holds cannot reach a report. Passwords are the values of Kafka's type PASSWORD,
 /// under any prefix ("listener.name.x."), and of configuration keys of plugins that end in
-/// ".password" or ".secret".
+/// ".password" or ".secret", and for unknown keys that may be misspelt passwords.
 void hide_passwords(Value& file);
 
 /// Does the same for a "key=value" of the command line. Returns it unchanged if it has no password.

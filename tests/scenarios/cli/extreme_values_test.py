@@ -3,7 +3,7 @@
 
     extreme_values_test.py PROGRAM [--all] [KEY_REGEX]
 
-The keys are those of `assize schema`. Without --all, a fixed sample of the cases runs.
+The keys are those of `assize schema`. Without --all, only a fixed sample of Kafka's settings runs.
 """
 
 import copy
@@ -15,7 +15,10 @@ import sys
 import tempfile
 from pathlib import Path
 
-SAMPLE = 300
+SAMPLE = 100
+# Settings that are always tried, since they have stopped virtual time or crashed the model.
+ALWAYS = re.compile(r"^(auto.commit|heartbeat|log.flush.offset.checkpoint|leader.imbalance.check)"
+                    r".interval|^reconnect.backoff.ms|setup.timeout.ms|cleaner.threads")
 NOTHING_RAN, BAD_INPUT = 4, 65
 # No line is to blame if valid values, such as a byte per second, leave nothing to judge.
 REFUSAL = r"tiny\.toml(:\d+|: (the cluster did not start|the topics were not|nothing ran))"
@@ -153,7 +156,9 @@ def main():
               if re.search("".join(pattern), ".".join(each[0]))]
     random.Random(1).shuffle(chosen)
     if "--all" not in sys.argv:
-        chosen = chosen[:SAMPLE]
+        optional = [(path, value) for path, value in chosen
+                    if path[:-1] in SETTINGS and not ALWAYS.search(path[-1])]
+        chosen = [each for each in chosen if each not in optional[SAMPLE:]]
     endings = []
     for path, value in chosen:
         ending, errors = run(program, scenario_with(path, value))

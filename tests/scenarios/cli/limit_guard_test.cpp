@@ -1,21 +1,21 @@
 #include <gtest/gtest.h>
 
 #include <csignal>
-#include <ctime>
 
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/limits.h"
+#include "scenarios/os/stopwatch.h"
 
 namespace assize::scenarios {
 namespace {
 
-/// Uses ten seconds of processor time without a step, like a fiber that never waits.
+/// Loops for two minutes without a step, like a fiber that never waits.
 void loop_without_waiting(const Limits& limits, bool is_interrupted) {
     const InterruptGuard interrupt_guard;
     const LimitGuard guard(limits, "assize run", "");
     if (is_interrupted) std::raise(SIGINT);
-    const std::clock_t end = std::clock() + 10 * CLOCKS_PER_SEC;
-    while (std::clock() < end) {
+    const Stopwatch stopwatch;
+    while (stopwatch.elapsed_ns() < sim::Duration::seconds(120).nanoseconds()) {
     }
 }
 

@@ -1,0 +1,29 @@
+#include <gtest/gtest.h>
+
+#include <csignal>
+
+#include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/limits.h"
+#include "scenarios/os/stopwatch.h"
+
+namespace assize::scenarios {
+namespace {
+
+/// Loops for two minutes without a step, like a fiber that never waits.
+void loop_without_waiting(const Limits& limits, bool is_interrupted) {
+    const InterruptGuard interrupt_guard;
+    const LimitGuard guard(limits, "assize run", "");
+    if (is_interrupted) std::raise(SIGINT);
+    const Stopwatch stopwatch;
+    while (stopwatch.elapsed_ns() < sim::Duration::seconds(120).nanoseconds()) {
+    }
+}
+
+TEST(LimitGuardDeathTest, EndsALoopThatNeverWaits) {
+    EXPECT_EXIT(loop_without_waiting({.wall = sim::Duration::milliseconds(1)}, false),
+                ::testing::ExitedWithCode(2), "reached --max-wall 1ms");
+    EXPECT_EXIT(loop_without_waiting({}, true), ::testing::ExitedWithCode(130), "interrupted");
+}
+
+}  // namespace
+}  // namespace assize::scenarios

@@ -27,6 +27,13 @@ assize_record_dependency("CLI11" 2.1 "${CLI11_VERSION}")
 find_package(tomlplusplus 3.3 CONFIG REQUIRED)
 assize_record_dependency("toml++" 3.3 "${tomlplusplus_VERSION}")
 
+find_package(pugixml 1.11 CONFIG REQUIRED)
+assize_record_dependency("pugixml" 1.11 "${pugixml_VERSION}")
+
+# Only headers. Found by path: its CMake target has another name in version 4 than in version 3.
+find_path(utfcpp_INCLUDE_DIR utf8cpp/utf8.h REQUIRED)
+assize_record_dependency("utfcpp" "" "")
+
 find_package(simdjson 3.0 CONFIG REQUIRED)
 assize_record_dependency("simdjson" 3.0 "${simdjson_VERSION}")
 

@@ -10,6 +10,7 @@ assize_library(
   tl::expected
   PRIVATE
   nlohmann_json::nlohmann_json
+  pugixml::pugixml
   tomlplusplus::tomlplusplus)
 
 # Subfolders add their files to the library. Each depends only on those above it in this list.

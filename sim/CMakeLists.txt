@@ -76,10 +76,12 @@ assize_library(
   sync/future.h
   sync/mutex.h
   sync/task_group.h
+  spelling.h
   time.h
   trace.h
   trace_file.h
   trace_line.h
+  unicode.h
   wide_integer.h
   SOURCES
   clock.cpp
@@ -140,9 +142,11 @@ assize_library(
   running_hash.cpp
   simulation.cpp
   sync/task_group.cpp
+  spelling.cpp
   trace.cpp
   trace_file.cpp
   trace_line.cpp
+  unicode.cpp
   DEPENDS
   PUBLIC
   Boost::fiber
@@ -153,3 +157,4 @@ assize_library(
   zstd::libzstd_shared
   xxhash::xxhash
   nlohmann_json::nlohmann_json)
+target_include_directories(assize_sim SYSTEM PRIVATE "${utfcpp_INCLUDE_DIR}")

@@ -3,45 +3,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstddef>
 #include <cstdlib>
 
 #include "model/facts.h"
+#include "sim/unicode.h"
 
 namespace assize::checkers {
 
-namespace {
-
-struct CodePoint {
-    std::uint32_t value;
-    std::size_t bytes;
-};
-
-CodePoint code_point_at(std::string_view text, std::size_t at) {
-    const auto lead = static_cast<unsigned char>(text[at]);
-    const std::size_t bytes = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
-    std::uint32_t value = bytes == 1 ? lead : lead & (0x7fu >> bytes);
-    for (std::size_t i = 1; i < bytes && at + i < text.size(); ++i) {
-        value = (value << 6) | (static_cast<unsigned char>(text[at + i]) & 0x3fu);
-    }
-    return {value, bytes};
-}
-
-}  // namespace
-
 std::int32_t hash_of_text(std::string_view text) {
     std::uint32_t hash = 0;
-    const auto add = [&hash](std::uint32_t unit) { hash = hash * 31 + unit; };
-    for (std::size_t at = 0; at < text.size();) {
-        const CodePoint point = code_point_at(text, at);
-        at += point.bytes;
-        if (point.value < 0x10000) {
-            add(point.value);
-        } else {
-            add(0xd800 + ((point.value - 0x10000) >> 10));
-            add(0xdc00 + ((point.value - 0x10000) & 0x3ff));
-        }
-    }
+    for (const char16_t unit : sim::to_utf16(text)) hash = hash * 31 + unit;
     return static_cast<std::int32_t>(hash);
 }
 

@@ -8,15 +8,11 @@ assize_sources(
   json_lines.h
   operation_reader.h
   read.h
-  slips.h
   source.h
-  utf8.h
   SOURCES
   edn.cpp
   history.cpp
   json_lines.cpp
   operation_reader.cpp
   read.cpp
-  slips.cpp
-  source.cpp
-  utf8.cpp)
+  source.cpp)

@@ -5,7 +5,7 @@
 #include <charconv>
 #include <string>
 
-#include "checkers/history/utf8.h"
+#include "sim/unicode.h"
 
 namespace assize::checkers {
 
@@ -166,7 +166,7 @@ bool EdnReader::read_string(SourcePlace place) {
             return false;
         }
     }
-    if (!is_utf8(token_)) return refuse(place, "a string that is not UTF-8");
+    if (!sim::is_utf8(token_)) return refuse(place, "a string that is not UTF-8");
     forms_.add_text(FormKind::kText, token_, place);
     return true;
 }
@@ -194,7 +194,7 @@ bool EdnReader::read_unicode_escape(SourcePlace place) {
     if (digits.size() != 4 || error != std::errc{} || end != digits.data() + 4) {
         return refuse(place, "a string with \\u and not four hexadecimal digits");
     }
-    append_utf8(token_, point);
+    sim::append_utf8(token_, point);
     return true;
 }
 
@@ -204,7 +204,7 @@ bool EdnReader::read_character(SourcePlace place) {
     if (source_.peek() == Source::kEnd) return refuse(place, "the file ends after '\\'");
     token_.assign(1, static_cast<char>(source_.next()));
     while (!ends_token(source_.peek())) token_.push_back(static_cast<char>(source_.next()));
-    if (!is_utf8(token_)) return refuse(place, "a character that is not UTF-8");
+    if (!sim::is_utf8(token_)) return refuse(place, "a character that is not UTF-8");
     forms_.add_text(FormKind::kText, token_, place);
     return true;
 }
@@ -216,7 +216,7 @@ void EdnReader::take_token() {
 
 bool EdnReader::read_token(SourcePlace place) {
     take_token();
-    if (!is_utf8(token_)) return refuse(place, "this is not UTF-8");
+    if (!sim::is_utf8(token_)) return refuse(place, "this is not UTF-8");
     for (const char character : token_) {
         if (static_cast<unsigned char>(character) < 0x20 || character == 0x7f) {
             return refuse(place, "a control character; is this a text file?");

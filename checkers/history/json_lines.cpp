@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/unicode.h"
+
 namespace assize::checkers {
 
 namespace {
@@ -156,9 +158,8 @@ private:
 // Turns a column counted in bytes into one counted in characters.
 ReadError in_characters(ReadError error, std::string_view line) {
     const std::string_view before = line.substr(0, error.place.column - 1);
-    const auto continues = std::ranges::count_if(
-        before, [](char byte) { return (static_cast<unsigned char>(byte) & 0xc0) == 0x80; });
-    error.place.column -= static_cast<std::uint32_t>(continues);
+    const auto characters = std::ranges::count_if(before, sim::begins_character);
+    error.place.column -= static_cast<std::uint32_t>(std::ssize(before) - characters);
     return error;
 }
 

@@ -6,7 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "checkers/history/slips.h"
+#include "sim/spelling.h"
+
 
 namespace assize::checkers {
 
@@ -98,7 +99,7 @@ bool OperationReader::read(const Forms& forms) {
     }
     const bool is_known = kind != kKindNames.end() ||
                           std::ranges::find(kSkippedNames, forms.text(f)) != kSkippedNames.end();
-    if (const auto meant = one_slip_from(forms.text(f), kKindNames); meant && !is_known) {
+    if (const auto meant = sim::one_edit_from(forms.text(f), kKindNames); meant && !is_known) {
         return refuse(f, fmt::format("unknown f '{}' (did you mean {}?)", forms.text(f), *meant));
     }
     ++skipped_[std::string(forms.text(f))];
@@ -123,7 +124,7 @@ bool OperationReader::read_field(const Forms& forms, std::size_t name, std::size
     const std::string_view text = forms.text(forms[name]);
     const auto found = std::ranges::find(kFieldNames, text);
     if (found == kFieldNames.end()) {
-        if (const auto meant = one_slip_from(text, kFieldNames)) {
+        if (const auto meant = sim::one_edit_from(text, kFieldNames)) {
             return refuse(forms[name],
                           fmt::format("unknown name '{}' (did you mean {}?)", text, *meant));
         }

@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "sim/unicode.h"
+
 namespace assize::checkers {
 
 /// A place in a file, counted from one. Columns count characters, not bytes.
@@ -41,7 +43,7 @@ public:
         ++at_;
         if (character == '\n') {
             place_ = {.line = place_.line + 1, .column = 1};
-        } else if ((character & 0xc0) != 0x80) {
+        } else if (sim::begins_character(static_cast<char>(character))) {
             ++place_.column;
         }
         return character;

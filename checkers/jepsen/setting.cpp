@@ -11,7 +11,8 @@
 #include <span>
 #include <string_view>
 
-#include "checkers/history/slips.h"
+#include "sim/spelling.h"
+
 
 namespace assize::checkers {
 
@@ -50,7 +51,7 @@ Refusal take_line(std::string_view line, std::uint32_t number, GivenByKey& given
     const std::string_view key = without_space(line.substr(0, equals));
     const std::string_view value = without_space(line.substr(equals + 1));
     if (std::ranges::find(kKeys, key) == kKeys.end()) {
-        const auto meant = one_slip_from(key, kKeys);
+        const auto meant = sim::one_edit_from(key, kKeys);
         if (!meant) return {};
         return ReadError{at_key, fmt::format("unknown key '{}' (did you mean {}?)", key, *meant)};
     }

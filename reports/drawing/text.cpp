@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <optional>
+
+#include "sim/unicode.h"
 
 namespace assize::reports {
 
@@ -90,33 +91,9 @@ std::uint32_t advance(char32_t character, FontWeight weight) {
     return bold ? found->bold : found->regular;
 }
 
-// A character and its number of bytes. None if there is no valid UTF-8.
-struct Decoded {
-    char32_t character;
-    std::size_t bytes;
-};
-
-std::size_t length_by(unsigned char first) {
-    if (first < 0x80) return 1;
-    if (first >= 0xc2 && first < 0xe0) return 2;
-    if (first >= 0xe0 && first < 0xf0) return 3;
-    return first >= 0xf0 && first < 0xf5 ? 4 : 0;
-}
-
-std::optional<Decoded> decode(std::string_view text) {
-    constexpr std::array<char32_t, 5> kLeast{0, 0, 0x80, 0x800, 0x10000};
-    const auto byte = [&](std::size_t at) { return static_cast<unsigned char>(text[at]); };
-    const std::size_t bytes = length_by(byte(0));
-    if (bytes == 0 || bytes > text.size()) return std::nullopt;
-    if (bytes == 1) return Decoded{byte(0), 1};
-    char32_t character = byte(0) & (0x7fU >> bytes);
-    for (std::size_t at = 1; at < bytes; ++at) {
-        if ((byte(at) & 0xc0U) != 0x80U) return std::nullopt;
-        character = character << 6U | (byte(at) & 0x3fU);
-    }
-    const bool surrogate = character >= 0xd800 && character < 0xe000;
-    if (character < kLeast[bytes] || surrogate || character > 0x10ffff) return std::nullopt;
-    return Decoded{character, bytes};
+// An invalid byte is as wide as an unknown character.
+std::uint32_t advance(const sim::Utf8Character& character, FontWeight weight) {
+    return character.is_valid ? advance(character.code, weight) : kUnits;
 }
 
 // Returns true for the characters that XML 1.0 allows (section 2.2), except control characters.
@@ -130,8 +107,8 @@ bool is_printable(char32_t character) {
 std::int32_t width_of(std::string_view text, std::int32_t size, FontWeight weight) {
     std::uint32_t units = 0;
     while (!text.empty()) {
-        const Decoded next = decode(text).value_or(Decoded{kUnits, 1});
-        units += advance(next.character, weight);
+        const sim::Utf8Character next = sim::first_character(text);
+        units += advance(next, weight);
         text.remove_prefix(next.bytes);
     }
     const std::uint32_t points = (units * static_cast<std::uint32_t>(size) + kUnits - 1) / kUnits;
@@ -142,16 +119,15 @@ std::string clean(std::string_view text) {
     std::string cleaned;
     cleaned.reserve(text.size());
     while (!text.empty()) {
-        const auto next = decode(text);
-        const std::size_t bytes = next ? next->bytes : 1;
+        const sim::Utf8Character next = sim::first_character(text);
         if (text[0] == '\n' || text[0] == '\t') {
             cleaned += ' ';
-        } else if (next && is_printable(next->character)) {
-            cleaned += text.substr(0, bytes);
+        } else if (next.is_valid && is_printable(next.code)) {
+            cleaned += text.substr(0, next.bytes);
         } else {
             cleaned += "\ufffd";
         }
-        text.remove_prefix(bytes);
+        text.remove_prefix(next.bytes);
     }
     return cleaned;
 }
@@ -163,8 +139,8 @@ std::string fitted(std::string_view text, std::int32_t size, FontWeight weight,
     std::uint32_t units = advance(U'\u2026', weight);
     std::size_t kept = 0;
     while (kept < text.size()) {
-        const Decoded next = decode(text.substr(kept)).value_or(Decoded{kUnits, 1});
-        units += advance(next.character, weight);
+        const sim::Utf8Character next = sim::first_character(text.substr(kept));
+        units += advance(next, weight);
         if (units * static_cast<std::uint32_t>(size) > at_most) break;
         kept += next.bytes;
     }

@@ -2,13 +2,11 @@
 
 #include <algorithm>
 
+#include "sim/unicode.h"
+
 namespace assize::reports {
 
 namespace {
-
-bool begins_character(char byte) {
-    return (static_cast<unsigned char>(byte) & 0xC0) != 0x80;
-}
 
 std::vector<std::string> words_of(std::string_view text) {
     std::vector<std::string> words;
@@ -25,7 +23,7 @@ std::vector<std::string> words_of(std::string_view text) {
 }  // namespace
 
 std::size_t columns_of(std::string_view text) {
-    return static_cast<std::size_t>(std::ranges::count_if(text, begins_character));
+    return static_cast<std::size_t>(std::ranges::count_if(text, sim::begins_character));
 }
 
 std::string padded(std::string_view text, std::size_t columns) {
@@ -38,7 +36,7 @@ std::string clipped(std::string_view text, std::size_t columns) {
     std::string kept;
     std::size_t characters = 0;
     for (const char byte : text) {
-        if (begins_character(byte) && ++characters > columns - 3) break;
+        if (sim::begins_character(byte) && ++characters > columns - 3) break;
         kept += byte;
     }
     return kept + "...";

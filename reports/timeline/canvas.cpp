@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/unicode.h"
+
 namespace assize::reports {
 
 namespace {
@@ -9,38 +11,12 @@ namespace {
 /// Returns the characters of UTF-8 text. An invalid byte is a character of its own.
 std::u32string characters(std::string_view text) {
     std::u32string characters;
-    for (std::size_t at = 0; at < text.size();) {
-        const auto lead = static_cast<unsigned char>(text[at++]);
-        const int more = lead < 0xC0 ? 0 : lead < 0xE0 ? 1 : lead < 0xF0 ? 2 : 3;
-        char32_t character = more == 0   ? lead
-                             : more == 1 ? lead & 0x1Fu
-                             : more == 2 ? lead & 0x0Fu
-                                         : lead & 0x07u;
-        for (int i = 0; i < more && at < text.size(); ++i) {
-            character = (character << 6) | (static_cast<unsigned char>(text[at++]) & 0x3Fu);
-        }
-        characters += character < U' ' ? U' ' : character;
+    while (!text.empty()) {
+        const sim::Utf8Character next = sim::first_character(text);
+        characters += std::max(next.code, U' ');
+        text.remove_prefix(next.bytes);
     }
     return characters;
-}
-
-void append_utf8(std::string& text, char32_t character) {
-    const auto byte = [&](char32_t bits) { text += static_cast<char>(bits); };
-    if (character < 0x80) {
-        byte(character);
-    } else if (character < 0x800) {
-        byte(0xC0 | (character >> 6));
-        byte(0x80 | (character & 0x3F));
-    } else if (character < 0x10000) {
-        byte(0xE0 | (character >> 12));
-        byte(0x80 | ((character >> 6) & 0x3F));
-        byte(0x80 | (character & 0x3F));
-    } else {
-        byte(0xF0 | (character >> 18));
-        byte(0x80 | ((character >> 12) & 0x3F));
-        byte(0x80 | ((character >> 6) & 0x3F));
-        byte(0x80 | (character & 0x3F));
-    }
 }
 
 // A space between digits does not separate words: "4 118".
@@ -156,7 +132,7 @@ std::string TextLine::text(bool ascii) const {
     const std::size_t last = cells_.find_last_not_of(U' ');
     std::string text;
     for (std::size_t i = 0; last != std::u32string::npos && i <= last; ++i) {
-        append_utf8(text, ascii && cells_[i] >= 0x80 ? U'?' : cells_[i]);
+        sim::append_utf8(text, ascii && cells_[i] >= 0x80 ? U'?' : cells_[i]);
     }
     return text;
 }

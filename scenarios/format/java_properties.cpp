@@ -8,6 +8,8 @@
 #include <optional>
 #include <utility>
 
+#include "sim/unicode.h"
+
 namespace assize::scenarios {
 
 namespace {
@@ -62,22 +64,6 @@ private:
     int number_ = 0;
 };
 
-void add_utf8(std::uint32_t code, std::string& text) {
-    const auto add = [&](std::uint32_t byte) { text.push_back(static_cast<char>(byte)); };
-    if (code < 0x80) return add(code);
-    if (code < 0x800) {
-        add(0xC0 | (code >> 6));
-    } else if (code < 0x10000) {
-        add(0xE0 | (code >> 12));
-        add(0x80 | ((code >> 6) & 0x3F));
-    } else {
-        add(0xF0 | (code >> 18));
-        add(0x80 | ((code >> 12) & 0x3F));
-        add(0x80 | ((code >> 6) & 0x3F));
-    }
-    add(0x80 | (code & 0x3F));
-}
-
 /// Reads the four hexadecimal digits of \uXXXX. Returns none if they are missing.
 std::optional<std::uint32_t> read_unit(std::string_view text) {
     if (text.size() < 4) return std::nullopt;
@@ -108,7 +94,7 @@ std::optional<std::string> unescaped(std::string_view text) {
         const char c = text.front();
         text.remove_prefix(1);
         if (c != '\\') {
-            add_utf8(static_cast<unsigned char>(c), plain);
+            sim::append_utf8(plain, static_cast<unsigned char>(c));
             continue;
         }
         if (text.empty()) break;
@@ -117,14 +103,14 @@ std::optional<std::string> unescaped(std::string_view text) {
         if (escaped == 'u') {
             const auto code = take_code(text);
             if (!code) return std::nullopt;
-            add_utf8(*code, plain);
+            sim::append_utf8(plain, *code);
             continue;
         }
         constexpr std::string_view kLetters = "tnrf";
         constexpr std::string_view kMeanings = "\t\n\r\f";
         const auto letter = kLetters.find(escaped);
         const char meant = letter == std::string_view::npos ? escaped : kMeanings[letter];
-        add_utf8(static_cast<unsigned char>(meant), plain);
+        sim::append_utf8(plain, static_cast<unsigned char>(meant));
     }
     return plain;
 }

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "sim/unicode.h"
+
 namespace assize::scenarios::file {
 
 namespace {
@@ -17,7 +19,7 @@ struct Describe {
     std::string operator()(const std::string& text) const {
         // Truncates long text, but never within a character.
         std::size_t end = std::min(text.size(), kShownTextMost);
-        while (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80) --end;
+        while (end < text.size() && end > 0 && !sim::begins_character(text[end])) --end;
         return fmt::format("'{}{}'", text.substr(0, end), end < text.size() ? "..." : "");
     }
     std::string operator()(const Moment&) const { return "a date or time"; }

@@ -3,64 +3,41 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdint>
+#include <initializer_list>
+#include <pugixml.hpp>
+#include <sstream>
 #include <string_view>
+#include <utility>
+
+#include "sim/unicode.h"
 
 namespace assize::scenarios {
 
 namespace {
 
-/// A character of a text, in UTF-8.
-struct Utf8Character {
-    std::size_t bytes;  // 0: the bytes are no UTF-8.
-    std::uint32_t code;
-};
-
-Utf8Character character_at(std::string_view text) {
-    constexpr std::uint32_t kLeast[]{0, 0, 0x80, 0x800, 0x10000};
-    const auto first = static_cast<unsigned char>(text[0]);
-    if (first < 0x80) return {.bytes = 1, .code = first};
-    const std::size_t bytes = first >= 0xF0 ? 4 : first >= 0xE0 ? 3 : 2;
-    if (first < 0xC2 || first > 0xF4 || text.size() < bytes) return {};
-    std::uint32_t code = first & (0xFFU >> (bytes + 1));
-    for (const char c : text.substr(1, bytes - 1)) {
-        const auto next = static_cast<unsigned char>(c);
-        if ((next & 0xC0U) != 0x80U) return {};
-        code = code << 6U | (next & 0x3FU);
+/// Replaces the characters that XML 1.0 does not allow, not even escaped, by '?'. pugixml would
+/// write them.
+std::string legal_in_xml(std::string_view text) {
+    const std::string valid = sim::replace_invalid_utf8(text, '?');
+    std::string legal;
+    for (std::string_view rest = valid; !rest.empty();) {
+        const sim::Utf8Character next = sim::first_character(rest);
+        const bool is_control = next.code < U' ' && next.code != U'\t' && next.code != U'\n';
+        const bool is_illegal = is_control || next.code == 0xFFFE || next.code == 0xFFFF;
+        sim::append_utf8(legal, is_illegal ? U'?' : next.code);
+        rest.remove_prefix(next.bytes);
     }
-    return code < kLeast[bytes] ? Utf8Character{} : Utf8Character{.bytes = bytes, .code = code};
+    return legal;
 }
 
-/// Returns true for the characters of XML 1.0.
-bool is_in_xml(const Utf8Character& character) {
-    const std::uint32_t code = character.code;
-    if (character.bytes == 0) return false;
-    return code == '\t' || code == '\n' || (code >= ' ' && code < 0xD800) ||
-           (code >= 0xE000 && code < 0xFFFE) || (code >= 0x10000 && code < 0x110000);
-}
+using XmlAttributes = std::initializer_list<std::pair<const char*, std::string_view>>;
 
-/// Escapes a text for XML. Characters that XML does not allow, not even escaped, become '?'.
-std::string xml(std::string_view text) {
-    std::string escaped;
-    while (!text.empty()) {
-        const Utf8Character character = character_at(text);
-        const std::size_t bytes = std::max<std::size_t>(character.bytes, 1);
-        if (!is_in_xml(character)) {
-            escaped += '?';
-        } else if (character.code == '&') {
-            escaped += "&amp;";
-        } else if (character.code == '<') {
-            escaped += "&lt;";
-        } else if (character.code == '>') {
-            escaped += "&gt;";
-        } else if (character.code == '"') {
-            escaped += "&quot;";
-        } else {
-            escaped += text.substr(0, bytes);
-        }
-        text.remove_prefix(bytes);
+pugi::xml_node add_element(pugi::xml_node parent, const char* name, XmlAttributes attributes) {
+    pugi::xml_node element = parent.append_child(name);
+    for (const auto& [key, value] : attributes) {
+        element.append_attribute(key) = legal_in_xml(value).c_str();
     }
-    return escaped;
+    return element;
 }
 
 std::string body_of(const FailureKind& kind) {
@@ -77,35 +54,19 @@ std::string body_of(const FailureKind& kind) {
     return text;
 }
 
+pugi::xml_node add_test_case(pugi::xml_node suite, std::string_view name) {
+    return add_element(suite, "testcase", {{"classname", "assize.hunt"}, {"name", name}});
+}
+
 /// Failures of promises are <failure>, crashes and differences are <error>.
-std::string failure_element(const FailureKind& kind) {
+void add_failure_element(pugi::xml_node test_case, const FailureKind& kind) {
     const Failure& failure = kind.failure;
     const bool is_error =
         failure.property == kCrashProperty || failure.property == kDeterminismProperty;
-    const char* element = is_error ? "error" : "failure";
-    return fmt::format("      <{0} message=\"{1}\" type=\"{2}\">{3}</{0}>\n", element,
-                       xml(failure.summary), xml(failure.signature), xml(body_of(kind)));
-}
-
-std::string test_case(const std::string& name, const std::string& content) {
-    return fmt::format("    <testcase classname=\"assize.hunt\" name=\"{}\">\n{}    </testcase>\n",
-                       xml(name), content);
-}
-
-std::string case_of_property(const HuntResult& result, const std::string& property,
-                             const std::string& trouble) {
-    std::string content;
-    for (const FailureKind& kind : result.kinds) {
-        if (kind.failure.property == property) content += failure_element(kind);
-    }
-    if (content.empty() && !trouble.empty()) {
-        content = fmt::format("      <skipped message=\"{}\"/>\n", xml(trouble));
-    }
-    return test_case(property, content);
-}
-
-std::string property_element(std::string_view name, std::string_view value) {
-    return fmt::format("      <property name=\"{}\" value=\"{}\"/>\n", name, xml(value));
+    pugi::xml_node element =
+        add_element(test_case, is_error ? "error" : "failure",
+                    {{"message", failure.summary}, {"type", failure.signature}});
+    element.text() = legal_in_xml(body_of(kind)).c_str();
 }
 
 }  // namespace
@@ -119,34 +80,36 @@ std::string to_junit(const HuntResult& result, const std::vector<std::string>& p
             names.push_back(kind.failure.property);
         }
     }
-    std::string cases;
-    std::size_t errors = 0;
-    std::size_t failures = 0;
-    std::size_t skipped = 0;
+    pugi::xml_document document;
+    pugi::xml_node suite =
+        add_element(document.append_child("testsuites"), "testsuite", {{"name", "assize.hunt"}});
+    const pugi::xml_node values = suite.append_child("properties");
+    const auto add_value = [&](std::string_view name, std::string_view value) {
+        add_element(values, "property", {{"name", name}, {"value", value}});
+    };
+    add_value("seed", fmt::format("0x{:x}", result.seed));
+    add_value("runs", std::to_string(result.runs));
+    add_value("trace_hash", fmt::format("{:016x}", result.trace_hash));
+    add_value("git", git);
     for (const std::string& name : names) {
-        const std::string element = case_of_property(result, name, trouble);
-        errors += element.find("<error ") != std::string::npos;
-        failures += element.find("<failure ") != std::string::npos;
-        skipped += element.find("<skipped ") != std::string::npos;
-        cases += element;
+        const pugi::xml_node test_case = add_test_case(suite, name);
+        for (const FailureKind& kind : result.kinds) {
+            if (kind.failure.property == name) add_failure_element(test_case, kind);
+        }
+        if (!test_case.first_child() && !trouble.empty()) {
+            add_element(test_case, "skipped", {{"message", trouble}});
+        }
     }
-    if (!trouble.empty()) {
-        names.emplace_back("hunt");
-        cases += test_case("hunt", fmt::format("      <error message=\"{}\"/>\n", xml(trouble)));
-        errors += 1;
-    }
-    const std::string numbers =
-        fmt::format("tests=\"{}\" failures=\"{}\" errors=\"{}\" skipped=\"{}\" time=\"{}.{:03}\"",
-                    names.size(), failures, errors, skipped, result.wall_ns / 1'000'000'000,
-                    result.wall_ns / 1'000'000 % 1000);
-    return fmt::format(
-        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
-        "  <testsuite name=\"assize.hunt\" {}>\n    <properties>\n{}{}{}{}    </properties>\n{}"
-        "  </testsuite>\n</testsuites>\n",
-        numbers, property_element("seed", fmt::format("0x{:x}", result.seed)),
-        property_element("runs", std::to_string(result.runs)),
-        property_element("trace_hash", fmt::format("{:016x}", result.trace_hash)),
-        property_element("git", git), cases);
+    if (!trouble.empty()) add_element(add_test_case(suite, "hunt"), "error", {{"message", trouble}});
+    suite.append_attribute("tests") = suite.select_nodes("testcase").size();
+    suite.append_attribute("failures") = suite.select_nodes("testcase[failure]").size();
+    suite.append_attribute("errors") = suite.select_nodes("testcase[error]").size();
+    suite.append_attribute("skipped") = suite.select_nodes("testcase[skipped]").size();
+    const auto wall_ms = result.wall_ns / 1'000'000;
+    suite.append_attribute("time") = fmt::format("{}.{:03}", wall_ms / 1000, wall_ms % 1000).c_str();
+    std::ostringstream text;
+    document.save(text, "  ");
+    return text.str();
 }
 
 }  // namespace assize::scenarios

@@ -46,7 +46,7 @@ TEST(JUnit, HasATestForEachProperty) {
         to_junit(result_with("x"), {"order.key", "order.partition"}, "1f3c9aa", "");
     EXPECT_NE(xml.find(R"(tests="4" failures="1" errors="0" skipped="0")"), std::string::npos);
     EXPECT_NE(xml.find(R"(<failure message="x" type="order.key-12345678">)"), std::string::npos);
-    EXPECT_NE(xml.find(R"(<property name="seed" value="0x2a"/>)"), std::string::npos);
+    EXPECT_NE(xml.find(R"(<property name="seed" value="0x2a" />)"), std::string::npos);
 }
 
 TEST(JUnit, SkipsWhatHasNotFailedWhileTheHuntRuns) {
@@ -61,7 +61,7 @@ TEST(JUnit, HasOnlyCharactersOfXml) {
         const std::size_t begin = xml.find("<failure message=\"") + 18;
         return xml.substr(begin, xml.find('"', begin) - begin);
     };
-    EXPECT_EQ(message("a<b>&\"c\""), "a&lt;b&gt;&amp;&quot;c&quot;");
+    EXPECT_EQ(message("a<b>&\"c\""), "a&lt;b>&amp;&quot;c&quot;");
     EXPECT_EQ(message("\x1b[1m \x01"), "?[1m ?");
     EXPECT_EQ(message("\u00e9 \u2713 \U0001F600"), "\u00e9 \u2713 \U0001F600");
     EXPECT_EQ(message("\xff \xc3"), "? ?") << "no UTF-8";

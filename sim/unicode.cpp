@@ -1,0 +1,48 @@
+#include "sim/unicode.h"
+
+#include <utf8cpp/utf8.h>
+
+#include <cstdint>
+#include <iterator>
+
+namespace assize::sim {
+
+Utf8Character first_character(std::string_view text) {
+    const auto lead = static_cast<unsigned char>(text.front());
+    if (lead < 0x80) return {.code = lead, .bytes = 1, .is_valid = true};
+    constexpr std::size_t kMaxBytes = 4;
+    if (utf8::find_invalid(text.substr(0, kMaxBytes)) == 0) {
+        return {.code = lead, .bytes = 1, .is_valid = false};
+    }
+    const char* end = text.data();
+    const char32_t code = utf8::unchecked::next(end);
+    return {.code = code, .bytes = static_cast<std::size_t>(end - text.data()), .is_valid = true};
+}
+
+bool is_utf8(std::string_view bytes) {
+    return utf8::is_valid(bytes);
+}
+
+std::string replace_invalid_utf8(std::string_view text, char replacement) {
+    return utf8::replace_invalid(text, static_cast<char32_t>(replacement));
+}
+
+void append_utf8(std::string& text, char32_t code) {
+    utf8::unchecked::append(static_cast<std::uint32_t>(code), std::back_inserter(text));
+}
+
+std::u16string to_utf16(std::string_view text) {
+    std::u16string units;
+    while (!text.empty()) {
+        const Utf8Character next = first_character(text);
+        if (next.bytes == 1) {
+            units += static_cast<char16_t>(next.code);
+        } else {
+            units += utf8::utf8to16(text.substr(0, next.bytes));
+        }
+        text.remove_prefix(next.bytes);
+    }
+    return units;
+}
+
+}  // namespace assize::sim

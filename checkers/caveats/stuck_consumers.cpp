@@ -23,7 +23,8 @@ void StuckConsumers::on_event(const Events& event) {
     } else if (event.as<model::ConsumersAwaited>()) {
         awaited_for_ = event.at - phase_began_;
     } else if (const auto* began = event.as<model::ConsumerRebalanceBegan>()) {
-        if (contract_.final_check_began() && event.emitter && began->reason.starts_with("poll()")) {
+        if (contract_.final_check_began() && event.emitter &&
+            began->reason == model::kPollTimeoutReason) {
             missed_poll_interval_.emplace(trace_.name(event.emitter->process));
         }
     } else if (const auto* served = event.as<model::FollowerReadServed>()) {

@@ -15,7 +15,7 @@ void StuckNodes::on_event(const Events& event) {
         life().failed_directory = failed->path;
         had_failed_directory_.emplace(trace_.name(event.emitter->process));
     } else if (const auto* node = event.as<model::NodeFailed>()) {
-        life().has_log_twice = node->why.find("another log directory") != std::string::npos;
+        life().has_log_twice = node->has_duplicate_logs;
     } else if (event.as<model::BrokerFencingLearned>()) {
         life().is_loading_again = false;
     } else if (event.as<model::KraftFailed>()) {

@@ -8,7 +8,6 @@
 
 #include "sim/spelling.h"
 
-
 namespace assize::checkers {
 
 namespace {

@@ -13,7 +13,6 @@
 
 #include "sim/spelling.h"
 
-
 namespace assize::checkers {
 
 namespace {

@@ -102,6 +102,8 @@ struct NodeFailed {
     static constexpr std::string_view kMeaning = "a node stopped because of a fatal error";
     std::int32_t node;
     std::string why;
+    /// Two log directories have a log of one partition. Not in the trace, where `why` says it.
+    bool has_duplicate_logs = false;
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
         field("node", &NodeFailed::node, "the node");

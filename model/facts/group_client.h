@@ -11,6 +11,10 @@ namespace assize::model {
 // Facts about consumer groups, emitted by their consumers. Subjects: as in group.h. `member` and
 // `generation` are those that the consumer knows.
 
+/// The reason of a consumer that exceeded max.poll.interval.ms. Reasons are strings in the protocol
+/// (KIP-800), so checkers compare with this constant.
+inline constexpr char kPollTimeoutReason[] = "poll() was not called in time";
+
 struct ConsumerRebalanceBegan {
     static constexpr std::string_view kName = "consumer_rebalance_began";
     static constexpr std::string_view kMeaning =

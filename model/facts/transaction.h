@@ -50,6 +50,10 @@ struct TransactionCoordinatorUnloaded {
     }
 };
 
+/// The values of TransactionStateChanged::reason that checkers and probes compare with.
+inline constexpr char kEndedByProducerReason[] = "its producer ended it";
+inline constexpr char kTransactionTimeoutReason[] = "it timed out";
+
 struct TransactionStateChanged {
     static constexpr std::string_view kName = "transaction_state_changed";
     static constexpr std::string_view kMeaning = "a coordinator wrote a new state of a transaction";

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <vector>
 
 #include "sim/fact.h"
 
@@ -216,6 +217,9 @@ struct FaultBegan {
     std::string what;
     FaultArea area;
     Lasting lasting;
+    /// The processes of each side; a fault without sides has one, with its targets. Not in the
+    /// trace, where `what` names them.
+    std::vector<std::vector<std::string>> sides = {};
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
         field("fault", &FaultBegan::fault, "number of the fault in the plan, from 0");

@@ -203,7 +203,8 @@ void LogManager::report_conflicts() const {
     life_.emit(NodeFailed{.node = options_.broker.value(),
                           .why = fmt::format("{}: another log directory has a log of this "
                                              "partition, too; delete one of them",
-                                             fmt::join(conflicts_, ", "))},
+                                             fmt::join(conflicts_, ", ")),
+                          .has_duplicate_logs = true},
                {.changed = sim::Changed::kYes});
 }
 

@@ -1,5 +1,6 @@
 // Ends transactions for TransactionShard.
 
+#include "model/facts/transaction.h"
 #include "model/transaction/transaction_shard.h"
 #include "model/transaction/transaction_shard_write.h"
 
@@ -58,7 +59,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::en
     // An abort without a transaction increments the epoch, too.
     const bool may_end = current.state == TransactionState::kOngoing || !commit;
     if (is_repetition || !may_end) return {.response = {.error = ErrorCode::kInvalidTxnState}};
-    return prepare(request.transactional_id, commit, client, "its producer ended it", now);
+    return prepare(request.transactional_id, commit, client, kEndedByProducerReason, now);
 }
 
 TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::end_by_old_client(
@@ -76,8 +77,8 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::en
     if (current.state != TransactionState::kOngoing) {
         return {.response = {.error = ErrorCode::kInvalidTxnState}};
     }
-    return prepare(request.transactional_id, commit, TransactionVersion::k0,
-                   "its producer ended it", now);
+    return prepare(request.transactional_id, commit, TransactionVersion::k0, kEndedByProducerReason,
+                   now);
 }
 
 TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::prepare(

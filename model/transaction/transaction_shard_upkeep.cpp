@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "model/facts/transaction.h"
 #include "model/transaction/transaction_shard.h"
 #include "model/transaction/transaction_shard_write.h"
 #include "model/wire/messages/transaction_log_key.h"
@@ -102,7 +103,7 @@ TransactionShard::Outcome<> TransactionShard::carry_out(const TaskOfId& task,
         return is_prepared(transaction->metadata.state) ? complete(id, now) : Outcome<>();
     }
     if (transaction->pending || !is_timed_out(transaction->metadata, now.wall_ms)) return {};
-    auto aborted = abort_by_coordinator(id, "it timed out", now);
+    auto aborted = abort_by_coordinator(id, kTransactionTimeoutReason, now);
     return {.records = std::move(aborted.records),
             .replay = aborted.replay,
             .on_appended = std::move(aborted.on_appended),

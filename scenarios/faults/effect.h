@@ -4,6 +4,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "model/types.h"
 #include "scenarios/faults/down_counts.h"
@@ -41,6 +42,8 @@ struct Effect {
     std::function<Answer(sim::Fiber&, model::client::Admin&)> ask = {};
     /// The operator's request at the end. If empty, the fault ends with the first response.
     std::function<Answer(sim::Fiber&, model::client::Admin&)> ask_back = {};
+    /// The targets on each side. Empty if the fault has no sides.
+    std::vector<Names> sides = {};
 };
 
 /// Fails: with a description, if there is no target at this time.

@@ -78,6 +78,12 @@ Effect of_rules(const World& world, Names targets, std::string what, MakeRules m
         .revert = [guards] { guards->clear(); }};
 }
 
+Effect of_rules(const World& world, const Sides& sides, std::string what, MakeRules make) {
+    Effect effect = of_rules(world, sides.both(), std::move(what), std::move(make));
+    effect.sides = {sides.from, sides.to};
+    return effect;
+}
+
 template <class Rule, class... Args>
 MakeRules one_rule(Args... args) {
     return [=] {
@@ -94,7 +100,7 @@ EffectResult effect_of(const fault::Cut& cut, const FaultTools& tools) {
     if (!sides) return sim::Failure(sides.error());
     const auto ways = cut.one_way ? sim::Ways::kOne : sim::Ways::kBoth;
     return of_rules(
-        tools.world, sides->both(),
+        tools.world, *sides,
         fmt::format("cut {} {} {}", in_braces(sides->from), cut.one_way ? "->" : "|",
                     in_braces(sides->to)),
         one_rule<sim::Cut>(tools.world.hosts(sides->from), tools.world.hosts(sides->to), ways));
@@ -102,6 +108,7 @@ EffectResult effect_of(const fault::Cut& cut, const FaultTools& tools) {
 
 EffectResult effect_of(const fault::Partition& partition, const FaultTools& tools) {
     Names all;
+    std::vector<Names> sides;
     std::vector<std::string> words;
     std::vector<sim::HostSet> groups;
     for (const std::vector<Target>& group : partition.groups) {
@@ -110,11 +117,14 @@ EffectResult effect_of(const fault::Partition& partition, const FaultTools& tool
         // Hosts in several groups belong to the first of them.
         const Names members = without(*names, all);
         all.insert(all.end(), members.begin(), members.end());
+        sides.push_back(members);
         words.push_back(in_braces(members));
         groups.push_back(tools.world.hosts(members));
     }
-    return of_rules(tools.world, all, fmt::format("partition {}", fmt::join(words, " | ")),
-                    one_rule<sim::Partition>(groups));
+    Effect effect = of_rules(tools.world, all, fmt::format("partition {}", fmt::join(words, " | ")),
+                             one_rule<sim::Partition>(groups));
+    effect.sides = std::move(sides);
+    return effect;
 }
 
 EffectResult effect_of(const fault::Ring& ring, const FaultTools& tools) {
@@ -136,7 +146,7 @@ EffectResult effect_of(const fault::SlowLink& slow, const FaultTools& tools) {
     }
     const sim::Slowdown slowdown{.extra_latency = slow.by,
                                  .bandwidth_divisor = slow.bandwidth_divisor};
-    return of_rules(tools.world, sides->both(), std::move(what),
+    return of_rules(tools.world, *sides, std::move(what),
                     one_rule<sim::SlowLink>(tools.world.hosts(sides->from),
                                             tools.world.hosts(sides->to), slowdown));
 }
@@ -145,7 +155,7 @@ EffectResult effect_of(const fault::Stall& stall, const FaultTools& tools) {
     const auto sides = sides_of(tools.world, stall.from, stall.to);
     if (!sides) return sim::Failure(sides.error());
     return of_rules(
-        tools.world, sides->both(),
+        tools.world, *sides,
         fmt::format("stall {} -> {}", in_braces(sides->from), in_braces(sides->to)),
         one_rule<sim::Stall>(tools.world.hosts(sides->from), tools.world.hosts(sides->to)));
 }
@@ -171,10 +181,12 @@ EffectResult effect_of(const fault::Reset& reset, const FaultTools& tools) {
     return Effect{.targets = sides->both(),
                   .what = fmt::format("reset connections {} - {}", in_braces(sides->from),
                                       in_braces(sides->to)),
-                  .act = [&world, sides = *sides] {
-                      world.simulation().network().reset_connections(world.hosts(sides.from),
-                                                                     world.hosts(sides.to));
-                  }};
+                  .act =
+                      [&world, sides = *sides] {
+                          world.simulation().network().reset_connections(world.hosts(sides.from),
+                                                                         world.hosts(sides.to));
+                      },
+                  .sides = {sides->from, sides->to}};
 }
 
 EffectResult effect_of(const fault::Corrupt& corrupt, const FaultTools& tools) {
@@ -182,7 +194,7 @@ EffectResult effect_of(const fault::Corrupt& corrupt, const FaultTools& tools) {
     if (!sides) return sim::Failure(sides.error());
     const auto chance =
         sim::Chance::per_million(static_cast<std::uint32_t>(corrupt.per_mille) * 1000);
-    return of_rules(tools.world, sides->both(),
+    return of_rules(tools.world, *sides,
                     fmt::format("corrupt {} -> {}, {} in 1000 frames", in_braces(sides->from),
                                 in_braces(sides->to), corrupt.per_mille),
                     one_rule<sim::Corruption>(tools.world.hosts(sides->from),

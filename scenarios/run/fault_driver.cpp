@@ -132,12 +132,15 @@ void FaultDriver::begin(Course& course, std::optional<sim::EventId> cause) {
               "only faults with a duration can be undone");
     std::vector<sim::EventId> causes;
     if (cause) causes.push_back(*cause);
+    std::vector<Names> sides = course.effect->sides;
+    if (sides.empty()) sides.push_back(course.effect->targets);
     simulation.emit(model::FaultBegan{.fault = course.number,
                                       .action = std::string(kind.name),
                                       .targets = in_words(course.effect->targets),
                                       .what = course.effect->what,
                                       .area = kind.area,
-                                      .lasting = kind.lasting},
+                                      .lasting = kind.lasting,
+                                      .sides = std::move(sides)},
                     {.changed = sim::Changed::kYes, .causes = causes});
     begun_ += 1;
     course.state = Course::State::kBegun;

@@ -8,7 +8,7 @@ namespace assize::checkers {
 
 void TransactionCauses::on_event(const EventOf<model::TransactionStateChanged>& event) {
     const auto& decision = *event.as<model::TransactionStateChanged>();
-    if (decision.from != "Ongoing" || decision.reason != "its producer ended it") return;
+    if (decision.from != "Ongoing" || decision.reason != model::kEndedByProducerReason) return;
     // The decision has incremented the epoch (KIP-890). In older versions, the epoch cannot tell.
     const std::pair owner(decision.producer_id, decision.producer_epoch - 1);
     const auto& transactions = ledger_.transactions().all();

@@ -4,6 +4,7 @@
 #include "model/client/consumer/classic_membership.h"
 #include "model/client/consumer/group_facts.h"
 #include "model/client/versions.h"
+#include "model/facts/group_client.h"
 #include "model/wire/messages/heartbeat.h"
 #include "model/wire/messages/leave_group.h"
 #include "model/wire/messages/sync_group.h"
@@ -117,7 +118,7 @@ void ClassicMembership::send_heartbeats(sim::Fiber& fiber) {
         } else if (timers_.session_ends_at() <= now) {
             context_.coordinator.forget();
         } else if (timers_.poll_due_at() <= now) {
-            send_leave(fiber, sim::Deadline::never(), "poll() was not called in time");
+            send_leave(fiber, sim::Deadline::never(), kPollTimeoutReason);
         } else if (timers_.heartbeat_at() <= now) {
             send_heartbeat(fiber);
         } else {

@@ -6,6 +6,7 @@
 
 #include "model/client/consumer/group_facts.h"
 #include "model/client/versions.h"
+#include "model/facts/group_client.h"
 
 namespace assize::model::client {
 namespace {
@@ -51,7 +52,7 @@ sim::Result<bool, wire::ErrorCode> ModernMembership::poll(sim::Fiber& fiber, sim
     if (member_.state() == ModernState::kFailed) return sim::Failure(*failure_);
     if (member_.state() == ModernState::kOutside) join(fiber, "the consumer started");
     if (member_.state() == ModernState::kRemoved) {
-        join(fiber, std::exchange(was_too_slow_, false) ? "poll() was not called in time"
+        join(fiber, std::exchange(was_too_slow_, false) ? kPollTimeoutReason
                                                         : "the group has removed the member");
     }
     if (member_.state() == ModernState::kReconciling) reconcile(fiber);

@@ -18,7 +18,7 @@ bool has_transaction_in(ProbeState::Transaction::State state, const sim::Event& 
 constexpr Rule kTransactionRules[]{
     rule<model::TransactionStateChanged>(
         "transactions.timed-out", "a coordinator aborted a transaction that timed out",
-        [](const auto& fact) { return fact.reason == "it timed out"; }),
+        [](const auto& fact) { return fact.reason == model::kTransactionTimeoutReason; }),
     rule<model::TransactionCoordinatorLoaded>(
         "transactions.coordinator-moved-while-open", "the coordinator of an open transaction moved",
         [](const auto&, const sim::Event& event, const ProbeState& past) {

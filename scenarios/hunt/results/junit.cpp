@@ -100,13 +100,15 @@ std::string to_junit(const HuntResult& result, const std::vector<std::string>& p
             add_element(test_case, "skipped", {{"message", trouble}});
         }
     }
-    if (!trouble.empty()) add_element(add_test_case(suite, "hunt"), "error", {{"message", trouble}});
+    if (!trouble.empty())
+        add_element(add_test_case(suite, "hunt"), "error", {{"message", trouble}});
     suite.append_attribute("tests") = suite.select_nodes("testcase").size();
     suite.append_attribute("failures") = suite.select_nodes("testcase[failure]").size();
     suite.append_attribute("errors") = suite.select_nodes("testcase[error]").size();
     suite.append_attribute("skipped") = suite.select_nodes("testcase[skipped]").size();
     const auto wall_ms = result.wall_ns / 1'000'000;
-    suite.append_attribute("time") = fmt::format("{}.{:03}", wall_ms / 1000, wall_ms % 1000).c_str();
+    suite.append_attribute("time") =
+        fmt::format("{}.{:03}", wall_ms / 1000, wall_ms % 1000).c_str();
     std::ostringstream text;
     document.save(text, "  ");
     return text.str();

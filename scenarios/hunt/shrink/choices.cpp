@@ -3,8 +3,6 @@
 #include <fmt/format.h>
 
 #include <memory>
-#include <sstream>
-#include <string_view>
 
 #include "model/facts/controller.h"
 #include "model/facts/trial.h"
@@ -15,27 +13,6 @@
 namespace assize::scenarios {
 
 namespace {
-
-std::vector<std::string> words_in(const std::string& text) {
-    std::istringstream stream(text);
-    std::vector<std::string> words;
-    for (std::string word; stream >> word;) words.push_back(word);
-    return words;
-}
-
-/// Returns the sides of "cut {broker-1} | {broker-2 broker-3}". A fault without braces has one
-/// side.
-std::vector<std::vector<std::string>> sides_of(const model::FaultBegan& fault) {
-    std::vector<std::vector<std::string>> sides;
-    std::size_t end = 0;
-    for (std::size_t open = 0; (open = fault.what.find('{', end)) != std::string::npos;) {
-        end = fault.what.find('}', open);
-        if (end == std::string::npos) break;
-        sides.push_back(words_in(fault.what.substr(open + 1, end - open - 1)));
-    }
-    if (sides.empty()) sides.push_back(words_in(fault.targets));
-    return sides;
-}
 
 class ChoiceRecorder final : public sim::TraceSubscriber {
 public:
@@ -52,7 +29,7 @@ public:
         } else if (const auto* fault = event.as<model::FaultBegan>()) {
             choices_.faults.emplace(
                 static_cast<std::size_t>(fault->fault),
-                Choices::BegunFault{.at = event.at - begun_, .sides = sides_of(*fault)});
+                Choices::BegunFault{.at = event.at - begun_, .sides = fault->sides});
         } else if (const auto* send = event.as<model::SendEnded>()) {
             const auto partition = parse_partition(send->partition);
             if (!partition || !event.emitter) return;

@@ -145,7 +145,7 @@ bool may_be_too_slow(sim::Duration processing, Phase phase, std::string_view rea
 }
 
 TEST(StuckClients, only_an_application_that_is_too_slow_after_the_faults_stops_its_group) {
-    constexpr std::string_view kLate = "poll() was not called in time";
+    constexpr std::string_view kLate = model::kPollTimeoutReason;
     constexpr sim::Duration kSlow = sim::Duration::seconds(3);
     EXPECT_TRUE(may_be_too_slow(kSlow, Phase::kFinalCheck, kLate));
     EXPECT_FALSE(may_be_too_slow(kSlow, Phase::kHealing, kLate));

@@ -210,7 +210,7 @@ protected:
     Promise promise_after_restart() {
         trial.crash("broker-2");
         trial.start("broker-2");
-        trial.tell("broker-2", model::NodeFailed{2, "another log directory has a log of this"});
+        trial.tell("broker-2", model::NodeFailed{2, "any text", true});
         trial.crash("broker-2");
         return heal(sim::Duration::seconds(60), "broker-2 is down").promise;
     }

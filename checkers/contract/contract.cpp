@@ -172,7 +172,7 @@ Clause Contract::of_transactions(const Violation& violation, std::string_view na
         return not_promised(std::move(*excuse));
     }
     const bool may_hang = setup_.transaction_version < 2 && !setup_.verifies_transactions;
-    if (violation.invariant == "T10" && may_hang) return of(property::kTransactionsClose);
+    if (violation.invariant == Invariant::kT10 && may_hang) return of(property::kTransactionsClose);
     return of(name);
 }
 

@@ -21,12 +21,17 @@ Clause not_promised_since(std::string fault) {
     return {.promise = Promise::kNone, .reason = std::move(fault)};
 }
 
+bool is_about_transactions(Invariant invariant) {
+    return invariant >= Invariant::kT1 && invariant <= Invariant::kT11;
+}
+
 }  // namespace
 
 Clause Contract::of_violation(const Violation& violation, std::string_view property) const {
-    const std::string_view invariant = violation.invariant;
+    const Invariant invariant = violation.invariant;
     // These invariants compare a log with its own disk, which no damaged message can change.
-    const bool is_local = invariant == "L4" || invariant == "L5" || invariant == "L8";
+    const bool is_local =
+        invariant == Invariant::kL4 || invariant == Invariant::kL5 || invariant == Invariant::kL8;
     if (!is_local) {
         if (auto why = excuse_by_lost_metadata(violation.seen_at)) {
             return not_promised_since(std::move(*why));
@@ -38,9 +43,10 @@ Clause Contract::of_violation(const Violation& violation, std::string_view prope
     if (auto why = excuse_by_silent_difference(violation)) {
         return not_promised_since(std::move(*why));
     }
-    if (invariant.starts_with('T')) return of_transactions(violation, property);
+    if (is_about_transactions(invariant)) return of_transactions(violation, property);
     // A coordinator that lost the last epochs of a transactional id assigns them again.
-    if (auto why = invariant == "P5" ? excuse_for_topic("__transaction_state") : std::nullopt) {
+    if (auto why =
+            invariant == Invariant::kP5 ? excuse_for_topic("__transaction_state") : std::nullopt) {
         return not_promised_since(std::move(*why));
     }
     // Faults that came later void nothing.
@@ -66,8 +72,10 @@ Clause Contract::unless_void(std::string_view property, Clause clause) const {
 }
 
 std::optional<std::string> Contract::excuse_by_silent_difference(const Violation& violation) const {
-    constexpr auto kAboutRoles = std::to_array<std::string_view>(
-        {"R1", "R2", "R4", "R14", "R16", "R19", "L8", "K1", "K2", "K10", "K12", "K14"});
+    constexpr auto kAboutRoles =
+        std::to_array({Invariant::kR1, Invariant::kR2, Invariant::kR4, Invariant::kR14,
+                       Invariant::kR16, Invariant::kR19, Invariant::kL8, Invariant::kK1,
+                       Invariant::kK2, Invariant::kK10, Invariant::kK12, Invariant::kK14});
     if (std::ranges::count(kAboutRoles, violation.invariant) > 0) return std::nullopt;
     const UndetectedDivergence* difference = differences_.first_in(violation.partition);
     if (!difference || difference->since > violation.seen_at) return std::nullopt;

@@ -11,9 +11,26 @@
 
 namespace assize::checkers {
 
+/// The invariants of the white box: of logs, replication, KRaft, groups, producers, transactions.
+// clang-format off
+enum class Invariant {
+    kL1, kL2, kL3, kL4, kL5, kL6, kL7, kL8, kL10,
+    kR1, kR2, kR3, kR4, kR5, kR6, kR7, kR8, kR9, kR10,
+    kR11, kR12, kR13, kR14, kR15, kR16, kR17, kR18, kR19,
+    kK1, kK2, kK3, kK4, kK5, kK6, kK7, kK8, kK9, kK10,
+    kK11, kK12, kK13, kK14, kK15, kK16, kK17, kK18,
+    kG1, kG2, kG3, kG4, kG7, kG8, kG9, kG10,
+    kP5, kP9,
+    kT1, kT2, kT3, kT4, kT5, kT8, kT9, kT10, kT11,
+};
+// clang-format on
+
+/// Returns the id, such as "R6".
+std::string_view to_string(Invariant invariant);
+
 /// A violation of an invariant, with the events that show it.
 struct Violation {
-    std::string invariant;  // Such as "R6".
+    Invariant invariant;
     std::string statement;  // The rule that must hold.
     std::string about;      // The partition or node.
     std::string expected;
@@ -27,10 +44,9 @@ struct Violation {
 /// Returns one line: "R6 of orders-0: <statement>: expected ..., observed ... (events 3, 17)".
 std::string to_string(const Violation& violation);
 
-/// Returns the invariant as a sentence. Empty for an unknown id.
-std::string_view statement_of(std::string_view invariant);
-/// Returns the ids of all invariants.
-std::vector<std::string_view> all_invariants();
+/// Returns the invariant as a sentence.
+std::string_view statement_of(Invariant invariant);
+std::vector<Invariant> all_invariants();
 
 /// Collects violations, at most `kMaxEach` for each invariant.
 class Violations {
@@ -53,7 +69,7 @@ public:
         std::vector<sim::EventId> witnesses = {};  // Without the current event.
         std::vector<WitnessStep> causes = {};
     };
-    void add(std::string_view invariant, Finding finding);
+    void add(Invariant invariant, Finding finding);
 
     const std::vector<Violation>& all() const { return all_; }
 

@@ -14,42 +14,74 @@ namespace assize::checkers {
 
 namespace {
 
-using Entry = std::pair<std::string_view, std::string_view>;
+using Entry = std::pair<Invariant, std::string_view>;
 
 constexpr auto kProperties = std::to_array<Entry>({
-    {"L1", property::kLogIntegrity},         {"L2", property::kHighWatermark},
-    {"L3", property::kLogIntegrity},         {"L4", property::kLogIntegrity},
-    {"L5", property::kLogIntegrity},         {"L6", property::kProducerSequence},
-    {"L7", property::kLogIntegrity},         {"L8", property::kLogIntegrity},
-    {"L10", property::kLogMatching},         {"R1", property::kOneLeaderPerEpoch},
-    {"R2", property::kOneLeaderPerEpoch},    {"R3", property::kInSyncReplicas},
-    {"R4", property::kInSyncReplicas},       {"R5", property::kInSyncReplicas},
-    {"R6", property::kLogMatching},          {"R7", property::kLeaderCompleteness},
-    {"R8", property::kLeaderCompleteness},   {"R9", property::kLeaderCompleteness},
-    {"R10", property::kHighWatermark},       {"R11", property::kLeaderCompleteness},
-    {"R12", property::kLeaderCompleteness},  {"R13", property::kHighWatermark},
-    {"R14", property::kHighWatermark},       {"R15", property::kInSyncReplicas},
-    {"R16", property::kMetadataDurable},     {"R17", property::kHighWatermark},
-    {"R18", property::kInSyncReplicas},      {"R19", property::kInSyncReplicas},
-    {"K1", property::kOneLeaderPerEpoch},    {"K2", property::kOneLeaderPerEpoch},
-    {"K3", property::kOneLeaderPerEpoch},    {"K4", property::kMetadataDurable},
-    {"K5", property::kMetadataDurable},      {"K6", property::kMetadataDurable},
-    {"K7", property::kMetadataDurable},      {"K8", property::kMetadataDurable},
-    {"K9", property::kMetadataDurable},      {"K10", property::kQuorumProtocol},
-    {"K11", property::kMetadataDurable},     {"K12", property::kQuorumProtocol},
-    {"K13", property::kQuorumProtocol},      {"K14", property::kQuorumProtocol},
-    {"K15", property::kMetadataDurable},     {"K16", property::kMetadataDurable},
-    {"K17", property::kBrokerLifecycle},     {"K18", property::kBrokerLifecycle},
-    {"G1", property::kGroupProtocol},        {"G2", property::kSingleOwner},
-    {"G3", property::kCommitMonotonic},      {"G4", property::kGroupProtocol},
-    {"G7", property::kGroupProtocol},        {"G9", property::kOffsetsSurvive},
-    {"G10", property::kOffsetsSurvive},      {"G8", property::kTransactionProtocol},
-    {"P5", property::kTransactionProtocol},  {"P9", property::kProducerSequence},
-    {"T1", property::kTransactionProtocol},  {"T2", property::kTransactionProtocol},
-    {"T3", property::kTransactionProtocol},  {"T4", property::kTransactionProtocol},
-    {"T5", property::kTransactionProtocol},  {"T8", property::kTransactionProtocol},
-    {"T9", property::kTransactionProtocol},  {"T10", property::kTransactionProtocol},
-    {"T11", property::kTransactionProtocol},
+    {Invariant::kL1, property::kLogIntegrity},
+    {Invariant::kL2, property::kHighWatermark},
+    {Invariant::kL3, property::kLogIntegrity},
+    {Invariant::kL4, property::kLogIntegrity},
+    {Invariant::kL5, property::kLogIntegrity},
+    {Invariant::kL6, property::kProducerSequence},
+    {Invariant::kL7, property::kLogIntegrity},
+    {Invariant::kL8, property::kLogIntegrity},
+    {Invariant::kL10, property::kLogMatching},
+    {Invariant::kR1, property::kOneLeaderPerEpoch},
+    {Invariant::kR2, property::kOneLeaderPerEpoch},
+    {Invariant::kR3, property::kInSyncReplicas},
+    {Invariant::kR4, property::kInSyncReplicas},
+    {Invariant::kR5, property::kInSyncReplicas},
+    {Invariant::kR6, property::kLogMatching},
+    {Invariant::kR7, property::kLeaderCompleteness},
+    {Invariant::kR8, property::kLeaderCompleteness},
+    {Invariant::kR9, property::kLeaderCompleteness},
+    {Invariant::kR10, property::kHighWatermark},
+    {Invariant::kR11, property::kLeaderCompleteness},
+    {Invariant::kR12, property::kLeaderCompleteness},
+    {Invariant::kR13, property::kHighWatermark},
+    {Invariant::kR14, property::kHighWatermark},
+    {Invariant::kR15, property::kInSyncReplicas},
+    {Invariant::kR16, property::kMetadataDurable},
+    {Invariant::kR17, property::kHighWatermark},
+    {Invariant::kR18, property::kInSyncReplicas},
+    {Invariant::kR19, property::kInSyncReplicas},
+    {Invariant::kK1, property::kOneLeaderPerEpoch},
+    {Invariant::kK2, property::kOneLeaderPerEpoch},
+    {Invariant::kK3, property::kOneLeaderPerEpoch},
+    {Invariant::kK4, property::kMetadataDurable},
+    {Invariant::kK5, property::kMetadataDurable},
+    {Invariant::kK6, property::kMetadataDurable},
+    {Invariant::kK7, property::kMetadataDurable},
+    {Invariant::kK8, property::kMetadataDurable},
+    {Invariant::kK9, property::kMetadataDurable},
+    {Invariant::kK10, property::kQuorumProtocol},
+    {Invariant::kK11, property::kMetadataDurable},
+    {Invariant::kK12, property::kQuorumProtocol},
+    {Invariant::kK13, property::kQuorumProtocol},
+    {Invariant::kK14, property::kQuorumProtocol},
+    {Invariant::kK15, property::kMetadataDurable},
+    {Invariant::kK16, property::kMetadataDurable},
+    {Invariant::kK17, property::kBrokerLifecycle},
+    {Invariant::kK18, property::kBrokerLifecycle},
+    {Invariant::kG1, property::kGroupProtocol},
+    {Invariant::kG2, property::kSingleOwner},
+    {Invariant::kG3, property::kCommitMonotonic},
+    {Invariant::kG4, property::kGroupProtocol},
+    {Invariant::kG7, property::kGroupProtocol},
+    {Invariant::kG9, property::kOffsetsSurvive},
+    {Invariant::kG10, property::kOffsetsSurvive},
+    {Invariant::kG8, property::kTransactionProtocol},
+    {Invariant::kP5, property::kTransactionProtocol},
+    {Invariant::kP9, property::kProducerSequence},
+    {Invariant::kT1, property::kTransactionProtocol},
+    {Invariant::kT2, property::kTransactionProtocol},
+    {Invariant::kT3, property::kTransactionProtocol},
+    {Invariant::kT4, property::kTransactionProtocol},
+    {Invariant::kT5, property::kTransactionProtocol},
+    {Invariant::kT8, property::kTransactionProtocol},
+    {Invariant::kT9, property::kTransactionProtocol},
+    {Invariant::kT10, property::kTransactionProtocol},
+    {Invariant::kT11, property::kTransactionProtocol},
 });
 
 constexpr auto kWhiteBoxProperties = std::to_array<std::string_view>(
@@ -113,7 +145,7 @@ bool is_test(std::string_view property, const WhiteBoxExposure::Events& event) {
 
 }  // namespace
 
-std::string_view property_of_invariant(std::string_view invariant) {
+std::string_view property_of_invariant(Invariant invariant) {
     const auto* const found = std::ranges::find(kProperties, invariant, &Entry::first);
     return found == kProperties.end() ? std::string_view() : found->second;
 }
@@ -181,8 +213,8 @@ PropertyVerdict verdict_of(std::string_view property, const WhiteBox& box, const
     }
     if (!first) return verdict;
     verdict.status = Status::kViolated;
-    verdict.summary =
-        fmt::format("{} violates {}: {}", first->about, first->invariant, first->statement);
+    verdict.summary = fmt::format("{} violates {}: {}", first->about, to_string(first->invariant),
+                                  first->statement);
     verdict.expected = first->expected;
     verdict.observed = first->observed;
     verdict.witness = first->causes;

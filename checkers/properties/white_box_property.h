@@ -16,8 +16,8 @@
 namespace assize::checkers {
 
 /// Returns the property of a white-box invariant, such as "replication.log-matching" for R6. Each
-/// invariant belongs to exactly one. Empty for an unknown invariant.
-std::string_view property_of_invariant(std::string_view invariant);
+/// invariant belongs to exactly one.
+std::string_view property_of_invariant(Invariant invariant);
 /// Returns the properties with such invariants.
 std::span<const std::string_view> white_box_properties();
 

@@ -110,17 +110,16 @@ TEST(CheckerSet, each_property_is_answered_once) {
 TEST(CheckerSet, each_invariant_of_the_white_box_belongs_to_a_property_that_is_answered) {
     ToldTrial trial;
     const Verdict& verdict = trial.finish();
-    EXPECT_GE(all_invariants().size(), 38u);
-    for (const std::string_view invariant : all_invariants()) {
+    EXPECT_EQ(all_invariants().size(), static_cast<std::size_t>(Invariant::kT11) + 1);
+    for (const Invariant invariant : all_invariants()) {
         const std::string_view property = property_of_invariant(invariant);
-        EXPECT_NE(verdict.find(property), nullptr) << invariant << " is of " << property;
+        EXPECT_NE(verdict.find(property), nullptr) << to_string(invariant) << " is of " << property;
     }
-    EXPECT_EQ(property_of_invariant("L99"), "");
 }
 
 TEST(CheckerSet, each_property_of_the_white_box_has_an_invariant) {
     for (const std::string_view property : white_box_properties()) {
-        EXPECT_TRUE(std::ranges::any_of(all_invariants(), [&](std::string_view invariant) {
+        EXPECT_TRUE(std::ranges::any_of(all_invariants(), [&](Invariant invariant) {
             return property_of_invariant(invariant) == property;
         })) << property;
     }

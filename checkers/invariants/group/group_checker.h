@@ -70,7 +70,7 @@ private:
     void check_stable(const Group& group);
     void check_owners(const Group& group, const std::string& id, const Member& member);
     void check_epoch(const model::OffsetCommitted& fact, const Group& group);
-    void violate(std::string_view invariant, const Group& group, std::string expected,
+    void violate(Invariant invariant, const Group& group, std::string expected,
                  std::string observed, sim::EventId witness);
 
     Violations& violations_;

@@ -134,14 +134,15 @@ void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
         const bool is_known = fact.coordinator_epoch >= each.coordinator_epoch;
         if (each.partition != fact.partition || !is_known) continue;
         violations_.add(
-            "G8", {.partition = topic_.partition_of(fact.group),
-                   .about = fmt::format("group {}", fact.group),
-                   .expected = fmt::format("no offset of {} before the transaction of producer "
-                                           "id {} has ended",
-                                           fact.partition, each.producer_id),
-                   .observed = fact.offset ? fmt::format("offset {}", *fact.offset)
-                                           : std::string("the answer that it has none"),
-                   .witnesses = {each.event}});
+            Invariant::kG8,
+            {.partition = topic_.partition_of(fact.group),
+             .about = fmt::format("group {}", fact.group),
+             .expected = fmt::format("no offset of {} before the transaction of producer "
+                                     "id {} has ended",
+                                     fact.partition, each.producer_id),
+             .observed = fact.offset ? fmt::format("offset {}", *fact.offset)
+                                     : std::string("the answer that it has none"),
+             .witnesses = {each.event}});
         return;
     }
 }
@@ -175,11 +176,11 @@ void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
         last = std::max(last, records.back().event);
     }
     if (offsets == fact.offsets) return;
-    violations_.add("G10", {.partition = std::string(fact.partition),
-                            .about = std::string(fact.partition),
-                            .expected = fmt::format("{} committed offsets", offsets),
-                            .observed = fmt::format("{}", fact.offsets),
-                            .witnesses = {last}});
+    violations_.add(Invariant::kG10, {.partition = std::string(fact.partition),
+                                      .about = std::string(fact.partition),
+                                      .expected = fmt::format("{} committed offsets", offsets),
+                                      .observed = fmt::format("{}", fact.offsets),
+                                      .witnesses = {last}});
 }
 
 }  // namespace assize::checkers

@@ -69,7 +69,7 @@ void ControllerChecker::on_event(const Events& event) {
     if (const auto* granted = event.as<BrokerShutdownGranted>()) return on(*granted);
 }
 
-void ControllerChecker::violate(std::string_view invariant, std::string about, std::string expected,
+void ControllerChecker::violate(Invariant invariant, std::string about, std::string expected,
                                 std::string observed, std::vector<sim::EventId> witnesses) {
     violations_.add(invariant, {.about = std::move(about),
                                 .expected = std::move(expected),
@@ -89,12 +89,12 @@ void ControllerChecker::on(const MetadataApplied& fact) {
     const auto [known, is_new] = applied_.try_emplace(
         fact.end, Applied{.digest = fact.digest, .said_at = violations_.event()});
     if (!is_new && known->second.digest != fact.digest) {
-        violate("K15", fmt::format("node {}", fact.node),
+        violate(Invariant::kK15, fmt::format("node {}", fact.node),
                 fmt::format("an image of digest {} at {}", known->second.digest, fact.end),
                 fmt::format("one of digest {}", fact.digest), {known->second.said_at});
     }
     if (quorum_.high_watermark() && fact.end > *quorum_.high_watermark()) {
-        violate("R16", fmt::format("node {}", fact.node),
+        violate(Invariant::kR16, fmt::format("node {}", fact.node),
                 fmt::format("at most {} applied, which is committed", *quorum_.high_watermark()),
                 fmt::format("applied up to {}", fact.end), {});
     }
@@ -181,7 +181,7 @@ void ControllerChecker::check_sets(const PartitionChanged& now, sim::EventId at)
     const auto check = [&](bool holds, std::string expected) {
         if (holds) return;
         violate(
-            "R3", name_of(now), std::move(expected),
+            Invariant::kR3, name_of(now), std::move(expected),
             fmt::format("replicas {}, ISR {}, ELR {}, leader {}, min ISR {}", list(now.replicas),
                         list(now.isr), list(now.elr), now.leader.value_or(-1), now.min_isr),
             {at});
@@ -195,7 +195,7 @@ void ControllerChecker::check_sets(const PartitionChanged& now, sim::EventId at)
     // A replica may be in both lists, if a reassignment is replaced by one back to the old
     // replicas.
     if (!includes(now.replicas, now.adding) || !includes(now.replicas, now.removing)) {
-        violate("R18", name_of(now), "replicas to add and to remove, of the replicas",
+        violate(Invariant::kR18, name_of(now), "replicas to add and to remove, of the replicas",
                 fmt::format("replicas {}, adding {}, removing {}", list(now.replicas),
                             list(now.adding), list(now.removing)),
                 {at});
@@ -207,7 +207,7 @@ void ControllerChecker::check_epochs(const Partition& before, const PartitionCha
     const PartitionChanged& old = before.state;
     const auto check = [&](bool holds, std::string expected) {
         if (holds) return;
-        violate("R2", name_of(now), std::move(expected),
+        violate(Invariant::kR2, name_of(now), std::move(expected),
                 fmt::format("partition epoch {}, leader epoch {}, leader {}", now.partition_epoch,
                             now.leader_epoch, now.leader.value_or(-1)),
                 {before.decided_at, at});
@@ -233,7 +233,7 @@ void ControllerChecker::check_reassignment(const Partition& before, const Partit
     const auto& awaited = old.adding.size() < old.removing.size() ? now.replicas : old.adding;
     // An unclean election in the same change replaces the ISR that has ended the reassignment.
     if (includes(now.isr, awaited) || (now.unclean && includes(old.isr, awaited))) return;
-    violate("R18", name_of(now),
+    violate(Invariant::kR18, name_of(now),
             fmt::format("all of {} in sync when the reassignment ends", list(awaited)),
             fmt::format("ISR {}", list(now.isr)), {before.decided_at, at});
 }
@@ -249,7 +249,7 @@ void ControllerChecker::check_brokers(const PartitionChanged* before, const Part
         const bool is_current =
             i >= now.isr_broker_epochs.size() || now.isr_broker_epochs[i] == broker->second.epoch;
         if (broker->second.fenced || !is_current) {
-            violate("R15", name_of(now),
+            violate(Invariant::kR15, name_of(now),
                     fmt::format("{}, unfenced, with epoch {} to join", broker_name(now.isr[i]),
                                 broker->second.epoch),
                     broker->second.fenced ? "it is fenced"
@@ -260,7 +260,7 @@ void ControllerChecker::check_brokers(const PartitionChanged* before, const Part
     const bool elected = now.leader && now.leader_elected;
     const auto leader = elected ? brokers_.find(*now.leader) : brokers_.end();
     if (leader != brokers_.end() && leader->second.fenced) {
-        violate("K18", name_of(now), "a leader that is not fenced",
+        violate(Invariant::kK18, name_of(now), "a leader that is not fenced",
                 fmt::format("{} elected", broker_name(*now.leader)), {leader->second.said_at, at});
     }
 }
@@ -273,7 +273,7 @@ void ControllerChecker::take(std::int64_t offset, const Pending& pending,
     const bool is_same_again =
         fact.incarnation == broker.incarnation && fact.broker_epoch == broker.epoch;
     if (!is_same_again && (fact.broker_epoch <= broker.epoch || fact.broker_epoch != offset)) {
-        violate("K17", broker_name(fact.broker),
+        violate(Invariant::kK17, broker_name(fact.broker),
                 fmt::format("epoch {}, where the registration is, beyond {}", offset, broker.epoch),
                 fmt::format("epoch {}", fact.broker_epoch), {broker.said_at, pending.decided_at});
     }
@@ -288,13 +288,14 @@ void ControllerChecker::take(std::int64_t, const Pending& pending,
                              const BrokerFencingChanged& fact) {
     Broker& broker = brokers_[fact.broker];
     if (broker.registered && fact.broker_epoch != broker.epoch) {
-        violate("K17", broker_name(fact.broker), fmt::format("its epoch {}", broker.epoch),
+        violate(Invariant::kK17, broker_name(fact.broker),
+                fmt::format("its epoch {}", broker.epoch),
                 fmt::format("a change of its epoch {}", fact.broker_epoch),
                 {broker.said_at, pending.decided_at});
     }
     const bool is_unfenced = broker.fenced && !fact.fenced;
     if (is_unfenced && fact.metadata_offset && *fact.metadata_offset < fact.broker_epoch) {
-        violate("K18", broker_name(fact.broker),
+        violate(Invariant::kK18, broker_name(fact.broker),
                 fmt::format("metadata up to its registration at {}", fact.broker_epoch),
                 fmt::format("unfenced with metadata up to {}", *fact.metadata_offset),
                 {pending.decided_at});
@@ -316,14 +317,14 @@ void ControllerChecker::take(std::int64_t, const Pending& pending, const BrokerU
 
 void ControllerChecker::on(const WriteOperationCompleted& fact) {
     if (!quorum_.high_watermark() || fact.end <= *quorum_.high_watermark()) return;
-    violate("K16", fmt::format("controller {}", fact.controller),
+    violate(Invariant::kK16, fmt::format("controller {}", fact.controller),
             fmt::format("an answer on records below {}", *quorum_.high_watermark()),
             fmt::format("{} answered on records below {}", fact.operation, fact.end), {});
 }
 
 void ControllerChecker::on(const BrokerShutdownGranted& fact) {
     if (!fact.controlled || fact.leads == 0) return;
-    violate("K18", broker_name(fact.broker), "to lead nothing when it goes",
+    violate(Invariant::kK18, broker_name(fact.broker), "to lead nothing when it goes",
             fmt::format("it leads {} partitions", fact.leads), {});
 }
 

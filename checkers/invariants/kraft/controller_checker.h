@@ -89,8 +89,8 @@ private:
                             sim::EventId at);
     void check_brokers(const model::PartitionChanged* before, const model::PartitionChanged& now,
                        sim::EventId at);
-    void violate(std::string_view invariant, std::string about, std::string expected,
-                 std::string observed, std::vector<sim::EventId> witnesses);
+    void violate(Invariant invariant, std::string about, std::string expected, std::string observed,
+                 std::vector<sim::EventId> witnesses);
 
     Shadows& shadows_;
     const KraftChecker& quorum_;

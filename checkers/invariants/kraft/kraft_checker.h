@@ -128,7 +128,7 @@ private:
     /// Returns true if the node has the committed records below `end`, or a snapshot of them.
     bool holds(const Node& node, std::int64_t end) const;
     std::size_t majority() const;
-    void violate(std::string_view invariant, std::int32_t node, const std::string& what);
+    void violate(Invariant invariant, std::int32_t node, const std::string& what);
 
     Violations& violations_;
     std::optional<std::int64_t> high_watermark_max_;

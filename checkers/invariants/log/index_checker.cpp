@@ -40,7 +40,7 @@ bool IndexChecker::is_judged(const Place& place) const {
 }
 
 void IndexChecker::violate(const Place& place, std::string_view what, const WrongMark& wrong) {
-    violations_.add("L4",
+    violations_.add(Invariant::kL4,
                     {.partition = place.partition.label,
                      .about = fmt::format("{} at {}", place.partition.label, place.broker),
                      .expected = fmt::format("{}: {}", what, wrong.expected),

@@ -21,7 +21,7 @@ void LogChecker::on_event(const Events& event) {
         });
 }
 
-void LogChecker::violate(std::string_view invariant, const Place& place, std::string expected,
+void LogChecker::violate(Invariant invariant, const Place& place, std::string expected,
                          std::string observed, std::vector<sim::EventId> witnesses) {
     if (witnesses.empty()) witnesses.push_back(place.replica.appended_at);
     violations_.add(invariant,
@@ -44,12 +44,12 @@ void LogChecker::on(const BatchAppended& fact, Place place) {
     const bool may_skip = fact.origin == AppendedBy::kReplication;
     if (fact.end <= fact.base || fact.base < replica.end ||
         (fact.base > replica.end && !may_skip)) {
-        violate("L1", place, fmt::format("a batch that begins at {}", replica.end),
+        violate(Invariant::kL1, place, fmt::format("a batch that begins at {}", replica.end),
                 fmt::format("one of [{}, {})", fact.base, fact.end));
     }
     if (const auto last = replica.last_epoch(place.partition.removed);
         last && fact.leader_epoch < *last) {
-        violate("L3", place, fmt::format("an epoch of at least {}", *last),
+        violate(Invariant::kL3, place, fmt::format("an epoch of at least {}", *last),
                 fmt::format("a batch at {} of epoch {}", fact.base, fact.leader_epoch));
     }
     if (fact.origin == AppendedBy::kReplication) {
@@ -80,7 +80,7 @@ void LogChecker::write(const BatchAppended& fact, const Place& place) {
     if (!batches.empty() && batches.back().end() > fact.base) {
         const auto first = std::ranges::lower_bound(batches, fact.base, {}, &BatchMark::base);
         if (!written.forked_from || fact.base < *written.forked_from) {
-            violate("L10", place,
+            violate(Invariant::kL10, place,
                     fmt::format("offset {} of epoch {} to be written once", fact.base,
                                 fact.leader_epoch),
                     fmt::format("another batch [{}, {}) there", fact.base, fact.end),
@@ -112,7 +112,7 @@ void LogChecker::copy(const BatchAppended& fact, const Place& place) {
     const BatchMark* original = written.find(fact.base);
     const bool may_differ = fact.end <= place.partition.cleaned_end;
     if (!original || original->end() != fact.end || (original->crc != fact.crc && !may_differ)) {
-        violate("R6", place,
+        violate(Invariant::kR6, place,
                 original
                     ? fmt::format("the leader's batch [{}, {}) of epoch {} with checksum {}",
                                   original->base, original->end(), fact.leader_epoch, original->crc)
@@ -129,7 +129,7 @@ void LogChecker::copy(const BatchAppended& fact, const Place& place) {
     if (replica.runs.empty() || replica.runs.end() != fact.base) return;
     if (place.partition.removed.contains(fact.base - 1)) return;
     if (replica.runs.last_epoch() != *epoch_before) {
-        violate("R6", place,
+        violate(Invariant::kR6, place,
                 fmt::format("epoch {} before offset {}, as the leader of epoch {} had it",
                             *epoch_before, fact.base, fact.leader_epoch),
                 fmt::format("epoch {}", replica.runs.last_epoch()),
@@ -146,7 +146,8 @@ void LogChecker::on(const DuplicateRecognized& fact, Place place) {
     if (written && written->forked_from) return;
     const BatchMark* batch = written ? written->find(fact.base) : nullptr;
     if (!batch || batch->end() != fact.end) {
-        violate("L6", place, fmt::format("a batch [{}, {}) in the log", fact.base, fact.end),
+        violate(Invariant::kL6, place,
+                fmt::format("a batch [{}, {}) in the log", fact.base, fact.end),
                 "none, though another is refused as its duplicate");
     }
 }
@@ -161,7 +162,7 @@ void LogChecker::on(const LeaderEpochAssigned& fact, Place place) {
     starts[fact.leader_epoch] = fact.start;
     if (const auto last = place.replica.last_epoch(place.partition.removed);
         last && fact.leader_epoch < *last) {
-        violate("L3", place, fmt::format("an epoch of at least {}", *last),
+        violate(Invariant::kL3, place, fmt::format("an epoch of at least {}", *last),
                 fmt::format("epoch {} noted at {}", fact.leader_epoch, fact.start));
     }
 }
@@ -201,7 +202,7 @@ void LogChecker::cut_gaps(const Place& place, std::int64_t cut_at) {
 void LogChecker::on(const LogTruncated& fact, Place place) {
     ReplicaShadow& replica = place.replica;
     if (replica.exists && (fact.from != replica.end || fact.to > fact.from)) {
-        violate("L2", place, fmt::format("a cut of a log that ends at {}", replica.end),
+        violate(Invariant::kL2, place, fmt::format("a cut of a log that ends at {}", replica.end),
                 fmt::format("one from {} to {}", fact.from, fact.to));
     }
     replica.exists = true;
@@ -244,7 +245,7 @@ void LogChecker::on(const LogRestarted& fact, Place place) {
 void LogChecker::on(const SegmentRolled& fact, Place place) {
     auto& segments = place.replica.segments;
     if (fact.base < place.replica.end) {
-        violate("L2", place,
+        violate(Invariant::kL2, place,
                 fmt::format("a segment that begins at the log end, {}", place.replica.end),
                 fmt::format("one that begins at {}", fact.base));
     }
@@ -264,12 +265,12 @@ void LogChecker::on(const LogCleaned& fact, Place place) {
     };
     const bool is_committed = fact.end <= std::max(replica.high_watermark, replica.lowered_from);
     if (!is_committed || !is_base(fact.base) || !is_base(fact.end) || fact.end <= fact.base) {
-        violate("L8", place,
+        violate(Invariant::kL8, place,
                 fmt::format("whole segments below {}, but for the last", replica.high_watermark),
                 fmt::format("[{}, {}) compacted", fact.base, fact.end));
     }
     if (may_compact_ && !may_compact_(place.partition.label)) {
-        violate("L8", place, "no compaction: cleanup.policy does not ask for it",
+        violate(Invariant::kL8, place, "no compaction: cleanup.policy does not ask for it",
                 fmt::format("[{}, {}) compacted", fact.base, fact.end));
     }
     std::erase_if(segments, [&](std::int64_t base) { return base > fact.base && base < fact.end; });
@@ -282,7 +283,7 @@ void LogChecker::on(const LogCleaned& fact, Place place) {
 void LogChecker::on(const LogStartMoved& fact, Place place) {
     ReplicaShadow& replica = place.replica;
     if (replica.exists && (fact.from != replica.log_start || fact.to <= fact.from)) {
-        violate("L7", place, fmt::format("a log start beyond {}", replica.log_start),
+        violate(Invariant::kL7, place, fmt::format("a log start beyond {}", replica.log_start),
                 fmt::format("from {} to {}", fact.from, fact.to));
     }
     replica.move_log_start(fact.to);
@@ -311,7 +312,7 @@ void LogChecker::check_bounds(const Place& place) {
     const bool holds =
         r.log_start <= r.high_watermark && r.high_watermark <= r.end && r.recovery_point <= r.end;
     if (holds) return;
-    violate("L2", place, "log start <= high watermark <= log end >= recovery point",
+    violate(Invariant::kL2, place, "log start <= high watermark <= log end >= recovery point",
             fmt::format("log start {}, high watermark {}, log end {}, recovery point {}",
                         r.log_start, r.high_watermark, r.end, r.recovery_point));
 }

@@ -73,7 +73,7 @@ private:
     void copy(const model::BatchAppended& fact, const Place& place);
     static void skip(const model::BatchAppended& fact, const Place& place);
     void fork(const Place& place, std::int64_t from);
-    void violate(std::string_view invariant, const Place& place, std::string expected,
+    void violate(Invariant invariant, const Place& place, std::string expected,
                  std::string observed, std::vector<sim::EventId> witnesses = {});
 
     Shadows& shadows_;

@@ -19,7 +19,8 @@ void LogChecker::on(const LogCreated& fact, Place place) {
     const std::int64_t needed_from = std::max(replica.log_start, is_metadata ? fact.log_start : 0);
     const bool may_be_gone = lost_from.value_or(replica.end) <= needed_from;
     if (had_records && !may_be_gone) {
-        violate("L5", place, fmt::format("a log up to {}", replica.end), "an empty one, made anew");
+        violate(Invariant::kL5, place, fmt::format("a log up to {}", replica.end),
+                "an empty one, made anew");
     }
     if (replica.exists) fork(place, fact.log_start);
     const sim::EventId lost_at = had_records ? violations_.event() : replica.lost_at;
@@ -68,7 +69,7 @@ void LogChecker::check_recovered(const LogLoaded& fact, const Place& place) {
     // Checksums do not cover offsets, so damaged offsets can have any value.
     const bool is_damaged = damage_.damaged_at(place.partition, place.broker).has_value();
     if (!is_damaged && fact.log_end > std::max(end_max, fact.log_start)) {
-        violate("L5", place, fmt::format("a log end of at most {}", end_max),
+        violate(Invariant::kL5, place, fmt::format("a log end of at most {}", end_max),
                 fmt::format("records up to {} that it never had", fact.log_end));
     }
     const auto lost_from = damage_.lost_from(place.partition, place.broker);
@@ -81,7 +82,8 @@ void LogChecker::check_recovered(const LogLoaded& fact, const Place& place) {
     const bool may_be_empty = replica.is_restarting || (is_damaged && left <= replica.log_start);
     const std::int64_t end_min = may_be_empty ? 0 : replica.end_of_records_below(left);
     if (fact.log_end < end_min) {
-        violate("L5", place, fmt::format("the records up to {}, which no fault has hit", end_min),
+        violate(Invariant::kL5, place,
+                fmt::format("the records up to {}, which no fault has hit", end_min),
                 fmt::format("a log end of {}", fact.log_end));
     }
 }
@@ -103,7 +105,7 @@ void LogChecker::fork(const Place& place, std::int64_t from) {
 
 void LogChecker::on(const LogClosed& fact, Place place) {
     if (fact.log_end != place.replica.end) {
-        violate("L2", place, fmt::format("log end {}", place.replica.end),
+        violate(Invariant::kL2, place, fmt::format("log end {}", place.replica.end),
                 fmt::format("closed with log end {}", fact.log_end));
     }
     place.replica.recovery_point = place.replica.end;

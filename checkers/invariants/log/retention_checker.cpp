@@ -65,7 +65,7 @@ const std::vector<Deletion>& RetentionChecker::of(std::string_view partition) co
 
 void RetentionChecker::violate(const ReplicaPlace& place, std::string expected,
                                std::string observed) {
-    violations_.add("L7",
+    violations_.add(Invariant::kL7,
                     {.partition = place.partition.label,
                      .about = fmt::format("{} at {}", place.partition.label, place.broker),
                      .expected = std::move(expected),

@@ -51,12 +51,13 @@ void ProducerChecker::on_event(const Events& event) {
 void ProducerChecker::violate(const Place& place, std::int64_t producer,
                               const std::optional<ProducerMemory>& expected,
                               const std::optional<ProducerMemory>& observed, sim::EventId witness) {
-    violations_.add("L6", {.partition = place.partition.label,
-                           .about = fmt::format("{} at {}", place.partition.label, place.broker),
-                           .expected = fmt::format("of producer {} it remembers {}", producer,
-                                                   to_string(expected)),
-                           .observed = to_string(observed),
-                           .witnesses = {witness}});
+    violations_.add(
+        Invariant::kL6,
+        {.partition = place.partition.label,
+         .about = fmt::format("{} at {}", place.partition.label, place.broker),
+         .expected = fmt::format("of producer {} it remembers {}", producer, to_string(expected)),
+         .observed = to_string(observed),
+         .witnesses = {witness}});
 }
 
 ProducerChecker::Log* ProducerChecker::find(const Place& place) {

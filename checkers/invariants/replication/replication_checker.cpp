@@ -48,9 +48,8 @@ ReplicationChecker::Replica& ReplicationChecker::replica_of(const Place& place) 
     return replica;
 }
 
-void ReplicationChecker::violate(std::string_view invariant, const Place& place,
-                                 std::string expected, std::string observed,
-                                 std::vector<sim::EventId> witnesses,
+void ReplicationChecker::violate(Invariant invariant, const Place& place, std::string expected,
+                                 std::string observed, std::vector<sim::EventId> witnesses,
                                  std::vector<WitnessStep> causes) {
     violations_.add(invariant,
                     {.partition = place.partition.label,
@@ -79,14 +78,15 @@ void ReplicationChecker::check_leader_of_epoch(const Place& place, std::int32_t 
     const auto text = [](std::optional<std::int32_t> broker) {
         return broker ? fmt::format("broker {}", *broker) : std::string("no broker");
     };
-    violate("R1", place, fmt::format("{} to lead in epoch {}", text(known->second.leader), epoch),
-            text(leader), {known->second.said_at});
+    violate(Invariant::kR1, place,
+            fmt::format("{} to lead in epoch {}", text(known->second.leader), epoch), text(leader),
+            {known->second.said_at});
 }
 
 void ReplicationChecker::check_epoch_goes_up(const Place& place, const Replica& replica,
                                              std::int32_t epoch) {
     if (epoch < replica.epoch) {
-        violate("R2", place, fmt::format("an epoch of at least {}", replica.epoch),
+        violate(Invariant::kR2, place, fmt::format("an epoch of at least {}", replica.epoch),
                 fmt::format("{}", epoch), {sim::EventId(replica.since)});
     }
 }
@@ -132,7 +132,7 @@ void ReplicationChecker::check_new_leader(const Place& place, std::int32_t epoch
     if (!loss || loss->excuse != Loss::Excuse::kNone) return;
     const ReplicaShadow& shadow = place.partition.replicas[place.broker];
     const bool is_short = shadow.end <= loss->begin;
-    violate(is_short ? "R8" : "R11", place,
+    violate(is_short ? Invariant::kR8 : Invariant::kR11, place,
             fmt::format("offset {} of epoch {}, committed up to {}", loss->begin,
                         committed.epoch_at(loss->begin).value_or(-1), loss->end),
             is_short ? fmt::format("a new leader whose log ends at {}", shadow.end)
@@ -158,7 +158,7 @@ void ReplicationChecker::on(const BecameFollower& fact, Place place) {
     check_leader_of_epoch(place, epoch, leader);
     check_epoch_goes_up(place, replica, epoch);
     if (replica.role == Role::kLeader && replica.epoch == epoch) {
-        violate("R1", place, fmt::format("to lead in epoch {} to its end", epoch),
+        violate(Invariant::kR1, place, fmt::format("to lead in epoch {} to its end", epoch),
                 "follows in that epoch", {sim::EventId(replica.since)});
     }
     replica.role = Role::kFollower;
@@ -176,7 +176,8 @@ void ReplicationChecker::on(const FetcherStarted& fact, Place place) {
     Replica& replica = replica_of(place);
     const std::int32_t leader = fact.leader.value();
     if (replica.fetches_from) {
-        violate("R16", place, fmt::format("to fetch from {} alone", *replica.fetches_from),
+        violate(Invariant::kR16, place,
+                fmt::format("to fetch from {} alone", *replica.fetches_from),
                 fmt::format("fetches from {} too", leader), {sim::EventId(replica.fetches_since)});
     }
     replica.fetches_from = leader;
@@ -194,7 +195,7 @@ void ReplicationChecker::on(const BatchAppended& fact, Place place) {
     if (fact.origin != AppendedBy::kClient && fact.origin != AppendedBy::kCoordinator) return;
     const auto known = place.ghost.leaders.find(fact.leader_epoch);
     if (known != place.ghost.leaders.end() && known->second.leader != place.broker) {
-        violate("R1", place,
+        violate(Invariant::kR1, place,
                 fmt::format("only the leader of epoch {} to append in it", fact.leader_epoch),
                 fmt::format("a batch at {}", fact.base), {known->second.said_at});
     }
@@ -205,7 +206,7 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, Place place) {
     Replica& replica = replica_of(place);
     if (fact.reason == HighWatermarkReason::kFollower) {
         if (ghost.high_watermark_max >= 0 && fact.to > ghost.high_watermark_max) {
-            violate("R10", place,
+            violate(Invariant::kR10, place,
                     fmt::format("at most {}, the highest of any leader", ghost.high_watermark_max),
                     fmt::format("a follower's high watermark {}", fact.to));
         }
@@ -213,7 +214,7 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, Place place) {
     }
     if (fact.reason != HighWatermarkReason::kLeader || replica.role != Role::kLeader) return;
     if (fact.to < replica.high_watermark) {
-        violate("R10", place, fmt::format("at least {}", replica.high_watermark),
+        violate(Invariant::kR10, place, fmt::format("at least {}", replica.high_watermark),
                 fmt::format("the leader's high watermark {}", fact.to),
                 {sim::EventId(replica.since)});
     }
@@ -221,7 +222,7 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, Place place) {
     ghost.high_watermark_max = std::max(ghost.high_watermark_max, fact.to);
     const auto in_sync = static_cast<std::int32_t>(replica.isr.size());
     if (in_sync < replica.min_isr) {
-        violate("R14", place, fmt::format("no progress with {} in sync", in_sync),
+        violate(Invariant::kR14, place, fmt::format("no progress with {} in sync", in_sync),
                 fmt::format("high watermark {} though {} must be", fact.to, replica.min_isr));
     }
     if (replica.epoch != ghost.latest_epoch) {
@@ -245,7 +246,7 @@ void ReplicationChecker::check_covered(const Place& place, const Replica& leader
             runs, shadow->runs, std::max(from, shadow->log_start), to);
         if (!missing || was_struck_since_fetch(place, leader, broker)) return;
         const bool is_short = shadow->end <= *missing;
-        violate(is_short ? "R10" : "R7", place,
+        violate(is_short ? Invariant::kR10 : Invariant::kR7, place,
                 fmt::format("offset {} on {}, which is in the ISR", *missing, broker),
                 is_short ? fmt::format("a high watermark of {}, though its log ends at {}", to,
                                        shadow->end)
@@ -304,7 +305,8 @@ void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
     const std::int64_t begin = fact.first_offset.value();
     const std::int64_t end = fact.last_offset.value() + 1;
     if (fact.high_watermark.value() < end || fact.maximal_isr < fact.min_isr) {
-        violate("R13", place, fmt::format("high watermark {} and {} in sync", end, fact.min_isr),
+        violate(Invariant::kR13, place,
+                fmt::format("high watermark {} and {} in sync", end, fact.min_isr),
                 fmt::format("high watermark {} and {} in sync", fact.high_watermark.value(),
                             fact.maximal_isr));
     }
@@ -332,7 +334,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
     if (damage_.struck_at(place.partition, ghost.latest_leader) > elected.value()) return;
     if (const auto missing =
             runs.first_missing_in(latest->runs, std::max(*uncommitted, latest->log_start), end)) {
-        violate("R13", place,
+        violate(Invariant::kR13, place,
                 fmt::format("offset {} on {}, which leads in epoch {}", *missing,
                             ghost.latest_leader, ghost.latest_epoch),
                 fmt::format("acks=all answered by the leader of epoch {}", replica.epoch),
@@ -342,7 +344,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
 
 void ReplicationChecker::on(const ProduceFailed& fact, Place place) {
     if (fact.error == "NOT_ENOUGH_REPLICAS" && fact.first_offset) {
-        violate("R13", place, "nothing written when NOT_ENOUGH_REPLICAS is answered",
+        violate(Invariant::kR13, place, "nothing written when NOT_ENOUGH_REPLICAS is answered",
                 fmt::format("records at {}", fact.first_offset->value()));
     }
 }
@@ -374,7 +376,7 @@ void ReplicationChecker::on(const FollowerStateUpdated& fact, Place place) {
     const std::uint64_t struck = damage_.struck_at(place.partition, follower);
     if (struck > 0 && !is_sent_after(fact, struck)) return;
     if (shadow->end < fact.end_offset.value()) {
-        violate("R5", place,
+        violate(Invariant::kR5, place,
                 fmt::format("{} to have all below {}", follower, fact.end_offset.value()),
                 fmt::format("its log ends at {}", shadow->end), {shadow->appended_at});
     }
@@ -393,7 +395,8 @@ void ReplicationChecker::on(const IsrChangeProposed& fact, Place place) {
     const std::int64_t needed =
         std::max(fact.high_watermark.value(), fact.leader_epoch_start.value());
     if (end < needed) {
-        violate("R15", place, fmt::format("{} to have all below {}", fact.joining->value(), needed),
+        violate(Invariant::kR15, place,
+                fmt::format("{} to have all below {}", fact.joining->value(), needed),
                 fmt::format("it joins with all below {}", end));
     }
 }
@@ -423,7 +426,7 @@ void ReplicationChecker::check_joined(const Place& place, const Replica& leader,
             losses_.is_tainted(place.partition, broker))
             continue;
         if (const auto missing = losses_.first_committed_missing(place.partition, broker)) {
-            violate("R7", place,
+            violate(Invariant::kR7, place,
                     fmt::format("{} to have offset {} when it is in sync", broker, *missing),
                     fmt::format("its log ends at {}", shadow->end), {shadow->appended_at});
         }
@@ -444,13 +447,14 @@ void ReplicationChecker::on(const MinIsrChanged& fact, Place place) {
 void ReplicationChecker::on(const FollowerReadServed& fact, Place place) {
     const std::int64_t end = fact.end.value();
     if (end > fact.high_watermark.value()) {
-        violate("R17", place,
+        violate(Invariant::kR17, place,
                 fmt::format("records below its high watermark {}", fact.high_watermark.value()),
                 fmt::format("serves records up to {}", end));
     }
     const std::int64_t highest = place.ghost.high_watermark_max;
     if (highest >= 0 && end > highest) {
-        violate("R17", place, fmt::format("records below {}, the highest of any leader", highest),
+        violate(Invariant::kR17, place,
+                fmt::format("records below {}, the highest of any leader", highest),
                 fmt::format("serves records up to {}", end));
     }
 }
@@ -461,7 +465,7 @@ void ReplicationChecker::check_maximal(const Place& place, const Replica& leader
     if (leader.since < node_tracker_.node(place.broker).died_at) return;
     if (leader.epoch != in_force->leader_epoch) return;
     if (!std::ranges::includes(leader.maximal, in_force->isr)) {
-        violate("R4", place,
+        violate(Invariant::kR4, place,
                 fmt::format("to wait for [{}] at least", fmt::join(in_force->isr, ", ")),
                 fmt::format("waits for [{}]", fmt::join(leader.maximal, ", ")),
                 {sim::EventId(leader.since)});
@@ -484,12 +488,13 @@ void ReplicationChecker::check_dropped(const Place& place, std::int64_t from, st
     if (losses_.is_loss_legal(place.partition)) return;
     const std::string observed = fmt::format("cut from {} to {}", from, to);
     if (!anyone_has) {
-        violate("R9", place, fmt::format("offset {} of epoch {} on some replica", first, *epoch),
-                observed, {shadow.appended_at});
+        violate(Invariant::kR9, place,
+                fmt::format("offset {} of epoch {} on some replica", first, *epoch), observed,
+                {shadow.appended_at});
     }
     if (losses_.eligible(place.partition).contains(place.broker) &&
         !losses_.is_tainted(place.partition, place.broker)) {
-        violate("R12", place,
+        violate(Invariant::kR12, place,
                 fmt::format("offset {}, committed in epoch {}, to stay", first, *epoch), observed,
                 {shadow.appended_at});
     }

@@ -120,7 +120,7 @@ private:
     void check_maximal(const Place& place, const Replica& leader);
     void check_dropped(const Place& place, std::int64_t from, std::int64_t to);
     void check_joined(const Place& place, const Replica& leader, const Brokers& isr);
-    void violate(std::string_view invariant, const Place& place, std::string expected,
+    void violate(Invariant invariant, const Place& place, std::string expected,
                  std::string observed, std::vector<sim::EventId> witnesses = {},
                  std::vector<WitnessStep> causes = {});
 

@@ -79,14 +79,15 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& p
     if (is_of_replaced_leader(fact, place.partition)) return;
     const auto wrong = coordinators_.why_not_open(*fact.producer_id, place.partition.label);
     if (!wrong) return;
-    violations_.add("T10", {.partition = place.partition.label,
-                            .about = fmt::format("{}@{}", place.partition.label, fact.base),
-                            .expected = fmt::format("a transaction of producer id {} (epoch {}) "
-                                                    "that includes the partition",
-                                                    *fact.producer_id, epoch),
-                            .observed = *wrong,
-                            .causes = {{coordinators_.last_change(*fact.producer_id),
-                                        std::string(kBatchIsLateFromHere)}}});
+    violations_.add(Invariant::kT10,
+                    {.partition = place.partition.label,
+                     .about = fmt::format("{}@{}", place.partition.label, fact.base),
+                     .expected = fmt::format("a transaction of producer id {} (epoch {}) "
+                                             "that includes the partition",
+                                             *fact.producer_id, epoch),
+                     .observed = *wrong,
+                     .causes = {{coordinators_.last_change(*fact.producer_id),
+                                 std::string(kBatchIsLateFromHere)}}});
 }
 
 /// A marker is removed delete.retention.ms after the records of its transaction. A replica that
@@ -124,12 +125,13 @@ void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlac
     open->marker = fact.base;
     const bool is_late = fact.producer_epoch <= open->last_epoch;
     if (!is_late || !coordinators_.has_own_epoch(fact.producer_id, fact.producer_epoch)) return;
-    violations_.add("T11", {.partition = place.partition.label,
-                            .about = fmt::format("{}@{}", place.partition.label, fact.base),
-                            .expected = fmt::format("an epoch above {}, which the records have",
-                                                    open->last_epoch),
-                            .observed = fmt::format("epoch {}", fact.producer_epoch),
-                            .witnesses = {open->began}});
+    violations_.add(
+        Invariant::kT11,
+        {.partition = place.partition.label,
+         .about = fmt::format("{}@{}", place.partition.label, fact.base),
+         .expected = fmt::format("an epoch above {}, which the records have", open->last_epoch),
+         .observed = fmt::format("epoch {}", fact.producer_epoch),
+         .witnesses = {open->began}});
 }
 
 void OpenTransactionChecker::on(const LastStableOffsetChanged& fact, const ReplicaPlace& place) {
@@ -144,12 +146,13 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact, const Repli
     const std::int64_t most = is_begun ? unstable->first : fact.high_watermark;
     const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
     if (fact.last_stable_offset <= std::max(most, log_start)) return;
-    violations_.add("T8", {.partition = place.partition.label,
-                           .about = fmt::format("{} at {}", place.partition.label, place.broker),
-                           .expected = fmt::format("a last stable offset of {} at most", most),
-                           .observed = fmt::format("{}, with the high watermark at {}",
-                                                   fact.last_stable_offset, fact.high_watermark),
-                           .witnesses = {is_begun ? unstable->began : sim::EventId(0)}});
+    violations_.add(Invariant::kT8,
+                    {.partition = place.partition.label,
+                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
+                     .expected = fmt::format("a last stable offset of {} at most", most),
+                     .observed = fmt::format("{}, with the high watermark at {}",
+                                             fact.last_stable_offset, fact.high_watermark),
+                     .witnesses = {is_begun ? unstable->began : sim::EventId(0)}});
 }
 
 // --- Truncation.

@@ -78,8 +78,8 @@ void TransactionChecker::on_event(const Events& event) {
     }
 }
 
-void TransactionChecker::violate(std::string_view invariant, std::string about,
-                                 std::string expected, std::string observed, sim::EventId witness) {
+void TransactionChecker::violate(Invariant invariant, std::string about, std::string expected,
+                                 std::string observed, sim::EventId witness) {
     violations_.add(invariant, {.about = std::move(about),
                                 .expected = std::move(expected),
                                 .observed = std::move(observed),
@@ -133,7 +133,7 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
     const auto [found, is_new] = coordinators_.try_emplace(
         {std::string(fact.partition), fact.coordinator_epoch}, event.emitter->process, event.id);
     if (is_new || found->second.first == event.emitter->process) return;
-    violate("T2", std::string(fact.partition),
+    violate(Invariant::kT2, std::string(fact.partition),
             fmt::format("{} as the coordinator in leader epoch {}",
                         trace_.name(found->second.first), fact.coordinator_epoch),
             std::string(trace_.name(event.emitter->process)), found->second.second);
@@ -224,7 +224,7 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
     const std::string about = fmt::format("transactional id {}", known.id);
     const auto [owner, is_new] = ids_.try_emplace(now.producer_id, known.id);
     if (!is_new && owner->second != known.id) {
-        violate("T3", about, "a producer id of its own",
+        violate(Invariant::kT3, about, "a producer id of its own",
                 fmt::format("producer id {} of {}", now.producer_id, owner->second),
                 sim::EventId(0));
     }
@@ -238,7 +238,7 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
     const bool is_removed = from.empty() || known.steps.present.back().state == "Dead";
     if (is_removed) return;
     if (last == known.steps.present.rend() || !is_legal) {
-        violate("T1", about,
+        violate(Invariant::kT1, about,
                 fmt::format("a state that follows {}", known.steps.present.back().state),
                 fmt::format("{} -> {}", from, now.state), known.steps.present.back().event);
         return;
@@ -249,7 +249,7 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
     });
     if (origin != known.steps.present.rend() && now.producer_id == origin->producer_id &&
         now.producer_epoch < origin->producer_epoch) {
-        violate("T9", about, fmt::format("epoch {} or later", origin->producer_epoch),
+        violate(Invariant::kT9, about, fmt::format("epoch {} or later", origin->producer_epoch),
                 fmt::format("epoch {}", now.producer_epoch), origin->event);
     }
     if (last->is_prepared() && now.state.starts_with("Complete")) check_complete(known, *last);
@@ -267,7 +267,7 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
         }
         const bool is_written = marker && marker->event > decision.event;
         if (is_written && marker->at < committed_end(partition)) continue;
-        violate("T4", fmt::format("transactional id {}", known.id),
+        violate(Invariant::kT4, fmt::format("transactional id {}", known.id),
                 fmt::format("a committed marker in {}", partition),
                 is_written ? fmt::format("it is at {}, and the high watermark is {}", marker->at,
                                          committed_end(partition))
@@ -292,14 +292,14 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
     if (is_of_replaced && known.steps.find(is_decision).record) return;
     const std::string about = fmt::format("transactional id {}", known.id);
     if (!last.is_prepared()) {
-        violate("T4", about, "a decision before its markers",
+        violate(Invariant::kT4, about, "a decision before its markers",
                 fmt::format("{} while it is {}", decision_in_words(fact.commit), last.state),
                 last.event);
     } else if (fact.commit != (last.state == "PrepareCommit")) {
-        violate("T5", about, last.state, decision_in_words(fact.commit), last.event);
+        violate(Invariant::kT5, about, last.state, decision_in_words(fact.commit), last.event);
     } else if (fact.coordinator_epoch == last.coordinator_epoch &&
                last.written_at >= committed_end(known.log) && committed_end(known.log) > 0) {
-        violate("T4", about,
+        violate(Invariant::kT4, about,
                 fmt::format("a high watermark of {} above {}, where the decision is", known.log,
                             last.written_at),
                 fmt::format("{}", committed_end(known.log)), last.event);
@@ -354,10 +354,10 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
     const std::string about = fmt::format("{}@{} (producer id {}, epoch {})", label, fact.base,
                                           fact.producer_id, fact.producer_epoch);
     if (other) {
-        violate("T5", about, decision_in_words(other->commit), decision_in_words(fact.commit),
-                other->event);
+        violate(Invariant::kT5, about, decision_in_words(other->commit),
+                decision_in_words(fact.commit), other->event);
     } else {
-        violate("T4", about, "a decision of its coordinator before",
+        violate(Invariant::kT4, about, "a decision of its coordinator before",
                 decision_in_words(fact.commit) + " without one", sim::EventId(0));
     }
 }

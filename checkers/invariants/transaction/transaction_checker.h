@@ -105,8 +105,8 @@ private:
     void check_step(const Known& known, const Step& now, std::string_view from);
     void check_complete(const Known& known, const Step& decision);
     std::int64_t committed_end(std::string_view partition) const;
-    void violate(std::string_view invariant, std::string about, std::string expected,
-                 std::string observed, sim::EventId witness);
+    void violate(Invariant invariant, std::string about, std::string expected, std::string observed,
+                 sim::EventId witness);
 
     const sim::Trace& trace_;
     const Shadows& shadows_;

@@ -156,7 +156,7 @@ public:
     std::string violated() const {
         std::string ids;
         for (const Violation& violation : box_.violations()) {
-            ids += (ids.empty() ? "" : " ") + violation.invariant;
+            ids += (ids.empty() ? "" : " ") + std::string(to_string(violation.invariant));
         }
         return ids;
     }

@@ -143,8 +143,9 @@ protected:
     std::string violated() const {
         std::string found;
         for (const Violation& each : told.box().violations()) {
-            if (each.invariant.starts_with('T') || each.invariant.starts_with('P')) {
-                found += (found.empty() ? "" : " ") + each.invariant;
+            const std::string id(to_string(each.invariant));
+            if (id.starts_with('T') || id.starts_with('P')) {
+                found += (found.empty() ? "" : " ") + id;
             }
         }
         return found;

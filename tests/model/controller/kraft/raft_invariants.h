@@ -28,7 +28,8 @@ public:
 private:
     std::vector<std::string> lines_;
     checkers::Violations found_{[this](const checkers::Violation& violation) {
-        lines_.push_back(violation.invariant + ": " + violation.about + ": " + violation.observed);
+        lines_.push_back(std::string(to_string(violation.invariant)) + ": " + violation.about +
+                         ": " + violation.observed);
     }};
     checkers::KraftChecker checker_{found_};
 };

@@ -57,6 +57,9 @@ struct PropertyVerdict {
 
     /// What was put at risk, by name: "acknowledged": 412, "crashes_before_replication": 2.
     std::map<std::string, std::int64_t> exposure = {};
+    /// The group or pipeline (its group.id) whose records the first case is about; else empty. Not
+    /// written to files.
+    std::string group = {};
 };
 
 /// The kinds of faults of a consumer group with a record.

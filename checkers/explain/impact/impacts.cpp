@@ -75,9 +75,7 @@ private:
         for (const std::string_view name : properties) {
             const PropertyVerdict* found = verdict_.find(name);
             if (!found || found->status != Status::kViolated) continue;
-            const bool is_of_group =
-                found->summary.starts_with("group ") || found->summary.starts_with("pipeline ");
-            if (!is_of_group) return found->name;
+            if (found->group.empty()) return found->name;
         }
         return {};
     }
@@ -160,7 +158,7 @@ private:
     void find_in(const GroupAccount& group) {
         const std::int64_t all = group.processed_once + group.repeated + group.skipped;
         const std::string what = fmt::format("records that group {} had to process", group.group);
-        const std::string name = fmt::format("group {} ", group.group);
+        const std::string& name = group.group;
         add_incidents(Harm::kSkipped, group.skipped, all, what, name, property::kAtLeastOnce,
                       group.causes);
         add_incidents(Harm::kRepeated, group.repeated, all, what, name, property::kAtMostOnce,
@@ -170,7 +168,7 @@ private:
     void find_in(const PipelineAccount& pipeline) {
         const std::int64_t all = pipeline.processed_once + pipeline.repeated + pipeline.lost;
         const std::string what = fmt::format("inputs of pipeline {}", pipeline.group);
-        const std::string name = fmt::format("pipeline {} ", pipeline.group);
+        const std::string& name = pipeline.group;
         add_incidents(Harm::kSkipped, pipeline.lost, all, what, name, property::kExactlyOnce,
                       pipeline.causes);
         add_incidents(Harm::kRepeated, pipeline.repeated, all, what, name, property::kExactlyOnce,
@@ -192,8 +190,8 @@ private:
                           .property = {},
                           .sentence = {}};
         const PropertyVerdict* verdict = verdict_.find(property);
-        const bool is_described = verdict && verdict->status == Status::kViolated &&
-                                  verdict->summary.find(name) != std::string::npos;
+        const bool is_described =
+            verdict && verdict->status == Status::kViolated && verdict->group == name;
         if (is_described) found.property = property;
         const GroupAnomaly anomaly =
             harm == Harm::kSkipped ? GroupAnomaly::kSkipped : GroupAnomaly::kRepeated;

@@ -211,6 +211,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Incident& incide
         incident.send.known()
             ? fmt::format("record {} of {}", ledger.name_of(incident.send), partition)
             : fmt::format("{}@{}", partition, incident.first);
+    verdict.group = group;
     verdict.summary = repeated ? fmt::format("group {} processed {} more than once", group, record)
                                : fmt::format("group {} skipped {}", group, record);
     verdict.expected = fmt::format("{}@{} processed {} by group {}", partition, incident.first,

@@ -45,6 +45,7 @@ void tell_input(PropertyVerdict& verdict, const ledger::Ledger& ledger, const In
 
 void tell_fold(PropertyVerdict& verdict, const ledger::Ledger& ledger, const PipelinePart& part) {
     const WrongFolds::Case& found = *part.wrong_folds.first;
+    verdict.group = part.group;
     verdict.summary =
         fmt::format("the result of {}@{} in pipeline {} does not follow from the inputs before it",
                     part.partition, found.offset, part.group);

@@ -15,11 +15,13 @@ std::string disk_failure(std::string_view error) {
     return "disk error: " + std::string(error);
 }
 
+constexpr std::string_view kShutDown = "shut down";
+
 std::string death_in_words(std::string_view death) {
     if (death == "crash") return "crashed";
     if (death == "power_loss") return "no power";
     if (death == "wipe") return "disk wiped";
-    return "shut down";
+    return std::string(kShutDown);
 }
 
 }  // namespace
@@ -52,7 +54,7 @@ std::string DownReasons::of(std::string_view process) const {
     if (found == node_tracker_.end() || found->second.alive) return "";
     const Life& life = found->second;
     // A process that was killed did not end by its own failure.
-    return life.death == "shut down" && !life.failure.empty() ? life.failure : life.death;
+    return life.death == kShutDown && !life.failure.empty() ? life.failure : life.death;
 }
 
 }  // namespace assize::checkers

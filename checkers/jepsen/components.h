@@ -12,6 +12,7 @@ using Component = std::vector<DependencyGraph::Node>;
 
 /// The strongly connected components of more than one node, among the nodes that are `allowed` (all
 /// of them when it is empty). Time is linear in nodes and edges; no recursion.
+/// Boost.Graph would need a copy of all edges, which this graph computes on demand.
 /// Source: Tarjan, "Depth-first search and linear graph algorithms" (1972).
 std::vector<Component> components(const DependencyGraph& graph, Dependencies counted,
                                   const std::vector<bool>& allowed);

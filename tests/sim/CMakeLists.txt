@@ -12,6 +12,7 @@ assize_test(
   process_test.cpp
   random_test.cpp
   simulation_test.cpp
+  spelling_test.cpp
   sync/channel_test.cpp
   sync/condition_test.cpp
   sync/future_test.cpp
@@ -20,6 +21,7 @@ assize_test(
   time_test.cpp
   trace_file_test.cpp
   trace_test.cpp
+  unicode_test.cpp
   ../determinism/small_world.cpp
   worlds_test.cpp
   DEPENDS

@@ -5,8 +5,6 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/invariant.h"
-
 namespace assize::checkers {
 
 namespace {
@@ -122,10 +120,10 @@ constexpr auto kStatements = std::to_array<InvariantText>({
      "a coordinator loads the offsets that its partition of __consumer_offsets has"},
 });
 
+static_assert(kStatements.size() == static_cast<std::size_t>(Invariant::kT11) + 1);
+
 const InvariantText& text_of(Invariant invariant) {
-    const auto* const found = std::ranges::find(kStatements, invariant, &InvariantText::invariant);
-    INVARIANT(found != kStatements.end(), "each invariant has a statement");
-    return *found;
+    return *std::ranges::find(kStatements, invariant, &InvariantText::invariant);
 }
 
 }  // namespace

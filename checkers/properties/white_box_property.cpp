@@ -14,76 +14,6 @@ namespace assize::checkers {
 
 namespace {
 
-using Entry = std::pair<Invariant, std::string_view>;
-
-constexpr auto kProperties = std::to_array<Entry>({
-    {Invariant::kL1, property::kLogIntegrity},
-    {Invariant::kL2, property::kHighWatermark},
-    {Invariant::kL3, property::kLogIntegrity},
-    {Invariant::kL4, property::kLogIntegrity},
-    {Invariant::kL5, property::kLogIntegrity},
-    {Invariant::kL6, property::kProducerSequence},
-    {Invariant::kL7, property::kLogIntegrity},
-    {Invariant::kL8, property::kLogIntegrity},
-    {Invariant::kL10, property::kLogMatching},
-    {Invariant::kR1, property::kOneLeaderPerEpoch},
-    {Invariant::kR2, property::kOneLeaderPerEpoch},
-    {Invariant::kR3, property::kInSyncReplicas},
-    {Invariant::kR4, property::kInSyncReplicas},
-    {Invariant::kR5, property::kInSyncReplicas},
-    {Invariant::kR6, property::kLogMatching},
-    {Invariant::kR7, property::kLeaderCompleteness},
-    {Invariant::kR8, property::kLeaderCompleteness},
-    {Invariant::kR9, property::kLeaderCompleteness},
-    {Invariant::kR10, property::kHighWatermark},
-    {Invariant::kR11, property::kLeaderCompleteness},
-    {Invariant::kR12, property::kLeaderCompleteness},
-    {Invariant::kR13, property::kHighWatermark},
-    {Invariant::kR14, property::kHighWatermark},
-    {Invariant::kR15, property::kInSyncReplicas},
-    {Invariant::kR16, property::kMetadataDurable},
-    {Invariant::kR17, property::kHighWatermark},
-    {Invariant::kR18, property::kInSyncReplicas},
-    {Invariant::kR19, property::kInSyncReplicas},
-    {Invariant::kK1, property::kOneLeaderPerEpoch},
-    {Invariant::kK2, property::kOneLeaderPerEpoch},
-    {Invariant::kK3, property::kOneLeaderPerEpoch},
-    {Invariant::kK4, property::kMetadataDurable},
-    {Invariant::kK5, property::kMetadataDurable},
-    {Invariant::kK6, property::kMetadataDurable},
-    {Invariant::kK7, property::kMetadataDurable},
-    {Invariant::kK8, property::kMetadataDurable},
-    {Invariant::kK9, property::kMetadataDurable},
-    {Invariant::kK10, property::kQuorumProtocol},
-    {Invariant::kK11, property::kMetadataDurable},
-    {Invariant::kK12, property::kQuorumProtocol},
-    {Invariant::kK13, property::kQuorumProtocol},
-    {Invariant::kK14, property::kQuorumProtocol},
-    {Invariant::kK15, property::kMetadataDurable},
-    {Invariant::kK16, property::kMetadataDurable},
-    {Invariant::kK17, property::kBrokerLifecycle},
-    {Invariant::kK18, property::kBrokerLifecycle},
-    {Invariant::kG1, property::kGroupProtocol},
-    {Invariant::kG2, property::kSingleOwner},
-    {Invariant::kG3, property::kCommitMonotonic},
-    {Invariant::kG4, property::kGroupProtocol},
-    {Invariant::kG7, property::kGroupProtocol},
-    {Invariant::kG9, property::kOffsetsSurvive},
-    {Invariant::kG10, property::kOffsetsSurvive},
-    {Invariant::kG8, property::kTransactionProtocol},
-    {Invariant::kP5, property::kTransactionProtocol},
-    {Invariant::kP9, property::kProducerSequence},
-    {Invariant::kT1, property::kTransactionProtocol},
-    {Invariant::kT2, property::kTransactionProtocol},
-    {Invariant::kT3, property::kTransactionProtocol},
-    {Invariant::kT4, property::kTransactionProtocol},
-    {Invariant::kT5, property::kTransactionProtocol},
-    {Invariant::kT8, property::kTransactionProtocol},
-    {Invariant::kT9, property::kTransactionProtocol},
-    {Invariant::kT10, property::kTransactionProtocol},
-    {Invariant::kT11, property::kTransactionProtocol},
-});
-
 constexpr auto kWhiteBoxProperties = std::to_array<std::string_view>(
     {property::kLogIntegrity, property::kLogMatching, property::kHighWatermark,
      property::kLeaderCompleteness, property::kInSyncReplicas, property::kOneLeaderPerEpoch,
@@ -146,8 +76,32 @@ bool is_test(std::string_view property, const WhiteBoxExposure::Events& event) {
 }  // namespace
 
 std::string_view property_of_invariant(Invariant invariant) {
-    const auto* const found = std::ranges::find(kProperties, invariant, &Entry::first);
-    return found == kProperties.end() ? std::string_view() : found->second;
+    using enum Invariant;
+    // clang-format off
+    switch (invariant) {
+        case kL1: case kL3: case kL4: case kL5: case kL7: case kL8: return property::kLogIntegrity;
+        case kL2: case kR10: case kR13: case kR14: case kR17: return property::kHighWatermark;
+        case kL6: case kP9: return property::kProducerSequence;
+        case kL10: case kR6: return property::kLogMatching;
+        case kR1: case kR2: case kK1: case kK2: case kK3: return property::kOneLeaderPerEpoch;
+        case kR3: case kR4: case kR5: case kR15: case kR18: case kR19:
+            return property::kInSyncReplicas;
+        case kR7: case kR8: case kR9: case kR11: case kR12: return property::kLeaderCompleteness;
+        case kR16: case kK4: case kK5: case kK6: case kK7: case kK8: case kK9: case kK11:
+        case kK15: case kK16:
+            return property::kMetadataDurable;
+        case kK10: case kK12: case kK13: case kK14: return property::kQuorumProtocol;
+        case kK17: case kK18: return property::kBrokerLifecycle;
+        case kG1: case kG4: case kG7: return property::kGroupProtocol;
+        case kG2: return property::kSingleOwner;
+        case kG3: return property::kCommitMonotonic;
+        case kG9: case kG10: return property::kOffsetsSurvive;
+        case kG8: case kP5: case kT1: case kT2: case kT3: case kT4: case kT5: case kT8:
+        case kT9: case kT10: case kT11:
+            return property::kTransactionProtocol;
+    }
+    // clang-format on
+    return {};
 }
 
 std::span<const std::string_view> white_box_properties() {

@@ -16,13 +16,16 @@ from citations import Pages
 from cpp_source import CppSource
 from hidden_names import Name, clashes, names, twins
 
+# Functions on text without state, for all libraries.
+TEXT_HEADERS = ["sim/spelling.h", "sim/unicode.h"]
 # The allowed includes between folders, or from a folder to single headers.
 MAY_INCLUDE = {
     "sim": ["sim/"],
     "model": ["model/", "sim/"],
-    "checkers": ["checkers/", "sim/trace.h", "model/facts.h"],
+    "checkers": ["checkers/", "sim/trace.h", "model/facts.h", *TEXT_HEADERS],
     "reports": [
         "reports/", "sim/trace.h", "model/facts.h", "checkers/verdict.h", "checkers/history.h",
+        *TEXT_HEADERS,
     ],
     "scenarios": ["sim/", "model/", "checkers/", "reports/", "scenarios/"],
     "tests": ["sim/", "model/", "checkers/", "reports/", "scenarios/", "tests/"],

@@ -14,44 +14,6 @@ namespace assize::checkers {
 
 namespace {
 
-using Entry = std::pair<std::string_view, std::string_view>;
-
-constexpr auto kProperties = std::to_array<Entry>({
-    {"L1", property::kLogIntegrity},         {"L2", property::kHighWatermark},
-    {"L3", property::kLogIntegrity},         {"L4", property::kLogIntegrity},
-    {"L5", property::kLogIntegrity},         {"L6", property::kProducerSequence},
-    {"L7", property::kLogIntegrity},         {"L8", property::kLogIntegrity},
-    {"L10", property::kLogMatching},         {"R1", property::kOneLeaderPerEpoch},
-    {"R2", property::kOneLeaderPerEpoch},    {"R3", property::kInSyncReplicas},
-    {"R4", property::kInSyncReplicas},       {"R5", property::kInSyncReplicas},
-    {"R6", property::kLogMatching},          {"R7", property::kLeaderCompleteness},
-    {"R8", property::kLeaderCompleteness},   {"R9", property::kLeaderCompleteness},
-    {"R10", property::kHighWatermark},       {"R11", property::kLeaderCompleteness},
-    {"R12", property::kLeaderCompleteness},  {"R13", property::kHighWatermark},
-    {"R14", property::kHighWatermark},       {"R15", property::kInSyncReplicas},
-    {"R16", property::kMetadataDurable},     {"R17", property::kHighWatermark},
-    {"R18", property::kInSyncReplicas},      {"R19", property::kInSyncReplicas},
-    {"K1", property::kOneLeaderPerEpoch},    {"K2", property::kOneLeaderPerEpoch},
-    {"K3", property::kOneLeaderPerEpoch},    {"K4", property::kMetadataDurable},
-    {"K5", property::kMetadataDurable},      {"K6", property::kMetadataDurable},
-    {"K7", property::kMetadataDurable},      {"K8", property::kMetadataDurable},
-    {"K9", property::kMetadataDurable},      {"K10", property::kQuorumProtocol},
-    {"K11", property::kMetadataDurable},     {"K12", property::kQuorumProtocol},
-    {"K13", property::kQuorumProtocol},      {"K14", property::kQuorumProtocol},
-    {"K15", property::kMetadataDurable},     {"K16", property::kMetadataDurable},
-    {"K17", property::kBrokerLifecycle},     {"K18", property::kBrokerLifecycle},
-    {"G1", property::kGroupProtocol},        {"G2", property::kSingleOwner},
-    {"G3", property::kCommitMonotonic},      {"G4", property::kGroupProtocol},
-    {"G7", property::kGroupProtocol},        {"G9", property::kOffsetsSurvive},
-    {"G10", property::kOffsetsSurvive},      {"G8", property::kTransactionProtocol},
-    {"P5", property::kTransactionProtocol},  {"P9", property::kProducerSequence},
-    {"T1", property::kTransactionProtocol},  {"T2", property::kTransactionProtocol},
-    {"T3", property::kTransactionProtocol},  {"T4", property::kTransactionProtocol},
-    {"T5", property::kTransactionProtocol},  {"T8", property::kTransactionProtocol},
-    {"T9", property::kTransactionProtocol},  {"T10", property::kTransactionProtocol},
-    {"T11", property::kTransactionProtocol},
-});
-
 constexpr auto kWhiteBoxProperties = std::to_array<std::string_view>(
     {property::kLogIntegrity, property::kLogMatching, property::kHighWatermark,
      property::kLeaderCompleteness, property::kInSyncReplicas, property::kOneLeaderPerEpoch,
@@ -113,9 +75,33 @@ bool is_test(std::string_view property, const WhiteBoxExposure::Events& event) {
 
 }  // namespace
 
-std::string_view property_of_invariant(std::string_view invariant) {
-    const auto* const found = std::ranges::find(kProperties, invariant, &Entry::first);
-    return found == kProperties.end() ? std::string_view() : found->second;
+std::string_view property_of_invariant(Invariant invariant) {
+    using enum Invariant;
+    // clang-format off
+    switch (invariant) {
+        case kL1: case kL3: case kL4: case kL5: case kL7: case kL8: return property::kLogIntegrity;
+        case kL2: case kR10: case kR13: case kR14: case kR17: return property::kHighWatermark;
+        case kL6: case kP9: return property::kProducerSequence;
+        case kL10: case kR6: return property::kLogMatching;
+        case kR1: case kR2: case kK1: case kK2: case kK3: return property::kOneLeaderPerEpoch;
+        case kR3: case kR4: case kR5: case kR15: case kR18: case kR19:
+            return property::kInSyncReplicas;
+        case kR7: case kR8: case kR9: case kR11: case kR12: return property::kLeaderCompleteness;
+        case kR16: case kK4: case kK5: case kK6: case kK7: case kK8: case kK9: case kK11:
+        case kK15: case kK16:
+            return property::kMetadataDurable;
+        case kK10: case kK12: case kK13: case kK14: return property::kQuorumProtocol;
+        case kK17: case kK18: return property::kBrokerLifecycle;
+        case kG1: case kG4: case kG7: return property::kGroupProtocol;
+        case kG2: return property::kSingleOwner;
+        case kG3: return property::kCommitMonotonic;
+        case kG9: case kG10: return property::kOffsetsSurvive;
+        case kG8: case kP5: case kT1: case kT2: case kT3: case kT4: case kT5: case kT8:
+        case kT9: case kT10: case kT11:
+            return property::kTransactionProtocol;
+    }
+    // clang-format on
+    return {};
 }
 
 std::span<const std::string_view> white_box_properties() {
@@ -181,8 +167,8 @@ PropertyVerdict verdict_of(std::string_view property, const WhiteBox& box, const
     }
     if (!first) return verdict;
     verdict.status = Status::kViolated;
-    verdict.summary =
-        fmt::format("{} violates {}: {}", first->about, first->invariant, first->statement);
+    verdict.summary = fmt::format("{} violates {}: {}", first->about, to_string(first->invariant),
+                                  first->statement);
     verdict.expected = first->expected;
     verdict.observed = first->observed;
     verdict.witness = first->causes;

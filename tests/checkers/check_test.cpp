@@ -43,7 +43,7 @@ TEST(SumUp, what_was_not_promised_does_not_count) {
               Result::kHeld);
 }
 
-TEST(SumUp, a_promise_of_which_nothing_can_be_told_leaves_the_run_undecided) {
+TEST(SumUp, a_promise_that_cannot_be_decided_leaves_the_run_undecided) {
     EXPECT_EQ(result({property("a", Status::kHeld), property("b", Status::kUndecided)}),
               Result::kUndecided);
 }
@@ -65,12 +65,12 @@ TEST(SumUp, what_is_expected_to_break_and_holds_is_a_violation) {
               Result::kViolated);
 }
 
-TEST(SumUp, so_is_what_is_expected_to_hold_and_breaks_though_not_promised) {
+TEST(SumUp, an_expectation_to_hold_that_breaks_is_a_violation_even_without_a_promise) {
     EXPECT_EQ(result({property("a", Status::kViolated, Promise::kNone)}, {{"a", Status::kHeld}}),
               Result::kViolated);
 }
 
-TEST(SumUp, an_expectation_of_one_excuses_no_other) {
+TEST(SumUp, an_expected_violation_of_one_property_exempts_no_other) {
     EXPECT_EQ(result({property("a", Status::kViolated), property("b", Status::kViolated)},
                      {{"a", Status::kViolated}}),
               Result::kViolated);
@@ -153,7 +153,7 @@ protected:
     std::vector<std::string> broken;
 };
 
-TEST_F(JudgeThatStops, the_first_broken_promise_is_told_at_once_and_no_other) {
+TEST_F(JudgeThatStops, the_first_broken_promise_is_reported_at_once_and_no_other) {
     trial.begin();
     trial.append(1, 0, 0);
     EXPECT_THAT(broken, ElementsAre());

@@ -63,7 +63,7 @@ TEST(Host, ASlowMonotonicClockSleepsLonger) {
     EXPECT_EQ(simulation.now(), Instant::origin() + 1'000_s);
 }
 
-TEST(Host, WhatBefallsItIsStatedOnce) {
+TEST(Host, EachHostEventIsRecordedOnce) {
     Simulation simulation(SimulationOptions{.seed = 1});
     Names facts;
     simulation.trace().subscribe(facts);

@@ -122,7 +122,7 @@ private:
     std::vector<Process*> processes_;
 };
 
-TEST(KillStorm, NothingSurvivesThatShouldNotAndTheDeadDoNotAct) {
+TEST(KillStorm, KilledProcessesLeakNothingAndDoNotAct) {
     KillStorm storm(1);
     storm.blow(200'000);
     storm.end_all();
@@ -137,7 +137,7 @@ TEST(KillStorm, EndingTheSimulationInTheMiddleUnwindsEverything) {
     }
 }
 
-TEST(KillStorm, TheSameSeedBlowsTheSame) {
+TEST(KillStorm, TheSameSeedGivesTheSameRun) {
     std::vector<std::uint64_t> hashes;
     for (int i = 0; i < 2; ++i) {
         KillStorm storm(7);

@@ -24,7 +24,7 @@ protected:
     };
 };
 
-TEST_F(ProcessTest, ALifeEndsWhenItsFirstFiberIsDone) {
+TEST_F(ProcessTest, AnIncarnationEndsWhenItsFirstFiberIsDone) {
     Process& process = host_.start("p", [](Fiber& fiber) { fiber.sleep(5_ms); });
     simulation_.run_for(4_ms);
     EXPECT_TRUE(process.alive());
@@ -85,7 +85,7 @@ TEST_F(ProcessTest, WaitingWhileUnwindingReturnsAtOnce) {
     EXPECT_EQ(notes_, Notes{"killed"});
 }
 
-TEST_F(ProcessTest, ANewLifeBeginsWithTheSameBodyAndAnotherNumber) {
+TEST_F(ProcessTest, ANewIncarnationBeginsWithTheSameBodyAndAnotherNumber) {
     std::vector<std::uint32_t> lives;
     Process& process = host_.start("p", [&](Fiber& fiber) {
         lives.push_back(fiber.life().incarnation().value());
@@ -101,7 +101,7 @@ TEST_F(ProcessTest, ANewLifeBeginsWithTheSameBodyAndAnotherNumber) {
 
 // The destructors of the old incarnation run after the new one has started: they must not act in
 // it.
-TEST_F(ProcessTest, WhatAnOldLifeStatesInItsDestructorsIsNotHeard) {
+TEST_F(ProcessTest, WhatAnOldIncarnationStatesInItsDestructorsIsNotRecorded) {
     struct StatesAtEnd {
         Life life;
         ~StatesAtEnd() {
@@ -143,7 +143,7 @@ TEST_F(ProcessTest, AFiberThatUnwindsSpawnsNothing) {
     EXPECT_EQ(notes_, Notes{"nothing spawned"});
 }
 
-TEST_F(ProcessTest, APausedProcessWakesToFindItsDeadlinesPassed) {
+TEST_F(ProcessTest, APausedProcessResumesToFindItsDeadlinesPassed) {
     std::vector<Duration> woken;
     Process& process = host_.start("p", [&](Fiber& fiber) {
         for (;;) {
@@ -218,7 +218,7 @@ TEST_F(ProcessTest, FibersThatWaitInsideACatchBlockKeepTheirOwnException) {
     EXPECT_EQ(notes_, (Notes{"one has one", "two has two"}));
 }
 
-TEST(ProcessDeathTest, AFiberThatSwallowsItsDeathStopsTheProgram) {
+TEST(ProcessDeathTest, AFiberThatSwallowsItsKillExceptionStopsTheProgram) {
     const auto swallow = [] {
         Simulation simulation(SimulationOptions{.seed = 1});
         Host& host = simulation.add_host({.name = "h"});

@@ -78,7 +78,7 @@ TEST(Simulation, SimulationsFollowOneAnotherInAThread) {
     }
 }
 
-TEST(Simulation, DestructorsThatRunAtItsEndAreNotHeard) {
+TEST(Simulation, DestructorsThatRunAtItsEndAreNotRecorded) {
     struct Counts final : TraceSubscriber {
         void on_event(const Event&) override { facts += 1; }
         int facts = 0;
@@ -111,7 +111,7 @@ std::vector<std::string> order_of_running(kernel::ReadyOrder order, std::uint64_
     return ran;
 }
 
-TEST(Simulation, WhoIsReadyAtTheSameInstantRunsInOrderOrInTheSeedsOrder) {
+TEST(Simulation, FibersReadyAtOneInstantRunInFifoOrSeededOrder) {
     using enum kernel::ReadyOrder;
     const std::vector<std::string> in_order{"a", "b", "c", "d", "e"};
     EXPECT_EQ(order_of_running(kFifo, 1), in_order);

@@ -73,7 +73,7 @@ TEST_F(TraceFileTest, ALineSaysAllThatAFactSays) {
         "fact": {"host": 3, "by_ns": -5000000000}})"));
 }
 
-TEST_F(TraceFileTest, ItIsThereWhenItIsCompleteAndNotBefore) {
+TEST_F(TraceFileTest, TheFileAppearsOnlyWhenItIsComplete) {
     auto file = TraceFile::create(path_, trace_);
     ASSERT_TRUE(file);
     for (int i = 0; i < 50'000; ++i) {
@@ -86,7 +86,7 @@ TEST_F(TraceFileTest, ItIsThereWhenItIsCompleteAndNotBefore) {
     EXPECT_LT(fs::file_size(path_), 500'000u);
 }
 
-TEST_F(TraceFileTest, AnUnfinishedOneLeavesNothingBehind) {
+TEST_F(TraceFileTest, AnUnfinishedTraceLeavesNothingBehind) {
     {
         auto file = TraceFile::create(path_, trace_);
         ASSERT_TRUE(file);

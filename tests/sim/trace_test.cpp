@@ -128,7 +128,7 @@ TEST(Trace, SubjectsTouchWhenTheyNameTheSameAndOverlap) {
     EXPECT_FALSE(records.touches({"leader_epoch", NameId(0), 41, 50}));
 }
 
-TEST(RunningHash, ItDependsOnTheBytesAndNotOnHowTheyCame) {
+TEST(RunningHash, TheHashDependsOnTheBytesAndNotOnHowTheyCame) {
     RunningHash whole;
     RunningHash parts;
     const std::string text(5'000, 'x');

@@ -195,7 +195,7 @@ class Planted(unittest.TestCase):
     def test_a_relative_include_is_caught(self):
         self.assert_caught("sim/a.cpp", '#include "../model/leader.h"\n', 1, "relative include")
 
-    def test_an_allowed_include_is_not(self):
+    def test_an_allowed_include_is_clean(self):
         for path, include in (
             ("model/a.cpp", "sim/random.h"),
             ("model/cluster.cpp", "model/broker/broker.h"),
@@ -211,7 +211,7 @@ class Planted(unittest.TestCase):
         ):
             self.assert_clean(path, f'#include "{include}"\n')
 
-    def test_a_room_of_the_model_that_nobody_knows_is_caught(self):
+    def test_a_folder_of_the_model_that_nobody_knows_is_caught(self):
         self.assert_caught("model/attic/a.cpp", "\n", 1, "unknown room model/attic")
 
     def test_an_include_of_a_higher_layer_is_caught(self):

@@ -163,7 +163,7 @@ class Build(Tree):
         self.assertEqual((answer.returncode, answer.stdout, answer.stderr), (
             CANNOT_WRITE, "", f"assize: cannot write {self.tree}/build\n"))
 
-    def test_it_works_from_anywhere_and_through_links(self):
+    def test_the_wrapper_works_from_anywhere_and_through_links(self):
         link = self.folder / "link to assize"
         link.symlink_to("a tree/assize")
         self.assert_ran(self.run_it("doctor", program=link, cwd="/"), said=SAYS_CONFIGURING)

@@ -47,7 +47,7 @@ TEST_F(ForgottenRecordsTest, AReplacedCoordinatorConfirmsWhatItsSuccessorLacks) 
     EXPECT_TRUE(forgotten.find({.id = "payments"}));
 }
 
-TEST_F(ForgottenRecordsTest, APartitionThatIsAddedAgainExcusesNothing) {
+TEST_F(ForgottenRecordsTest, APartitionThatIsAddedAgainExemptsNothing) {
     forget();
     confirm(Latest::kHasIt);
     confirm(Latest::kLacksIt);  // A late answer, after the transaction has ended.

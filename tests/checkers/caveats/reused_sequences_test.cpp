@@ -49,7 +49,7 @@ TEST(ReusedSequences, a_batch_after_a_failed_one_may_be_taken_for_its_duplicate)
     EXPECT_EQ(survival_after({.transaction_version = 2, .is_same_transaction = true}), "violated");
 }
 
-TEST(ReusedSequences, in_the_next_transaction_only_if_the_epoch_stays) {
+TEST(ReusedSequences, the_next_transaction_reuses_sequences_only_if_the_epoch_stays) {
     EXPECT_EQ(survival_after({}), "violated");
     EXPECT_EQ(survival_after({.transaction_version = 2}), "violated*");
     EXPECT_EQ(survival_after({.second_epoch = 2}), "violated*");

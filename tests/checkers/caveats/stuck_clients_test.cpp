@@ -286,7 +286,7 @@ bool may_be_assigned_late(sim::Duration jump, sim::Duration assigned) {
     return trial.judge().contract().stuck_consumers().excuse_for_stuck_group("billing").has_value();
 }
 
-TEST(StuckClients, a_clock_jump_excuses_only_an_assignment_that_leaves_no_time_to_read) {
+TEST(StuckClients, a_clock_jump_exempts_only_an_assignment_that_leaves_no_time_to_read) {
     const auto seconds = sim::Duration::seconds;
     EXPECT_TRUE(may_be_assigned_late(seconds(-56), seconds(55)));
     EXPECT_FALSE(may_be_assigned_late(seconds(-56), seconds(30))) << "it has had the time";

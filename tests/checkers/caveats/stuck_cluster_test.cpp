@@ -43,7 +43,8 @@ TEST_F(RecoveryAfterFaults, a_leader_with_an_empty_disk_is_elected_by_the_next_c
     EXPECT_THAT(verdict.reason, HasSubstr("broker-1 came back with an empty disk"));
 }
 
-TEST_F(RecoveryAfterFaults, its_election_after_the_wait_does_not_change_the_reason) {
+TEST_F(RecoveryAfterFaults,
+       a_late_election_of_a_leader_with_an_empty_disk_does_not_change_the_reason) {
     trial.decide({.isr = {1}});
     trial.wipe("broker-1");
     trial.start("broker-1");
@@ -54,7 +55,7 @@ TEST_F(RecoveryAfterFaults, its_election_after_the_wait_does_not_change_the_reas
     EXPECT_EQ(trial.about(property::kClusterRecovers).promise, Promise::kNone);
 }
 
-TEST_F(RecoveryAfterFaults, after_the_check_there_is_a_leader) {
+TEST_F(RecoveryAfterFaults, a_partition_must_have_a_leader_after_the_election_check) {
     trial.decide({.isr = {1}});
     trial.wipe("broker-1");
     trial.start("broker-1");
@@ -64,7 +65,7 @@ TEST_F(RecoveryAfterFaults, after_the_check_there_is_a_leader) {
     EXPECT_EQ(verdict.promise, Promise::kPromised);
 }
 
-TEST_F(RecoveryAfterFaults, one_that_has_its_disk_is_elected_at_once) {
+TEST_F(RecoveryAfterFaults, a_replica_that_has_its_disk_is_elected_at_once) {
     lose_leader();
     const auto verdict = heal(sim::Duration::seconds(60), "orders-0 has no leader");
     EXPECT_EQ(verdict.status, Status::kViolated);
@@ -106,7 +107,7 @@ TEST_F(RecoveryAfterFaults, followers_cannot_copy_a_damaged_record) {
     EXPECT_THAT(verdict.reason, HasSubstr("orders-0@0 is damaged on the disk of its leader"));
 }
 
-TEST_F(RecoveryAfterFaults, one_on_the_disk_of_a_follower_hinders_nobody) {
+TEST_F(RecoveryAfterFaults, a_damaged_record_on_the_disk_of_a_follower_does_not_block_recovery) {
     trial.decide({.isr = {1, 2}});
     trial.rot("broker-2");
     const auto verdict = heal(sim::Duration::seconds(60), "the ISR of orders-0 is {1 2}");
@@ -188,7 +189,7 @@ TEST_F(RecoveryAfterFaults, only_a_stopped_follower_outside_of_the_isr_holds_the
 }
 
 TEST_F(RecoveryAfterFaults,
-       one_that_is_behind_the_high_watermark_holds_it_only_if_the_clock_went_back) {
+       a_follower_behind_the_high_watermark_holds_it_only_if_the_clock_went_back) {
     const Contract& contract = trial.judge().contract();
     trial.crash("broker-3");
     trial.decide({.isr = {1, 2}});
@@ -222,7 +223,7 @@ TEST_F(LogInTwoDirectories, needs_an_operator_after_a_directory_had_failed) {
     EXPECT_EQ(promise_after_restart(), Promise::kNone);
 }
 
-TEST_F(LogInTwoDirectories, is_a_violation_without_that) {
+TEST_F(LogInTwoDirectories, is_a_violation_if_no_directory_had_failed) {
     EXPECT_EQ(promise_after_restart(), Promise::kPromised);
 }
 
@@ -248,7 +249,7 @@ TEST_F(LateRegistration, of_an_earlier_process_locks_the_broker_out) {
     EXPECT_EQ(promise_after("ended"), Promise::kNone);
 }
 
-TEST_F(LateRegistration, of_the_running_process_does_not) {
+TEST_F(LateRegistration, of_the_running_process_does_not_lock_the_broker_out) {
     EXPECT_EQ(promise_after("running"), Promise::kPromised);
 }
 

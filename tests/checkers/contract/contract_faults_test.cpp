@@ -31,7 +31,7 @@ TEST(ContractFaults, a_damaged_message_between_brokers_can_break_all_but_the_rec
                 HasSubstr("bits flipped in a Fetch response from broker-1 to broker-2"));
 }
 
-TEST(ContractFaults, one_to_a_client_breaks_only_what_clients_see) {
+TEST(ContractFaults, a_damaged_message_to_a_client_breaks_only_what_clients_see) {
     ToldTrial trial;
     trial.damage_message("broker-1", "consumer-1");
     EXPECT_TRUE(is_promised(trial, property::kHighWatermark));

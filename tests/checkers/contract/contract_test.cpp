@@ -60,7 +60,7 @@ TEST(Contract, what_a_producer_is_promised_follows_from_its_settings) {
     }
 }
 
-TEST(Contract, whatever_is_configured_these_are_promised) {
+TEST(Contract, unconditional_guarantees_are_promised_under_any_configuration) {
     for (const Row& row : kTable) {
         RunConfig setup = ToldTrial::usual();
         setup.producers = {row.producer};
@@ -87,7 +87,7 @@ TEST(Contract, what_is_promised_to_one_producer_is_promised_in_the_run) {
               Promise::kPromised);
 }
 
-TEST(Contract, recovery_is_promised_once_the_faults_are_taken_back) {
+TEST(Contract, recovery_is_promised_once_the_faults_are_healed) {
     ToldTrial trial;
     trial.phase(model::Phase::kFaults);
     EXPECT_FALSE(is_promised(trial.judge().contract(), property::kClusterRecovers));
@@ -134,7 +134,7 @@ protected:
     }
 };
 
-TEST_F(ContractOnLosses, an_unclean_election_excuses_what_the_new_leader_lacks) {
+TEST_F(ContractOnLosses, an_unclean_election_exempts_what_the_new_leader_lacks) {
     ToldTrial trial(setup(true));
     elect_uncleanly(trial);
     const Contract& contract = trial.judge().contract();
@@ -145,7 +145,7 @@ TEST_F(ContractOnLosses, an_unclean_election_excuses_what_the_new_leader_lacks) 
     EXPECT_FALSE(contract.excuse_for_loss("orders-1", 1)) << "of another partition";
 }
 
-TEST_F(ContractOnLosses, without_unclean_elections_it_excuses_nothing) {
+TEST_F(ContractOnLosses, an_election_exempts_no_loss_if_unclean_elections_are_disabled) {
     ToldTrial trial(setup(false));
     elect_uncleanly(trial);
     EXPECT_FALSE(trial.judge().contract().excuse_for_loss("orders-0", 1));
@@ -165,7 +165,7 @@ TEST_F(ContractOnLosses, unclean_elections_may_be_switched_on_later) {
     EXPECT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 1));
 }
 
-TEST_F(ContractOnLosses, of_another_topic_they_do_not_count) {
+TEST_F(ContractOnLosses, unclean_elections_of_another_topic_do_not_count) {
     ToldTrial trial(setup(false));
     trial.tell("broker-3", model::ConfigChanged{.controller = 3,
                                                 .epoch = 1,

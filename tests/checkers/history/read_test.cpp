@@ -111,7 +111,7 @@ TEST(ReadHistory, operations_that_move_no_messages_are_skipped_and_counted) {
               (std::map<std::string, std::uint64_t>{{"crash", 2}, {"debug-topic-partitions", 1}}));
 }
 
-TEST(ReadHistory, what_ends_badly_may_leave_out_what_was_asked) {
+TEST(ReadHistory, a_failed_operation_may_omit_its_arguments) {
     const auto file = read(R"({"process":1,"type":"invoke","f":"send","value":[["send",2,3]]}
 {"process":1,"type":"info","f":"send","value":null}
 )");

@@ -216,7 +216,7 @@ TEST(IntPollSkip, one_operation_polls_without_holes) {
               "");
 }
 
-TEST(IntPollSkip, a_rebalance_of_the_key_excuses_it) {
+TEST(IntPollSkip, a_rebalance_of_the_key_exempts_a_skip) {
     const auto rebalanced = [](const std::string& key) {
         return with_polls(
             {"0 invoke send [[:send :x 1] [:send :x 2] [:send :x 3]]",
@@ -242,7 +242,7 @@ TEST(IntNonmonotonicPoll, one_operation_polls_forwards) {
     EXPECT_EQ(observed(again, AnomalyKind::kIntNonmonotonicPoll), "the same again");
 }
 
-TEST(IntSendSkip, others_may_send_between) {
+TEST(IntSendSkip, other_producers_may_send_between_two_sends) {
     const Ops sends{"0 invoke send [[:send :x 1] [:send :x 3]]", "1 invoke send [[:send :x 2]]",
                     "1 info send [[:send :x 2]]", "0 ok send [[:send :x [1 1]] [:send :x 3]]"};
     EXPECT_EQ(anomalies(with_polls(sends, "[[1 1] [2 2] [3 3]]")), "");
@@ -373,7 +373,7 @@ TEST(Cycles, nothing_is_polled_before_it_is_sent) {
               "");
 }
 
-TEST(Cycles, longer_ones_through_real_time_are_found) {
+TEST(Cycles, longer_cycles_through_real_time_are_found) {
     // 0 sees what 1 sends, which sees what 2 sends, which begins when 0 has ended.
     const Ops ops{
         "0 invoke txn [[:poll]]",          "1 invoke txn [[:send :x 1] [:poll]]",
@@ -400,7 +400,7 @@ TEST(Cycles, transactions_may_overwrite_one_another) {
               "#3 sent what lies right before 1 of key y, which #2 sent");
 }
 
-TEST(Cycles, one_of_a_read_and_the_order_of_the_log_is_allowed) {
+TEST(Cycles, a_cycle_of_a_read_and_the_order_of_the_log_is_allowed) {
     const Ops ops = with_polls(
         {"0 invoke txn [[:send :x 1] [:poll]]", "1 invoke txn [[:send :x 2] [:send :y 3]]",
          "1 ok txn [[:send :x [1 2]] [:send :y [0 3]]]",
@@ -437,7 +437,7 @@ TEST(Contract, what_was_not_promised_is_no_anomaly) {
     EXPECT_EQ(judged_by(future, ""), "G1c-realtime");
 }
 
-TEST(Contract, it_is_read_as_kafka_does_and_slips_are_told) {
+TEST(Contract, the_configuration_is_read_as_kafka_does_and_mistakes_are_reported) {
     const auto refusal = [](const std::string& text) {
         std::istringstream stream(text);
         const auto contract = read_contract(stream);

@@ -82,7 +82,7 @@ TEST(JudgedRun, with_acks_one_a_leader_cut_off_takes_records_along) {
     EXPECT_LE(durability.witness.size(), 7u);
 }
 
-TEST(JudgedRun, with_acks_all_it_takes_none) {
+TEST(JudgedRun, with_acks_all_a_partitioned_leader_loses_no_records) {
     Plan plan = small_plan();
     all_to_one(plan, "all");
     plan.faults = {fault_at(1_s, fault::Cut{{"broker-1"}, {"broker-2", "broker-3"}}, 1500_ms),

@@ -193,7 +193,7 @@ TEST(Ledger, a_leader_that_alters_a_batch_says_which_one_it_was) {
     EXPECT_EQ(written[account.places_of({0, 1})[0].written].leader_epoch, 1);
 }
 
-TEST(Ledger, where_a_log_alters_batches_silently_it_is_an_open_question) {
+TEST(Ledger, where_a_log_alters_batches_silently_the_location_of_a_send_is_unknown) {
     Script script;
     script.send(0);
     script.batch(1, {0});
@@ -300,7 +300,7 @@ TEST(Ledger, a_producer_that_restarts_numbers_its_batches_anew) {
     EXPECT_EQ(script.ledger().sends().batches().size(), 2u);
 }
 
-TEST(Ledger, the_logs_of_the_cluster_itself_are_not_in_it) {
+TEST(Ledger, the_logs_of_the_cluster_itself_are_not_in_the_ledger) {
     Script script;
     script.whole(0, 0);
     script.partition("__cluster_metadata-0").control(1, 0);

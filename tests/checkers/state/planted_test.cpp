@@ -251,7 +251,7 @@ private:
     std::map<std::string, std::uint64_t> batches_;
 };
 
-RC_GTEST_PROP(PlantedAnomalies, a_history_without_any_is_right, (std::uint64_t seed)) {
+RC_GTEST_PROP(PlantedAnomalies, a_history_without_anomalies_is_valid, (std::uint64_t seed)) {
     RandomHistory history(seed, Planted::kNothing);
     for (const std::string_view property : kAll) {
         const std::string status = history.script->status(property);
@@ -261,7 +261,7 @@ RC_GTEST_PROP(PlantedAnomalies, a_history_without_any_is_right, (std::uint64_t s
     }
 }
 
-RC_GTEST_PROP(PlantedAnomalies, each_is_found, (std::uint64_t seed)) {
+RC_GTEST_PROP(PlantedAnomalies, each_planted_anomaly_is_found, (std::uint64_t seed)) {
     for (const Expected& expected : kExpected) {
         RandomHistory history(seed, expected.planted);
         RC_LOG() << expected.property;

@@ -143,7 +143,7 @@ TEST(Lifecycle, a_refused_registration_is_tried_again_after_the_heartbeat_interv
     for (std::size_t i = 1; i < when.size(); ++i) EXPECT_EQ(when[i] - when[i - 1], 2'000);
 }
 
-TEST(Lifecycle, who_cannot_register_in_time_gives_up) {
+TEST(Lifecycle, a_broker_that_cannot_register_in_time_gives_up) {
     World world;
     world.controllers.registration_errors.assign(1000, ErrorCode::kDuplicateBrokerRegistration);
     EXPECT_EQ(world.state_after(59_s), BrokerState::kStarting);
@@ -165,7 +165,7 @@ TEST(Lifecycle, a_controlled_shutdown_waits_for_the_controller) {
     EXPECT_FALSE(world.over.empty());
 }
 
-TEST(Lifecycle, who_is_not_registered_shuts_down_at_once) {
+TEST(Lifecycle, a_broker_that_is_not_registered_shuts_down_at_once) {
     World world;
     world.controllers.registration_errors.assign(1000, ErrorCode::kInvalidRegistration);
     world.state_after(1_s);

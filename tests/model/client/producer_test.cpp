@@ -154,7 +154,7 @@ TEST(Producer, an_answer_that_is_lost_leads_to_a_duplicate_without_idempotence) 
     EXPECT_EQ(world.cluster.values("orders"), (Texts{"a", "a"}));
 }
 
-TEST(Producer, an_error_that_no_retry_mends_fails_at_once) {
+TEST(Producer, a_non_retriable_error_fails_at_once) {
     ProducerWorld world;
     world.cluster.produce_script = {{.error = wire::ErrorCode::kInvalidRecord, .append = false}};
     EXPECT_EQ(world.send_one(), "INVALID_RECORD not_written");
@@ -186,7 +186,7 @@ TEST(Producer, a_batch_that_never_left_expires_as_not_written) {
     EXPECT_EQ(world.send_one(), "REQUEST_TIMED_OUT not_written");
 }
 
-TEST(Producer, a_batch_that_is_under_way_expires_as_maybe_written) {
+TEST(Producer, a_batch_that_is_in_flight_expires_as_maybe_written) {
     ProducerWorld world;
     world.config.delivery_timeout = 40_s;
     for (int i = 0; i < 9; ++i) world.cluster.produce_script.push_back({.delay = 500_s});
@@ -264,7 +264,7 @@ TEST(Producer, metadata_is_asked_for_less_often_while_it_does_not_change) {
     EXPECT_GT(at.back() - at[at.size() - 2], 750_ms);
 }
 
-TEST(Producer, without_any_broker_it_begins_again_and_knows_no_topic) {
+TEST(Producer, without_any_broker_the_producer_begins_again_and_knows_no_topic) {
     const auto outcome_of_second_send = [](config::MetadataRecoveryStrategy strategy) {
         ProducerWorld world(1);
         world.config.metadata_recovery_strategy = strategy;
@@ -300,7 +300,7 @@ TEST(Producer, a_leader_that_died_is_tried_again_until_it_is_back) {
     EXPECT_EQ(after, "offset 1");
 }
 
-TEST(Producer, a_batch_too_large_for_the_broker_is_split_and_every_record_hears_of_it) {
+TEST(Producer, a_batch_too_large_for_the_broker_is_split_and_every_record_is_completed) {
     ProducerWorld world;
     world.config.linger = 5_ms;
     world.cluster.produce_script = {{.error = wire::ErrorCode::kMessageTooLarge, .append = false}};
@@ -372,7 +372,7 @@ TEST(Producer, a_record_beyond_max_request_size_is_refused) {
     });
 }
 
-TEST(Producer, without_memory_it_waits_at_most_max_block) {
+TEST(Producer, without_memory_the_producer_waits_at_most_max_block) {
     ProducerWorld world;
     world.config.buffer_memory = 20'000;  // Room for one batch.
     world.config.max_block = 2_s;

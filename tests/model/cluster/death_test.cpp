@@ -159,7 +159,7 @@ TEST(ClusterDeath, a_broker_registers_at_once_though_the_controller_that_it_knew
     });
 }
 
-TEST(ClusterDeath, a_paused_leader_wakes_as_a_zombie_and_follows) {
+TEST(ClusterDeath, a_paused_leader_resumes_and_becomes_a_follower) {
     in_50_worlds([](DeathWorld& world) {
         const BrokerId leader = *world.cluster().leader_of({"orders", 0});
         const std::string name = world.cluster().name_of(leader);

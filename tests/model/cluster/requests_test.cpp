@@ -80,7 +80,7 @@ TEST(ClusterRequests, all_brokers_tell_the_same_metadata) {
     }
 }
 
-TEST(ClusterRequests, metadata_of_no_topics_and_of_unknown_ones) {
+TEST(ClusterRequests, metadata_answers_requests_for_no_topics_and_for_unknown_ones) {
     RequestsWorld world;
     world.with_topic();
     EXPECT_TRUE(world.metadata("broker-1", Texts{}).topics.empty());
@@ -143,7 +143,7 @@ TEST(ClusterRequests, produce_refuses_what_it_cannot_append) {
               ErrorCode::kInvalidRecord);
 }
 
-TEST(ClusterRequests, who_does_not_lead_tells_who_does) {
+TEST(ClusterRequests, a_non_leader_names_the_leader) {
     RequestsWorld world;
     world.with_topic();
     const BrokerId leader = *world.cluster().leader_of({"orders", 0});

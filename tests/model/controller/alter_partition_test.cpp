@@ -143,7 +143,8 @@ TEST_F(AlterPartitionTest, checks_are_made_in_kafkas_order) {
 }
 
 // R15: a replica that joins is registered, active, and has the broker epoch with which it fetched.
-TEST_F(AlterPartitionTest, only_who_is_active_in_the_epoch_it_fetched_in_may_join) {
+TEST_F(AlterPartitionTest,
+       only_a_broker_that_is_active_in_the_epoch_of_its_fetch_may_join_the_isr) {
     Wanted stale = wanted();
     stale.new_isr_with_epochs[2].broker_epoch = 29;
     EXPECT_EQ(code(stale), "INELIGIBLE_REPLICA");
@@ -186,7 +187,7 @@ TEST_F(AlterPartitionTest, a_partition_named_twice_is_refused_the_second_time) {
     EXPECT_EQ(decided->records.size(), 1u);
 }
 
-TEST_F(AlterPartitionTest, who_completes_a_reassignment_that_moves_the_leader_hears_of_it) {
+TEST_F(AlterPartitionTest, a_leader_that_completes_a_reassignment_is_told_of_the_new_leader) {
     wire::PartitionChangeRecord change;
     change.topic_id = ClusterState::orders;
     change.partition_id = 0;

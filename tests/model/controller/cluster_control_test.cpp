@@ -171,7 +171,7 @@ TEST_F(ClusterControlTest, a_heartbeat_that_changes_nothing_writes_nothing) {
 }
 
 // From the first shutdown request until the shutdown is allowed, and back.
-TEST_F(ClusterControlTest, the_life_of_a_broker_through_its_heartbeats) {
+TEST_F(ClusterControlTest, heartbeats_drive_the_lifecycle_of_a_broker) {
     auto going = beat([](auto& r) { r.want_shut_down = true; });
     EXPECT_FALSE(going->response.should_shut_down);
     EXPECT_FALSE(going->response.is_fenced);

@@ -84,7 +84,7 @@ TEST_F(PartitionAdminTest, a_partition_that_moves_can_be_sent_elsewhere) {
               "replicas 5,2,3,1,4 isr 1,2,3 adding 5 removing 1,4 leader 1 epochs 0/2");
 }
 
-TEST_F(PartitionAdminTest, who_is_on_the_move_is_listed) {
+TEST_F(PartitionAdminTest, ongoing_reassignments_are_listed) {
     state_.add_partition({1, 2, 3});
     reassign({{4, 2, 5}});
     wire::ListPartitionReassignmentsRequest all;

@@ -148,7 +148,7 @@ TEST(ElectionTest, nobody_leads_from_a_directory_that_is_offline) {
 }
 
 // Semantics 2.10 (KIP-966), min ISR 2.
-TEST(ElrTest, who_leaves_an_isr_that_is_too_small_stays_eligible) {
+TEST(ElrTest, a_replica_that_leaves_an_isr_that_is_too_small_stays_eligible) {
     PartitionStory story(2, true);
     EXPECT_EQ(story.leave(3), "replicas 1,2,3 isr 1,2 leader 1 epochs 0/1");
     EXPECT_EQ(story.leave(1), "replicas 1,2,3 isr 2 elr 1 leader 2 epochs 1/2");
@@ -158,7 +158,7 @@ TEST(ElrTest, who_leaves_an_isr_that_is_too_small_stays_eligible) {
     EXPECT_EQ(story.join(3), "replicas 1,2,3 isr 1,3 leader 1 epochs 3/5");
 }
 
-TEST(ElrTest, who_may_have_lost_data_is_not_eligible) {
+TEST(ElrTest, a_replica_that_may_have_lost_data_is_not_eligible) {
     PartitionStory story(2, true);
     story.leave(3);
     story.leave(1);
@@ -189,7 +189,7 @@ TEST(ElrTest, an_unclean_election_leaves_no_other_replica_eligible) {
 }
 
 // Semantics 2.13.
-TEST(ReassignmentTest, it_completes_when_all_new_replicas_are_in_sync) {
+TEST(ReassignmentTest, a_reassignment_completes_when_all_new_replicas_are_in_sync) {
     PartitionStory story;
     story.add_broker(4);
     EXPECT_EQ(story.reassign({4, 2, 1, 3}, {4}, {1, 3}),
@@ -202,7 +202,7 @@ TEST(ReassignmentTest, removing_replicas_alone_completes_at_once_and_is_a_new_le
     EXPECT_EQ(story.reassign({1, 2, 3}, {}, {3}), "replicas 1,2 isr 1,2 leader 1 epochs 1/1");
 }
 
-TEST(ReassignmentTest, it_does_not_wait_for_a_replica_that_does_not_move) {
+TEST(ReassignmentTest, a_reassignment_does_not_wait_for_a_replica_that_does_not_move) {
     PartitionStory story;
     story.add_broker(4);
     story.leave(2);
@@ -210,7 +210,7 @@ TEST(ReassignmentTest, it_does_not_wait_for_a_replica_that_does_not_move) {
     EXPECT_EQ(story.join(4), "replicas 1,2,4 isr 1,4 leader 1 epochs 1/3");
 }
 
-TEST(ReassignmentTest, it_waits_for_all_that_remain_when_it_removes_more_than_it_adds) {
+TEST(ReassignmentTest, a_reassignment_waits_for_all_that_remain_when_it_removes_more_than_it_adds) {
     PartitionStory story;
     story.add_broker(4);
     story.leave(2);

@@ -64,7 +64,7 @@ TEST_F(QuorumControllerTest, what_rests_on_an_earlier_decision_waits_for_it) {
 }
 
 // Semantics 3.7: revert to the last committed state, NOT_CONTROLLER for all that wait.
-TEST_F(QuorumControllerTest, who_loses_leadership_takes_back_what_is_not_committed) {
+TEST_F(QuorumControllerTest, a_controller_that_loses_leadership_reverts_uncommitted_records) {
     play([&](sim::Fiber& fiber, Tasks& tasks) {
         lead();
         start_brokers(fiber, 1);
@@ -86,7 +86,7 @@ TEST_F(QuorumControllerTest, who_loses_leadership_takes_back_what_is_not_committ
     });
 }
 
-TEST_F(QuorumControllerTest, what_was_taken_back_may_be_committed_yet) {
+TEST_F(QuorumControllerTest, what_was_reverted_may_be_committed_yet) {
     play([&](sim::Fiber& fiber, Tasks& tasks) {
         lead();
         start_brokers(fiber, 1);

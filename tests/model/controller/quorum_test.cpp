@@ -176,7 +176,7 @@ private:
 };
 
 // K7, K15, K16, K17 through crashes and power failures of any node.
-TEST(ControllerQuorumTest, what_was_acknowledged_is_there_on_all_nodes_after_any_deaths) {
+TEST(ControllerQuorumTest, what_was_acknowledged_is_there_on_all_nodes_after_any_crashes) {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         ControllerQuorum quorum(seed);
         quorum.storm(6);

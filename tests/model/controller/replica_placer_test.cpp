@@ -98,7 +98,7 @@ RC_GTEST_PROP(ReplicaPlacerTest, without_racks_brokers_lead_as_many_each_give_or
               }) <= 1);
 }
 
-TEST(ReplicaPlacerTest, where_it_begins_is_random) {
+TEST(ReplicaPlacerTest, the_first_broker_of_a_placement_is_random) {
     const std::vector<UsableBroker> brokers = {{BrokerId(0), std::nullopt, false},
                                                {BrokerId(1), std::nullopt, false},
                                                {BrokerId(2), std::nullopt, false}};

@@ -93,7 +93,7 @@ TEST_F(TopicControlTest, a_topic_has_the_partitions_and_replicas_that_it_was_ask
     }
 }
 
-TEST_F(TopicControlTest, what_it_does_not_say_is_as_configured) {
+TEST_F(TopicControlTest, omitted_topic_parameters_take_the_configured_defaults) {
     state_.config.num_partitions = 3;
     state_.config.default_replication_factor = 2;
     create({new_topic("new", -1, -1)});

@@ -161,11 +161,11 @@ void expect_facts(const std::string& name) {
                       [&](const auto& words) { return group(words); });
 }
 
-TEST(GroupTraceTest, states_the_life_of_a_classic_group) {
+TEST(GroupTraceTest, states_the_lifecycle_of_a_classic_group) {
     expect_facts("facts_of_a_classic_group");
 }
 
-TEST(GroupTraceTest, states_the_life_of_a_group_of_the_new_protocol) {
+TEST(GroupTraceTest, states_the_lifecycle_of_a_group_of_the_new_protocol) {
     expect_facts("facts_of_a_modern_group");
 }
 

@@ -124,7 +124,7 @@ TEST(AppendRulesTest, a_batch_that_is_altered_says_what_it_came_with) {
 }
 
 // Semantics 6.3, by its numbers.
-TEST(AppendRulesTest, sequences_of_an_idempotent_producer) {
+TEST(AppendRulesTest, sequences_of_an_idempotent_producer_are_validated) {
     with_log({}, [](sim::Fiber& fiber, PartitionLog& log) {
         const auto send = [&](std::int32_t sequence, int records = 1, std::int16_t epoch = 0) {
             return answer(

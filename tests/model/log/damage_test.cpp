@@ -105,7 +105,7 @@ TEST_F(DamageTest, rot_below_the_recovery_point_is_not_looked_for) {
     });
 }
 
-TEST_F(DamageTest, missing_indexes_are_made_anew) {
+TEST_F(DamageTest, missing_indexes_are_recreated) {
     world_.run([&](sim::Fiber& fiber, LogDirectory& directory) {
         ASSERT_TRUE(directory.disk().unlink(fiber, file(bases_.front(), ".index")));
         ASSERT_TRUE(directory.disk().unlink(fiber, file(bases_.front(), ".timeindex")));
@@ -115,7 +115,7 @@ TEST_F(DamageTest, missing_indexes_are_made_anew) {
     EXPECT_GT(world_.disk().stat(file(bases_.front(), ".timeindex"))->size, 0);
 }
 
-TEST_F(DamageTest, indexes_that_make_no_sense_are_made_anew) {
+TEST_F(DamageTest, indexes_that_make_no_sense_are_recreated) {
     for (const char* suffix : {".index", ".timeindex"}) {
         ASSERT_TRUE(world_.disk().corrupt(file(bases_.front(), suffix), 0, std::byte{0x80}));
     }

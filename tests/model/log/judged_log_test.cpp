@@ -37,15 +37,17 @@ rc::Gen<std::vector<Action>> actions() {
                               rc::gen::set(&Action::b, number))));
 }
 
-RC_GTEST_PROP(JudgedLog, the_white_box_finds_nothing_in_a_log, (std::uint64_t seed)) {
+RC_GTEST_PROP(JudgedLog, the_white_box_checkers_find_no_violation_in_a_log, (std::uint64_t seed)) {
     RC_ASSERT(JudgedLog(seed, {}).run(*actions()) == "");
 }
 
-RC_GTEST_PROP(JudgedLog, nor_when_nothing_unsynced_survives, (std::uint64_t seed)) {
+RC_GTEST_PROP(JudgedLog, the_white_box_checkers_find_no_violation_when_nothing_unsynced_survives,
+              (std::uint64_t seed)) {
     RC_ASSERT(JudgedLog(seed, nothing_survives()).run(*actions()) == "");
 }
 
-RC_GTEST_PROP(JudgedLog, nor_in_a_compacted_one, (std::uint64_t seed)) {
+RC_GTEST_PROP(JudgedLog, the_white_box_checkers_find_no_violation_in_a_compacted_log,
+              (std::uint64_t seed)) {
     RC_ASSERT(JudgedLog(seed, {}, true).run(*actions()) == "");
 }
 

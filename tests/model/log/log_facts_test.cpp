@@ -78,7 +78,7 @@ TEST(LogFacts, a_log_says_what_it_remembers_of_a_producer_after_each_batch) {
     EXPECT_TRUE(heard.rebuilt.empty());
 }
 
-TEST(LogFacts, and_of_all_producers_after_a_truncation_and_a_load) {
+TEST(LogFacts, a_log_reports_all_producers_after_a_truncation_and_a_load) {
     LogWorld world;
     Heard heard(world);
     world.run([](sim::Fiber& fiber, LogDirectory& directory) {

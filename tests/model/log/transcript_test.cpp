@@ -229,7 +229,7 @@ private:
 
 class LogTranscript : public testing::TestWithParam<const char*> {};
 
-TEST_P(LogTranscript, answers_as_it_did) {
+TEST_P(LogTranscript, matches_the_recorded_transcript) {
     expect_transcript(
         fmt::format("{}/{}.txt", TRANSCRIPTS, GetParam()),
         [story = std::make_shared<LogStory>()](const Words& words) { return (*story)(words); });

@@ -121,7 +121,7 @@ TEST(FetchSessionTest, after_the_greatest_epoch_comes_one) {
     EXPECT_EQ(next_session_epoch(std::numeric_limits<std::int32_t>::max()), 1);
 }
 
-TEST(FetchSessionTest, who_got_records_goes_last) {
+TEST(FetchSessionTest, a_partition_that_got_records_moves_to_the_end) {
     FetchSessionCache cache = cache_of(10);
     auto both = request(0, 0, kFirstTopic, 5);
     both.topics.push_back(request(0, 0, kSecondTopic, 7).topics.front());

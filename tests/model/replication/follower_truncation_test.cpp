@@ -70,7 +70,7 @@ TEST(TruncationTest, a_follower_without_that_epoch_or_an_earlier_one_goes_by_off
     EXPECT_EQ(truncation_for(ends(1, 9), epochs({{3, 5}}), log_until(12, 5)), cut(5, kFetch));
 }
 
-TEST(TruncationTest, it_never_cuts_beyond_the_end) {
+TEST(TruncationTest, a_follower_never_cuts_beyond_the_end) {
     EXPECT_EQ(truncation_for(ends(0, 99), epochs({{0, 0}}), log_until(12, 5)), cut(12, kFetch));
 }
 
@@ -132,7 +132,7 @@ RC_GTEST_PROP(TruncationTest, logs_agree_after_any_history_and_nothing_shared_is
     }
 }
 
-TEST(OutOfRangeTest, what_to_do_depends_on_where_the_leaders_log_lies) {
+TEST(OutOfRangeTest, the_reaction_depends_on_the_range_of_the_leaders_log) {
     using Kind = OutOfRangeAction::Kind;
     const FollowerLog own = log_until(10, 5);
     // After an unclean election the leader has less.

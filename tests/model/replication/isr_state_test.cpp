@@ -19,7 +19,7 @@ TEST(IsrStateTest, what_is_committed_is_also_maximal) {
     EXPECT_FALSE(isr.pending());
 }
 
-TEST(IsrStateTest, who_is_about_to_join_is_waited_for_at_once) {
+TEST(IsrStateTest, a_replica_that_is_about_to_join_is_waited_for_at_once) {
     IsrState isr(brokers({1, 2}), PartitionEpoch(4));
     isr.propose_expand(BrokerId(3));
     EXPECT_EQ(isr.pending_change(), IsrChange::kExpand);
@@ -28,7 +28,7 @@ TEST(IsrStateTest, who_is_about_to_join_is_waited_for_at_once) {
     EXPECT_EQ(isr.maximal(), brokers({1, 2, 3}));
 }
 
-TEST(IsrStateTest, who_is_about_to_leave_is_waited_for_until_it_is_gone) {
+TEST(IsrStateTest, a_replica_that_is_about_to_leave_is_waited_for_until_it_is_gone) {
     IsrState isr = isr_of_three();
     isr.propose_shrink(brokers({2}));
     EXPECT_EQ(isr.pending_change(), IsrChange::kShrink);

@@ -60,7 +60,7 @@ TEST(LeaderStateTest, what_is_only_proposed_does_not_count_towards_the_minimum) 
     EXPECT_EQ(advanced(leader, log_of(20, 5)), std::nullopt);
 }
 
-TEST(LeaderStateTest, the_high_watermark_waits_for_who_joins_and_for_who_still_has_to_leave) {
+TEST(LeaderStateTest, the_high_watermark_waits_for_joining_and_for_leaving_replicas) {
     LeaderState leader = leader_of(brokers({1, 2, 3}), brokers({1, 2}));
     let_fetch(leader, {.follower = 2, .from = 20, .leader_end = 20, .when = 40_s});
     let_fetch(leader, {.follower = 3, .from = 12, .leader_end = 20, .when = 40_s});
@@ -73,7 +73,7 @@ TEST(LeaderStateTest, the_high_watermark_waits_for_who_joins_and_for_who_still_h
     EXPECT_EQ(advanced(leader, log_of(20, 10), 41_s), Offset(11));
 }
 
-TEST(LeaderStateTest, the_high_watermark_waits_for_who_is_caught_up_and_may_join) {
+TEST(LeaderStateTest, the_high_watermark_waits_for_a_replica_that_is_caught_up_and_may_join) {
     LeaderState leader = leader_of(brokers({1, 2, 3}), brokers({1, 2}));
     let_fetch(leader, {.follower = 2, .from = 20, .leader_end = 20, .when = 1_s});
     let_fetch(leader, {.follower = 3, .from = 15, .leader_end = 15, .when = 1_s});
@@ -95,7 +95,7 @@ struct JoinCase {
 
 class JoinTest : public testing::TestWithParam<JoinCase> {};
 
-TEST_P(JoinTest, who_has_all_that_is_committed_and_all_from_before_the_epoch_joins) {
+TEST_P(JoinTest, a_replica_that_has_all_that_is_committed_and_all_from_before_the_epoch_joins) {
     LeaderState leader = leader_of(brokers({1, 2, 3}), brokers({1, 2}));
     let_fetch(leader,
               {.follower = 3, .from = GetParam().fetches_from, .leader_end = 20, .when = 1_s});
@@ -111,7 +111,7 @@ INSTANTIATE_TEST_SUITE_P(Offsets, JoinTest,
                                          JoinCase{"committed, but before the epoch", 9, 5, false},
                                          JoinCase{"at the end", 20, 15, true}));
 
-TEST(LeaderStateTest, nobody_joins_who_may_not_or_is_in_or_while_another_change_is_pending) {
+TEST(LeaderStateTest, no_replica_joins_if_ineligible_or_in_the_isr_or_while_a_change_is_pending) {
     LeaderState leader = leader_of(brokers({1, 2, 3, 4}), brokers({1, 2}));
     const LeaderLog log = log_of(20, 15);
     FakeEligibility eligibility;
@@ -128,7 +128,7 @@ TEST(LeaderStateTest, nobody_joins_who_may_not_or_is_in_or_while_another_change_
     EXPECT_FALSE(leader.may_join(*leader.find(BrokerId(3)), log, eligibility));
 }
 
-TEST(LeaderStateTest, who_fetches_in_another_life_than_it_registered_in_does_not_join) {
+TEST(LeaderStateTest, a_replica_that_fetches_with_another_broker_epoch_does_not_join) {
     LeaderState leader = leader_of(brokers({1, 2}), brokers({1}));
     leader.find(BrokerId(2))
         ->on_fetch({.fetch_offset = Offset(20),
@@ -139,7 +139,7 @@ TEST(LeaderStateTest, who_fetches_in_another_life_than_it_registered_in_does_not
     EXPECT_FALSE(leader.may_join(*leader.find(BrokerId(2)), log_of(20, 15), FakeEligibility()));
 }
 
-TEST(LeaderStateTest, who_lags_for_too_long_is_out_of_sync) {
+TEST(LeaderStateTest, a_replica_that_lags_for_too_long_is_out_of_sync) {
     LeaderState leader = leader_of(brokers({1, 2, 3}), brokers({1, 2, 3}));
     let_fetch(leader, {.follower = 2, .from = 20, .leader_end = 20, .when = 10_s});
     const LeaderLog log = log_of(21, 10);
@@ -156,7 +156,7 @@ TEST(LeaderStateTest, an_idle_follower_that_has_everything_never_lags) {
     EXPECT_EQ(leader.out_of_sync(log_of(20, 20), at(9'999_s)), brokers({}));
 }
 
-TEST(LeaderStateTest, a_new_assignment_keeps_what_is_known_of_who_stays) {
+TEST(LeaderStateTest, a_new_assignment_keeps_what_is_known_of_remaining_replicas) {
     LeaderState leader = leader_of(brokers({1, 2, 3}), brokers({1, 2}));
     let_fetch(leader, {.follower = 2, .from = 20, .leader_end = 20, .when = 1_s});
     leader.assign(brokers({1, 2, 4}));

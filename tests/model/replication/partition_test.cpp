@@ -87,7 +87,7 @@ TEST_F(FetchRefusalTest, the_leader_epoch_is_looked_at_first) {
     EXPECT_EQ(fetch(2, from(0, 2)), "UNKNOWN_LEADER_EPOCH");
 }
 
-TEST_F(FetchRefusalTest, then_who_leads_then_who_follows_then_in_which_life) {
+TEST_F(FetchRefusalTest, leadership_is_checked_before_the_replica_and_its_broker_epoch) {
     EXPECT_EQ(fetch(2, from(99, 1, 9), follower(9)), "NOT_LEADER_OR_FOLLOWER");
     EXPECT_EQ(fetch(1, from(99, 1, 9), follower(9)), "UNKNOWN_LEADER_EPOCH");
     // KIP-903.
@@ -95,7 +95,7 @@ TEST_F(FetchRefusalTest, then_who_leads_then_who_follows_then_in_which_life) {
     EXPECT_EQ(fetch(1, from(99, 1, 9), earlier), "NOT_LEADER_OR_FOLLOWER");
 }
 
-TEST_F(FetchRefusalTest, then_where_the_logs_part_and_last_the_offset) {
+TEST_F(FetchRefusalTest, divergence_is_checked_before_the_offset_range) {
     EXPECT_EQ(fetch(1, from(99, 1, 9), follower(2)), "OFFSET_OUT_OF_RANGE");  // No such epoch.
     EXPECT_EQ(fetch(1, from(2, 1, 0), follower(2)), "diverges at 0 until 1");
     EXPECT_EQ(fetch(1, from(99, 1, 1), follower(2)), "diverges at 1 until 2");
@@ -129,7 +129,7 @@ struct ReactionCase {
 
 class ReactionTest : public testing::TestWithParam<ReactionCase> {};
 
-TEST_P(ReactionTest, a_leader_takes_back_waits_or_asks_again) {
+TEST_P(ReactionTest, a_leader_reverts_waits_or_retries_after_a_refused_isr_change) {
     config::BrokerConfig config;
     config.replica_lag_time_max = 10_s;
     ReplicationWorld world(2, config);
@@ -176,7 +176,7 @@ TEST(PartitionTest, a_leader_whose_clock_went_back_keeps_a_silent_follower_in_th
 
 // --- What a follower is refused.
 
-TEST(PartitionTest, a_fetch_of_an_earlier_life_of_a_broker_is_refused) {
+TEST(PartitionTest, a_fetch_of_an_earlier_incarnation_of_a_broker_is_refused) {
     ReplicationWorld world(2);
     world.create_orders({1, 2});
     const BrokerEpoch now = world.node(2).epoch;

@@ -15,7 +15,7 @@ FollowerFetch fetch(std::int64_t from, std::int64_t leader_end, sim::Duration wh
             .broker_epoch = BrokerEpoch(5)};
 }
 
-TEST(RemoteReplicaTest, who_fetches_from_the_end_is_caught_up_at_that_time) {
+TEST(RemoteReplicaTest, a_replica_that_fetches_from_the_end_is_caught_up_at_that_time) {
     RemoteReplica replica(BrokerId(2), std::nullopt);
     EXPECT_FALSE(replica.is_caught_up(Offset(10), at(0_s), kLagMax));
     replica.on_fetch(fetch(10, 10, 1_s));
@@ -25,7 +25,8 @@ TEST(RemoteReplicaTest, who_fetches_from_the_end_is_caught_up_at_that_time) {
 
 // The follower of a busy leader never asks for the very end: it counts that it has what the leader
 // had when it asked before.
-TEST(RemoteReplicaTest, who_fetches_all_that_was_there_last_time_was_caught_up_last_time) {
+TEST(RemoteReplicaTest,
+     a_replica_that_fetches_all_that_was_there_last_time_was_caught_up_last_time) {
     RemoteReplica replica(BrokerId(2), std::nullopt);
     replica.on_fetch(fetch(10, 20, 1_s));
     EXPECT_EQ(replica.last_caught_up(), std::nullopt);

@@ -58,7 +58,7 @@ TEST(ReplicaManagerTest, a_consumer_that_waits_gets_records_when_they_are_commit
     EXPECT_FALSE(consumed->records.empty());
 }
 
-TEST(ReplicaManagerTest, a_consumer_that_waits_in_vain_is_answered_when_its_time_is_over) {
+TEST(ReplicaManagerTest, a_consumer_that_waits_without_result_is_answered_when_its_time_is_over) {
     ReplicationWorld world(1);
     world.create_orders({1});
     const sim::Instant before = world.sim.now();
@@ -159,7 +159,8 @@ TEST(ReplicaManagerTest,
     EXPECT_EQ(world.values(3), (Values{"a", "b"}));
 }
 
-TEST(ReplicaManagerTest, who_waits_for_a_topic_that_is_deleted_is_told_and_its_log_goes) {
+TEST(ReplicaManagerTest,
+     a_request_that_waits_for_a_topic_that_is_deleted_is_told_and_its_log_goes) {
     ReplicationWorld world(1);
     world.create_orders({1});
     world.produce(1, {"a"});
@@ -179,7 +180,7 @@ TEST(ReplicaManagerTest, who_waits_for_a_topic_that_is_deleted_is_told_and_its_l
     EXPECT_EQ(world.facts.count("log_set_aside"), 1u);
 }
 
-TEST(ReplicaManagerTest, a_refused_expansion_is_taken_back_and_tried_again) {
+TEST(ReplicaManagerTest, a_refused_expansion_is_reverted_and_tried_again) {
     config::BrokerConfig config;
     config.replica_lag_time_max = 2_s;
     ReplicationWorld world(2, config);

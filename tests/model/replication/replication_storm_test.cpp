@@ -197,7 +197,7 @@ class StormTest : public testing::TestWithParam<std::uint64_t> {};
 
 // R1, R6, R8-R13, R15 and V3, V5: with crashes, cuts, power losses of one at a time, and clean
 // elections.
-TEST_P(StormTest, what_was_acknowledged_by_all_is_on_all_replicas_once_the_storm_is_over) {
+TEST_P(StormTest, what_was_acknowledged_by_all_is_on_all_replicas_after_random_faults) {
     Storm storm(GetParam());
     storm.rage(300);
     storm.calm_down();
@@ -217,7 +217,7 @@ TEST_P(StormTest, what_was_acknowledged_by_all_is_on_all_replicas_once_the_storm
 
 INSTANTIATE_TEST_SUITE_P(Seeds, StormTest, testing::Range<std::uint64_t>(1, 51));
 
-TEST(StormTest, storms_do_harm_enough_to_mean_something) {
+TEST(StormTest, random_faults_disturb_replication_enough_to_test_it) {
     std::size_t acknowledged = 0;
     int truncations = 0;
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {

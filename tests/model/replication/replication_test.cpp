@@ -131,7 +131,7 @@ TEST(ReplicationTest, a_zombie_leader_acknowledges_nothing_to_all_and_cuts_off_i
               Values{"broker=1 leader_epoch=2 to=1 log_end=3 high_watermark=1 cause=divergence"});
 }
 
-TEST(ReplicationTest, who_waits_is_told_when_the_leader_ceases_to_lead) {
+TEST(ReplicationTest, a_request_that_waits_is_told_when_the_leader_ceases_to_lead) {
     ReplicationWorld world(2);
     world.create_orders({1, 2});
     const auto cut_off = world.isolate(1);

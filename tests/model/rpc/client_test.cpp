@@ -104,7 +104,7 @@ TEST(Client, a_request_without_an_answer_does_not_shift_the_others) {
     EXPECT_EQ(answers, (Texts{"two"}));
 }
 
-TEST(Client, a_request_timeout_closes_the_connection_and_fails_all_under_way) {
+TEST(Client, a_request_timeout_closes_the_connection_and_fails_all_in_flight) {
     World world;
     world.serve();
     Texts answers;
@@ -138,7 +138,7 @@ TEST(Client, waiting_without_an_answer_harms_nothing) {
     EXPECT_EQ(answers, (Texts{"slow"}));
 }
 
-TEST(Client, a_server_that_dies_fails_what_is_under_way_and_is_found_again) {
+TEST(Client, a_server_that_dies_fails_what_is_in_flight_and_is_found_again) {
     World world;
     sim::Process& server = world.serve();
     Texts answers;

@@ -100,7 +100,7 @@ TEST(MessageFacts, an_answer_states_its_first_error) {
     EXPECT_EQ(errors, (std::vector<std::string>{"", "", "", "UNKNOWN_TOPIC_OR_PARTITION"}));
 }
 
-TEST(MessageFacts, answers_name_their_requests_however_many_are_under_way) {
+TEST(MessageFacts, answers_name_their_requests_however_many_are_in_flight) {
     World world;
     MessageFacts facts(world);
     world.serve();
@@ -146,7 +146,7 @@ TEST(MessageFacts, what_is_no_request_is_not_received) {
     EXPECT_EQ(world.facts.count("message_received"), 0u);
 }
 
-TEST(MessageFacts, those_that_only_look_or_come_all_the_time_change_nothing) {
+TEST(MessageFacts, read_only_and_periodic_requests_are_not_state_changing) {
     using wire::ApiKey;
     for (const ApiKey quiet : {ApiKey::kFetch, ApiKey::kMetadata, ApiKey::kBrokerHeartbeat,
                                ApiKey::kApiVersions, ApiKey::kListOffsets}) {

@@ -146,7 +146,7 @@ TEST(Server, a_connection_that_is_idle_for_too_long_is_closed) {
     EXPECT_EQ(world.facts.count("connection_closed"), 1u);
 }
 
-TEST(Server, it_dies_with_its_process_whatever_it_does_then) {
+TEST(Server, a_server_ends_with_its_process_in_any_state) {
     World world;
     sim::Process& server = world.serve();
     Texts answers;

@@ -163,7 +163,7 @@ private:
 
 class CoordinatorTranscript : public testing::TestWithParam<const char*> {};
 
-TEST_P(CoordinatorTranscript, goes_as_told) {
+TEST_P(CoordinatorTranscript, matches_the_recorded_transcript) {
     CoordinatorStory story;
     expect_transcript(std::string(TRANSCRIPTS "/") + GetParam() + ".txt",
                       [&](const Words& words) { return story(words); });

@@ -127,10 +127,10 @@ class PythonKafka(unittest.TestCase):
                     self.assertEqual(stream.read(), b"")
                     self.assertEqual(understood.encode().hex(), encoded)
 
-    def test_there_is_much_to_exchange(self):
+    def test_the_exchange_covers_many_messages(self):
         self.assertGreater(len(messages()), 130)
 
-    def test_what_cannot_be_is_said(self):
+    def test_impossible_messages_are_reported(self):
         answers = [" ".join(answer) for answer in ask([
             "decode request 3 0 ffffffff", "decode request 3 0 0", "decode request 999 0 00",
             "decode request 3 99 00", "decode request 3 0 0000000000"])]

@@ -74,7 +74,7 @@ class Schema(unittest.TestCase):
             texts.append((self.folder / name / "model/wire/messages/data.cpp").read_text())
         self.assertEqual(*texts)
 
-    def test_fields_that_cannot_be(self):
+    def test_fields_that_cannot_be_are_refused(self):
         self.field("PingRequest\tAge\tint24\t0+\t\t\t\t",
                    "no such type: int24; there are bool, int8, int16, int32, int64, uint16, "
                    "float64, uuid, string, bytes, records, struct")
@@ -90,7 +90,7 @@ class Schema(unittest.TestCase):
                    "the column struct names the type of a struct, and only that")
         self.field("PingRequest\tAge\tint32", "3 columns instead of 8")
 
-    def test_versions_that_cannot_be(self):
+    def test_versions_that_cannot_be_are_refused(self):
         self.field("PingRequest\tAge\tint32\tnew\t\t\t\t",
                    "versions: expected 3+, 3 or 0-12, not 'new'")
         self.field("PingRequest\tAge\tint32\t0-3\t\t\t\t",
@@ -104,7 +104,7 @@ class Schema(unittest.TestCase):
         self.tables["fields"][1] = FIELDS[1].replace("0+", "1+")
         self.assert_refused("fields.tsv:3: versions 0+ are not within those of PingRequest::Topic")
 
-    def test_nulls_and_defaults_that_cannot_be(self):
+    def test_nulls_and_defaults_that_cannot_be_are_refused(self):
         self.field("PingRequest\tAge\tint32\t0+\t0+\t\t\t", "int32 is never null")
         self.field("PingRequest\tName\tstring\t0+\t\t\tnull\t",
                    "null is the default of what is never null")
@@ -114,7 +114,7 @@ class Schema(unittest.TestCase):
                    "default: expected an integer, not 'old'")
         self.field("PingRequest\tName\tstring\t0+\t\t\tme\t", "no default for string: 'me'")
 
-    def test_messages_that_cannot_be(self):
+    def test_messages_that_cannot_be_are_refused(self):
         self.message("PingRequest\trequest\t0\t0-2\t1+\tdata",
                      "no name, or a second time: 'PingRequest'")
         self.message("Pong\tquestion\t0\t0-2\t1+\tdata",
@@ -127,13 +127,13 @@ class Schema(unittest.TestCase):
                      "flexible from 3, but there is no such version")
         self.message("Pong\tdata\t\t0-2\tyes\tdata", "flexible: expected 9+ or nothing, not 'yes'")
 
-    def test_requests_and_responses_that_do_not_fit(self):
+    def test_requests_and_responses_that_do_not_fit_are_refused(self):
         self.tables["messages"][2] = MESSAGES[2].replace("0-2", "0-1")
         self.assert_refused("messages.tsv:2: other versions than PingResponse")
         del self.tables["messages"][2]
         self.assert_refused("messages.tsv:2: a request without a response, or the other way round")
 
-    def test_other_tables_that_cannot_be(self):
+    def test_other_tables_that_cannot_be_are_refused(self):
         self.tables["apis"].append("2\tPong\t0\t\tbroker")
         self.assert_refused("apis.tsv:3: key 2 is out of order")
         self.tables["apis"] = ["key\tname"]

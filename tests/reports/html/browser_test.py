@@ -238,7 +238,7 @@ class Report(unittest.TestCase):
         self.assertIn("control.one-leader-per-epoch", self.text("#properties"))
         self.assertIn("42 acknowledged", self.text("#properties"))
 
-    def test_it_is_dark_or_light_as_one_likes(self):
+    def test_the_report_has_a_dark_and_a_light_theme(self):
         self.open("losing")
         back = "return getComputedStyle(document.body).backgroundColor"
         before = self.run_js(back)

@@ -72,7 +72,7 @@ TEST(MakeTimeline, AllStepsOfTheWitnessAreRowsAndTheLastIsTheViolation) {
     EXPECT_TRUE(has_mark(timeline, Kind::kViolation, "read @0..40"));
 }
 
-TEST(MakeTimeline, ItIsTitledByTheBrokenPromise) {
+TEST(MakeTimeline, TheTimelineIsTitledByTheBrokenPromise) {
     const Timeline timeline = losing_timeline();
     EXPECT_EQ(timeline.title,
               "durability.acked-survives: record producer-1/41 of orders-0 was acknowledged and "
@@ -98,7 +98,7 @@ TEST(MakeTimeline, ProducersComeFirstThenControllersBrokersAndReaders) {
                                         "broker-3", "reader-1"}));
 }
 
-TEST(MakeTimeline, LanesShowWhoLeadsWhoIsInSyncAndWhoIsDown) {
+TEST(MakeTimeline, LanesShowLeadersIsrMembersAndStoppedNodes) {
     const Timeline timeline = losing_timeline();
     const std::size_t promise = row_of(timeline, 2);
     EXPECT_EQ(state_at(timeline, "broker-1", promise), State::kLeader);
@@ -214,13 +214,13 @@ TEST(MakeTimeline, WhatGivesWayForWantOfRoomIsSaid) {
     EXPECT_EQ(row_of(timeline, 5), timeline.rows.size() - 1);
 }
 
-TEST(MakeTimeline, ABriefOneKeepsTheWitnessWhateverElseThereIs) {
+TEST(MakeTimeline, ABriefTimelineKeepsTheWitnessWhateverElseThereIs) {
     const Timeline timeline = losing_timeline({.brief = true, .rows_most = 6});
     EXPECT_LE(timeline.rows.size(), 6u);
     for (int step = 1; step <= 5; ++step) row_of(timeline, step);
 }
 
-TEST(MakeTimeline, ABriefOneTellsNoPhases) {
+TEST(MakeTimeline, ABriefTimelineTellsNoPhases) {
     const std::vector<Timeline> pages =
         make_timelines(losing_events(), quiet_run().verdict, {.brief = true, .rows_most = 5});
     ASSERT_EQ(pages.size(), 1u);

@@ -36,7 +36,7 @@ TEST(TimelineText, OfALostRecordTellsHowItWasLost) {
     expect_golden("losing.txt", to_text(losing_in_text(), {.legend = true}));
 }
 
-TEST(TimelineText, InAsciiTellsTheSame) {
+TEST(TimelineText, InAsciiTellsTheSameStoryAsInUnicode) {
     const std::string text = to_text(losing_in_text(), {.ascii = true, .legend = true});
     expect_golden("losing_ascii.txt", text);
     EXPECT_TRUE(
@@ -76,7 +76,7 @@ TEST(TimelineText, KeepsToItsWidth) {
     }
 }
 
-TEST(TimelineText, MermaidHasTheSameStory) {
+TEST(TimelineText, MermaidShowsTheSameEventsAsText) {
     expect_golden("losing.mmd", to_mermaid(losing_in_text()));
     expect_golden("messages.mmd", to_mermaid(sample_timeline()));
 }

@@ -82,7 +82,7 @@ private:
     EventLog log_;
 };
 
-TEST(GroupHistory, AGroupHasNoCoordinatorFromItsDeathUntilAnotherAnswers) {
+TEST(GroupHistory, AGroupHasNoCoordinatorFromItsCrashUntilAnotherAnswers) {
     GroupLog log;
     log.add("group_state_changed", "broker-1", "Stable");
     log.add("process_died", "broker-2");

@@ -129,7 +129,7 @@ class Doctor(unittest.TestCase):
             self.assertIn("Boost", [each["name"] for each in report["dependencies"]])
             self.assertIn("ninja-build", [each["name"] for each in report["packages"]])
 
-    def test_the_text_names_the_same(self):
+    def test_the_text_output_names_the_same_as_the_json(self):
         answer = assize("doctor")
         for words in ("compiler", "Boost", "libboost-fiber-dev"):
             self.assertIn(words, answer.stdout)
@@ -266,7 +266,7 @@ class Check(unittest.TestCase):
         self.assertEqual(lost["writer"],
                          {"index": 1, "process": 0, "time": 1000, "type": "ok", "f": "send"})
 
-    def test_edn_is_read_as_well(self):
+    def test_an_edn_history_is_read_as_well(self):
         path = self.write("""[{:process 0 :type :invoke :f :poll :value [[:poll]]}
             {:process 0 :type :ok :f :poll :value [[:poll {1 [[0 7]]}]]}]""", "history.edn")
         report = json.loads(assize("check", path, "--json").stdout)
@@ -347,7 +347,7 @@ class Bench(unittest.TestCase):
     def bench(self, *arguments):
         return assize("bench", *arguments, program=self.program)
 
-    def test_it_runs_the_benchmark_that_was_asked_for(self):
+    def test_bench_runs_the_benchmark_that_was_asked_for(self):
         self.assertEqual(self.bench("kernel").stdout, "kernel\n")
         self.assertEqual(self.bench("kernel", "--json").stdout, "kernel --json\n")
 

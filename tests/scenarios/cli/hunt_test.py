@@ -117,7 +117,7 @@ class Hunts(unittest.TestCase):
 
 
 class Hunt(Hunts):
-    def test_that_finds_nothing_says_so(self):
+    def test_a_hunt_that_finds_nothing_says_so(self):
         answer = self.hunt("--runs", "4", "--junit", "junit.xml")
         self.assertEqual((answer.returncode, answer.stderr), (HELD, ""), answer.stdout)
         self.assertIn("seed 0x1", answer.stdout.splitlines()[0])
@@ -126,7 +126,7 @@ class Hunt(Hunts):
         self.assertEqual((self.kept()["runs"], self.kept()["kinds"]), (4, []))
         self.assertEqual(self.failures_of_junit(), {})
 
-    def test_that_finds_a_bug_keeps_a_plan_of_it(self):
+    def test_a_hunt_that_finds_a_bug_keeps_a_plan_of_it(self):
         answer = self.hunt("--runs", "6", "--max-fail", "1", "--junit", "junit.xml", *BUG)
         self.assertEqual(answer.returncode, VIOLATED, answer.stdout + answer.stderr)
         kind = self.kept()["kinds"][0]
@@ -141,14 +141,14 @@ class Hunt(Hunts):
         self.assertIn("known from the corpus", again.stdout)
         self.assertEqual(self.hunt("--runs", "1").returncode, HELD, "without the bug")
 
-    def test_with_the_same_seed_is_the_same(self):
+    def test_a_hunt_with_the_same_seed_is_the_same(self):
         first = json.loads(self.hunt("--runs", "5", "--json").stdout)
         second = json.loads(self.hunt("--runs", "5", "--json", "-j", "1").stdout)
         self.assertEqual(first["trace_hash"], second["trace_hash"])
         other = json.loads(self.hunt("--runs", "5", "--json", "--seed", "2").stdout)
         self.assertNotEqual(first["trace_hash"], other["trace_hash"])
 
-    def test_of_the_swarm_takes_the_length_of_the_faults(self):
+    def test_a_hunt_of_the_swarm_takes_the_length_of_the_faults(self):
         def hunt(length):
             return self.assize("hunt", "--seed", "1", "--runs", "2", "--json", "--set", length)
         usual = self.assize("hunt", "--seed", "1", "--runs", "2", "--json")
@@ -159,7 +159,7 @@ class Hunt(Hunts):
         for wrong in ("phases.faults=1s", "phases.faults=long", "cluster.brokers=5"):
             self.assertEqual(hunt(wrong).returncode, USAGE)
 
-    def test_of_the_swarm_takes_the_shares_of_features(self):
+    def test_a_hunt_of_the_swarm_takes_the_shares_of_features(self):
         for wrong, expected in (("features.disks=1%", "bad_disks"), ("features.groups", "100%"),
                                 ("features.groups=101%", "100%")):
             refused = self.assize("hunt", "--runs", "1", "--set", wrong)
@@ -170,7 +170,7 @@ class Hunt(Hunts):
                   for share in ("0%", "100%")]
         self.assertNotEqual(*hashes)
 
-    def test_has_plans_that_are_shrunk_in_place(self):
+    def test_a_hunt_has_plans_that_are_shrunk_in_place(self):
         self.hunt("--runs", "6", "--max-fail", "1", "--corpus", "corpus", *BUG)
         plan = self.folder / self.kept()["kinds"][0]["plan"]
         files, size = set(self.folder.glob("corpus/*/*")), plan.stat().st_size
@@ -179,7 +179,7 @@ class Hunt(Hunts):
         self.assertLess(plan.stat().st_size, size)
         self.assertIn("still fails", self.assize("corpus", "verify").stdout)
 
-    def test_in_parts_is_merged(self):
+    def test_a_hunt_in_parts_is_merged(self):
         whole = json.loads(self.hunt("--runs", "6", "--json", *BUG).stdout)
         for part in ("1/2", "2/2"):
             self.hunt("--runs", "6", "--shard", part, *BUG)
@@ -192,7 +192,7 @@ class Hunt(Hunts):
         self.assertTrue(plan.is_relative_to(self.folder / "out" / "merged"))
         self.assertTrue(plan.exists())
 
-    def test_with_a_lost_part_does_not_pass(self):
+    def test_a_hunt_with_a_lost_part_does_not_pass(self):
         first = self.hunt("--runs", "4", "--shard", "1/2")
         self.assertEqual(first.stdout.splitlines()[-1],
                          "reproduce  assize hunt small.toml --seed 0x1 --runs 4 --shard 1/2")
@@ -208,7 +208,7 @@ class Hunt(Hunts):
             self.assertIn(words, merged.stderr)
         self.assertEqual(self.failures_of_junit()["hunt"], ["error"])
 
-    def test_in_a_later_part_does_not_replace_known_plans(self):
+    def test_a_hunt_in_a_later_part_does_not_replace_known_plans(self):
         self.hunt("--runs", "6", "--corpus", "corpus", *BUG)
         plans = {path: path.read_text() + "# by hand\n"
                  for path in (self.folder / "corpus").rglob("*.toml")}
@@ -218,7 +218,7 @@ class Hunt(Hunts):
         self.assertIn("known from the corpus", part.stdout)
         self.assertEqual({path: path.read_text() for path in plans}, plans)
 
-    def test_that_is_strict_keeps_plans_that_still_fail(self):
+    def test_a_hunt_that_is_strict_keeps_plans_that_still_fail(self):
         strict = self.hunt("--runs", "6", "--strict", "--no-shrink", "--corpus", "corpus",
                            "--set", "producer.0.config.acks=1", "--set",
                            'fault.1={at="500ms", cut={from=["leader(orders-0)"], to=["brokers"]}}')
@@ -229,17 +229,17 @@ class Hunt(Hunts):
         self.assertIn("still fails", verified.stdout)
         self.assertEqual(self.hunt("--runs", "1", "--corpus", "corpus").returncode, HELD)
 
-    def test_that_proves_nothing_has_an_error_in_junit(self):
+    def test_a_hunt_that_proves_nothing_has_an_error_in_junit(self):
         self.hunt("--runs", "0", "--junit", "junit.xml")
         self.assertEqual(self.failures_of_junit()["hunt"], ["error"])
 
-    def test_in_github_actions_marks_the_scenario(self):
+    def test_a_hunt_in_github_actions_marks_the_scenario(self):
         answer = self.hunt("--runs", "6", "--max-fail", "1", *BUG, GITHUB_ACTIONS="true")
         self.assertRegex(answer.stderr, "(?m)^::error file=small.toml,title=[a-z.-]+::.*%0A")
 
 
 class DisturbedHunt(Hunts):
-    def test_by_ctrl_c_keeps_what_it_found(self):
+    def test_a_hunt_interrupted_by_ctrl_c_keeps_what_it_found(self):
         process = self.begin("--budget", "60s", *BUG)
         while not list(self.result.glob("corpus/*/*.toml")):
             self.assertIsNone(process.poll())
@@ -251,7 +251,7 @@ class DisturbedHunt(Hunts):
         self.assertTrue(self.kept()["interrupted"])
         self.assertGreater(len(self.kept()["kinds"]), 0)
 
-    def test_by_the_two_signals_of_timeout_writes_its_result(self):
+    def test_a_hunt_interrupted_by_the_two_signals_of_timeout_writes_its_result(self):
         process = self.begin("--budget", "5m")
         self.wait_for(process, lambda: children_of(process.pid))
         for _ in range(2):
@@ -260,7 +260,7 @@ class DisturbedHunt(Hunts):
         process.communicate()
         self.assertTrue(self.kept()["interrupted"])
 
-    def test_by_killed_workers_loses_no_run(self):
+    def test_a_hunt_interrupted_by_killed_workers_loses_no_run(self):
         process = self.begin("--runs", "12")
         for _ in range(2):
             time.sleep(0.1)
@@ -272,7 +272,7 @@ class DisturbedHunt(Hunts):
         self.hunt("--runs", "12")
         self.assertEqual(disturbed["trace_hash"], self.kept()["trace_hash"])
 
-    def test_by_killed_workers_loses_no_failure(self):
+    def test_a_hunt_interrupted_by_killed_workers_loses_no_failure(self):
         process = self.begin("--budget", "5m", *BUG)
         self.wait_for_failure(process)
         workers = set(children_of(process.pid))
@@ -284,14 +284,14 @@ class DisturbedHunt(Hunts):
         self.assertNotIn("crashed", self.kept()["endings"])
         self.assert_failure_is_kept()
 
-    def test_by_its_own_death_keeps_what_it_found(self):
+    def test_a_hunt_that_is_killed_keeps_what_it_found(self):
         process = self.begin("--budget", "5m", *BUG)
         self.wait_for_failure(process)
         process.kill()
         process.communicate()
         self.assert_failure_is_kept()
 
-    def test_by_a_disk_that_fills_up_keeps_its_earlier_files(self):
+    def test_a_hunt_interrupted_by_a_disk_that_fills_up_keeps_its_earlier_files(self):
         process = self.begin("--budget", "5m", *BUG,
                              launcher=["sh", "-c", 'trap "" XFSZ; exec "$@"', "sh"])
         self.wait_for_failure(process)
@@ -300,7 +300,7 @@ class DisturbedHunt(Hunts):
         self.assertIn("cannot write", process.communicate()[1])
         self.assert_failure_is_kept()
 
-    def test_by_a_full_disk_prints_what_it_found(self):
+    def test_a_hunt_interrupted_by_a_full_disk_prints_what_it_found(self):
         def no_space():
             signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
             resource.setrlimit(resource.RLIMIT_FSIZE, (100, resource.RLIM_INFINITY))
@@ -330,20 +330,20 @@ class HuntOfRanks(Hunts):
             self.assertEqual(self.kept()[key], alone[key])
         self.assert_failure_is_kept()
 
-    def test_is_one_hunt(self):
+    def test_a_hunt_over_mpi_ranks_is_one_hunt(self):
         process = self.begin_ranks("--runs", "12")
         output, errors = process.communicate()
         self.assertEqual(process.returncode, VIOLATED, output + errors)
         self.assertEqual(list(self.result.parent.iterdir()), [self.result])
         self.assert_same_as_alone("12")
 
-    def test_runs_the_seeds_of_a_lost_rank_elsewhere(self):
+    def test_an_mpi_hunt_runs_the_seeds_of_a_lost_rank_elsewhere(self):
         process = self.begin_ranks("--runs", "100", options=["--enable-recovery"])
         self.kill_working_rank(process)
         process.communicate()
         self.assert_same_as_alone("100")
 
-    def test_that_mpirun_ends_keeps_what_it_found(self):
+    def test_an_mpi_hunt_that_mpirun_ends_keeps_what_it_found(self):
         process = self.begin_ranks("--budget", "5m")
         self.wait_for_failure(process)
         self.kill_working_rank(process)
@@ -353,7 +353,7 @@ class HuntOfRanks(Hunts):
 
 
 class Refused(Hunts):
-    def test_is_what_makes_no_sense(self):
+    def test_invalid_hunt_options_are_refused(self):
         (self.folder / "varied.toml").write_text(
             '[hunt]\nvary = { "cluster.brokrs" = [4] }\n' + SCENARIO)
         for arguments, code, words in (

@@ -49,7 +49,7 @@ class KeptRun(unittest.TestCase):
                       "producer-1/41 is acknowledged", "read orders-0"):
             self.assertIn(words, text)
 
-    def test_the_same_as_json(self):
+    def test_an_event_is_shown_as_json(self):
         event = json.loads(assize("show", self.run_folder, "38", "--json").stdout)
         self.assertEqual((event["id"], event["kind"]), (38, "log_truncated"))
         self.assertEqual(event["fact"]["to"], 41)

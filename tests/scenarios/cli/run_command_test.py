@@ -266,7 +266,7 @@ class Variant(Runs):
 
     NAME = "skip_record_on_fetch"
 
-    def test_it_is_part_of_all_that_is_kept_and_comes_out_the_same(self):
+    def test_a_planted_bug_is_part_of_all_that_is_kept_and_comes_out_the_same(self):
         sound = self.run_it("--json")
         self.assertEqual(sound.returncode, HELD, sound.stdout)
         self.assertEqual(json.loads(sound.stdout)["variant"], "")
@@ -289,7 +289,7 @@ class Variant(Runs):
         again = json.loads(assize("run", str(plan), "--out", str(self.out), "--json").stdout)
         self.assertEqual(again["trace_hash"], verdict["trace_hash"])
 
-    def test_an_unknown_one_is_refused_and_the_right_one_named(self):
+    def test_an_unknown_planted_bug_is_refused_and_the_right_one_named(self):
         names = [each["name"] for each in
                  json.loads(assize("list", "variants", "--json").stdout)["variants"]]
         self.assertEqual(self.run_it("--variant", "skip_record_on_fetsh").stderr,
@@ -299,7 +299,7 @@ class Variant(Runs):
         self.assert_refused(self.run_it("--variant", ""), USAGE, "unknown variant ''; ")
         self.assertFalse(self.out.exists())
 
-    def test_a_scenario_can_name_it_too(self):
+    def test_a_scenario_can_name_a_planted_bug(self):
         answer = self.run_it(text=f'variant = "{self.NAME}"\n' + SCENARIO)
         self.assertEqual((answer.returncode, answer.stderr), (VIOLATED, ""), answer.stdout)
         self.assertIn(f"planted bug: {self.NAME}", answer.stdout)

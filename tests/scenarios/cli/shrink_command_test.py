@@ -81,7 +81,7 @@ class Shrinking(unittest.TestCase):
         return subprocess.run([PROGRAM, *arguments], cwd=cls.folder, env=environment,
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=280)
 
-    def test_writes_a_smaller_plan_that_fails_in_the_same_way(self):
+    def test_shrink_writes_a_smaller_plan_that_fails_in_the_same_way(self):
         self.assertEqual(self.shrunk.returncode, HELD, self.shrunk.stderr)
         result = json.loads(self.shrunk.stdout)
         self.assertEqual(result["property"], "durability.acked-survives")
@@ -94,14 +94,14 @@ class Shrinking(unittest.TestCase):
         self.assertEqual(replayed.returncode, VIOLATED, replayed.stdout)
         self.assertIn("durability.acked-survives", replayed.stdout)
 
-    def test_shrinks_a_loss_that_was_not_promised_only_if_strict(self):
+    def test_shrink_shrinks_a_loss_that_was_not_promised_only_if_strict(self):
         self.assize("run", "x.toml", "--set", "producer.0.config.acks=1", "--out", "unsafe")
         self.assertEqual(self.assize("shrink", "unsafe/latest").returncode, NOTHING_RAN)
         shrunk = self.assize("shrink", "unsafe/latest", "--strict", "--seconds", "2")
         self.assertEqual(shrunk.returncode, HELD, shrunk.stderr)
         self.assertIn("VIOLATED", shrunk.stdout)
 
-    def test_keeps_it_in_a_corpus(self):
+    def test_shrink_keeps_the_plan_in_a_corpus(self):
         plan = json.loads(self.shrunk.stdout)["plan"]
         added = self.assize("corpus", "add", plan)
         self.assertEqual(added.returncode, HELD, added.stderr)
@@ -122,7 +122,7 @@ class Shrinking(unittest.TestCase):
         self.assertEqual(verified.returncode, HELD, verified.stderr)
         self.assertEqual(json.loads(verified.stdout)["corpus"][0]["standing"], "still holds")
 
-    def test_says_what_cannot_be_shrunk(self):
+    def test_shrink_says_what_cannot_be_shrunk(self):
         def refused(code, text, *arguments):
             with self.subTest(arguments):
                 answer = self.assize(*arguments)

@@ -43,7 +43,7 @@ class TimelineCommand(unittest.TestCase):
         self.assertIn(message, answer.stderr)
         self.assertEqual(answer.stderr.count("\n"), 1)
 
-    def test_it_is_printed_when_no_file_is_asked_for(self):
+    def test_the_timeline_is_printed_when_no_file_is_asked_for(self):
         text = self.text()
         for words in ("record producer-1/41 of orders-0 was acknowledged and then lost",
                       "send producer-1/41", "acked @41", "(2) the promise", "cut 42>41",

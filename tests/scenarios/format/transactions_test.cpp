@@ -151,7 +151,7 @@ std::string refusal_of_fault(const std::string& action) {
     return refusal_in(with_pipeline("workers = 2\n\n[[fault]]\nat = \"1s\"\n" + action));
 }
 
-TEST(Pipelines, AndTheirTransactionsAreTargets) {
+TEST(Pipelines, PipelinesAndTheirTransactionsAreFaultTargets) {
     EXPECT_EQ(refusal_of_fault("crash = \"accounting-2\""), "");
     EXPECT_EQ(refusal_of_fault("crash = \"member(accounting, 1)\""), "");
     EXPECT_EQ(refusal_of_fault("crash = \"coordinator(accounting-2)\""), "");

@@ -95,14 +95,14 @@ TEST_F(Faults, ABrokerThatIsStillShuttingDownStartsAgainAsSoonAsItHasEnded) {
     EXPECT_LE(pause, 10_ms);
 }
 
-TEST_F(Faults, AClientThatIsCrashedGivesUpWhatItHadUnderWayAndGoesOn) {
+TEST_F(Faults, AClientThatIsCrashedGivesUpWhatItHadInFlightAndGoesOn) {
     EXPECT_EQ(with(fault::Crash{"clients"}).targets, "consumer-1 producer-1 producer-2");
     EXPECT_EQ(run_.lives_of("producer-1"), 2u);
     EXPECT_EQ(run_.count("send_invoked"), run_.count("send_ended"));
     EXPECT_EQ(run_.count("reader_assigned"), 6u) << "twice by the consumer, then by the reader";
 }
 
-TEST_F(Faults, CutsCutWhoIsNamedFromWhoIsNamed) {
+TEST_F(Faults, CutsSeparateTheNamedHosts) {
     EXPECT_EQ(with(fault::Cut{{"broker-1"}, {"brokers"}}),
               (Told{"cut {broker-1} | {broker-2 broker-3}", "broker-1 broker-2 broker-3", 1}));
     EXPECT_EQ(with(fault::Cut{{"broker-1"}, {"controllers"}, true}).what,
@@ -219,7 +219,7 @@ TEST_F(Faults, AnOperatorAltersATopicAndGivesItBackWhatItWasMadeWith) {
     EXPECT_EQ(values_of(run_, "flush.messages"), (std::vector<std::string>{"1", "-"}));
 }
 
-TEST_F(Faults, WhatAnOperatorAltersIsTakenBackWhenAllIsHealed) {
+TEST_F(Faults, AConfigChangeIsRevertedWhenAllIsHealed) {
     EXPECT_EQ(with(fault::AlterTopic{"orders", {{"min.insync.replicas", "1"}}}, std::nullopt).ended,
               1u);
     const auto ended = run_.all("fault_ended").front();
@@ -228,7 +228,7 @@ TEST_F(Faults, WhatAnOperatorAltersIsTakenBackWhenAllIsHealed) {
     EXPECT_EQ(values_of(run_, "min.insync.replicas"), (std::vector<std::string>{"2", "1", "2"}));
 }
 
-TEST_F(Faults, WhatAnOperatorAltersIsTakenBackThoughNobodyListensAtItsEnd) {
+TEST_F(Faults, AConfigChangeIsRevertedThoughNobodyListensAtItsEnd) {
     Plan plan = small_plan();
     plan.phases.faults = 60_s;
     plan.faults = {fault_at(1_s, fault::AlterTopic{"orders", {{"min.insync.replicas", "1"}}}, 2_s),
@@ -335,7 +335,7 @@ TEST_F(Faults, AFaultWhoseRoleNobodyHasWaitsForSomebody) {
     EXPECT_GT(run_.log[began[1]].at, run_.log[run_.all("fault_ended").front()].at);
 }
 
-TEST_F(Faults, WhoIsKilledForTwoReasonsLivesAgainWhenBothAreOver) {
+TEST_F(Faults, AProcessKilledByTwoFaultsRestartsWhenBothEnd) {
     Plan plan = small_plan();
     plan.faults = {fault_at(500_ms, fault::Crash{"broker-1"}, 2_s),
                    fault_at(1_s, fault::PowerLoss{"broker-1"}, 500_ms)};
@@ -413,7 +413,7 @@ TEST(FaultsThatNeverFire, AreErrorsThatSayWhy) {
               "fault 1 (crash) never fired: send_invoked came before send_ended, number 50");
 }
 
-TEST(FaultsThatNeverFire, AreThoseToo_ThatStruckNothing) {
+TEST(FaultsThatNeverFire, AreErrorsAlsoIfTheyHitNothing) {
     EXPECT_EQ(error_of(fault_at(1_s, fault::Message{.api = "CreateTopics"}, 1_s)),
               "fault 1 (message) never fired: it was active, but nothing matched it");
 }

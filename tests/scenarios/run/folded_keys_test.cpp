@@ -34,7 +34,7 @@ TEST(FoldedKeys, DependOnTheOrderOfTheInputs) {
     EXPECT_NE(fold(one, 2, "b"), fold(other, 2, "a"));
 }
 
-TEST(FoldedKeys, TakeBackWhatAnAbortedTransactionChanged) {
+TEST(FoldedKeys, RevertWhatAnAbortedTransactionChanged) {
     FoldedKeys keys;
     fold(keys, 1, "a");
     keys.commit();

@@ -23,7 +23,7 @@ Healed healed(const Recorded& run) {
             std::string(*run.log.text(ended.front(), "lacks"))};
 }
 
-TEST(Healing, OfEverythingTakesBackWhatLastsAndRevivesTheDead) {
+TEST(Healing, OfEverythingEndsLastingFaultsAndRestartsCrashedNodes) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Crash{"brokers"}),
                    fault_at(1_s, fault::Cut{{"controllers"}, {"brokers"}}),
@@ -55,7 +55,7 @@ TEST(Healing, RestartsABrokerThatServesWithoutOneOfItsDisks) {
     EXPECT_EQ(run.texts("process_died", "death").front(), "returned");
 }
 
-TEST(Healing, OfACoreLetsAllOthersDie) {
+TEST(Healing, OfACoreStopsAllOtherNodes) {
     Plan plan = small_plan();
     plan.phases.healing = {.what = HealingPlan::What::kCore,
                            .core = {"broker-1", "broker-2", "controller-101", "controller-102"},
@@ -69,7 +69,7 @@ TEST(Healing, OfACoreLetsAllOthersDie) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(Healing, DoesNotStartTheNodesThatAreNotToLive) {
+TEST(Healing, DoesNotStartTheNodesThatStayDown) {
     Plan plan = small_plan();
     plan.phases.healing = {.what = HealingPlan::What::kCore,
                            .core = {"broker-1", "broker-2", "controllers"},
@@ -102,7 +102,7 @@ TEST(Healing, StartsANodeThatCannotRunAfterLongerAndLongerPauses) {
     EXPECT_LT(run.lives_of("broker-1"), 12u);
 }
 
-TEST(Healing, IsExcusedWhenWhoHasAllOfAPartitionIsNotToLive) {
+TEST(Healing, IsExemptIfTheOnlyCompleteReplicaStaysDown) {
     Plan plan = small_plan();
     plan.topics.front().assignment = {{3}, {1}};
     plan.topics.front().config = {};
@@ -116,7 +116,7 @@ TEST(Healing, IsExcusedWhenWhoHasAllOfAPartitionIsNotToLive) {
     EXPECT_EQ(end.lacks, "orders-0 has no leader: its ISR is {}, its ELR {3}");
 }
 
-TEST(Healing, IsExcusedWithoutAMajorityOfControllers) {
+TEST(Healing, IsExemptWithoutAMajorityOfControllers) {
     Plan plan = small_plan();
     plan.phases.healing = {
         .what = HealingPlan::What::kCore, .core = {"brokers", "controller-101"}, .within = 10_s};
@@ -127,7 +127,7 @@ TEST(Healing, IsExcusedWithoutAMajorityOfControllers) {
     EXPECT_EQ(end.lacks, "most of the controllers are down");
 }
 
-TEST(Healing, HasNoExcuseForWhatTakesTooLong) {
+TEST(Healing, HasNoExemptionForWhatTakesTooLong) {
     Plan plan = small_plan();
     plan.phases.healing.within = 100_ms;
     plan.faults = {fault_at(1_s, fault::Crash{"broker-1"})};

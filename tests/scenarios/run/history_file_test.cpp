@@ -148,7 +148,7 @@ TEST(HistoryFile, ShowsALostWrite) {
     EXPECT_NE(std::ranges::find(checked.anomalies, "lost-write"), checked.anomalies.end());
 }
 
-TEST(HistoryFile, GivesEachSendUnderWayAProcessOfItsOwn) {
+TEST(HistoryFile, GivesEachSendInFlightAProcessOfItsOwn) {
     Facts facts;
     facts.send(0);
     facts.send(1);

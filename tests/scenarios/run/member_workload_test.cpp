@@ -178,7 +178,7 @@ TEST(GroupFaults, StrikeTheCoordinatorOfAGroup) {
     EXPECT_TRUE(have_caught_up(run));
 }
 
-TEST(GroupFaults, AreNoneForWhoIsNoMember) {
+TEST(GroupFaults, AreNoneForANonMember) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.faults = {fault_at(1_s, fault::SlowProcessing{"producer-1", 1_ms})};
     const Recorded run = record(plan);

@@ -49,7 +49,7 @@ TEST(TransactionalWorkload, AbortsAsOftenAsThePlanSays) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(TransactionalWorkload, EndsWhenAnotherOneHasTakenOverItsTransactionalId) {
+TEST(TransactionalWorkload, EndsWhenAnotherProducerHasTakenOverItsTransactionalId) {
     Plan plan = plan_with_transactions();
     plan.producers[1].transactions->transactional_id = "payments-1";
     plan.producers[1].starts = 2_s;

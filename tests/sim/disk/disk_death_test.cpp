@@ -8,7 +8,7 @@
 namespace assize::sim {
 namespace {
 
-TEST(DiskOfTheDead, RefusesAHandleWhoseLifeIsOver) {
+TEST(DiskOfTheDead, RefusesAHandleWhoseIncarnationIsOver) {
     DiskWorld world;
     std::optional<File> kept;
     world.run([&](Fiber& fiber, Disk& disk) {
@@ -190,7 +190,7 @@ private:
     std::uint64_t done_ = 0;
 };
 
-TEST(DiskOfTheDead, LeaksNothingInAKillStorm) {
+TEST(DiskOfTheDead, LeaksNothingInRandomKills) {
     for (std::uint64_t seed = 0; seed < 5; ++seed) {
         KillStorm storm(seed);
         storm.run(4000);
@@ -207,7 +207,7 @@ TEST(DiskOfTheDead, LeaksNothingInAKillStorm) {
     }
 }
 
-TEST(DiskOfTheDead, StormsTheSameForTheSameSeed) {
+TEST(DiskOfTheDead, RandomKillsAreTheSameForTheSameSeed) {
     const auto hash = [] {
         KillStorm storm(11);
         storm.run(500);

@@ -35,7 +35,7 @@ TEST(EventQueue, WhatWasPostedFirstForAnInstantHappensFirst) {
     EXPECT_TRUE(queue.empty());
 }
 
-TEST(EventQueue, ATicketTakesBackItsOwnEventOnly) {
+TEST(EventQueue, ATicketRevertsItsOwnEventOnly) {
     PostingOrder order;
     EventQueue queue(order);
     const auto ticket = queue.push(Instant::origin(), event(1));

@@ -173,7 +173,7 @@ TEST(Connection, frames_take_their_time_on_the_link_one_after_another) {
     EXPECT_EQ(when, (std::vector{1003_ms, 1503_ms}));
 }
 
-TEST(Connection, a_half_closed_one_still_flows_the_other_way) {
+TEST(Connection, a_half_closed_connection_still_flows_the_other_way) {
     World world;
     Texts server, client;
     std::string sent_after;
@@ -196,7 +196,7 @@ TEST(Connection, a_half_closed_one_still_flows_the_other_way) {
     EXPECT_EQ(world.facts.count("connection_closed"), 2u);
 }
 
-TEST(Connection, destroying_it_closes_it_in_order) {
+TEST(Connection, destroying_a_connection_closes_it_in_order) {
     World world;
     Texts server;
     world.serve_one(world.b, [&](Fiber& fiber, Connection& connection) {
@@ -210,7 +210,7 @@ TEST(Connection, destroying_it_closes_it_in_order) {
     EXPECT_EQ(server, (Texts{"bye", "<end>"}));
 }
 
-TEST(Connection, closing_it_with_bytes_unread_resets_the_other_side) {
+TEST(Connection, closing_a_connection_with_bytes_unread_resets_the_other_side) {
     World world;
     Texts client;
     world.serve_one(world.b, [](Fiber& fiber, Connection& connection) {
@@ -257,7 +257,7 @@ TEST(Connection, a_reset_reaches_the_other_side_after_what_was_sent) {
     EXPECT_EQ(world.facts.count("connection_reset"), 2u);
 }
 
-TEST(Connection, a_closed_or_moved_one_says_so) {
+TEST(Connection, a_closed_or_moved_connection_says_so) {
     World world;
     Texts results;
     world.serve_one(world.b, [](Fiber&, Connection&) {});
@@ -276,7 +276,7 @@ TEST(Connection, a_closed_or_moved_one_says_so) {
     EXPECT_EQ(results, (Texts{"closed", "closed", "<closed>"}));
 }
 
-TEST(Connection, closing_it_wakes_a_fiber_that_receives) {
+TEST(Connection, closing_a_connection_wakes_a_fiber_that_receives) {
     World world;
     std::string result;
     world.serve_one(world.b, [](Fiber&, Connection&) {});
@@ -306,7 +306,7 @@ TEST(Connection, receiving_ends_at_the_deadline) {
     EXPECT_EQ(results, (Texts{"<timed_out>", "late"}));
 }
 
-TEST(Connection, one_of_a_life_that_is_over_is_dead) {
+TEST(Connection, a_connection_of_an_ended_incarnation_is_unusable) {
     World world;
     std::optional<Connection> kept;
     Texts results;

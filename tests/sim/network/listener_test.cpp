@@ -28,7 +28,7 @@ TEST(Listener, a_port_is_taken_by_one_listener_of_a_host_at_a_time) {
     EXPECT_EQ(world.facts.count("listener_opened"), world.facts.count("listener_closed"));
 }
 
-TEST(Listener, a_port_is_free_again_for_the_next_life) {
+TEST(Listener, a_port_is_free_again_for_the_next_incarnation) {
     World world;
     Texts results;
     Process& process = world.b.start("server", [&](Fiber& fiber) {
@@ -115,7 +115,7 @@ TEST(Listener, connecting_to_a_full_backlog_times_out_in_the_end) {
     EXPECT_EQ(results, (Texts{"none", "timed_out"}));
 }
 
-TEST(Listener, closing_it_resets_who_waits_in_its_backlog) {
+TEST(Listener, closing_a_listener_resets_connections_waiting_in_its_backlog) {
     World world;
     Texts client;
     world.b.start("server", [&](Fiber& fiber) {
@@ -147,7 +147,7 @@ TEST(Listener, connections_are_accepted_in_the_order_in_which_they_were_made) {
     EXPECT_EQ(from, (std::vector{world.c.id(), world.a.id()}));
 }
 
-TEST(Listener, one_of_a_life_that_is_over_is_dead) {
+TEST(Listener, a_listener_of_an_ended_incarnation_is_unusable) {
     World world;
     std::optional<Listener> kept;
     std::string result;

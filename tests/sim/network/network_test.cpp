@@ -219,7 +219,7 @@ TEST(Network, a_wiped_host_closes_its_connections_as_in_a_crash) {
     EXPECT_EQ(client, (Texts{"<end>"}));
 }
 
-TEST(Network, who_only_receives_never_notices_a_power_loss) {
+TEST(Network, a_peer_that_only_receives_never_notices_a_power_loss) {
     World world;
     Texts client;
     world.serve_one(world.b, [](Fiber&, Connection&) {});
@@ -236,7 +236,7 @@ TEST(Network, who_only_receives_never_notices_a_power_loss) {
     EXPECT_EQ(client, (Texts{"<timed_out>", "none", "<reset>"}));
 }
 
-TEST(Network, who_sends_to_a_host_without_power_gives_up_in_the_end) {
+TEST(Network, a_peer_that_sends_to_a_host_without_power_gives_up_in_the_end) {
     LinkProfile link = millisecond_link();
     link.give_up_after = 30_s;
     World world(link);

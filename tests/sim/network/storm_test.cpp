@@ -131,7 +131,7 @@ struct CutLine {
     }
 };
 
-RC_GTEST_PROP(Cut, nothing_crosses_it_and_the_other_direction_never_notices, ()) {
+RC_GTEST_PROP(Cut, nothing_crosses_a_cut_and_the_other_direction_is_unaffected, ()) {
     CutLine line;
     World& world = line.world;
     struct Interval {
@@ -164,7 +164,7 @@ RC_GTEST_PROP(Cut, nothing_crosses_it_and_the_other_direction_never_notices, ())
 
 // Thousands of crashes at any point of connecting, accepting, sending and receiving. For the
 // sanitizers; also, no connection may be left.
-TEST(Storm, whoever_dies_takes_all_he_held_with_him) {
+TEST(Storm, a_killed_process_releases_all_its_resources) {
     Random random(7);
     Storm storm(7);
     for (int round = 0; round < 20; ++round) storm.run(random_acts(random, 400, 8_s));

@@ -10,7 +10,7 @@ namespace {
 
 using ConditionTest = SyncWorld;
 
-TEST_F(ConditionTest, NotifyingWakesWhoWaitedLongest) {
+TEST_F(ConditionTest, NotifyingWakesTheLongestWaiter) {
     begin([&](Fiber& fiber) {
         Condition condition;
         TaskGroup group(fiber);

@@ -13,7 +13,7 @@ namespace {
 
 using MutexTest = SyncWorld;
 
-TEST_F(MutexTest, ItIsHandedToWhoWaitedLongest) {
+TEST_F(MutexTest, TheMutexIsHandedToTheLongestWaiter) {
     begin([&](Fiber& fiber) {
         Mutex mutex;
         TaskGroup group(fiber);
@@ -33,7 +33,7 @@ TEST_F(MutexTest, ItIsHandedToWhoWaitedLongest) {
     EXPECT_EQ(simulation_.now(), Instant::origin() + 6_ms);
 }
 
-TEST_F(MutexTest, WhoIsOutOfTimeDoesNotHoldIt) {
+TEST_F(MutexTest, AWaiterThatTimesOutDoesNotHoldTheMutex) {
     begin([&](Fiber& fiber) {
         Mutex mutex;
         TaskGroup group(fiber);
@@ -50,7 +50,7 @@ TEST_F(MutexTest, WhoIsOutOfTimeDoesNotHoldIt) {
 }
 
 // The mutex is handed over to a fiber that is killed at the same instant: the next one must get it.
-TEST_F(MutexTest, AKilledFiberPassesItOn) {
+TEST_F(MutexTest, AKilledFiberPassesTheMutexOn) {
     begin([&](Fiber& fiber) {
         Mutex mutex;
         TaskGroup survivors(fiber);

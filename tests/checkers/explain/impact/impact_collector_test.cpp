@@ -150,7 +150,7 @@ TEST(Account, two_copies_that_nobody_read_twice_are_deleted_and_no_duplicate) {
 
 /// A random run in which each send is written or not, acknowledged, failed or open, and lost or
 /// not.
-RC_GTEST_PROP(Account, adds_up_whatever_befalls_the_sends, ()) {
+RC_GTEST_PROP(Account, adds_up_for_any_outcome_of_the_sends, ()) {
     Script script(Script::with({.name = "producer-1", .acks = 1}));
     script.lead(1, 0, 0);
     const auto sends = *rc::gen::inRange(0, 30);

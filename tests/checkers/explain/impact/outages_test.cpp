@@ -11,7 +11,7 @@ namespace {
 
 using namespace sim::literals;
 
-TEST(Outages, a_partition_whose_leader_never_fails_has_none) {
+TEST(Outages, a_partition_whose_leader_never_fails_has_no_outage) {
     ToldTrial trial;
     trial.begin();
     trial.wait(5_s);

@@ -69,7 +69,7 @@ protected:
 
 // --- What it accepts.
 
-TEST_F(GroupCheckerTest, a_group_that_rebalances_and_commits) {
+TEST_F(GroupCheckerTest, accepts_a_group_that_rebalances_and_commits) {
     enter("", "Stable", 1);
     add("ann");
     assign("ann", 1, "orders-0 orders-1");
@@ -82,7 +82,8 @@ TEST_F(GroupCheckerTest, a_group_that_rebalances_and_commits) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(GroupCheckerTest, commits_in_an_older_epoch_for_partitions_that_the_member_still_has) {
+TEST_F(GroupCheckerTest,
+       accepts_an_older_epoch_in_a_commit_only_for_partitions_that_the_member_still_has) {
     protocol = "consumer";
     enter("", "Stable", 2);
     add("ann");
@@ -94,7 +95,7 @@ TEST_F(GroupCheckerTest, commits_in_an_older_epoch_for_partitions_that_the_membe
     EXPECT_EQ(told.violated(), "G3");
 }
 
-TEST_F(GroupCheckerTest, a_group_that_begins_anew_after_its_coordinator_lost_it) {
+TEST_F(GroupCheckerTest, accepts_a_group_that_begins_anew_after_its_coordinator_lost_it) {
     enter("", "Stable", 3);
     told.tell(1, CoordinatorLoaded{
                      .partition = "", .coordinator_epoch = 1, .end = 0, .groups = 0, .offsets = 0});
@@ -104,27 +105,27 @@ TEST_F(GroupCheckerTest, a_group_that_begins_anew_after_its_coordinator_lost_it)
 
 // --- What it rejects.
 
-TEST_F(GroupCheckerTest, a_step_that_the_protocol_does_not_have) {
+TEST_F(GroupCheckerTest, rejects_a_step_that_the_protocol_does_not_have) {
     enter("", "Empty", 0);
     enter("Empty", "Stable", 1);
     EXPECT_EQ(told.violated(), "G1");
 }
 
-TEST_F(GroupCheckerTest, a_generation_that_is_used_twice) {
+TEST_F(GroupCheckerTest, rejects_a_generation_that_is_used_twice) {
     enter("", "Stable", 3);
     enter("Stable", "PreparingRebalance", 3);
     enter("PreparingRebalance", "CompletingRebalance", 3);
     EXPECT_EQ(told.violated(), "G1");
 }
 
-TEST_F(GroupCheckerTest, a_partition_that_two_members_get_in_one_generation) {
+TEST_F(GroupCheckerTest, rejects_a_partition_that_two_members_get_in_one_generation) {
     enter("", "Stable", 1);
     assign("ann", 1, "orders-0");
     assign("bob", 1, "orders-0 orders-1");
     EXPECT_EQ(told.violated(), "G2");
 }
 
-TEST_F(GroupCheckerTest, commits_of_an_old_generation_and_of_a_removed_member) {
+TEST_F(GroupCheckerTest, rejects_commits_of_an_old_generation_and_of_a_removed_member) {
     enter("", "Stable", 1);
     add("ann");
     rebalance(2);
@@ -135,7 +136,7 @@ TEST_F(GroupCheckerTest, commits_of_an_old_generation_and_of_a_removed_member) {
     EXPECT_EQ(told.violated(), "G3 G3");
 }
 
-TEST_F(GroupCheckerTest, a_member_id_that_comes_back_and_an_instance_id_of_two) {
+TEST_F(GroupCheckerTest, rejects_a_member_id_that_comes_back_and_an_instance_id_of_two) {
     enter("", "Stable", 1);
     add("ann", "first");
     add("bob", "first");
@@ -145,7 +146,7 @@ TEST_F(GroupCheckerTest, a_member_id_that_comes_back_and_an_instance_id_of_two) 
     EXPECT_EQ(told.violated(), "G4 G4");
 }
 
-TEST_F(GroupCheckerTest, a_stable_group_with_a_member_that_lags_behind) {
+TEST_F(GroupCheckerTest, rejects_a_stable_group_with_a_member_that_lags_behind) {
     protocol = "consumer";
     enter("", "Reconciling", 3);
     assign("ann", 2, "orders-0");
@@ -167,14 +168,14 @@ TEST_F(GroupCheckerTest, only_a_static_member_may_leave_for_a_while) {
     EXPECT_EQ(told.violated(), "G7");
 }
 
-TEST_F(GroupCheckerTest, an_offset_that_expires_while_a_member_reads_the_partition) {
+TEST_F(GroupCheckerTest, rejects_an_offset_that_expires_while_a_member_reads_the_partition) {
     enter("", "Stable", 1);
     assign("ann", 1, "orders-0");
     expire();
     EXPECT_EQ(told.violated(), "G9");
 }
 
-TEST_F(GroupCheckerTest, a_coordinator_that_loads_less_than_was_committed) {
+TEST_F(GroupCheckerTest, rejects_a_coordinator_that_loads_less_than_was_committed) {
     enter("", "Stable", 1);
     commit("ann", 1);
     told.tell(2, CoordinatorLoaded{

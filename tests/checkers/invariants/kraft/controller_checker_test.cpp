@@ -147,7 +147,7 @@ TEST_F(ControllerCheckerTest, R3TheLeaderIsInSync) {
     EXPECT_EQ(told.violated(), "R3");
 }
 
-TEST_F(ControllerCheckerTest, R4ALeaderWaitsForWhomTheControllerTakesForInSync) {
+TEST_F(ControllerCheckerTest, R4ALeaderWaitsForTheIsrThatTheControllerKnows) {
     commit(partition());
     BecameLeader fact{.broker = BrokerId(1),
                       .topic_id = Told::kTopicId,
@@ -166,7 +166,7 @@ TEST_F(ControllerCheckerTest, R4ALeaderWaitsForWhomTheControllerTakesForInSync) 
     EXPECT_EQ(told.violated(), "R4");
 }
 
-TEST_F(ControllerCheckerTest, R15WhoJoinsIsUnfencedAndInTheLifeThatWasCounted) {
+TEST_F(ControllerCheckerTest, R15AReplicaJoinsTheIsrUnfencedAndWithItsCurrentBrokerEpoch) {
     register_broker(3, 10, false);
     commit(partition());
     auto next = partition();
@@ -241,7 +241,7 @@ TEST_F(ControllerCheckerTest, R18AReassignmentIsOfReplicas) {
     EXPECT_EQ(told.violated(), "R18");
 }
 
-TEST_F(ControllerCheckerTest, R8AnUncleanElectionOfTheControllerExcuses) {
+TEST_F(ControllerCheckerTest, R8AnUncleanElectionByTheControllerAllowsALoss) {
     const auto lead = [&](std::int32_t broker, std::int32_t epoch) {
         told.tell(broker, BecameLeader{.broker = BrokerId(broker),
                                        .topic_id = Told::kTopicId,
@@ -314,7 +314,7 @@ TEST_F(ControllerCheckerTest, K17ABrokersEpochIsWhereItsRegistrationIs) {
     EXPECT_EQ(told.violated(), "K17");
 }
 
-TEST_F(ControllerCheckerTest, K18WhoIsFencedIsNotElected) {
+TEST_F(ControllerCheckerTest, K18AFencedBrokerIsNotElected) {
     register_broker(1, 10, true);
     auto state = partition();
     state.leader_elected = true;
@@ -322,7 +322,7 @@ TEST_F(ControllerCheckerTest, K18WhoIsFencedIsNotElected) {
     EXPECT_EQ(told.violated(), "K18");
 }
 
-TEST_F(ControllerCheckerTest, K18WhoIsBehindIsNotUnfenced) {
+TEST_F(ControllerCheckerTest, K18ALaggingBrokerIsNotUnfenced) {
     register_broker(1, 10, true);
     register_broker(2, 11, true);
     const auto unfence = [&](std::int32_t broker, std::int64_t epoch, std::int64_t metadata) {
@@ -344,7 +344,7 @@ TEST_F(ControllerCheckerTest, K18WhoIsBehindIsNotUnfenced) {
     EXPECT_EQ(told.violated(), "K18");
 }
 
-TEST_F(ControllerCheckerTest, K18WhoGoesLeadsNothing) {
+TEST_F(ControllerCheckerTest, K18ABrokerThatShutsDownLeadsNothing) {
     BrokerShutdownGranted fact{.controller = 4,
                                .epoch = 1,
                                .broker = 1,

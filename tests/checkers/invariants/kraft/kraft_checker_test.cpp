@@ -214,7 +214,7 @@ TEST_F(KraftCheckerTest, K3AVoterVotesOnceInAnEpoch) {
     EXPECT_EQ(told.violated(), "K3");
 }
 
-TEST_F(KraftCheckerTest, K3AVoterVotesForNobodyWhoHasLess) {
+TEST_F(KraftCheckerTest, K3AVoterVotesForNoCandidateWithAShorterLog) {
     store(2, 2, std::nullopt, 3);
     grant(2, 3, 2, false, 2, 0, 2);
     EXPECT_EQ(told.violated(), "K3");
@@ -258,7 +258,7 @@ TEST_F(KraftCheckerTest, K7ALeaderHasAllThatIsCommitted) {
     EXPECT_NE(told.violated().find("K7"), std::string::npos);
 }
 
-TEST_F(KraftCheckerTest, K7WhoWakesAsLeaderOfAnEpochThatIsOverNeedNotKnowWhatCameAfterIt) {
+TEST_F(KraftCheckerTest, K7AResumedLeaderOfAnOldEpochNeedNotKnowLaterCommits) {
     using enum KraftRole;
     // Node 2 wins epoch 2, and sleeps before it says so.
     change(2, {kUnattached, 1, kProspective, 1});
@@ -332,7 +332,7 @@ TEST_F(KraftCheckerTest, K9ThereIsASnapshotWhereTheLogBegins) {
     EXPECT_NE(told.violated().find("K9"), std::string::npos);
 }
 
-TEST_F(KraftCheckerTest, K10WhoMayAppendLoadsNoSnapshot) {
+TEST_F(KraftCheckerTest, K10ALeaderLoadsNoSnapshot) {
     tell(1, KraftSnapshotCreated{.node = 1,
                                  .end = 2,
                                  .epoch = 1,
@@ -441,7 +441,7 @@ TEST_F(KraftRestartTest, AVoterThatLostItsDiskDoesNotBreakTheMajority) {
     EXPECT_FALSE(told.box().quorum().metadata_lost());
 }
 
-TEST_F(KraftRestartTest, WhatFollowsFromItsVoteIsNotPromised) {
+TEST_F(KraftRestartTest, ConsequencesOfAVoteByAWipedVoterAreNotPromised) {
     told.wipe(2);
     start(2, {.epoch = 0}, 0);
     using enum KraftRole;
@@ -455,7 +455,7 @@ TEST_F(KraftRestartTest, WhatFollowsFromItsVoteIsNotPromised) {
     EXPECT_EQ(lost->leader, 3);
 }
 
-TEST_F(KraftRestartTest, WhatDoesNotFollowFromItIsJudged) {
+TEST_F(KraftRestartTest, ViolationsUnrelatedToAWipedVoterAreStillReported) {
     told.wipe(2);
     start(2, {.epoch = 0}, 0);
     store(3, 1, 2, std::nullopt);
@@ -463,7 +463,7 @@ TEST_F(KraftRestartTest, WhatDoesNotFollowFromItIsJudged) {
     EXPECT_FALSE(told.box().quorum().metadata_lost());
 }
 
-TEST_F(KraftRestartTest, OnceItHasAllAgainItIsAVoterLikeOthers) {
+TEST_F(KraftRestartTest, AWipedVoterThatHasCaughtUpCountsAsANormalVoter) {
     told.wipe(2);
     start(2, {.epoch = 0}, 0);
     using enum KraftRole;

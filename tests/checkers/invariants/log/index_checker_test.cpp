@@ -98,7 +98,7 @@ protected:
 
 // --- What it accepts.
 
-TEST_F(IndexCheckerTest, EntriesThatAreAboutTheBatchesThatLieThere) {
+TEST_F(IndexCheckerTest, AcceptsEntriesThatAreAboutTheBatchesThatLieThere) {
     index(OffsetMark{19, 100});
     index(TimeMark{70, 19});
     append(30, 90);
@@ -107,7 +107,7 @@ TEST_F(IndexCheckerTest, EntriesThatAreAboutTheBatchesThatLieThere) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, PositionsBeginAnewInEachSegment) {
+TEST_F(IndexCheckerTest, AcceptsPositionsBeginAnewInEachSegment) {
     roll(30);
     append(30, 40);
     append(40, 30);
@@ -116,7 +116,7 @@ TEST_F(IndexCheckerTest, PositionsBeginAnewInEachSegment) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, IndexesAfterALoadSegmentBySegment) {
+TEST_F(IndexCheckerTest, AcceptsIndexesAfterALoadSegmentBySegment) {
     roll(30);
     append(30, 90);
     append(40, 95);
@@ -130,7 +130,7 @@ TEST_F(IndexCheckerTest, IndexesAfterALoadSegmentBySegment) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, ALoadThatLostTheLastSegment) {
+TEST_F(IndexCheckerTest, AcceptsALoadThatLostTheLastSegment) {
     roll(30);
     append(30, 90);
     told.lose_power(1);
@@ -142,7 +142,7 @@ TEST_F(IndexCheckerTest, ALoadThatLostTheLastSegment) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, ATruncationIntoAnEarlierSegment) {
+TEST_F(IndexCheckerTest, ATruncationIntoAnEarlierSegmentKeepsItsEarlierIndexEntries) {
     roll(30);
     append(30, 90);
     truncate(40, 20);
@@ -154,7 +154,7 @@ TEST_F(IndexCheckerTest, ATruncationIntoAnEarlierSegment) {
     EXPECT_EQ(told.violated(), "L4") << "that entry was there already";
 }
 
-TEST_F(IndexCheckerTest, ATruncationThatAPowerLossUndoes) {
+TEST_F(IndexCheckerTest, AcceptsATruncationThatAPowerLossUndoes) {
     truncate(30, 10);
     told.lose_power(1);
     told.load(1, {.log_end = 30});
@@ -163,7 +163,7 @@ TEST_F(IndexCheckerTest, ATruncationThatAPowerLossUndoes) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, ALogThatGoesOnElsewhere) {
+TEST_F(IndexCheckerTest, AcceptsALogThatRestartsAtAnotherOffset) {
     told.tell(1, LogRestarted{.broker = 1, .topic_id = Told::kTopicId, .from = 30, .at = 100});
     append(100, 5);
     append(110, 6);
@@ -172,7 +172,7 @@ TEST_F(IndexCheckerTest, ALogThatGoesOnElsewhere) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, ARestartThatAPowerLossUndoesWithASegmentThatRetentionTook) {
+TEST_F(IndexCheckerTest, AcceptsARestartThatAPowerLossUndoesWithASegmentThatRetentionTook) {
     roll(30);
     append(30, 90);
     told.tell(1, SegmentDeleted{.broker = 1,
@@ -191,7 +191,7 @@ TEST_F(IndexCheckerTest, ARestartThatAPowerLossUndoesWithASegmentThatRetentionTo
     EXPECT_EQ(told.violated().find("L4"), std::string::npos) << told.violated();
 }
 
-TEST_F(IndexCheckerTest, WhatAFullScanFinds) {
+TEST_F(IndexCheckerTest, AcceptsWhatAFullScanFinds) {
     look_up(50, 3);
     look_up(51, 12);
     look_up(70, 19);
@@ -199,14 +199,14 @@ TEST_F(IndexCheckerTest, WhatAFullScanFinds) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, WhatWasAppendedMeanwhileIsFoundOrNot) {
+TEST_F(IndexCheckerTest, WhatWasAppendedMeanwhileMayBeFoundOrMissed) {
     append(30, 90);
     look_up(80, std::nullopt, 30);
     look_up(80, 35, 30);
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, ABatchAcrossTheLogStartIsFoundOrNot) {
+TEST_F(IndexCheckerTest, ABatchAcrossTheLogStartMayBeFoundOrMissed) {
     told.high_watermark(1, 0, 30);
     told.tell(1, LogStartMoved{.broker = 1,
                                .topic_id = Told::kTopicId,
@@ -236,7 +236,7 @@ TEST_F(IndexCheckerTest, ALookUpThatEndsWithTheFirstSegmentThatHasSuchARecord) {
     EXPECT_EQ(told.violated(), "L4") << "the first segment has a record of time 70";
 }
 
-TEST_F(IndexCheckerTest, WhatIsOlderThanTheTraceIsNotJudged) {
+TEST_F(IndexCheckerTest, WhatIsOlderThanTheTraceIsNotChecked) {
     told.load(2, {.log_end = 500});
     append(500, 50, 2);
     index(OffsetMark{509, 77'000}, 300, 2);
@@ -244,7 +244,7 @@ TEST_F(IndexCheckerTest, WhatIsOlderThanTheTraceIsNotJudged) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, ADiskThatRotsExcuses) {
+TEST_F(IndexCheckerTest, DiskCorruptionExemptsFromTheCheck) {
     told.rot(1);
     index(OffsetMark{19, 99});
     look_up(50, 25);
@@ -253,7 +253,7 @@ TEST_F(IndexCheckerTest, ADiskThatRotsExcuses) {
 
 // --- What it rejects.
 
-TEST_F(IndexCheckerTest, AWrongPosition) {
+TEST_F(IndexCheckerTest, RejectsAWrongPosition) {
     index(OffsetMark{19, 200});
     EXPECT_EQ(told.violated(), "L4");
     const Violation* first = told.box().first_violation();
@@ -262,81 +262,81 @@ TEST_F(IndexCheckerTest, AWrongPosition) {
     EXPECT_EQ(first->observed, "a batch that ends with 19 at position 200");
 }
 
-TEST_F(IndexCheckerTest, AnOffsetWithWhichNoBatchEnds) {
+TEST_F(IndexCheckerTest, RejectsAnOffsetWithWhichNoBatchEnds) {
     index(OffsetMark{18, 100});
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, EntriesThatDoNotAscend) {
+TEST_F(IndexCheckerTest, RejectsEntriesThatDoNotAscend) {
     index(OffsetMark{19, 100});
     index(OffsetMark{19, 100});
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, APositionThatGoesOnFromTheSegmentBefore) {
+TEST_F(IndexCheckerTest, RejectsAPositionThatGoesOnFromTheSegmentBefore) {
     roll(30);
     append(30, 40);
     index(OffsetMark{39, 300}, 30);
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, AnEntryInASegmentThatIsOver) {
+TEST_F(IndexCheckerTest, RejectsAnEntryInASegmentThatIsOver) {
     roll(30);
     append(30, 40);
     index(OffsetMark{29, 200}, 0);
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, ATimestampThatIsNotTheLargest) {
+TEST_F(IndexCheckerTest, RejectsATimestampThatIsNotTheLargest) {
     index(TimeMark{60, 29});
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, ATimestampOfAnotherBatch) {
+TEST_F(IndexCheckerTest, RejectsATimestampOfAnotherBatch) {
     index(TimeMark{70, 29});
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, AnEntryThatATruncationLeft) {
+TEST_F(IndexCheckerTest, RejectsAnEntryThatATruncationLeft) {
     truncate(30, 20);
     say_indexes(0, {{19, 100}, {29, 200}});
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, ATimeThatATruncationLeft) {
+TEST_F(IndexCheckerTest, RejectsATimeThatATruncationLeft) {
     append(30, 90);
     truncate(40, 30);
     say_indexes(0, {}, {{70, 19}, {90, 39}});
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, AWrongIndexAfterALoad) {
+TEST_F(IndexCheckerTest, RejectsAWrongIndexAfterALoad) {
     told.crash(1);
     told.load(1, {.log_end = 30});
     say_indexes(0, {{19, 100}, {29, 201}});
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, AWrongTimeAfterALoad) {
+TEST_F(IndexCheckerTest, RejectsAWrongTimeAfterALoad) {
     told.crash(1);
     told.load(1, {.log_end = 30});
     say_indexes(0, {}, {{50, 9}, {60, 29}});
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, ALookUpThatMissesTheFirst) {
+TEST_F(IndexCheckerTest, RejectsALookUpThatMissesTheFirst) {
     look_up(50, 12);
     EXPECT_EQ(told.violated(), "L4");
     look_up(60, std::nullopt);
     EXPECT_EQ(told.violated(), "L4 L4");
 }
 
-TEST_F(IndexCheckerTest, ALookUpThatFindsWhatIsTooEarly) {
+TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatIsTooEarly) {
     look_up(65, 5);
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, ALookUpThatFindsWhatWasGivenUp) {
+TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatWasGivenUp) {
     told.high_watermark(1, 0, 30);
     told.tell(1, LogStartMoved{.broker = 1,
                                .topic_id = Told::kTopicId,
@@ -347,7 +347,7 @@ TEST_F(IndexCheckerTest, ALookUpThatFindsWhatWasGivenUp) {
     EXPECT_EQ(told.violated(), "L4");
 }
 
-TEST_F(IndexCheckerTest, ALookUpThatFindsWhatIsNotThere) {
+TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatIsNotThere) {
     look_up(71, 30);
     EXPECT_EQ(told.violated(), "L4");
 }

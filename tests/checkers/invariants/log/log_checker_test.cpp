@@ -196,7 +196,7 @@ TEST_F(LogCheckerTest, L5ARestartOfTheLogThatIsNotFlushedLeavesAnyEnd) {
     EXPECT_EQ(told.violated(), "L5");
 }
 
-TEST_F(LogCheckerTest, L5IsNotJudgedOfADiskThatRotsOrIsWiped) {
+TEST_F(LogCheckerTest, L5IsNotCheckedOfADiskThatRotsOrIsWiped) {
     told.rot(1);
     told.crash(1);
     told.load(1, {.log_end = 0});
@@ -205,7 +205,7 @@ TEST_F(LogCheckerTest, L5IsNotJudgedOfADiskThatRotsOrIsWiped) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(LogCheckerTest, L5ALogIsNotMadeAnewWhileTheDiskIsThere) {
+TEST_F(LogCheckerTest, L5ALogIsNotRecreatedWhileTheDiskIsThere) {
     told.crash(2);
     told.create(2);
     EXPECT_EQ(told.violated(), "L5");

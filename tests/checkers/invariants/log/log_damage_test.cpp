@@ -117,14 +117,14 @@ TEST_F(ReloadedLogTest, keeps_what_an_honest_disk_had_confirmed) {
     EXPECT_FALSE(may_lose_synced_records());
 }
 
-TEST_F(LogDamageTest, an_honest_sync_makes_up_for_it) {
+TEST_F(LogDamageTest, an_honest_sync_repairs_an_earlier_lying_sync) {
     strike(kSegment, "lies");
     sync(kSegment);
     told.flushed(1, 4, 10);
     EXPECT_EQ(lose_power(), std::nullopt);
 }
 
-TEST_F(LogDamageTest, but_not_for_lost_pages) {
+TEST_F(LogDamageTest, an_honest_sync_does_not_restore_lost_pages) {
     strike(kSegment, "loses_pages");
     sync(kSegment);
     told.flushed(1, 4, 10);
@@ -175,7 +175,7 @@ TEST_F(LogDamageTest, a_torn_page_stays_only_in_a_segment_that_recovery_does_not
     EXPECT_EQ(told.box().damage().damaged_at(partition, 1), 4);
 }
 
-TEST_F(LogDamageTest, a_rotten_index_is_made_anew) {
+TEST_F(LogDamageTest, a_rotten_index_is_recreated) {
     rot("/data/orders-0/00000000000000000000.index", 8);
     EXPECT_EQ(lost(), std::nullopt);
 }

@@ -127,7 +127,7 @@ TEST_F(RetentionCheckerTest, without_known_terms_all_is_due) {
 
 // --- What it rejects.
 
-TEST_F(RetentionCheckerTest, a_segment_that_is_not_old_enough) {
+TEST_F(RetentionCheckerTest, rejects_deleting_a_segment_that_is_not_old_enough) {
     told.wait(sim::Duration::seconds(30));
     remove(0, 10, RetentionReason::kTime);
     move_start(0, 10);
@@ -136,14 +136,14 @@ TEST_F(RetentionCheckerTest, a_segment_that_is_not_old_enough) {
     EXPECT_EQ(deletions()[0].early_because, "");
 }
 
-TEST_F(RetentionCheckerTest, a_clock_that_is_a_little_wrong_is_no_excuse) {
+TEST_F(RetentionCheckerTest, a_clock_that_is_a_little_wrong_is_no_exemption) {
     told.wait(sim::Duration::seconds(30));
     terms->clock_ahead_ms = 10'000;
     remove(0, 10, RetentionReason::kTime);
     EXPECT_EQ(told.violated(), "L7");
 }
 
-TEST_F(RetentionCheckerTest, a_deletion_without_a_limit) {
+TEST_F(RetentionCheckerTest, rejects_a_deletion_without_a_limit) {
     terms = RetentionTerms();
     remove(0, 10, RetentionReason::kTime);
     EXPECT_EQ(told.violated(), "L7");
@@ -151,23 +151,23 @@ TEST_F(RetentionCheckerTest, a_deletion_without_a_limit) {
     EXPECT_EQ(told.violated(), "L7 L7");
 }
 
-TEST_F(RetentionCheckerTest, a_segment_that_is_not_committed) {
+TEST_F(RetentionCheckerTest, rejects_deleting_a_segment_that_is_not_committed) {
     told.high_watermark(1, 30, 5, HighWatermarkReason::kFollower);
     remove(0, 10, RetentionReason::kSize);
     EXPECT_EQ(told.violated(), "L7");
 }
 
-TEST_F(RetentionCheckerTest, another_segment_than_the_first) {
+TEST_F(RetentionCheckerTest, rejects_deleting_a_segment_other_than_the_first) {
     remove(10, 20, RetentionReason::kSize);
     EXPECT_EQ(told.violated(), "L7 L7") << "nor does it leave enough";
 }
 
-TEST_F(RetentionCheckerTest, a_segment_above_the_log_start) {
+TEST_F(RetentionCheckerTest, rejects_deleting_a_segment_above_the_log_start) {
     remove(0, 10, RetentionReason::kLogStart);
     EXPECT_EQ(told.violated(), "L7");
 }
 
-TEST_F(RetentionCheckerTest, a_log_start_that_moves_without_a_deletion) {
+TEST_F(RetentionCheckerTest, rejects_a_log_start_that_moves_without_a_deletion) {
     move_start(0, 10);
     EXPECT_EQ(told.violated(), "L7");
     EXPECT_FALSE(deletions().at(0).is_due);

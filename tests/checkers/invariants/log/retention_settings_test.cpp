@@ -105,7 +105,7 @@ TEST_F(RetentionSettingsTest, a_default_counts_if_it_is_lower) {
     EXPECT_EQ(ms(), 1000);
 }
 
-TEST_F(RetentionSettingsTest, it_knows_how_wrong_a_wall_clock_is) {
+TEST_F(RetentionSettingsTest, the_error_of_a_wall_clock_is_known) {
     const auto ahead_ms = [&] { return settings.terms("orders-0", 1, now)->clock_ahead_ms; };
     EXPECT_EQ(ahead_ms(), 2000);
     tell(sim::WallClockJumped{.host = sim::HostId(7), .by = sim::Duration::seconds(60)});

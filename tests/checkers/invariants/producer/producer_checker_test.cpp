@@ -125,7 +125,7 @@ protected:
 
 // --- What it accepts.
 
-TEST_F(ProducerCheckerTest, SequencesEpochsAndTransactionsAsTheBatchesSay) {
+TEST_F(ProducerCheckerTest, AcceptsSequencesEpochsAndTransactionsAsTheBatchesSay) {
     append_two();
     append({.base = 10, .end = 12, .sequence = 0, .epoch = 1, .transactional = true});
     say(12, {.epoch = 1, .last_sequence = 1, .txn_first_offset = 10});
@@ -138,13 +138,13 @@ TEST_F(ProducerCheckerTest, SequencesEpochsAndTransactionsAsTheBatchesSay) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, AfterTheHighestSequenceComesZero) {
+TEST_F(ProducerCheckerTest, AcceptsAfterTheHighestSequenceComesZero) {
     append({.base = 0, .end = 3, .sequence = 2147483646});
     say(3, {.epoch = 0, .last_sequence = 0});
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, ATruncationToWhatIsLeft) {
+TEST_F(ProducerCheckerTest, AcceptsATruncationToWhatIsLeft) {
     append_two();
     truncate(10, 5);
     say_all(5, {.epoch = 0, .last_sequence = 4});
@@ -155,7 +155,7 @@ TEST_F(ProducerCheckerTest, ATruncationToWhatIsLeft) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, ATruncationThatAPowerLossUndoes) {
+TEST_F(ProducerCheckerTest, AcceptsATruncationThatAPowerLossUndoes) {
     append_two();
     truncate(10, 5);
     told.lose_power(1);
@@ -164,7 +164,7 @@ TEST_F(ProducerCheckerTest, ATruncationThatAPowerLossUndoes) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, APowerLossThatTakesTheLastBatch) {
+TEST_F(ProducerCheckerTest, AcceptsAPowerLossThatTakesTheLastBatch) {
     append_two();
     told.lose_power(1);
     told.load(1, {.log_end = 5});
@@ -191,7 +191,7 @@ TEST_F(ProducerCheckerTest, BelowTheLogStartALoadMayForgetOrNot) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, WhoExpiredMayBeBackAfterALoad) {
+TEST_F(ProducerCheckerTest, AnExpiredProducerMayBeBackAfterALoad) {
     append_two();
     expire();
     append({.base = 10, .end = 11, .sequence = 3, .epoch = 2});
@@ -236,7 +236,7 @@ TEST_F(ProducerCheckerTest, ALogThatIsOlderThanTheTraceSaysWhatItRemembers) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, ADiskThatRotsExcuses) {
+TEST_F(ProducerCheckerTest, DiskCorruptionExemptsFromTheCheck) {
     append_two();
     told.rot(1);
     told.crash(1);
@@ -247,7 +247,7 @@ TEST_F(ProducerCheckerTest, ADiskThatRotsExcuses) {
 
 // --- What it rejects.
 
-TEST_F(ProducerCheckerTest, AWrongSequence) {
+TEST_F(ProducerCheckerTest, RejectsAWrongSequence) {
     append({.base = 0, .end = 5, .sequence = 0});
     say(5, {.epoch = 0, .last_sequence = 5});
     EXPECT_EQ(told.violated(), "L6");
@@ -259,21 +259,21 @@ TEST_F(ProducerCheckerTest, AWrongSequence) {
     EXPECT_EQ(first->witnesses.size(), 2u);
 }
 
-TEST_F(ProducerCheckerTest, AnEpochThatDidNotChange) {
+TEST_F(ProducerCheckerTest, RejectsAnEpochThatDidNotChange) {
     append_two();
     append({.base = 10, .end = 11, .sequence = 0, .epoch = 1});
     say(11, {.epoch = 0, .last_sequence = 0});
     EXPECT_EQ(told.violated(), "L6");
 }
 
-TEST_F(ProducerCheckerTest, ASequenceThatANewEpochKept) {
+TEST_F(ProducerCheckerTest, RejectsASequenceThatANewEpochKept) {
     append_two();
     mark(10, 4, 1);
     say(11, {.epoch = 1, .last_sequence = 9, .coordinator_epoch = 4});
     EXPECT_EQ(told.violated(), "L6");
 }
 
-TEST_F(ProducerCheckerTest, ATransactionThatIsNotOpenedOrNotClosed) {
+TEST_F(ProducerCheckerTest, RejectsATransactionThatIsNotOpenedOrNotClosed) {
     append({.base = 0, .end = 2, .sequence = 0, .transactional = true});
     say(2, {.epoch = 0, .last_sequence = 1});
     EXPECT_EQ(told.violated(), "L6");
@@ -285,27 +285,27 @@ TEST_F(ProducerCheckerTest, ATransactionThatIsNotOpenedOrNotClosed) {
     EXPECT_EQ(told.violated(), "L6 L6");
 }
 
-TEST_F(ProducerCheckerTest, ACoordinatorEpochThatIsNotTheMarkers) {
+TEST_F(ProducerCheckerTest, RejectsACoordinatorEpochThatIsNotTheMarkers) {
     mark(0, 4);
     say(1, {.epoch = 0, .coordinator_epoch = 3});
     EXPECT_EQ(told.violated(), "L6");
 }
 
-TEST_F(ProducerCheckerTest, AStateThatATruncationDidNotReset) {
+TEST_F(ProducerCheckerTest, RejectsAStateThatATruncationDidNotReset) {
     append_two();
     truncate(10, 5);
     say_all(5, {.epoch = 0, .last_sequence = 9});
     EXPECT_EQ(told.violated(), "L6");
 }
 
-TEST_F(ProducerCheckerTest, AProducerThatATruncationForgot) {
+TEST_F(ProducerCheckerTest, RejectsAProducerThatATruncationForgot) {
     append_two();
     truncate(10, 5);
     go_on(5);
     EXPECT_EQ(told.violated(), "L6");
 }
 
-TEST_F(ProducerCheckerTest, AProducerThatALoadForgot) {
+TEST_F(ProducerCheckerTest, RejectsAProducerThatALoadForgot) {
     append_two();
     move_log_start(0, 5);
     told.crash(1);
@@ -314,7 +314,7 @@ TEST_F(ProducerCheckerTest, AProducerThatALoadForgot) {
     EXPECT_EQ(told.violated(), "L6");
 }
 
-TEST_F(ProducerCheckerTest, AProducerThatCompactionForgot) {
+TEST_F(ProducerCheckerTest, RejectsAProducerThatCompactionForgot) {
     append_two_and_compact();
     go_on(10);
     truncate(11, 10);
@@ -322,7 +322,7 @@ TEST_F(ProducerCheckerTest, AProducerThatCompactionForgot) {
     EXPECT_EQ(told.violated(), "L6");
 }
 
-TEST_F(ProducerCheckerTest, AProducerThatALoadMadeUp) {
+TEST_F(ProducerCheckerTest, RejectsAProducerThatALoadMadeUp) {
     told.append(1, {.base = 0, .end = 5, .epoch = 0});
     told.crash(1);
     told.load(1, {.log_end = 5});
@@ -330,7 +330,7 @@ TEST_F(ProducerCheckerTest, AProducerThatALoadMadeUp) {
     EXPECT_EQ(told.violated(), "L6");
 }
 
-TEST_F(ProducerCheckerTest, AStateThatARestartKept) {
+TEST_F(ProducerCheckerTest, RejectsAStateThatARestartKept) {
     append_two();
     told.tell(1, LogRestarted{.broker = 1, .topic_id = Told::kTopicId, .from = 10, .at = 20});
     say_all(20, {.epoch = 0, .last_sequence = 9});
@@ -348,14 +348,14 @@ TEST_F(ProducerCheckerTest, WhatADurableTruncationCutDoesNotComeBack) {
     EXPECT_EQ(told.violated(), "L6");
 }
 
-TEST_F(ProducerCheckerTest, AProducerWithAnOpenTransactionExpires) {
+TEST_F(ProducerCheckerTest, RejectsTheExpiryOfAProducerWithAnOpenTransaction) {
     append({.base = 0, .end = 2, .sequence = 0, .transactional = true});
     say(2, {.epoch = 0, .last_sequence = 1, .txn_first_offset = 0});
     expire();
     EXPECT_EQ(told.violated(), "L6");
 }
 
-TEST_F(ProducerCheckerTest, AStateOfAProducerThatExpiredAndBeganAnew) {
+TEST_F(ProducerCheckerTest, RejectsAStateOfAProducerThatExpiredAndBeganAnew) {
     append({.base = 0, .end = 1, .transactional = true, .control = true});
     mark(1, 4);
     say(2, {.epoch = 0, .coordinator_epoch = 4});

@@ -39,7 +39,7 @@ TEST_F(DirectoryCheckerTest, R19AReplicaInAFailedDirectoryFollowsNobody) {
     EXPECT_EQ(told.violated(), "R19");
 }
 
-TEST_F(DirectoryCheckerTest, R19WhatWasUnderWayMayEnd) {
+TEST_F(DirectoryCheckerTest, R19AnOperationInFlightMayEndAfterItsDirectoryFailed) {
     fail("/a");
     follow();
     EXPECT_EQ(told.violated(), "");

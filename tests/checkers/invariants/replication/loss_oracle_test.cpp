@@ -72,13 +72,13 @@ TEST_F(LossOracleTest, when_all_in_sync_lost_power_the_loss_is_legal) {
     EXPECT_EQ(losses()[0].because.size(), 3u);
 }
 
-TEST_F(LossOracleTest, when_one_in_sync_did_not_it_is_not) {
+TEST_F(LossOracleTest, a_loss_is_illegal_if_one_isr_member_kept_its_power) {
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.elect(2, 1);
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
 }
 
-TEST_F(LossOracleTest, who_only_crashed_lost_nothing) {
+TEST_F(LossOracleTest, a_replica_that_only_crashed_lost_nothing) {
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.crash("broker-3");
     trial.start("broker-3");
@@ -87,14 +87,14 @@ TEST_F(LossOracleTest, who_only_crashed_lost_nothing) {
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
 }
 
-TEST_F(LossOracleTest, who_was_fenced_before_does_not_count) {
+TEST_F(LossOracleTest, a_replica_fenced_earlier_does_not_count_as_a_survivor) {
     trial.decide({.isr = {1, 2}});
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.elect(2, 1, {1, 2});
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
 }
 
-TEST_F(LossOracleTest, who_is_eligible_does) {
+TEST_F(LossOracleTest, an_eligible_leader_replica_counts_as_a_survivor) {
     trial.decide({.isr = {1}, .elr = {3}});
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.decide({.leader = 1, .leader_epoch = 1, .isr = {1}, .elr = {3}});
@@ -102,7 +102,7 @@ TEST_F(LossOracleTest, who_is_eligible_does) {
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
 }
 
-TEST_F(LossOracleTest, the_last_one_that_is_whole_may_be_fenced) {
+TEST_F(LossOracleTest, the_last_intact_replica_may_be_fenced) {
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.crash("broker-3");
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1, 2}});
@@ -132,7 +132,7 @@ TEST_F(LossOracleTest, a_log_that_is_shorter_without_a_fault_allows_nothing) {
     EXPECT_EQ(losses()[0].begin, 1);
 }
 
-TEST_F(LossOracleTest, a_log_that_is_made_anew_without_a_fault_allows_nothing) {
+TEST_F(LossOracleTest, a_log_that_is_recreated_without_a_fault_allows_nothing) {
     trial.decide({.isr = {1}});
     trial.crash("broker-1");
     trial.start("broker-1");
@@ -189,7 +189,7 @@ TEST_F(LossOracleTest, deleted_records_are_not_committed_any_more) {
     EXPECT_TRUE(losses().empty());
 }
 
-TEST_F(LossOracleTest, those_behind_them_are) {
+TEST_F(LossOracleTest, records_after_the_deleted_ones_stay_committed) {
     trial.delete_below(2, model::LogStartReason::kDeleteRecords);
     trial.truncate(2, 2);
     trial.elect(2, 1, {2, 3});
@@ -197,7 +197,7 @@ TEST_F(LossOracleTest, those_behind_them_are) {
     EXPECT_EQ(losses()[0].begin, 2);
 }
 
-TEST_F(LossOracleTest, who_has_got_it_again_counts_as_whole) {
+TEST_F(LossOracleTest, a_replica_that_copied_the_records_again_counts_as_intact) {
     trial.lose_from(1, 1);
     trial.copy(1, 1, 0);
     trial.copy(1, 2, 0);
@@ -220,7 +220,7 @@ TEST_F(LossOracleTest, what_was_durable_does_not_count_as_lost) {
 
 // --- Unclean elections. Told trials do not allow them.
 
-TEST_F(LossOracleTest, an_election_from_outside_is_no_excuse_whatever_it_says_of_itself) {
+TEST_F(LossOracleTest, an_election_from_outside_the_isr_allows_no_loss_whatever_its_label) {
     for (const bool says_so : {true, false}) {
         ToldTrial other;
         other.begin();
@@ -235,7 +235,7 @@ TEST_F(LossOracleTest, an_election_from_outside_is_no_excuse_whatever_it_says_of
     }
 }
 
-TEST_F(LossOracleTest, not_even_if_who_is_elected_lost_its_power) {
+TEST_F(LossOracleTest, an_election_from_outside_the_isr_allows_no_loss_even_after_a_power_loss) {
     trial.elect(2, 1, {2, 3});
     trial.lose_from(1, 1);
     trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}});
@@ -245,7 +245,7 @@ TEST_F(LossOracleTest, not_even_if_who_is_elected_lost_its_power) {
 
 /// KIP-966: when the last member of the ELR comes back from a crash, it counts as having lost data,
 /// and who led last may lead.
-TEST_F(LossOracleTest, the_last_known_leader_is_elected_by_right_when_nobody_is_left) {
+TEST_F(LossOracleTest, the_last_known_leader_is_elected_legally_when_nobody_is_left) {
     trial.lose_from(1, 1);
     trial.decide(
         {.leader = std::nullopt, .leader_epoch = 1, .isr = {}, .elr = {3}, .last_known_elr = {1}});
@@ -265,7 +265,7 @@ TEST_F(LossOracleTest, the_last_known_leader_has_all_that_no_fault_took) {
     EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
 }
 
-TEST_F(LossOracleTest, while_two_are_left_it_is_not_nor_is_another) {
+TEST_F(LossOracleTest, no_outside_election_is_legal_while_two_replicas_are_left) {
     for (const std::int32_t last_known : {1, 3}) {
         ToldTrial other;
         other.begin();
@@ -316,14 +316,14 @@ TEST_F(EligibleLossTest, replicas_that_left_a_small_isr_must_save_the_records_of
     EXPECT_EQ(elect_after_loss(), Excuse::kNone);
 }
 
-TEST_F(EligibleLossTest, a_replica_that_left_while_enough_were_in_sync_cannot) {
+TEST_F(EligibleLossTest, a_replica_that_left_a_large_enough_isr_need_not_save_the_records) {
     trial.decide({.isr = {1, 2}});
     trial.crash("broker-2");
     trial.decide({.isr = {1}});
     EXPECT_EQ(elect_after_loss(), Excuse::kAllLost);
 }
 
-TEST_F(EligibleLossTest, a_change_of_min_isr_makes_them_ineligible) {
+TEST_F(EligibleLossTest, a_change_of_min_isr_makes_elr_members_ineligible) {
     trial.decide({.isr = {1}});
     trial.tell("broker-3", model::ConfigChanged{.controller = 3,
                                                 .epoch = 1,
@@ -365,11 +365,11 @@ TEST_F(StaleMinIsrTest, a_member_of_the_elr_may_lack_what_the_leader_committed_b
     EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kStaleMinIsr);
 }
 
-TEST_F(StaleMinIsrTest, not_if_the_minimum_was_never_changed) {
+TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_min_isr_never_changed) {
     EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
 }
 
-TEST_F(StaleMinIsrTest, not_if_the_leader_has_learnt_the_new_one) {
+TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_the_leader_knows_the_new_min_isr) {
     raise_min_isr();
     trial.tell("broker-1", model::MinIsrChanged{.broker = model::BrokerId(1),
                                                 .topic_id = ToldTrial::kTopicId,
@@ -379,13 +379,13 @@ TEST_F(StaleMinIsrTest, not_if_the_leader_has_learnt_the_new_one) {
     EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
 }
 
-TEST_F(StaleMinIsrTest, not_if_the_leader_has_applied_the_change_and_ignores_it) {
+TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_the_leader_applied_min_isr_and_ignores_it) {
     raise_min_isr();
     apply_metadata_from(51);
     EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
 }
 
-TEST_F(StaleMinIsrTest, it_has_to_have_what_was_committed_while_it_was_in_sync) {
+TEST_F(StaleMinIsrTest, an_elr_member_has_to_have_what_was_committed_while_it_was_in_sync) {
     raise_min_isr();
     trial.truncate(2, 2);
     EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
@@ -413,7 +413,7 @@ protected:
     ToldTrial trial{setup()};
 };
 
-TEST_F(UncleanLossTest, where_they_are_allowed_the_loss_is_legal) {
+TEST_F(UncleanLossTest, a_loss_is_legal_where_unclean_elections_are_allowed) {
     const auto decided =
         trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
     trial.lead(3, 1, {3});
@@ -422,7 +422,7 @@ TEST_F(UncleanLossTest, where_they_are_allowed_the_loss_is_legal) {
     EXPECT_THAT(losses()[0].because, ElementsAre(decided));
 }
 
-TEST_F(UncleanLossTest, one_that_loses_nothing_still_marks_where_older_leaders_go_astray) {
+TEST_F(UncleanLossTest, an_unclean_election_without_loss_still_marks_where_older_leaders_diverge) {
     trial.copy(3, 1, 0);
     trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
     trial.lead(3, 1, {3});
@@ -436,7 +436,7 @@ TEST_F(UncleanLossTest, one_that_loses_nothing_still_marks_where_older_leaders_g
 
 /// A leader that has not heard of the election acknowledges records at offsets where the new leader
 /// has others.
-TEST_F(UncleanLossTest, it_begins_where_the_two_logs_part) {
+TEST_F(UncleanLossTest, the_loss_begins_where_the_two_logs_diverge) {
     trial.copy(3, 1, 0);
     trial.append(3, 2, 0, model::AppendedBy::kReplication);
     trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
@@ -447,7 +447,7 @@ TEST_F(UncleanLossTest, it_begins_where_the_two_logs_part) {
 }
 
 /// The last replica to join the ISR ends a reassignment, and leads by the same record.
-TEST_F(UncleanLossTest, who_is_elected_by_the_change_that_lets_it_join_is_elected_cleanly) {
+TEST_F(UncleanLossTest, a_replica_elected_by_the_change_that_lets_it_join_is_elected_cleanly) {
     for (const bool was_proposed : {true, false}) {
         ToldTrial other{setup()};
         other.begin();
@@ -463,7 +463,7 @@ TEST_F(UncleanLossTest, who_is_elected_by_the_change_that_lets_it_join_is_electe
     }
 }
 
-TEST_F(UncleanLossTest, a_clean_election_after_it_has_no_excuse) {
+TEST_F(UncleanLossTest, a_later_clean_election_allows_no_loss) {
     trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
     trial.lead(3, 1, {3});
     trial.decide({.leader = 3, .leader_epoch = 1, .isr = {2, 3}});
@@ -536,7 +536,7 @@ TEST_F(FalseSync, may_stop_committed_readers_only_up_to_the_records_that_it_hit)
     EXPECT_FALSE(partitions.excuse_for_refused_marker("orders-0")) << "it has missed no marker";
 }
 
-TEST_F(FalseSync, is_not_a_slow_one) {
+TEST_F(FalseSync, a_slow_sync_is_not_a_false_sync) {
     sync_and_restart("slow", 3);
     trial.elect(2, 1);
     EXPECT_TRUE(losses().empty());

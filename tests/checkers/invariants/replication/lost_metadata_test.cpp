@@ -102,7 +102,7 @@ TEST_F(EpochGivenTwice, takes_nothing_if_its_second_leader_has_all) {
     EXPECT_FALSE(may_lose(1));
 }
 
-TEST_F(EpochGivenTwice, is_no_excuse_if_no_metadata_was_lost) {
+TEST_F(EpochGivenTwice, is_no_exemption_if_no_metadata_was_lost) {
     trial.lead(1, 1, {1});
     EXPECT_FALSE(may_lose(1));
 }

@@ -106,7 +106,7 @@ TEST_F(ReplicationCheckerTest, R1AnEpochHasOneLeader) {
     EXPECT_EQ(told.violated(), "R1");
 }
 
-TEST_F(ReplicationCheckerTest, R1AllFollowTheSame) {
+TEST_F(ReplicationCheckerTest, R1AllFollowersOfAnEpochFollowTheSameLeader) {
     lead(2, 2);
     follow(1, 3, 2);
     EXPECT_EQ(told.violated(), "R1");
@@ -117,7 +117,7 @@ TEST_F(ReplicationCheckerTest, R1OnlyTheLeaderAppends) {
     EXPECT_EQ(told.violated(), "R1");
 }
 
-TEST_F(ReplicationCheckerTest, R2ABrokersEpochNeverGoesDownInALife) {
+TEST_F(ReplicationCheckerTest, R2ABrokersEpochNeverGoesDownInOneIncarnation) {
     follow(3, 2, 4);
     follow(3, 1, 1);
     EXPECT_EQ(told.violated(), "R2");
@@ -137,7 +137,7 @@ TEST_F(ReplicationCheckerTest, R5TheLeaderBelievesNoFollowerToHaveMore) {
     EXPECT_EQ(told.violated(), "R5");
 }
 
-TEST_F(ReplicationCheckerTest, R5IsNotJudgedOfAFetchFromBeforeALoss) {
+TEST_F(ReplicationCheckerTest, R5IsNotCheckedOfAFetchFromBeforeALoss) {
     told.lose_power(2);
     told.load(2, {.log_end = 0});
     follow(2, 1, 1);
@@ -145,7 +145,7 @@ TEST_F(ReplicationCheckerTest, R5IsNotJudgedOfAFetchFromBeforeALoss) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ReplicationCheckerTest, R7WhoJoinsHasAllThatIsCommitted) {
+TEST_F(ReplicationCheckerTest, R7AReplicaThatJoinsTheIsrHasAllThatIsCommitted) {
     isr(1, {1, 2});
     told.truncate(3, {.from = 10, .to = 5});
     EXPECT_EQ(told.violated(), "");
@@ -153,7 +153,7 @@ TEST_F(ReplicationCheckerTest, R7WhoJoinsHasAllThatIsCommitted) {
     EXPECT_EQ(told.violated(), "R7");
 }
 
-TEST_F(ReplicationCheckerTest, R7WhoIsInSyncHasTheSameRecords) {
+TEST_F(ReplicationCheckerTest, R7AnIsrMemberHasTheSameRecords) {
     isr(1, {1, 2});
     told.truncate(3, {.from = 10, .to = 5});
     told.append(3, {.base = 5, .end = 12, .epoch = 0, .crc = 3});  // L3, and R1 is not known.
@@ -204,7 +204,7 @@ TEST_F(UncommittedRecordTest, R7AFollowerKeepsItWhereCompactionEmptiedTheLeaders
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(UncommittedRecordTest, R7ElseItHasToDropIt) {
+TEST_F(UncommittedRecordTest, R7AFollowerMustDropItWhereTheLeadersLogWasNotCompacted) {
     told.replicate(4, {.base = 0, .end = 10, .epoch = 1});
     told.replicate(4, {.base = 10, .end = 20, .epoch = 3});
     follow_copy();
@@ -219,7 +219,7 @@ TEST_F(ReplicationCheckerTest, R8ANewLeaderHasAllThatIsCommitted) {
     EXPECT_EQ(told.violated(), "R7 R8");
 }
 
-TEST_F(ReplicationCheckerTest, R8WhatAllLostIsLostByRight) {
+TEST_F(ReplicationCheckerTest, R8ARecordThatAllReplicasLostIsALegalLoss) {
     for (const std::int32_t broker : {1, 2, 3}) told.lose_power(broker);
     for (const std::int32_t broker : {1, 2, 3}) told.load(broker, {.log_end = 0});
     lead(2, 2);
@@ -229,14 +229,14 @@ TEST_F(ReplicationCheckerTest, R8WhatAllLostIsLostByRight) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ReplicationCheckerTest, R8WhatOneLostIsNot) {
+TEST_F(ReplicationCheckerTest, R8ARecordThatOnlyOneReplicaLostIsAnIllegalLoss) {
     told.lose_power(2);
     told.load(2, {.log_end = 0});
     lead(2, 2);
     EXPECT_EQ(told.violated(), "R8");
 }
 
-TEST_F(ReplicationCheckerTest, R8WhoLostNothingMayLead) {
+TEST_F(ReplicationCheckerTest, R8AReplicaThatLostNothingMayLead) {
     told.lose_power(2);
     told.load(2, {.log_end = 10});
     lead(2, 2);
@@ -304,7 +304,7 @@ TEST_F(ReplicationCheckerTest, R11ANewLeaderHasNoOtherRecord) {
     EXPECT_EQ(told.violated(), "R7 R11");
 }
 
-TEST_F(ReplicationCheckerTest, R12WhoIsInSyncDropsNothingCommitted) {
+TEST_F(ReplicationCheckerTest, R12AnIsrMemberDropsNothingCommitted) {
     told.append(1, {.base = 10, .end = 12, .epoch = 1});
     told.replicate(2, {.base = 10, .end = 12, .epoch = 1});
     told.truncate(2, {.from = 12, .to = 10});
@@ -405,7 +405,7 @@ TEST_F(ReplicationCheckerTest, R17AFollowerServesWhatIsCommitted) {
     EXPECT_EQ(told.violated(), "R17 R17");
 }
 
-TEST_F(ReplicationCheckerTest, R15WhoJoinsHasReachedTheHighWatermark) {
+TEST_F(ReplicationCheckerTest, R15AReplicaThatJoinsTheIsrHasReachedTheHighWatermark) {
     propose(3, 10, 10);
     EXPECT_EQ(told.violated(), "");
     propose(3, 9, 10);
@@ -432,7 +432,7 @@ TEST_F(ReplicationCheckerTest, R16AFollowerFetchesFromOneAtATime) {
     EXPECT_EQ(told.violated(), "R16");
 }
 
-TEST_F(ReplicationCheckerTest, ATopicOfTheSameNameMadeAnewIsAnother) {
+TEST_F(ReplicationCheckerTest, ATopicOfTheSameNameRecreatedIsAnother) {
     told.append(4, {.base = 0, .end = 5, .epoch = 1, .crc = 1}, AppendedBy::kClient, "orders-0",
                 "another-id");
     told.append(4, {.base = 5, .end = 6, .epoch = 1}, AppendedBy::kClient, "orders-0",

@@ -199,7 +199,7 @@ private:
 
 // --- What it accepts.
 
-TEST_F(TransactionCheckerTest, a_transaction_from_its_first_record_to_its_markers) {
+TEST_F(TransactionCheckerTest, accepts_a_transaction_from_its_first_record_to_its_markers) {
     begin();
     state({"Empty", "Ongoing", 0});
     append(0);
@@ -218,7 +218,7 @@ TEST_F(TransactionCheckerTest, a_transaction_from_its_first_record_to_its_marker
     EXPECT_EQ(violated(), "");
 }
 
-TEST_F(TransactionCheckerTest, transactions_that_share_an_epoch_before_version_2) {
+TEST_F(TransactionCheckerTest, accepts_transactions_that_share_an_epoch_before_version_2) {
     begin();
     for (int i = 0; i < 2; ++i) {
         state({i == 0 ? "Empty" : "CompleteCommit", "Ongoing", 0});
@@ -231,7 +231,7 @@ TEST_F(TransactionCheckerTest, transactions_that_share_an_epoch_before_version_2
     EXPECT_EQ(violated(), "");
 }
 
-TEST_F(TransactionCheckerTest, an_operator_who_aborts_what_hangs) {
+TEST_F(TransactionCheckerTest, accepts_an_operator_aborting_a_hanging_transaction) {
     begin();
     state({"Empty", "Ongoing", 0});
     append(0);
@@ -273,7 +273,7 @@ TEST_F(TransactionCheckerTest, a_truncation_into_its_first_batch_removes_a_trans
     EXPECT_EQ(violated(), "");
 }
 
-TEST_F(TransactionCheckerTest, a_replaced_leader_that_writes_a_marker_nobody_commits) {
+TEST_F(TransactionCheckerTest, accepts_a_replaced_leader_that_writes_a_marker_nobody_commits) {
     begin();
     state({"Empty", "Ongoing", 0});
     append(0);
@@ -286,7 +286,7 @@ TEST_F(TransactionCheckerTest, a_replaced_leader_that_writes_a_marker_nobody_com
     EXPECT_EQ(violated(), "");
 }
 
-TEST_F(TransactionCheckerTest, a_replaced_leader_that_appends_late_records) {
+TEST_F(TransactionCheckerTest, accepts_a_replaced_leader_that_appends_late_records) {
     begin();
     state({"Empty", "Ongoing", 0});
     leader_epoch = 1;
@@ -300,7 +300,7 @@ TEST_F(TransactionCheckerTest, a_replaced_leader_that_appends_late_records) {
 
 // --- What it rejects.
 
-TEST_F(TransactionCheckerTest, a_commit_that_becomes_an_abort) {
+TEST_F(TransactionCheckerTest, rejects_a_commit_that_becomes_an_abort) {
     begin();
     state({"Empty", "Ongoing", 0});
     state({"Ongoing", "PrepareCommit", 1});
@@ -308,13 +308,13 @@ TEST_F(TransactionCheckerTest, a_commit_that_becomes_an_abort) {
     EXPECT_EQ(violated(), "T1");
 }
 
-TEST_F(TransactionCheckerTest, two_transactional_ids_with_one_producer_id) {
+TEST_F(TransactionCheckerTest, rejects_two_transactional_ids_with_one_producer_id) {
     begin();
     state({.from = "", .to = "Empty", .epoch = 0, .partitions = "", .id = "other"});
     EXPECT_EQ(violated(), "T3");
 }
 
-TEST_F(TransactionCheckerTest, markers_before_the_decision_is_committed) {
+TEST_F(TransactionCheckerTest, rejects_markers_before_the_decision_is_committed) {
     begin();
     state({"Empty", "Ongoing", 0});
     append(0);
@@ -323,7 +323,7 @@ TEST_F(TransactionCheckerTest, markers_before_the_decision_is_committed) {
     EXPECT_EQ(violated(), "T4");
 }
 
-TEST_F(TransactionCheckerTest, a_marker_without_a_decision) {
+TEST_F(TransactionCheckerTest, rejects_a_marker_without_a_decision) {
     begin();
     state({"Empty", "Ongoing", 0});
     append(0);
@@ -331,7 +331,7 @@ TEST_F(TransactionCheckerTest, a_marker_without_a_decision) {
     EXPECT_EQ(violated(), "T4");
 }
 
-TEST_F(TransactionCheckerTest, a_transaction_that_is_complete_without_its_marker) {
+TEST_F(TransactionCheckerTest, rejects_a_transaction_that_is_complete_without_its_marker) {
     begin();
     state({"Empty", "Ongoing", 0});
     append(0);
@@ -340,7 +340,7 @@ TEST_F(TransactionCheckerTest, a_transaction_that_is_complete_without_its_marker
     EXPECT_EQ(violated(), "T4");
 }
 
-TEST_F(TransactionCheckerTest, a_marker_against_the_decision) {
+TEST_F(TransactionCheckerTest, rejects_a_marker_against_the_decision) {
     begin();
     state({"Empty", "Ongoing", 0});
     append(0);
@@ -349,7 +349,7 @@ TEST_F(TransactionCheckerTest, a_marker_against_the_decision) {
     EXPECT_EQ(violated(), "T5");
 }
 
-TEST_F(TransactionCheckerTest, a_last_stable_offset_behind_the_begin_of_a_transaction) {
+TEST_F(TransactionCheckerTest, rejects_a_last_stable_offset_behind_the_begin_of_a_transaction) {
     begin();
     state({"Empty", "Ongoing", 0});
     append(0);
@@ -367,7 +367,7 @@ TEST_F(TransactionCheckerTest, a_truncation_into_a_later_batch_leaves_a_transact
     EXPECT_EQ(violated(), "T8");
 }
 
-TEST_F(TransactionCheckerTest, an_epoch_that_goes_down) {
+TEST_F(TransactionCheckerTest, rejects_an_epoch_that_goes_down) {
     begin();
     state({"Empty", "Empty", 3, ""});
     state({"Empty", "Ongoing", 2});
@@ -454,13 +454,13 @@ TEST_F(DecisionOfEarlierCoordinator, must_not_be_forgotten_if_it_was_committed) 
     EXPECT_FALSE(is_forgotten());
 }
 
-TEST_F(TransactionCheckerTest, a_late_record_opens_a_transaction_that_nobody_knows) {
+TEST_F(TransactionCheckerTest, rejects_a_late_record_that_opens_an_unknown_transaction) {
     begin_and_abort();
     append(1);
     EXPECT_EQ(violated(), "T10");
 }
 
-TEST_F(TransactionCheckerTest, a_marker_with_the_epoch_of_the_records) {
+TEST_F(TransactionCheckerTest, rejects_a_marker_with_the_epoch_of_the_records) {
     begin();
     state({"Empty", "Ongoing", 0});
     append(1);
@@ -471,7 +471,7 @@ TEST_F(TransactionCheckerTest, a_marker_with_the_epoch_of_the_records) {
 
 // --- Producers.
 
-TEST_F(TransactionCheckerTest, two_producers_with_one_epoch) {
+TEST_F(TransactionCheckerTest, rejects_two_producers_with_one_epoch) {
     for (const std::int32_t broker : {1, 2}) {
         told.tell(broker, ProducerIdObtained{.transactional_id = "pay",
                                              .producer_id = 7,
@@ -505,7 +505,7 @@ TEST_F(CompactedMarker, makes_a_replica_differ_that_has_the_records_before_it) {
     EXPECT_TRUE(differs_after_copy(false));
 }
 
-TEST_F(CompactedMarker, not_one_that_has_copied_it) {
+TEST_F(CompactedMarker, does_not_make_a_replica_differ_that_has_copied_it) {
     EXPECT_FALSE(differs_after_copy(true));
 }
 
@@ -527,17 +527,19 @@ TEST_F(CoordinatorMovesTwice, Kafka_forgets_an_uncommitted_partition_that_it_has
     EXPECT_TRUE(is_known_bug(""));
 }
 
-TEST_F(CoordinatorMovesTwice, that_does_not_explain_the_loss_of_a_committed_one) {
+TEST_F(CoordinatorMovesTwice,
+       a_forgotten_uncommitted_partition_does_not_explain_the_loss_of_a_committed_one) {
     state({"Empty", "Ongoing", 0});
     EXPECT_FALSE(is_known_bug(""));
 }
 
-TEST_F(CoordinatorMovesTwice, nor_a_batch_that_was_not_confirmed) {
+TEST_F(CoordinatorMovesTwice,
+       a_forgotten_partition_does_not_explain_a_batch_that_was_not_confirmed) {
     write({"Empty", "Ongoing", 0});
     EXPECT_FALSE(is_known_bug("NOT_COORDINATOR"));
 }
 
-TEST_F(CoordinatorMovesTwice, nor_another_transactional_id) {
+TEST_F(CoordinatorMovesTwice, a_forgotten_partition_does_not_explain_another_transactional_id) {
     write({"Empty", "Ongoing", 0});
     EXPECT_FALSE(is_known_bug("", "other"));
 }
@@ -564,7 +566,7 @@ TEST_F(AdditionIsFollowed, by_a_record_with_more_partitions_which_forgets_nothin
     EXPECT_FALSE(is_known_bug("orders-0 orders-1"));
 }
 
-TEST_F(TransactionCheckerTest, a_sixth_batch_under_way) {
+TEST_F(TransactionCheckerTest, rejects_a_sixth_batch_in_flight) {
     for (std::uint64_t batch = 1; batch <= 6; ++batch) {
         told.tell(1, ProducerBatchSent{.partition = "orders-0",
                                        .batch = batch,

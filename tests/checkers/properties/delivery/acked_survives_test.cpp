@@ -68,13 +68,13 @@ TEST_F(AckedSurvivesTest, retention_may_take_the_first_ones) {
     EXPECT_EQ(trial.about(property::kAckedSurvives).exposure.at("deleted"), 2);
 }
 
-TEST_F(AckedSurvivesTest, so_may_who_deletes_records) {
+TEST_F(AckedSurvivesTest, delete_records_may_remove_acknowledged_records) {
     trial.delete_below(3, model::LogStartReason::kDeleteRecords);
     trial.read({}, 3, 3);
     EXPECT_EQ(answer(trial), "held, promised");
 }
 
-TEST_F(AckedSurvivesTest, a_topic_that_is_deleted_takes_them_along) {
+TEST_F(AckedSurvivesTest, deleting_a_topic_may_remove_acknowledged_records) {
     trial.tell("broker-3", model::TopicDeleted{.controller = 3,
                                                .epoch = 1,
                                                .offset = 9,
@@ -84,7 +84,7 @@ TEST_F(AckedSurvivesTest, a_topic_that_is_deleted_takes_them_along) {
     EXPECT_EQ(answer(trial), "vacuous, promised");
 }
 
-TEST_F(AckedSurvivesTest, they_may_outlive_their_leader) {
+TEST_F(AckedSurvivesTest, acknowledged_records_may_outlive_their_leader) {
     trial.crash("broker-1");
     trial.elect(2, 1, {2, 3});
     trial.read({0, 1, 2}, 3);
@@ -100,7 +100,7 @@ TEST_F(AckedSurvivesTest, without_acknowledgement_there_is_nothing_to_keep) {
 
 // --- What it rejects.
 
-TEST_F(AckedSurvivesTest, one_that_is_missing_at_the_end) {
+TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_at_the_end) {
     const sim::EventId missed = trial.read({0, 1}, 2);
     EXPECT_EQ(answer(trial), "violated, promised");
     const auto verdict = trial.about(property::kAckedSurvives);
@@ -115,13 +115,13 @@ TEST_F(AckedSurvivesTest, one_that_is_missing_at_the_end) {
                                               SubjectRange{"send", "producer-1", 2, 3}));
 }
 
-TEST_F(AckedSurvivesTest, one_that_is_missing_in_the_middle) {
+TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_in_the_middle) {
     trial.read({0, 2}, 3);
     EXPECT_EQ(answer(trial), "violated, promised");
     EXPECT_EQ(trial.about(property::kAckedSurvives).cases, 1);
 }
 
-TEST_F(AckedSurvivesTest, one_that_is_replaced_by_another) {
+TEST_F(AckedSurvivesTest, rejects_a_record_that_is_replaced_by_another) {
     trial.deliver("reader-1", 1, "producer-2/7");
     trial.read({0, 2}, 3);
     EXPECT_EQ(answer(trial), "violated, promised");
@@ -129,34 +129,34 @@ TEST_F(AckedSurvivesTest, one_that_is_replaced_by_another) {
               "reader-1 read producer-2/7 at orders-0@1");
 }
 
-TEST_F(AckedSurvivesTest, one_that_is_at_another_offset) {
+TEST_F(AckedSurvivesTest, rejects_a_record_that_is_at_another_offset) {
     trial.deliver("reader-1", 1, ToldTrial::value_of(2));
     trial.deliver("reader-1", 2, ToldTrial::value_of(1));
     trial.read({0}, 3);
     EXPECT_EQ(trial.about(property::kAckedSurvives).cases, 2);
 }
 
-TEST_F(AckedSurvivesTest, a_log_start_that_nobody_moved) {
+TEST_F(AckedSurvivesTest, rejects_a_log_start_that_nobody_moved) {
     trial.read({2}, 3, 2);
     EXPECT_EQ(answer(trial), "violated, promised");
     EXPECT_EQ(trial.about(property::kAckedSurvives).observed,
               "reader-1 read orders-0 from 2 up to 3: nothing at 0");
 }
 
-TEST_F(AckedSurvivesTest, more_than_what_retention_took) {
+TEST_F(AckedSurvivesTest, rejects_a_loss_of_more_than_retention_deleted) {
     trial.delete_below(1, model::LogStartReason::kRetention);
     trial.read({2}, 3, 2);
     EXPECT_EQ(answer(trial), "violated, promised");
 }
 
-TEST_F(AckedSurvivesTest, a_log_start_that_a_follower_adopts_is_no_excuse) {
+TEST_F(AckedSurvivesTest, a_log_start_that_a_follower_adopts_is_no_exemption) {
     trial.delete_below(3, model::LogStartReason::kLeader);
     trial.read({}, 3, 3);
     EXPECT_EQ(answer(trial), "violated, promised");
 }
 
 /// A clean election of one in sync who lacks a record is nobody's right.
-TEST_F(AckedSurvivesTest, an_election_that_drops_a_record) {
+TEST_F(AckedSurvivesTest, rejects_an_election_that_drops_a_record) {
     trial.invoke(3);
     const auto written = trial.append(1, 3, 0);
     trial.copy(3, 3, 0);
@@ -204,7 +204,7 @@ TEST_F(AckedSurvivesTest, the_loss_of_a_promised_record_comes_first) {
     EXPECT_EQ(verdict.exposure.at("lost_promised"), 1);
 }
 
-TEST_F(AckedSurvivesTest, an_unclean_election_that_nobody_allowed_is_no_excuse) {
+TEST_F(AckedSurvivesTest, an_unclean_election_that_nobody_allowed_is_no_exemption) {
     trial.invoke(3);
     trial.append(1, 3, 0);
     trial.high_watermark(1, 4);
@@ -230,7 +230,7 @@ protected:
     ToldTrial trial{setup()};
 };
 
-TEST_F(UncleanTest, an_unclean_election_takes_the_promise_back) {
+TEST_F(UncleanTest, an_unclean_election_voids_the_promise) {
     trial.decide({.isr = {1}});
     trial.lead(1, 1, {1});
     trial.write(3, 1, 1, {1});
@@ -249,7 +249,7 @@ TEST_F(UncleanTest, an_unclean_election_takes_the_promise_back) {
     EXPECT_EQ(verdict.witness[4].role, "broker-2 leads in epoch 2 without it: UNCLEAN");
 }
 
-TEST_F(UncleanTest, an_unclean_election_does_not_excuse_what_came_after_it) {
+TEST_F(UncleanTest, an_unclean_election_does_not_exempt_what_came_after_it) {
     trial.decide({.leader = 2, .leader_epoch = 1, .isr = {2}, .unclean = true});
     trial.lead(2, 1, {2});
     trial.decide({.leader = 2, .leader_epoch = 1, .isr = {1, 2, 3}});
@@ -259,7 +259,7 @@ TEST_F(UncleanTest, an_unclean_election_does_not_excuse_what_came_after_it) {
     EXPECT_EQ(answer(trial), "violated, promised");
 }
 
-TEST_F(AckedSurvivesTest, the_last_one_in_sync_may_lose_its_power_and_all) {
+TEST_F(AckedSurvivesTest, the_last_isr_member_may_lose_records_in_a_power_loss) {
     trial.decide({.isr = {1}});
     trial.lose_power("broker-1");
     trial.start("broker-1");
@@ -274,7 +274,7 @@ TEST_F(AckedSurvivesTest, the_last_one_in_sync_may_lose_its_power_and_all) {
               "members of ISR and ELR");
 }
 
-TEST_F(AckedSurvivesTest, one_of_two_in_sync_may_not) {
+TEST_F(AckedSurvivesTest, a_power_loss_of_one_of_two_isr_members_allows_no_loss) {
     trial.decide({.isr = {1, 2}});
     trial.lose_power("broker-1");
     trial.start("broker-1");
@@ -284,7 +284,7 @@ TEST_F(AckedSurvivesTest, one_of_two_in_sync_may_not) {
     EXPECT_EQ(answer(trial), "violated, promised");
 }
 
-TEST_F(AckedSurvivesTest, who_is_eligible_counts_as_in_sync) {
+TEST_F(AckedSurvivesTest, an_eligible_leader_replica_counts_as_in_sync) {
     trial.decide({.isr = {1}, .elr = {2}});
     trial.lose_power("broker-1");
     trial.start("broker-1");
@@ -297,13 +297,13 @@ TEST_F(AckedSurvivesTest, who_is_eligible_counts_as_in_sync) {
 
 // --- What cannot be told.
 
-TEST_F(AckedSurvivesTest, without_a_final_read_it_is_undecided) {
+TEST_F(AckedSurvivesTest, without_a_final_read_the_result_is_undecided) {
     EXPECT_EQ(answer(trial), "undecided, promised");
     EXPECT_THAT(trial.about(property::kAckedSurvives).summary,
                 HasSubstr("3 acknowledged records could not be checked: orders-0"));
 }
 
-TEST_F(AckedSurvivesTest, a_partition_that_was_not_read_leaves_it_undecided) {
+TEST_F(AckedSurvivesTest, a_partition_that_was_not_read_leaves_the_result_undecided) {
     trial.invoke(3);
     trial.end_send(3, 0, model::SendOutcome::kOk, "", "producer-1", "orders-1");
     trial.read({0, 1, 2}, 3);

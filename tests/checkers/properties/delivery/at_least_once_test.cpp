@@ -38,7 +38,7 @@ TEST(AtLeastOnce, a_record_that_was_given_up_need_not_be_there) {
     EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
 }
 
-TEST(AtLeastOnce, what_retention_took_is_excused) {
+TEST(AtLeastOnce, what_retention_took_is_exempt) {
     Script script;
     script.whole(0, 0);
     script.whole(1, 1);
@@ -175,7 +175,7 @@ TEST(AtLeastOnce, a_record_that_a_new_leader_lacks_is_missing_and_the_witness_te
     EXPECT_EQ(script.fate(1), ledger::SendFate::kLost);
 }
 
-TEST(AtLeastOnce, with_acks_1_it_is_missing_too_but_was_not_promised) {
+TEST(AtLeastOnce, a_record_lost_with_acks_1_is_missing_but_was_not_promised) {
     Script script(Script::with({.name = "producer-1", .acks = 1}));
     script.whole(0, 0);
     script.final_read(0, 0, {});
@@ -206,7 +206,7 @@ TEST(AtLeastOnce, a_running_consumer_has_to_be_given_what_it_passes) {
               "consumer-1 was never given record producer-1/1 of orders-0");
 }
 
-TEST(AtLeastOnce, retention_below_a_record_does_not_excuse_it) {
+TEST(AtLeastOnce, retention_below_a_record_does_not_exempt_it) {
     Script script;
     for (int i = 0; i < 3; ++i) script.whole(i, i);
     script.delete_below(1);
@@ -215,7 +215,7 @@ TEST(AtLeastOnce, retention_below_a_record_does_not_excuse_it) {
     EXPECT_EQ(script.verdict(property::kAtLeastOnce).cases, 1);
 }
 
-TEST(AtLeastOnce, without_a_final_read_nobody_knows) {
+TEST(AtLeastOnce, without_a_final_read_the_result_is_undecided) {
     Script script;
     script.lead(1, 0, 0);
     script.whole(0, 0);
@@ -230,7 +230,7 @@ TEST(AtLeastOnce, without_a_final_read_the_logs_show_what_is_lost) {
     EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
 }
 
-TEST(AtLeastOnce, of_a_consumer_that_is_behind_nobody_knows) {
+TEST(AtLeastOnce, of_a_consumer_that_is_behind_the_result_is_undecided) {
     Script script;
     script.whole(0, 0);
     script.whole(1, 1);

@@ -224,7 +224,7 @@ std::string status_after_refusal_by_old_leader(bool is_under_way) {
     return script.status(property::kAtMostOnce);
 }
 
-TEST(AtMostOnce, a_refusal_by_a_replaced_leader_explains_only_a_batch_that_was_under_way) {
+TEST(AtMostOnce, a_refusal_by_a_replaced_leader_explains_only_a_batch_that_was_in_flight) {
     EXPECT_EQ(status_after_refusal_by_old_leader(true), "violated");
     EXPECT_EQ(status_after_refusal_by_old_leader(false), "violated*");
 }
@@ -409,7 +409,7 @@ TEST(AtMostOnce, a_reader_that_is_given_an_offset_twice_is_given_a_record_twice)
               "consumer-1 read producer-1/0 at orders-0@0, and again at orders-0@0");
 }
 
-TEST(AtMostOnce, of_two_duplicates_that_which_is_promised_not_to_be_is_told) {
+TEST(AtMostOnce, of_two_duplicates_the_one_that_breaks_a_promise_is_reported) {
     RunConfig setup = Script::usual();
     setup.producers.push_back({.name = "producer-2", .retries = 0});
     Script script(setup);

@@ -66,14 +66,14 @@ TEST(ExactlyOnce, is_vacuous_when_nothing_was_acknowledged) {
 
 // --- Histories that it rejects.
 
-TEST(ExactlyOnce, a_loss_is_against_it) {
+TEST(ExactlyOnce, a_loss_is_a_violation) {
     Script script(Script::idempotent());
     script.whole(0, 0);
     script.final_read(0, 0, {});
     EXPECT_EQ(script.status(property::kExactlyOnce), "violated*");
 }
 
-TEST(ExactlyOnce, a_duplicate_is_against_it) {
+TEST(ExactlyOnce, a_duplicate_is_a_violation) {
     Script script(Script::idempotent());
     script.whole(0, 0);
     script.write(1, 1);
@@ -93,20 +93,20 @@ TEST(ExactlyOnce, a_loss_and_a_duplicate_are_two_cases) {
               "record producer-1/1 of orders-0 was acknowledged, but is missing");
 }
 
-TEST(ExactlyOnce, a_loss_with_acks_1_is_against_it_but_was_not_promised) {
+TEST(ExactlyOnce, a_loss_with_acks_1_is_a_violation_but_was_not_promised) {
     Script script(Script::with({.name = "producer-1", .acks = 1, .retries = 0}));
     script.whole(0, 0);
     script.final_read(0, 0, {});
     EXPECT_EQ(script.status(property::kExactlyOnce), "violated");
 }
 
-TEST(ExactlyOnce, without_a_final_read_nobody_knows) {
+TEST(ExactlyOnce, without_a_final_read_the_result_is_undecided) {
     Script script(Script::idempotent());
     script.whole(0, 0);
     EXPECT_EQ(script.status(property::kExactlyOnce), "undecided*");
 }
 
-TEST(ExactlyOnce, a_skip_by_a_consumer_is_against_it) {
+TEST(ExactlyOnce, a_skip_by_a_consumer_is_a_violation) {
     Script script(Script::idempotent());
     for (int i = 0; i < 3; ++i) script.whole(i, i);
     script.assign("consumer-1", 0);

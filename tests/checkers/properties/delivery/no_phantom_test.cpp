@@ -57,7 +57,7 @@ TEST(NoPhantom, what_failed_may_have_been_in_a_log_that_was_cut) {
     EXPECT_EQ(script.status(property::kNoPhantom), "held*");
 }
 
-TEST(NoPhantom, without_a_delivery_it_is_vacuous) {
+TEST(NoPhantom, without_a_delivery_the_property_is_vacuous) {
     Script script;
     script.whole(0, 0);
     EXPECT_EQ(script.status(property::kNoPhantom), "vacuous*");
@@ -65,7 +65,7 @@ TEST(NoPhantom, without_a_delivery_it_is_vacuous) {
 
 // --- Histories that it rejects.
 
-TEST(NoPhantom, a_value_that_nobody_sent) {
+TEST(NoPhantom, rejects_a_value_that_nobody_sent) {
     Script script;
     script.whole(0, 0);
     script.read_value("consumer-1", 1, "garbage");
@@ -75,7 +75,7 @@ TEST(NoPhantom, a_value_that_nobody_sent) {
     EXPECT_EQ(script.verdict(property::kNoPhantom).observed, "orders-0@1 = 'garbage'");
 }
 
-TEST(NoPhantom, a_number_that_the_producer_has_not_come_to) {
+TEST(NoPhantom, rejects_a_number_that_the_producer_has_not_come_to) {
     Script script;
     script.whole(0, 0);
     script.read("consumer-1", {{1, 1}});
@@ -83,14 +83,14 @@ TEST(NoPhantom, a_number_that_the_producer_has_not_come_to) {
     EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
 }
 
-TEST(NoPhantom, a_producer_that_there_is_not) {
+TEST(NoPhantom, rejects_a_producer_that_there_is_not) {
     Script script;
     script.whole(0, 0);
     script.read_value("consumer-1", 1, "producer-9/0");
     EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
 }
 
-TEST(NoPhantom, numbers_that_are_none) {
+TEST(NoPhantom, rejects_invalid_record_numbers) {
     Script script;
     script.whole(0, 0);
     for (const char* value : {"producer-1/", "producer-1/0x", "producer-1/-1", "producer-1", "",
@@ -101,7 +101,7 @@ TEST(NoPhantom, numbers_that_are_none) {
     EXPECT_EQ(script.verdict(property::kNoPhantom).cases, 6);
 }
 
-TEST(NoPhantom, another_key) {
+TEST(NoPhantom, rejects_a_record_with_another_key) {
     Script script;
     script.whole(0, 0, {.key = "k"});
     script.read_value("consumer-1", 0, "producer-1/0", "q");
@@ -110,7 +110,7 @@ TEST(NoPhantom, another_key) {
               "orders-0@0 = producer-1/0 with the key 'q'");
 }
 
-TEST(NoPhantom, a_key_where_there_was_none_and_none_where_there_was_one) {
+TEST(NoPhantom, rejects_an_added_or_a_removed_key) {
     Script script;
     script.whole(0, 0);
     script.whole(1, 1, {.key = ""});
@@ -119,7 +119,7 @@ TEST(NoPhantom, a_key_where_there_was_none_and_none_where_there_was_one) {
     EXPECT_EQ(script.verdict(property::kNoPhantom).cases, 2);
 }
 
-TEST(NoPhantom, another_partition) {
+TEST(NoPhantom, rejects_a_record_in_another_partition) {
     Script script;
     script.whole(0, 0);
     script.partition("orders-1").read("consumer-1", {{0, 0}});
@@ -127,7 +127,7 @@ TEST(NoPhantom, another_partition) {
     EXPECT_EQ(script.verdict(property::kNoPhantom).expected, "producer-1/0 in orders-0");
 }
 
-TEST(NoPhantom, a_send_that_surely_failed_and_is_read) {
+TEST(NoPhantom, rejects_a_send_that_surely_failed_and_is_read) {
     Script script;
     script.send(0);
     script.batch(1, {0});
@@ -141,7 +141,7 @@ TEST(NoPhantom, a_send_that_surely_failed_and_is_read) {
               "no producer-1/0 anywhere: fail (NOT_ENOUGH_REPLICAS)");
 }
 
-TEST(NoPhantom, a_send_that_surely_failed_and_is_committed_though_nobody_has_read_it) {
+TEST(NoPhantom, rejects_a_send_that_surely_failed_and_is_committed_though_nobody_has_read_it) {
     Script script;
     script.whole(0, 0);
     script.read("consumer-1", {{0, 0}});

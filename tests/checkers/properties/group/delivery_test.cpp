@@ -80,7 +80,7 @@ TEST(GroupDelivery, records_that_were_deleted_before_the_group_came_to_them_were
     EXPECT_EQ(script.status(kAtLeastOnce), "held*");
 }
 
-TEST(GroupDelivery, so_were_records_that_the_final_read_still_found) {
+TEST(GroupDelivery, records_deleted_after_the_final_read_found_them_count_as_never_seen) {
     GroupScript script;
     script.write(6);
     script.take("consumer-1", 0, PositionReason::kReset);
@@ -168,7 +168,7 @@ TEST(GroupDelivery, the_commit_that_set_the_offset_back_decides_for_later_owners
     EXPECT_EQ(at_most_once_after(LowerCommit::kWithoutReason), "violated*");
 }
 
-TEST(GroupDelivery, a_reset_does_not_excuse_an_offset_that_went_back_without_a_reason) {
+TEST(GroupDelivery, a_reset_does_not_exempt_an_offset_that_went_back_without_a_reason) {
     GroupScript script(CommitTime::kBeforeProcessing);
     go_back_out_of_range(script, false);
     EXPECT_EQ(script.status(kAtMostOnce), "violated*");

@@ -322,7 +322,7 @@ TEST_F(RepeatedCommitTest, the_first_answer_does_not_promise_the_second_record) 
     EXPECT_EQ(survival_after_answers(1), "held*");
 }
 
-TEST_F(RepeatedCommitTest, the_second_answer_does) {
+TEST_F(RepeatedCommitTest, the_second_answer_promises_the_second_record) {
     EXPECT_EQ(survival_after_answers(2), "violated*");
 }
 
@@ -392,7 +392,7 @@ TEST_F(GroupPropertiesTest, a_group_without_a_running_coordinator_is_not_stable)
     EXPECT_EQ(verdict(property::kGroupStabilises).observed, "no coordinator has the group");
 }
 
-TEST_F(GroupPropertiesTest, a_coordinator_that_wakes_up_late_does_not_take_the_group_away) {
+TEST_F(GroupPropertiesTest, a_coordinator_that_resumes_late_does_not_take_the_group_away) {
     enter("", "Stable", 1);
     take("consumer-1", 0);
     enter("", "Stable", 1, "classic", 1);
@@ -434,7 +434,7 @@ TEST_F(ReplacedCoordinatorTest, has_the_group_again_if_it_is_elected_again) {
     EXPECT_EQ(status_after_election_in("__consumer_offsets-0"), "held*");
 }
 
-TEST_F(ReplacedCoordinatorTest, does_not_if_it_leads_another_partition) {
+TEST_F(ReplacedCoordinatorTest, does_not_regain_the_group_if_it_leads_another_partition) {
     EXPECT_EQ(status_after_election_in("__consumer_offsets-1"), "violated*");
 }
 

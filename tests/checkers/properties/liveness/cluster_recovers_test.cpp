@@ -25,34 +25,34 @@ protected:
 
 // --- What it accepts.
 
-TEST_F(ClusterRecoversTest, all_serve_again) {
+TEST_F(ClusterRecoversTest, holds_when_all_brokers_serve_again) {
     trial.healed(true);
     EXPECT_EQ(verdict().status, Status::kHeld);
     EXPECT_EQ(verdict().promise, Promise::kPromised);
 }
 
-TEST_F(ClusterRecoversTest, another_may_lead) {
+TEST_F(ClusterRecoversTest, holds_when_another_broker_leads) {
     trial.crash("broker-1");
     trial.elect(2, 1, {2, 3});
     trial.healed(true);
     EXPECT_EQ(verdict().status, Status::kHeld);
 }
 
-TEST_F(ClusterRecoversTest, who_died_may_be_back) {
+TEST_F(ClusterRecoversTest, holds_when_a_crashed_broker_is_back) {
     trial.crash("broker-1");
     trial.start("broker-1");
     trial.healed(true);
     EXPECT_EQ(verdict().status, Status::kHeld);
 }
 
-TEST_F(ClusterRecoversTest, who_was_paused_may_go_on) {
+TEST_F(ClusterRecoversTest, holds_when_a_paused_broker_resumes) {
     trial.pause("broker-1");
     trial.resume("broker-1");
     trial.healed(true);
     EXPECT_EQ(verdict().status, Status::kHeld);
 }
 
-TEST_F(ClusterRecoversTest, a_follower_may_stay_down_when_it_is_not_to_live) {
+TEST_F(ClusterRecoversTest, a_follower_that_is_not_healed_may_stay_down) {
     trial.crash("broker-3");
     trial.healed(true);
     EXPECT_EQ(verdict().status, Status::kHeld);
@@ -77,7 +77,7 @@ TEST(ClusterRecovers, nothing_is_promised_while_faults_go_on) {
 
 // --- What it rejects.
 
-TEST_F(ClusterRecoversTest, a_replica_that_does_not_come_back) {
+TEST_F(ClusterRecoversTest, rejects_a_replica_that_does_not_come_back) {
     trial.healed(false, "the ISR of orders-0 is {1 2} of {1 2 3}");
     EXPECT_EQ(verdict().status, Status::kViolated);
     EXPECT_EQ(verdict().promise, Promise::kPromised);
@@ -86,33 +86,33 @@ TEST_F(ClusterRecoversTest, a_replica_that_does_not_come_back) {
     EXPECT_EQ(verdict().witness.back().role, "violated here");
 }
 
-TEST_F(ClusterRecoversTest, a_partition_that_nobody_leads_though_who_is_in_sync_lives) {
+TEST_F(ClusterRecoversTest, rejects_a_leaderless_partition_with_a_running_isr_member) {
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {2}});
     trial.healed(false, "orders-0 has no leader: its ISR is {2}");
     EXPECT_EQ(verdict().status, Status::kViolated);
 }
 
-TEST_F(ClusterRecoversTest, a_partition_that_nobody_leads_though_who_is_eligible_lives) {
+TEST_F(ClusterRecoversTest, rejects_a_leaderless_partition_with_a_running_elr_member) {
     trial.crash("broker-1");
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1}, .elr = {2}});
     trial.healed(false, "orders-0 has no leader");
     EXPECT_EQ(verdict().status, Status::kViolated);
 }
 
-TEST_F(ClusterRecoversTest, a_leader_that_is_dead_though_all_is_said_to_be_whole) {
+TEST_F(ClusterRecoversTest, rejects_a_crashed_leader_though_the_metadata_looks_healthy) {
     trial.crash("broker-1");
     trial.healed(true);
     EXPECT_EQ(verdict().status, Status::kViolated);
     EXPECT_THAT(verdict().observed, HasSubstr("there is no leader of orders-0"));
 }
 
-TEST_F(ClusterRecoversTest, no_controller_though_most_of_them_live) {
+TEST_F(ClusterRecoversTest, rejects_a_missing_active_controller_though_a_majority_runs) {
     trial.crash("broker-3");
     trial.healed(false, "there is no controller");
     EXPECT_EQ(verdict().status, Status::kViolated);
 }
 
-TEST_F(ClusterRecoversTest, a_directory_that_failed_in_an_earlier_life) {
+TEST_F(ClusterRecoversTest, rejects_a_directory_that_failed_in_an_earlier_incarnation) {
     trial.tell("broker-1", model::LogDirectoryFailed{
                                .broker = 1, .path = "/a", .operation = "sync", .error = "EIO"});
     trial.crash("broker-1");
@@ -123,7 +123,7 @@ TEST_F(ClusterRecoversTest, a_directory_that_failed_in_an_earlier_life) {
 
 // --- What is excused.
 
-TEST_F(ClusterRecoversTest, all_members_of_isr_and_elr_are_down) {
+TEST_F(ClusterRecoversTest, nothing_is_promised_if_all_members_of_isr_and_elr_are_down) {
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1}, .elr = {}});
     trial.crash("broker-1");
     trial.healed(false, "orders-0 has no leader");
@@ -134,7 +134,7 @@ TEST_F(ClusterRecoversTest, all_members_of_isr_and_elr_are_down) {
     EXPECT_EQ(trial.finish().result, Result::kHeld);
 }
 
-TEST_F(ClusterRecoversTest, both_members_are_down) {
+TEST_F(ClusterRecoversTest, the_reason_names_both_members_of_isr_and_elr_that_are_down) {
     RunConfig setup = ToldTrial::usual();
     setup.nodes.push_back({.id = 4, .name = "controller-4", .is_broker = false});
     for (NodeSetup& node : setup.nodes) node.is_voter = false;
@@ -150,7 +150,7 @@ TEST_F(ClusterRecoversTest, both_members_are_down) {
               "orders-0 has no leader: both members of ISR and ELR are down (broker-1 broker-2)");
 }
 
-TEST_F(ClusterRecoversTest, most_of_the_controllers_are_down) {
+TEST_F(ClusterRecoversTest, is_undecided_if_most_controllers_are_down) {
     trial.crash("broker-2");
     trial.crash("broker-3");
     trial.healed(false, "there is no controller: most of them are down");
@@ -158,7 +158,7 @@ TEST_F(ClusterRecoversTest, most_of_the_controllers_are_down) {
     EXPECT_EQ(verdict().reason, "no majority of controllers: 2 of 3 are down");
 }
 
-TEST_F(ClusterRecoversTest, a_broker_goes_on_without_a_directory_that_failed) {
+TEST_F(ClusterRecoversTest, is_undecided_if_a_broker_runs_without_a_failed_directory) {
     trial.tell("broker-1", model::LogDirectoryFailed{
                                .broker = 1, .path = "/a", .operation = "sync", .error = "EIO"});
     trial.healed(false, "the ISR of orders-0 is {2 3} of {1 2 3}");
@@ -166,7 +166,7 @@ TEST_F(ClusterRecoversTest, a_broker_goes_on_without_a_directory_that_failed) {
     EXPECT_EQ(verdict().reason, "broker-1 goes on without its log directory /a, which failed");
 }
 
-TEST_F(ClusterRecoversTest, the_run_ended_too_early) {
+TEST_F(ClusterRecoversTest, is_undecided_if_the_run_ended_too_early) {
     EXPECT_EQ(verdict().status, Status::kUndecided);
     EXPECT_EQ(verdict().promise, Promise::kPromised);
 }

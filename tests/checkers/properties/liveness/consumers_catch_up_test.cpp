@@ -43,40 +43,40 @@ protected:
 
 // --- What it accepts.
 
-TEST_F(ConsumersCatchUpTest, who_got_all) {
+TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_that_got_all_records) {
     for (std::int64_t n = 0; n < 3; ++n) deliver(n);
     end();
     EXPECT_EQ(verdict().status, Status::kHeld);
     EXPECT_EQ(verdict().promise, Promise::kPromised);
 }
 
-TEST_F(ConsumersCatchUpTest, who_got_the_last_one_alone) {
+TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_that_got_only_the_last_record) {
     deliver(2);
     end();
     EXPECT_EQ(verdict().status, Status::kHeld);
 }
 
-TEST_F(ConsumersCatchUpTest, who_reads_a_topic_that_was_deleted) {
+TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_of_a_deleted_topic) {
     deliver(0);
     delete_topic();
     trial.awaited(true);
     EXPECT_EQ(verdict().status, Status::kVacuous) << "there is nothing to read any more";
 }
 
-TEST_F(ConsumersCatchUpTest, who_begins_at_the_end) {
+TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_that_begins_at_the_end) {
     trial.assign("consumer-1", 3);
     end();
     EXPECT_EQ(verdict().status, Status::kHeld);
 }
 
-TEST_F(ConsumersCatchUpTest, who_is_dead) {
+TEST_F(ConsumersCatchUpTest, a_crashed_consumer_need_not_catch_up) {
     deliver(0);
     trial.crash("consumer-1");
     end();
     EXPECT_EQ(verdict().status, Status::kVacuous);
 }
 
-TEST_F(ConsumersCatchUpTest, who_gets_it_at_the_last_moment) {
+TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_that_catches_up_at_the_last_moment) {
     trial.phase(Phase::kHealing);
     trial.healed(true);
     trial.read({0, 1, 2}, 3);
@@ -85,7 +85,7 @@ TEST_F(ConsumersCatchUpTest, who_gets_it_at_the_last_moment) {
     EXPECT_EQ(verdict().status, Status::kHeld);
 }
 
-TEST_F(ConsumersCatchUpTest, an_end_that_no_record_is_at) {
+TEST_F(ConsumersCatchUpTest, holds_if_no_record_is_at_the_end_offset) {
     deliver(2);
     trial.phase(Phase::kHealing);
     trial.healed(true);
@@ -94,7 +94,7 @@ TEST_F(ConsumersCatchUpTest, an_end_that_no_record_is_at) {
     EXPECT_EQ(verdict().status, Status::kHeld);
 }
 
-TEST(ConsumersCatchUp, who_reads_what_comes_later_may_have_got_nothing) {
+TEST(ConsumersCatchUp, a_consumer_that_reads_what_comes_later_may_have_got_nothing) {
     RunConfig setup = ToldTrial::usual();
     setup.consumers[0].from_earliest = false;
     ToldTrial trial(setup);
@@ -107,14 +107,14 @@ TEST(ConsumersCatchUp, who_reads_what_comes_later_may_have_got_nothing) {
 
 // --- What it rejects.
 
-TEST_F(ConsumersCatchUpTest, who_got_nothing_of_a_topic_that_was_created_again) {
+TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_got_nothing_of_a_recreated_topic) {
     for (std::int64_t n = 0; n < 9; ++n) deliver(n);
     delete_topic();
     end();
     EXPECT_EQ(verdict().status, Status::kViolated);
 }
 
-TEST_F(ConsumersCatchUpTest, who_got_all_but_the_last) {
+TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_got_all_but_the_last) {
     deliver(0);
     deliver(1);
     end();
@@ -124,27 +124,27 @@ TEST_F(ConsumersCatchUpTest, who_got_all_but_the_last) {
     EXPECT_EQ(verdict().witness.back().role, "violated here");
 }
 
-TEST_F(ConsumersCatchUpTest, who_got_nothing) {
+TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_got_nothing) {
     end();
     EXPECT_EQ(verdict().status, Status::kViolated);
     EXPECT_EQ(verdict().observed, "it got nothing");
 }
 
-TEST_F(ConsumersCatchUpTest, who_went_back) {
+TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_went_back) {
     deliver(2);
     deliver(0);
     end();
     EXPECT_EQ(verdict().status, Status::kViolated);
 }
 
-TEST_F(ConsumersCatchUpTest, who_began_anew_and_got_nothing_since) {
+TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_began_anew_and_got_nothing_since) {
     deliver(2);
     trial.assign("consumer-1");
     end();
     EXPECT_EQ(verdict().status, Status::kViolated);
 }
 
-TEST_F(ConsumersCatchUpTest, one_of_two) {
+TEST_F(ConsumersCatchUpTest, rejects_one_lagging_consumer_of_two) {
     trial.assign("consumer-2");
     for (std::int64_t n = 0; n < 3; ++n) deliver(n);
     deliver(0, "consumer-2");
@@ -154,7 +154,7 @@ TEST_F(ConsumersCatchUpTest, one_of_two) {
     EXPECT_THAT(verdict().summary, HasSubstr("consumer-2"));
 }
 
-TEST_F(ConsumersCatchUpTest, who_died_and_was_restarted) {
+TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_died_and_was_restarted) {
     deliver(2);
     trial.crash("consumer-1");
     trial.start("consumer-1");
@@ -177,7 +177,8 @@ protected:
     }
 };
 
-TEST_F(CatchUpAfterLoss, who_may_have_passed_the_lost_offsets_is_behind_without_a_promise) {
+TEST_F(CatchUpAfterLoss,
+       a_consumer_that_may_have_passed_the_lost_offsets_is_behind_without_a_promise) {
     deliver(1);
     lose_and_write_again();
     end();
@@ -185,7 +186,7 @@ TEST_F(CatchUpAfterLoss, who_may_have_passed_the_lost_offsets_is_behind_without_
     EXPECT_EQ(verdict().promise, Promise::kNone);
 }
 
-TEST_F(CatchUpAfterLoss, who_stopped_after_the_loss_had_to_go_on) {
+TEST_F(CatchUpAfterLoss, a_consumer_that_stopped_after_the_loss_had_to_go_on) {
     lose_and_write_again();
     deliver(1);
     end();
@@ -195,7 +196,7 @@ TEST_F(CatchUpAfterLoss, who_stopped_after_the_loss_had_to_go_on) {
 
 // --- What cannot be told.
 
-TEST_F(ConsumersCatchUpTest, a_partition_that_was_not_read) {
+TEST_F(ConsumersCatchUpTest, is_undecided_for_a_partition_that_was_not_read) {
     trial.phase(Phase::kHealing);
     trial.healed(true);
     trial.awaited(true);
@@ -203,14 +204,14 @@ TEST_F(ConsumersCatchUpTest, a_partition_that_was_not_read) {
     EXPECT_EQ(verdict().promise, Promise::kPromised);
 }
 
-TEST_F(ConsumersCatchUpTest, a_run_that_did_not_wait) {
+TEST_F(ConsumersCatchUpTest, is_undecided_for_a_run_that_did_not_wait) {
     trial.phase(Phase::kHealing);
     trial.healed(true);
     trial.read({0}, 1);
     EXPECT_EQ(verdict().status, Status::kUndecided);
 }
 
-TEST_F(ConsumersCatchUpTest, a_cluster_that_did_not_recover) {
+TEST_F(ConsumersCatchUpTest, is_undecided_for_a_cluster_that_did_not_recover) {
     deliver(0);
     end(false);
     EXPECT_EQ(verdict().status, Status::kUndecided);

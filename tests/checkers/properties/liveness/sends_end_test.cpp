@@ -33,14 +33,14 @@ protected:
 
 // --- What it accepts.
 
-TEST_F(SendsEndTest, a_send_that_ends_in_time) {
+TEST_F(SendsEndTest, accepts_a_send_that_ends_in_time) {
     trial.invoke(0);
     trial.wait(Duration::seconds(1));
     trial.end_send(0, 0);
     EXPECT_EQ(verdict().status, Status::kHeld);
 }
 
-TEST_F(SendsEndTest, a_failure_is_an_end_too) {
+TEST_F(SendsEndTest, a_failed_send_counts_as_ended) {
     trial.invoke(0);
     trial.wait(Duration::seconds(5));
     trial.end_send(0, std::nullopt, SendOutcome::kInfo, "REQUEST_TIMED_OUT");
@@ -71,7 +71,7 @@ TEST_F(SendsEndTest, a_send_dies_with_its_producer) {
     EXPECT_EQ(verdict().status, Status::kHeld);
 }
 
-TEST_F(SendsEndTest, who_restarts_a_producer_may_say_so_later) {
+TEST_F(SendsEndTest, the_restart_of_a_producer_may_be_reported_late) {
     trial.invoke(0);
     trial.crash("producer-1");
     trial.wait(Duration::seconds(60));
@@ -86,7 +86,7 @@ TEST_F(SendsEndTest, without_a_send_there_is_nothing_to_wait_for) {
 
 // --- What it rejects.
 
-TEST_F(SendsEndTest, a_send_that_ends_a_moment_too_late) {
+TEST_F(SendsEndTest, rejects_a_send_that_ends_a_moment_too_late) {
     trial.invoke(0);
     trial.wait(Duration::seconds(6) + Duration::nanoseconds(1));
     const auto ended = trial.end_send(0, 0);
@@ -96,14 +96,14 @@ TEST_F(SendsEndTest, a_send_that_ends_a_moment_too_late) {
     EXPECT_EQ(alarms, 1);
 }
 
-TEST_F(SendsEndTest, a_send_that_never_ends) {
+TEST_F(SendsEndTest, rejects_a_send_that_never_ends) {
     trial.invoke(0);
     go_on(Duration::seconds(7));
     EXPECT_EQ(verdict().status, Status::kViolated);
     EXPECT_EQ(verdict().summary, "the send of producer-1/0 never ended");
 }
 
-TEST_F(SendsEndTest, one_of_many) {
+TEST_F(SendsEndTest, rejects_one_unfinished_send_among_many) {
     for (std::int64_t n = 0; n < 5; ++n) trial.invoke(n);
     for (std::int64_t n = 0; n < 4; ++n) trial.end_send(n, n);
     go_on(Duration::seconds(7));
@@ -111,7 +111,7 @@ TEST_F(SendsEndTest, one_of_many) {
     EXPECT_EQ(verdict().cases, 1);
 }
 
-TEST_F(SendsEndTest, a_pause_before_the_send_is_no_excuse) {
+TEST_F(SendsEndTest, a_pause_before_the_send_is_no_exemption) {
     trial.pause("producer-1");
     trial.wait(Duration::seconds(60));
     trial.resume("producer-1");
@@ -121,7 +121,7 @@ TEST_F(SendsEndTest, a_pause_before_the_send_is_no_excuse) {
     EXPECT_EQ(verdict().status, Status::kViolated);
 }
 
-TEST_F(SendsEndTest, nor_is_a_pause_of_another) {
+TEST_F(SendsEndTest, a_pause_of_another_process_does_not_extend_the_deadline) {
     trial.invoke(0);
     trial.pause("producer-2");
     trial.wait(Duration::seconds(60));
@@ -130,7 +130,7 @@ TEST_F(SendsEndTest, nor_is_a_pause_of_another) {
     EXPECT_EQ(verdict().status, Status::kViolated);
 }
 
-TEST_F(SendsEndTest, nor_a_short_one) {
+TEST_F(SendsEndTest, a_short_pause_does_not_exempt_a_late_send) {
     trial.invoke(0);
     trial.pause("producer-1");
     trial.wait(Duration::seconds(1));
@@ -142,7 +142,7 @@ TEST_F(SendsEndTest, nor_a_short_one) {
 
 // --- What cannot be told.
 
-TEST_F(SendsEndTest, a_run_that_ends_before_the_time_is_up) {
+TEST_F(SendsEndTest, a_run_that_ends_before_the_time_is_up_is_undecided) {
     trial.invoke(0);
     go_on(Duration::seconds(5));
     EXPECT_EQ(verdict().status, Status::kUndecided);

@@ -16,12 +16,12 @@ struct KeyOrderTest : testing::Test {
 
 // --- Histories that it accepts.
 
-TEST_F(KeyOrderTest, without_keys_it_is_vacuous) {
+TEST_F(KeyOrderTest, without_keys_the_property_is_vacuous) {
     script.whole(0, 0);
     EXPECT_EQ(script.status(property::kOrderKey), "vacuous*");
 }
 
-TEST_F(KeyOrderTest, each_key_in_its_order) {
+TEST_F(KeyOrderTest, accepts_each_key_in_its_order) {
     script.whole(0, 0, kA);
     script.whole(1, 1, kB);
     script.whole(2, 2, kA);
@@ -37,7 +37,7 @@ TEST_F(KeyOrderTest, keys_have_no_order_between_them) {
     EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
 }
 
-TEST_F(KeyOrderTest, who_asks_for_a_partition_gets_it_whatever_the_key) {
+TEST_F(KeyOrderTest, an_explicit_partition_is_used_whatever_the_key) {
     script.whole(0, 0, {.key = "a"});
     script.partition("orders-1").whole(1, 0, {.key = "a"});
     EXPECT_EQ(script.status(property::kOrderKey), "held*");
@@ -66,7 +66,7 @@ TEST_F(KeyOrderTest, a_key_may_move_when_partitions_are_added) {
 
 // --- Histories that it rejects.
 
-TEST_F(KeyOrderTest, a_key_that_moves_more_often_than_partitions_are_added) {
+TEST_F(KeyOrderTest, rejects_a_key_that_moves_more_often_than_partitions_are_added) {
     script.create_partition(0);
     script.whole(0, 0, kA);
     script.create_partition(1);
@@ -75,7 +75,7 @@ TEST_F(KeyOrderTest, a_key_that_moves_more_often_than_partitions_are_added) {
     EXPECT_EQ(script.status(property::kOrderKey), "violated*");
 }
 
-TEST_F(KeyOrderTest, one_key_out_of_order) {
+TEST_F(KeyOrderTest, rejects_one_key_out_of_order) {
     script.whole(1, 0, kA);
     script.whole(0, 1, kA);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
@@ -84,7 +84,7 @@ TEST_F(KeyOrderTest, one_key_out_of_order) {
               "record producer-1/1 of orders-0 overtook producer-1/0, which was sent before it");
 }
 
-TEST_F(KeyOrderTest, one_key_out_of_order_among_others_in_order) {
+TEST_F(KeyOrderTest, rejects_one_key_out_of_order_among_others_in_order) {
     script.whole(0, 0, kB);
     script.whole(3, 1, kA);
     script.whole(1, 2, kB);
@@ -94,7 +94,7 @@ TEST_F(KeyOrderTest, one_key_out_of_order_among_others_in_order) {
     EXPECT_EQ(script.verdict(property::kOrderKey).cases, 1);
 }
 
-TEST_F(KeyOrderTest, one_key_in_two_partitions) {
+TEST_F(KeyOrderTest, rejects_one_key_in_two_partitions) {
     script.whole(0, 0, kA);
     script.partition("orders-1").whole(1, 0, kA);
     EXPECT_EQ(script.status(property::kOrderKey), "violated*");

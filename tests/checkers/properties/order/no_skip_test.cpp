@@ -18,7 +18,7 @@ struct NoSkipTest : testing::Test {
 
 // --- Histories that it accepts.
 
-TEST_F(NoSkipTest, one_record_after_the_other) {
+TEST_F(NoSkipTest, accepts_one_record_after_the_other) {
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}, {1, 1}, {2, 2}});
     read_all_at_last();
@@ -91,7 +91,7 @@ TEST_F(NoSkipTest, what_was_never_committed_is_left_out) {
 
 // --- Histories that it rejects.
 
-TEST_F(NoSkipTest, a_record_that_the_final_read_finds) {
+TEST_F(NoSkipTest, rejects_skipping_a_record_that_the_final_read_finds) {
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}, {2, 2}});
     read_all_at_last();
@@ -101,7 +101,7 @@ TEST_F(NoSkipTest, a_record_that_the_final_read_finds) {
     EXPECT_EQ(verdict.observed, "consumer-1 read 0 and then 2");
 }
 
-TEST_F(NoSkipTest, the_first_record_after_the_beginning) {
+TEST_F(NoSkipTest, rejects_skipping_the_first_record_after_the_beginning) {
     script.assign("consumer-1", 2);
     script.read("consumer-1", {{3, 3}});
     read_all_at_last();
@@ -109,7 +109,7 @@ TEST_F(NoSkipTest, the_first_record_after_the_beginning) {
     EXPECT_EQ(script.verdict(property::kNoSkip).observed, "consumer-1 read 3 first");
 }
 
-TEST_F(NoSkipTest, the_first_record_after_a_position_was_set) {
+TEST_F(NoSkipTest, rejects_skipping_the_first_record_after_a_position_was_set) {
     script.assign("consumer-1");
     script.move_to("consumer-1", 1);
     script.read("consumer-1", {{2, 2}});
@@ -117,7 +117,7 @@ TEST_F(NoSkipTest, the_first_record_after_a_position_was_set) {
     EXPECT_EQ(script.status(property::kNoSkip), "violated*");
 }
 
-TEST_F(NoSkipTest, what_was_deleted_only_afterwards) {
+TEST_F(NoSkipTest, rejects_skipping_a_record_that_was_deleted_only_afterwards) {
     script.read("consumer-2", {{1, 1}});
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}, {3, 3}});
@@ -127,7 +127,7 @@ TEST_F(NoSkipTest, what_was_deleted_only_afterwards) {
     EXPECT_EQ(script.verdict(property::kNoSkip).cases, 2);
 }
 
-TEST_F(NoSkipTest, a_record_that_even_the_final_read_leaves_out) {
+TEST_F(NoSkipTest, rejects_skipping_a_record_that_even_the_final_read_leaves_out) {
     script.lead(1, 0, 0);
     script.final_read(0, 5, {{0, 0}, {1, 1}, {3, 3}, {4, 4}});
     EXPECT_EQ(script.status(property::kNoSkip), "violated*");
@@ -150,7 +150,7 @@ TEST(NoSkip, a_replaced_record_may_be_left_out_only_after_a_replica_was_compacte
     }
 }
 
-TEST_F(NoSkipTest, each_record_counts) {
+TEST_F(NoSkipTest, each_skipped_record_is_counted) {
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}, {4, 4}});
     read_all_at_last();

@@ -9,7 +9,7 @@ namespace {
 
 // --- Histories that it accepts.
 
-TEST(OffsetStable, all_are_given_the_same) {
+TEST(OffsetStable, accepts_the_same_record_for_all_readers) {
     Script script;
     script.whole(0, 0);
     script.read("consumer-1", {{0, 0}});
@@ -18,7 +18,7 @@ TEST(OffsetStable, all_are_given_the_same) {
     EXPECT_EQ(script.status(property::kOffsetStable), "held*");
 }
 
-TEST(OffsetStable, without_a_delivery_it_is_vacuous) {
+TEST(OffsetStable, without_a_delivery_the_property_is_vacuous) {
     Script script;
     script.whole(0, 0);
     EXPECT_EQ(script.status(property::kOffsetStable), "vacuous*");
@@ -94,7 +94,7 @@ TEST(OffsetStable, an_offset_may_be_given_anew_after_a_legal_loss) {
 
 // --- Histories that it rejects.
 
-TEST(OffsetStable, a_legal_loss_excuses_none_of_the_records_written_after_it) {
+TEST(OffsetStable, a_legal_loss_exempts_none_of_the_records_written_after_it) {
     using Altered = Script::Altered;
     for (const Altered altered : {Altered::kNo, Altered::kAsTold}) {
         Script script;
@@ -110,7 +110,7 @@ TEST(OffsetStable, a_legal_loss_excuses_none_of_the_records_written_after_it) {
     }
 }
 
-TEST(OffsetStable, an_excused_disagreement_hides_no_other_at_the_same_offset) {
+TEST(OffsetStable, an_exempt_disagreement_hides_no_other_at_the_same_offset) {
     Script script;
     lose_the_first(script, Script::Altered::kNo);
     script.read("consumer-1", {{0, 0}});
@@ -125,7 +125,7 @@ TEST(OffsetStable, an_excused_disagreement_hides_no_other_at_the_same_offset) {
               "orders-0@0 is producer-1/1 to consumer-2, and producer-1/2 to consumer-3");
 }
 
-TEST(OffsetStable, two_readers_are_given_different_records) {
+TEST(OffsetStable, is_a_violation_if_two_readers_are_given_different_records) {
     Script script;
     script.whole(0, 0);
     script.send(1);
@@ -136,7 +136,7 @@ TEST(OffsetStable, two_readers_are_given_different_records) {
               "orders-0@0 is producer-1/0 to consumer-1, and producer-1/1 to consumer-2");
 }
 
-TEST(OffsetStable, one_reader_is_given_another_record_later) {
+TEST(OffsetStable, is_a_violation_if_one_reader_is_given_another_record_later) {
     Script script;
     script.whole(0, 0);
     script.send(1);
@@ -146,7 +146,7 @@ TEST(OffsetStable, one_reader_is_given_another_record_later) {
     EXPECT_EQ(script.status(property::kOffsetStable), "violated*");
 }
 
-TEST(OffsetStable, the_final_read_finds_another_record) {
+TEST(OffsetStable, is_a_violation_if_the_final_read_finds_another_record) {
     Script script;
     script.whole(0, 0);
     script.read("consumer-1", {{0, 0}});
@@ -163,7 +163,7 @@ TEST(OffsetStable, the_final_read_finds_another_record) {
     EXPECT_EQ(script.verdict(property::kOffsetStable).witness.size(), 6u);
 }
 
-TEST(OffsetStable, a_user_was_told_that_another_record_is_there) {
+TEST(OffsetStable, is_a_violation_if_a_user_was_told_that_another_record_is_there) {
     Script script;
     script.whole(0, 0);
     script.whole(1, 0);
@@ -173,7 +173,7 @@ TEST(OffsetStable, a_user_was_told_that_another_record_is_there) {
               "orders-0@0 is producer-1/0 to producer-1, and producer-1/1 to reader-1");
 }
 
-TEST(OffsetStable, each_offset_counts) {
+TEST(OffsetStable, each_unstable_offset_is_counted) {
     Script script;
     for (int i = 0; i < 3; ++i) script.whole(i, i);
     script.read("consumer-1", {{0, 0}, {1, 1}, {2, 2}});

@@ -17,12 +17,12 @@ struct PartitionOrderTest : testing::Test {
 
 // --- Histories that it accepts.
 
-TEST_F(PartitionOrderTest, offsets_rise) {
+TEST_F(PartitionOrderTest, accepts_rising_offsets) {
     script.read("consumer-1", {{0, 0}, {1, 1}, {2, 2}});
     EXPECT_EQ(script.status(property::kOrderPartition), "held*");
 }
 
-TEST_F(PartitionOrderTest, gaps_are_not_its_business) {
+TEST_F(PartitionOrderTest, gaps_in_offsets_are_accepted) {
     script.read("consumer-1", {{0, 0}, {4, 4}});
     EXPECT_EQ(script.status(property::kOrderPartition), "held*");
 }
@@ -50,13 +50,13 @@ TEST_F(PartitionOrderTest, readers_and_partitions_do_not_mix) {
     EXPECT_EQ(script.status(property::kOrderPartition), "held*");
 }
 
-TEST_F(PartitionOrderTest, without_a_delivery_it_is_vacuous) {
+TEST_F(PartitionOrderTest, without_a_delivery_the_property_is_vacuous) {
     EXPECT_EQ(script.status(property::kOrderPartition), "vacuous*");
 }
 
 // --- Histories that it rejects.
 
-TEST_F(PartitionOrderTest, a_step_back) {
+TEST_F(PartitionOrderTest, rejects_a_step_back) {
     script.assign("consumer-1", 0);
     const sim::EventId before = script.read("consumer-1", {{0, 0}, {2, 2}});
     const sim::EventId after = script.read("consumer-1", {{1, 1}});
@@ -70,12 +70,12 @@ TEST_F(PartitionOrderTest, a_step_back) {
     EXPECT_EQ(verdict.witness[2].event, after);
 }
 
-TEST_F(PartitionOrderTest, the_same_offset_again) {
+TEST_F(PartitionOrderTest, rejects_the_same_offset_again) {
     script.read("consumer-1", {{0, 0}, {1, 1}, {1, 1}});
     EXPECT_EQ(script.status(property::kOrderPartition), "violated*");
 }
 
-TEST_F(PartitionOrderTest, a_beginning_below_the_one_that_was_asked_for) {
+TEST_F(PartitionOrderTest, rejects_a_beginning_below_the_one_that_was_asked_for) {
     script.assign("consumer-1", 3);
     script.read("consumer-1", {{2, 2}, {3, 3}});
     EXPECT_EQ(script.status(property::kOrderPartition), "violated*");
@@ -83,7 +83,7 @@ TEST_F(PartitionOrderTest, a_beginning_below_the_one_that_was_asked_for) {
               "consumer-1 was to begin at 3 of orders-0 and was given 2");
 }
 
-TEST_F(PartitionOrderTest, further_back_than_the_position_was_set) {
+TEST_F(PartitionOrderTest, rejects_further_back_than_the_position_was_set) {
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}, {1, 1}, {2, 2}});
     script.move_to("consumer-1", 2, model::PositionReason::kTruncation);
@@ -109,7 +109,7 @@ TEST(PartitionOrder, a_topic_that_returns_is_read_from_the_position_in_its_succe
     EXPECT_EQ(status_after_return_of_topic(2), "violated*");
 }
 
-TEST_F(PartitionOrderTest, a_step_back_of_the_final_read) {
+TEST_F(PartitionOrderTest, rejects_a_step_back_of_the_final_read) {
     script.final_read(0, 3, {{0, 0}, {2, 2}, {1, 1}});
     EXPECT_EQ(script.status(property::kOrderPartition), "violated*");
 }

@@ -27,7 +27,7 @@ void overtake(Script& script, std::int64_t first = 0) {
 
 // --- Histories that it accepts.
 
-TEST(ProducerOrder, in_the_order_of_sending) {
+TEST(ProducerOrder, accepts_in_the_order_of_sending) {
     Script script(Script::with(kOneInFlight));
     for (int i = 0; i < 3; ++i) script.whole(i, i);
     script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
@@ -77,7 +77,7 @@ TEST(ProducerOrder, producers_have_no_order_between_them) {
     EXPECT_EQ(script.status(property::kOrderProducer), "held*");
 }
 
-TEST(ProducerOrder, lives_of_a_producer_have_no_order_between_them) {
+TEST(ProducerOrder, incarnations_of_a_producer_have_no_order_between_them) {
     Script script(Script::with(kOneInFlight));
     script.send(0);
     script.batch(1, {0});
@@ -92,7 +92,7 @@ TEST(ProducerOrder, lives_of_a_producer_have_no_order_between_them) {
 
 // --- Histories that it rejects.
 
-TEST(ProducerOrder, a_retry_behind_a_later_batch) {
+TEST(ProducerOrder, rejects_a_retry_behind_a_later_batch) {
     Script script;
     overtake(script);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
@@ -106,14 +106,14 @@ TEST(ProducerOrder, a_retry_behind_a_later_batch) {
     EXPECT_EQ(verdict.witness[6].role, "producer-1/0 is written at 1");
 }
 
-TEST(ProducerOrder, with_one_request_in_flight_it_breaks_a_promise) {
+TEST(ProducerOrder, with_one_request_in_flight_a_reordering_breaks_a_promise) {
     Script script(Script::with(kOneInFlight));
     overtake(script);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
     EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
 }
 
-TEST(ProducerOrder, with_idempotence_it_breaks_a_promise) {
+TEST(ProducerOrder, with_idempotence_a_reordering_breaks_a_promise) {
     Script script(Script::idempotent());
     script.whole(0, 0);
     overtake(script, 1);
@@ -128,21 +128,21 @@ TEST(ProducerOrder, a_log_that_does_not_know_an_idempotent_producer_yet_promises
     EXPECT_EQ(script.status(property::kOrderProducer), "violated");
 }
 
-TEST(ProducerOrder, with_retries_0_it_breaks_a_promise) {
+TEST(ProducerOrder, with_retries_0_a_reordering_breaks_a_promise) {
     Script script(Script::with({.name = "producer-1", .retries = 0}));
     overtake(script);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
     EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
 }
 
-TEST(ProducerOrder, the_logs_show_it_without_a_reader) {
+TEST(ProducerOrder, the_logs_show_a_reordering_without_a_reader) {
     Script script(Script::with(kOneInFlight));
     script.lead(1, 0, 0);
     overtake(script);
     EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
 }
 
-TEST(ProducerOrder, within_a_batch) {
+TEST(ProducerOrder, rejects_a_reordering_within_a_batch) {
     Script script(Script::with(kOneInFlight));
     script.send(0);
     script.send(1);
@@ -164,7 +164,7 @@ TEST(ProducerOrder, a_send_that_was_given_up_before_may_come_late_without_breaki
     EXPECT_EQ(script.status(property::kOrderProducer), "violated");
 }
 
-TEST(ProducerOrder, so_it_is_when_the_later_one_was_asked_for_before_but_went_out_afterwards) {
+TEST(ProducerOrder, an_abandoned_send_may_be_overtaken_by_one_queued_before_but_sent_afterwards) {
     Script script(Script::with({.name = "producer-1", .retries = 0}));
     script.send(0);
     script.batch(1, {0});
@@ -189,7 +189,7 @@ TEST(ProducerOrder, a_late_attempt_breaks_a_promise_if_the_first_copy_had_to_sur
     EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
 }
 
-TEST(ProducerOrder, one_that_is_given_up_only_after_the_later_one_went_out_breaks_a_promise) {
+TEST(ProducerOrder, a_send_abandoned_only_after_the_later_one_went_out_breaks_a_promise) {
     Script script(Script::with({.name = "producer-1", .retries = 0}));
     script.send(0);
     script.batch(1, {0});
@@ -203,7 +203,7 @@ TEST(ProducerOrder, one_that_is_given_up_only_after_the_later_one_went_out_break
     EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
 }
 
-TEST(ProducerOrder, of_those_that_overtook_it_the_one_sent_next_is_told) {
+TEST(ProducerOrder, the_next_of_the_overtaking_sends_is_reported) {
     Script script;
     for (int i = 0; i < 4; ++i) script.send(i);
     script.final_read(0, 3, {{0, 2}, {1, 3}, {2, 0}});

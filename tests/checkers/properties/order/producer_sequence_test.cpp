@@ -82,7 +82,7 @@ protected:
 
 // --- What it accepts.
 
-TEST_F(ProducerSequenceTest, numbers_without_a_gap) {
+TEST_F(ProducerSequenceTest, accepts_numbers_without_a_gap) {
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 2, .count = 3, .sequence = 2});
     append({.base = 5, .count = 1, .sequence = 5});
@@ -90,7 +90,7 @@ TEST_F(ProducerSequenceTest, numbers_without_a_gap) {
     EXPECT_EQ(verdict().exposure.at("batches"), 3);
 }
 
-TEST_F(ProducerSequenceTest, producers_that_take_turns) {
+TEST_F(ProducerSequenceTest, accepts_producers_that_take_turns) {
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 2, .count = 1, .sequence = 0, .producer = 8});
     append({.base = 3, .count = 1, .sequence = 2});
@@ -126,20 +126,20 @@ TEST_F(ProducerSequenceTest, a_producer_that_was_forgotten_may_begin_anywhere) {
     EXPECT_EQ(status(), Status::kHeld);
 }
 
-TEST_F(ProducerSequenceTest, an_older_epoch_after_a_marker_with_it_was_copied) {
+TEST_F(ProducerSequenceTest, accepts_an_older_epoch_after_a_marker_with_it_was_copied) {
     append({.base = 0, .count = 2, .sequence = 0, .epoch = 3});
     append_marker(2, 1, model::AppendedBy::kReplication);
     append({.base = 3, .count = 1, .sequence = 0, .epoch = 1});
     EXPECT_EQ(status(), Status::kHeld);
 }
 
-TEST_F(ProducerSequenceTest, each_log_has_them_once) {
+TEST_F(ProducerSequenceTest, each_replica_may_hold_the_same_sequences_once) {
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 0, .count = 2, .sequence = 0}, 2);
     EXPECT_EQ(status(), Status::kHeld);
 }
 
-TEST_F(ProducerSequenceTest, without_idempotence_there_is_nothing_to_judge) {
+TEST_F(ProducerSequenceTest, without_idempotence_there_is_nothing_to_check) {
     trial.begin();
     trial.write(0);
     EXPECT_EQ(status(), Status::kVacuous);
@@ -147,7 +147,7 @@ TEST_F(ProducerSequenceTest, without_idempotence_there_is_nothing_to_judge) {
 
 // --- What it rejects.
 
-TEST_F(ProducerSequenceTest, a_gap) {
+TEST_F(ProducerSequenceTest, rejects_a_gap) {
     const auto before = append({.base = 0, .count = 2, .sequence = 0});
     const auto now = append({.base = 2, .count = 1, .sequence = 3});
     EXPECT_EQ(status(), Status::kViolated);
@@ -158,33 +158,34 @@ TEST_F(ProducerSequenceTest, a_gap) {
     EXPECT_EQ(verdict().witness[1].event, now);
 }
 
-TEST_F(ProducerSequenceTest, a_batch_that_is_there_twice) {
+TEST_F(ProducerSequenceTest, rejects_a_batch_that_is_there_twice) {
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 2, .count = 2, .sequence = 0});
     EXPECT_EQ(status(), Status::kViolated);
     EXPECT_EQ(verdict().summary, "orders-0 has a batch of producer id 7 twice");
 }
 
-TEST_F(ProducerSequenceTest, an_older_epoch) {
+TEST_F(ProducerSequenceTest, rejects_an_older_epoch) {
     append({.base = 0, .count = 2, .sequence = 0, .epoch = 1});
     append({.base = 2, .count = 2, .sequence = 2, .epoch = 0});
     EXPECT_EQ(status(), Status::kViolated);
 }
 
-TEST_F(ProducerSequenceTest, an_older_epoch_after_a_marker_with_the_current_one_was_copied) {
+TEST_F(ProducerSequenceTest,
+       rejects_an_older_epoch_after_a_marker_with_the_current_one_was_copied) {
     append({.base = 0, .count = 2, .sequence = 0, .epoch = 3});
     append_marker(2, 3, model::AppendedBy::kReplication);
     append({.base = 3, .count = 1, .sequence = 0, .epoch = 1});
     EXPECT_EQ(status(), Status::kViolated);
 }
 
-TEST_F(ProducerSequenceTest, a_new_epoch_that_goes_on_with_the_old_numbers) {
+TEST_F(ProducerSequenceTest, rejects_a_new_epoch_that_goes_on_with_the_old_numbers) {
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 2, .count = 2, .sequence = 2, .epoch = 1});
     EXPECT_EQ(status(), Status::kViolated);
 }
 
-TEST_F(ProducerSequenceTest, a_truncation_that_leaves_a_gap) {
+TEST_F(ProducerSequenceTest, rejects_a_truncation_that_leaves_a_gap) {
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 2, .count = 2, .sequence = 2});
     truncate(4, 2);
@@ -193,7 +194,7 @@ TEST_F(ProducerSequenceTest, a_truncation_that_leaves_a_gap) {
     EXPECT_EQ(status(), Status::kViolated);
 }
 
-TEST_F(ProducerSequenceTest, a_log_that_rebuilds_another_state_than_its_batches_have) {
+TEST_F(ProducerSequenceTest, rejects_a_log_that_rebuilds_another_state_than_its_batches_have) {
     trial.begin();
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 2, .count = 2, .sequence = 2});
@@ -203,7 +204,7 @@ TEST_F(ProducerSequenceTest, a_log_that_rebuilds_another_state_than_its_batches_
     EXPECT_EQ(status(), Status::kViolated);
 }
 
-TEST_F(ProducerSequenceTest, a_log_that_forgets_a_producer_in_a_truncation) {
+TEST_F(ProducerSequenceTest, rejects_a_log_that_forgets_a_producer_in_a_truncation) {
     trial.begin();
     append({.base = 0, .count = 2, .sequence = 0});
     append({.base = 2, .count = 2, .sequence = 2});
@@ -212,14 +213,14 @@ TEST_F(ProducerSequenceTest, a_log_that_forgets_a_producer_in_a_truncation) {
     EXPECT_EQ(status(), Status::kViolated);
 }
 
-TEST_F(ProducerSequenceTest, another_producer_that_was_forgotten_is_no_excuse) {
+TEST_F(ProducerSequenceTest, rejects_another_producer_that_was_forgotten_is_no_exemption) {
     append({.base = 0, .count = 2, .sequence = 0});
     forget(8);
     append({.base = 2, .count = 2, .sequence = 9});
     EXPECT_EQ(status(), Status::kViolated);
 }
 
-TEST_F(ProducerSequenceTest, a_duplicate_that_the_log_does_not_have) {
+TEST_F(ProducerSequenceTest, rejects_a_duplicate_that_the_log_does_not_have) {
     append({.base = 0, .count = 2, .sequence = 0});
     trial.tell("broker-1", model::DuplicateRecognized{.broker = 1,
                                                       .topic_id = ToldTrial::kTopicId,
@@ -231,7 +232,7 @@ TEST_F(ProducerSequenceTest, a_duplicate_that_the_log_does_not_have) {
     EXPECT_EQ(status(), Status::kViolated);
 }
 
-TEST_F(ProducerSequenceTest, a_gap_after_the_last_batch_which_compaction_has_to_keep) {
+TEST_F(ProducerSequenceTest, rejects_a_gap_after_the_last_batch_which_compaction_has_to_keep) {
     append({.base = 0, .count = 1, .sequence = 0});
     append({.base = 1, .count = 1, .sequence = 1});
     trial.compact(1, 2);

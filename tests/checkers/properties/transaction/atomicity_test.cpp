@@ -13,7 +13,7 @@ using testing::HasSubstr;
 
 // --- Histories that it accepts.
 
-TEST(Atomicity, a_committed_transaction_and_an_aborted_one) {
+TEST(Atomicity, accepts_a_committed_transaction_and_an_aborted_one) {
     TransactionScript script;
     script.begin(1);
     script.put(0, 0);
@@ -60,7 +60,7 @@ TEST(Atomicity, nothing_is_tested_without_transactions) {
 
 // --- Histories that it rejects.
 
-TEST(Atomicity, a_transaction_that_is_committed_in_one_partition_only) {
+TEST(Atomicity, rejects_a_transaction_that_is_committed_in_one_partition_only) {
     TransactionScript script;
     script.begin(7);
     script.put(0, 0);
@@ -81,7 +81,7 @@ TEST(Atomicity, a_transaction_that_is_committed_in_one_partition_only) {
                 testing::Contains(SubjectRange{"transaction", "id of producer-1", 7, 8}));
 }
 
-TEST(Atomicity, a_late_request_ends_the_next_transaction) {
+TEST(Atomicity, reports_a_late_request_that_ends_the_next_transaction) {
     RunConfig setup = TransactionScript::transactional();
     setup.transaction_version = 1;
     TransactionScript script(setup);
@@ -132,7 +132,7 @@ TEST(Atomicity, a_request_of_an_older_epoch_is_the_cause_only_if_no_other_has_ar
     EXPECT_THAT(roles_after_old_request(true), testing::Not(HasSubstr("accepted in epoch")));
 }
 
-TEST(Atomicity, a_commit_that_was_reported_and_is_aborted) {
+TEST(Atomicity, rejects_a_commit_that_was_reported_and_is_aborted) {
     TransactionScript script;
     script.begin(1);
     script.put(0, 0);
@@ -157,7 +157,7 @@ TEST(Atomicity, a_loss_of_offsets_does_not_abort_records_as_one_of_transaction_s
     EXPECT_EQ(status_after_loss_in("__consumer_offsets-0"), "violated*");
 }
 
-TEST(Atomicity, a_definite_failure_that_took_effect) {
+TEST(Atomicity, rejects_a_definite_failure_that_took_effect) {
     TransactionScript script;
     script.begin(1);
     script.put(0, 0);

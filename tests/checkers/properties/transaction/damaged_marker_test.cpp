@@ -110,7 +110,7 @@ TEST(DamagedMarker, may_hide_its_transaction) {
               "violated violated");
 }
 
-TEST(DamagedMarker, nothing_else_may) {
+TEST(DamagedMarker, an_undamaged_marker_may_not_hide_its_transaction) {
     for (const bool is_in_group : {false, true}) {
         EXPECT_EQ(status_of({.damage = Damage::kNever, .is_in_group = is_in_group}),
                   "violated* violated*");

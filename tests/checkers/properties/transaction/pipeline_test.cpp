@@ -185,7 +185,7 @@ TEST(PipelineDelivery, a_worker_that_lost_its_partition_commits_all_the_same) {
     EXPECT_THAT(script.verdict(kExactly).reason, testing::HasSubstr("KIP-447"));
 }
 
-TEST(PipelineDelivery, a_result_whose_fold_does_not_follow_from_its_inputs) {
+TEST(PipelineDelivery, rejects_a_result_whose_fold_does_not_follow_from_its_inputs) {
     PipelineScript script;
     script.write_inputs(3);
     script.take("sums-1", 0);
@@ -200,7 +200,7 @@ TEST(PipelineDelivery, a_result_whose_fold_does_not_follow_from_its_inputs) {
 
 // --- The promise.
 
-TEST(PipelineDelivery, it_takes_transactions_of_version_2_to_be_promised) {
+TEST(PipelineDelivery, exactly_once_is_promised_only_with_transactions_of_version_2) {
     RunConfig setup = PipelineScript::pipeline();
     setup.transaction_version = 1;
     PipelineScript script(setup);

@@ -75,7 +75,7 @@ TEST(ReadCommittedTest, a_consumer_may_have_passed_a_record_only_if_the_lost_mar
 
 // --- Histories that it rejects.
 
-TEST(ReadCommittedTest, an_aborted_record_is_delivered) {
+TEST(ReadCommittedTest, is_a_violation_if_an_aborted_record_is_delivered) {
     TransactionScript script;
     write_all(script);
     script.read("consumer-1", {{0, 0}, {2, 1}, {4, 2}});
@@ -100,7 +100,8 @@ TEST(ReadCommittedTest, a_loss_of_offsets_shows_no_aborted_record_as_one_of_stat
     EXPECT_EQ(status_after_loss_in("__consumer_offsets-0"), "violated*");
 }
 
-TEST(ReadCommittedTest, a_record_is_delivered_before_its_transaction_is_committed) {
+TEST(ReadCommittedTest,
+     is_a_violation_if_a_record_is_delivered_before_its_transaction_is_committed) {
     TransactionScript script;
     script.assign("consumer-1", 0);
     script.begin(1);
@@ -126,7 +127,7 @@ TEST(ReadCommittedTest, a_marker_counts_when_it_is_committed) {
     EXPECT_EQ(script.status(kIsolation), "violated*");
 }
 
-TEST(ReadCommittedTest, a_record_behind_the_last_stable_offset_is_delivered) {
+TEST(ReadCommittedTest, is_a_violation_if_a_record_behind_the_last_stable_offset_is_delivered) {
     RunConfig setup = TransactionScript::transactional();
     setup.producers.push_back({.name = "producer-2", .enable_idempotence = true});
     TransactionScript script(setup);
@@ -145,14 +146,14 @@ TEST(ReadCommittedTest, a_record_behind_the_last_stable_offset_is_delivered) {
 
 // --- Transactions that never end.
 
-TEST(TransactionsCloseTest, each_has_its_marker) {
+TEST(TransactionsCloseTest, holds_when_each_transaction_has_its_marker) {
     TransactionScript script;
     write_all(script);
     script.heal();
     EXPECT_EQ(script.status(property::kTransactionsClose), "held*");
 }
 
-TEST(TransactionsCloseTest, one_that_is_under_way_at_the_end_has_its_time) {
+TEST(TransactionsCloseTest, a_transaction_that_is_in_flight_at_the_end_has_its_time) {
     TransactionScript script;
     script.heal();
     script.begin(1);
@@ -161,7 +162,7 @@ TEST(TransactionsCloseTest, one_that_is_under_way_at_the_end_has_its_time) {
     EXPECT_EQ(script.status(property::kTransactionsClose), "held*");
 }
 
-TEST(TransactionsCloseTest, one_that_its_coordinator_does_not_end_in_time) {
+TEST(TransactionsCloseTest, rejects_a_transaction_that_its_coordinator_does_not_end_in_time) {
     TransactionScript script;
     script.heal();
     script.begin(1);
@@ -172,7 +173,7 @@ TEST(TransactionsCloseTest, one_that_its_coordinator_does_not_end_in_time) {
     EXPECT_EQ(script.verdict(property::kTransactionsClose).observed, "it is still Ongoing");
 }
 
-TEST(TransactionsCloseTest, one_that_a_late_record_opened_again) {
+TEST(TransactionsCloseTest, rejects_a_transaction_that_a_late_record_opened_again) {
     TransactionScript script;
     script.heal();
     script.begin(1);
@@ -192,7 +193,7 @@ TEST(TransactionsCloseTest, one_that_a_late_record_opened_again) {
     EXPECT_EQ(script.verdict(property::kTransactionProtocol).status, Status::kViolated);
 }
 
-TEST(TransactionsCloseTest, that_is_not_promised_without_verification) {
+TEST(TransactionsCloseTest, closing_a_reopened_transaction_is_not_promised_without_verification) {
     RunConfig setup = TransactionScript::transactional();
     setup.transaction_version = 0;
     setup.verifies_transactions = false;

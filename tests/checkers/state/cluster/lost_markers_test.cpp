@@ -41,29 +41,29 @@ TEST(LostMarkersTest, a_lost_marker_ends_the_batches_since_the_last_one_that_sur
               (LostMarkers{kNoEnd, kNoEnd, kAbort, kNoEnd, kNoEnd}));
 }
 
-TEST(LostMarkersTest, only_the_first_of_several_counts) {
+TEST(LostMarkersTest, only_the_first_of_several_lost_markers_counts) {
     EXPECT_EQ(markers_of({kept_at(0), lost_at(1, kCommitMarker), lost_at(2, kAbortMarker)}).front(),
               kCommit);
 }
 
-TEST(LostMarkersTest, one_that_is_written_below_a_lost_one_is_of_another_log) {
+TEST(LostMarkersTest, a_marker_that_is_written_below_a_lost_one_is_of_another_log) {
     EXPECT_EQ(markers_of({kept_at(0), lost_at(2, kCommitMarker), lost_at(1, kAbortMarker)}).front(),
               (LostEnds{.commit = true, .abort = true}));
 }
 
-TEST(LostMarkersTest, that_of_a_replaced_leader_ends_only_the_batches_below_it) {
+TEST(LostMarkersTest, the_marker_of_a_replaced_leader_ends_only_the_batches_below_it) {
     EXPECT_EQ(
         markers_of({kept_at(0), kept_at(1), kept_at(2, kCommitMarker), lost_at(1, kAbortMarker)}),
         (LostMarkers{kAbort, kNoEnd, kNoEnd, kNoEnd}));
 }
 
-TEST(LostMarkersTest, one_that_was_not_committed_ends_nothing) {
+TEST(LostMarkersTest, a_marker_that_was_not_committed_ends_nothing) {
     WrittenBatch marker = lost_at(1, kAbortMarker);
     marker.committed = kNoEvent;
     EXPECT_EQ(markers_of({kept_at(0), marker}).front(), kNoEnd);
 }
 
-TEST(LostMarkersTest, that_of_another_producer_ends_nothing) {
+TEST(LostMarkersTest, the_marker_of_another_producer_ends_nothing) {
     WrittenBatch marker = lost_at(1, kAbortMarker);
     marker.producer_id = 7;
     EXPECT_EQ(markers_of({kept_at(0), marker}).front(), kNoEnd);

@@ -114,7 +114,7 @@ TEST(OffsetCommits, callbacks_come_in_order_and_before_a_later_synchronous_commi
     EXPECT_EQ(world.coordinator.committed, (std::vector<std::int64_t>{1, 2, 3}));
 }
 
-TEST(OffsetCommits, without_an_answer_nobody_knows) {
+TEST(OffsetCommits, a_commit_without_an_answer_has_an_unknown_outcome) {
     CommitWorld world;
     world.coordinator.commit_script = {{.close = true}};
     world.run([](sim::Fiber& fiber, Consumer& consumer) {
@@ -141,7 +141,7 @@ std::vector<std::int64_t> committed_automatically(std::optional<Variant> variant
     return world.coordinator.committed;
 }
 
-TEST(OffsetCommits, automatic_ones_hold_only_what_an_earlier_poll_has_returned) {
+TEST(OffsetCommits, automatic_commits_hold_only_what_an_earlier_poll_has_returned) {
     EXPECT_EQ(committed_automatically(std::nullopt), std::vector<std::int64_t>{1});
     EXPECT_EQ(committed_automatically(Variant::kAutoCommitAhead), std::vector<std::int64_t>{5});
 }

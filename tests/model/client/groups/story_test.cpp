@@ -184,34 +184,34 @@ void expect_consumers_story(const std::string& name) {
                       [&](const Words& words) { return story(words); });
 }
 
-TEST(ConsumersInGroups, eager_rebalances) {
+TEST(ConsumersInGroups, eager_rebalances_match_the_transcript) {
     expect_consumers_story("eager_rebalances");
 }
-TEST(ConsumersInGroups, cooperative_rebalances) {
+TEST(ConsumersInGroups, cooperative_rebalances_match_the_transcript) {
     expect_consumers_story("cooperative_rebalances");
 }
-TEST(ConsumersInGroups, the_new_protocol) {
+TEST(ConsumersInGroups, the_new_protocol_matches_the_transcript) {
     expect_consumers_story("the_new_protocol");
 }
-TEST(ConsumersInGroups, committed_positions) {
+TEST(ConsumersInGroups, committed_positions_match_the_transcript) {
     expect_consumers_story("committed_positions");
 }
-TEST(ConsumersInGroups, automatic_commits) {
+TEST(ConsumersInGroups, automatic_commits_match_the_transcript) {
     expect_consumers_story("automatic_commits");
 }
-TEST(ConsumersInGroups, late_polls) {
+TEST(ConsumersInGroups, late_polls_match_the_transcript) {
     expect_consumers_story("late_polls");
 }
-TEST(ConsumersInGroups, dropped_members) {
+TEST(ConsumersInGroups, dropped_members_match_the_transcript) {
     expect_consumers_story("dropped_members");
 }
-TEST(ConsumersInGroups, static_consumers) {
+TEST(ConsumersInGroups, static_consumers_match_the_transcript) {
     expect_consumers_story("static_consumers");
 }
-TEST(ConsumersInGroups, topics_that_change) {
+TEST(ConsumersInGroups, topics_that_change_match_the_transcript) {
     expect_consumers_story("topics_that_change");
 }
-TEST(ConsumersInGroups, coordinators_that_die) {
+TEST(ConsumersInGroups, coordinators_that_die_match_the_transcript) {
     expect_consumers_story("coordinators_that_die");
 }
 

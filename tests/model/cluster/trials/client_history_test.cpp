@@ -126,7 +126,7 @@ TEST_F(ClientHistoryTest, OffsetsAreReadOneByOneAndByAllAlike) {
     EXPECT_EQ(wrong[3], "two reads a at 3 of orders-0, where another read c");
 }
 
-TEST_F(ClientHistoryTest, what_was_lost_by_right_is_excused_from_there_on_and_nothing_before) {
+TEST_F(ClientHistoryTest, a_legal_loss_exempts_later_offsets_and_no_earlier_ones) {
     acknowledge("a", 0);
     acknowledge("b", 1);
     acknowledge("c", 2);
@@ -146,7 +146,7 @@ TEST_F(ClientHistoryTest, what_was_lost_by_right_is_excused_from_there_on_and_no
     EXPECT_EQ(history_.judge().size(), 1u);  // No client sent it.
 }
 
-TEST_F(ClientHistoryTest, a_loss_below_what_is_excused_is_one) {
+TEST_F(ClientHistoryTest, a_loss_below_the_exempt_offsets_is_reported) {
     acknowledge("a", 0);
     acknowledge("b", 1);
     read("x", 1, "b");

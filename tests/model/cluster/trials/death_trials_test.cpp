@@ -40,13 +40,13 @@ TEST(DeathTrials, ACalmClusterLosesNothing) {
     try_seeds(separate(3), [](Trial& trial) { trial.go_on(10_s); });
 }
 
-TEST(DeathTrials, ALeaderCrashes) {
+TEST(DeathTrials, GuaranteesHoldWhenALeaderCrashes) {
     try_seeds(separate(3), [](Trial& trial) {
         for (int i = 0; i < 3; ++i) kill_and_mend(trial, trial.some_leader(), By::kCrash);
     });
 }
 
-TEST(DeathTrials, ALeaderCrashesUnderKafkasDefaults) {
+TEST(DeathTrials, GuaranteesHoldWhenALeaderCrashesUnderKafkasDefaults) {
     TrialOptions options = {.cluster = ClusterConfig::separate(3, 3), .settles_within = 300_s};
     try_seeds(options, [](Trial& trial) {
         const std::string leader = trial.some_leader();
@@ -57,13 +57,13 @@ TEST(DeathTrials, ALeaderCrashesUnderKafkasDefaults) {
     });
 }
 
-TEST(DeathTrials, AFollowerCrashes) {
+TEST(DeathTrials, GuaranteesHoldWhenAFollowerCrashes) {
     try_seeds(separate(4), [](Trial& trial) {
         for (int i = 0; i < 3; ++i) kill_and_mend(trial, trial.some_follower(), By::kCrash);
     });
 }
 
-TEST(DeathTrials, BrokersAreRestartedOneByOne) {
+TEST(DeathTrials, GuaranteesHoldWhenBrokersAreRestartedOneByOne) {
     try_seeds(separate(3), [](Trial& trial) {
         for (const std::string& broker : trial.brokers()) {
             trial.cluster().shut_down(broker);
@@ -76,7 +76,7 @@ TEST(DeathTrials, BrokersAreRestartedOneByOne) {
     });
 }
 
-TEST(DeathTrials, TheControllerCrashes) {
+TEST(DeathTrials, GuaranteesHoldWhenTheControllerCrashes) {
     try_seeds(separate(3), [](Trial& trial) {
         for (int i = 0; i < 3; ++i) {
             const std::string controller = trial.active_controller();
@@ -91,7 +91,7 @@ TEST(DeathTrials, TheControllerCrashes) {
     });
 }
 
-TEST(DeathTrials, AMajorityOfControllersIsLostAndComesBack) {
+TEST(DeathTrials, GuaranteesHoldWhenAMajorityOfControllersIsLostAndComesBack) {
     try_seeds(separate(3), [](Trial& trial) {
         std::vector<std::string> controllers = trial.controllers();
         const std::string survivor = trial.some_of(controllers);
@@ -109,7 +109,7 @@ TEST(DeathTrials, AMajorityOfControllersIsLostAndComesBack) {
     });
 }
 
-TEST(DeathTrials, ABrokersProcessCrashesAtRandomMoments) {
+TEST(DeathTrials, GuaranteesHoldWhenABrokersProcessCrashesAtRandomMoments) {
     try_seeds(separate(3), [](Trial& trial) {
         const std::string broker = trial.some_of(trial.brokers());
         for (int i = 0; i < 8; ++i) {
@@ -121,7 +121,7 @@ TEST(DeathTrials, ABrokersProcessCrashesAtRandomMoments) {
     });
 }
 
-TEST(DeathTrials, ABrokerLosesPowerAtRandomMoments) {
+TEST(DeathTrials, GuaranteesHoldWhenABrokerLosesPowerAtRandomMoments) {
     try_seeds(separate(3), [](Trial& trial) {
         const std::string broker = trial.some_of(trial.brokers());
         for (int i = 0; i < 6; ++i) {
@@ -133,7 +133,7 @@ TEST(DeathTrials, ABrokerLosesPowerAtRandomMoments) {
     });
 }
 
-TEST(DeathTrials, OneBrokerAfterAnotherLosesPower) {
+TEST(DeathTrials, GuaranteesHoldWhenOneBrokerAfterAnotherLosesPower) {
     try_seeds(separate(3), [](Trial& trial) {
         for (int i = 0; i < 4; ++i) {
             kill_and_mend(trial, trial.some_of(trial.brokers()), By::kPowerLoss);
@@ -141,7 +141,7 @@ TEST(DeathTrials, OneBrokerAfterAnotherLosesPower) {
     });
 }
 
-TEST(DeathTrials, ANodeThatIsBrokerAndControllerDies) {
+TEST(DeathTrials, GuaranteesHoldWhenANodeThatIsBrokerAndControllerDies) {
     try_seeds(combined(), [](Trial& trial) {
         for (int i = 0; i < 3; ++i) {
             const std::string node =
@@ -151,7 +151,7 @@ TEST(DeathTrials, ANodeThatIsBrokerAndControllerDies) {
     });
 }
 
-TEST(DeathTrials, ALeaderSleepsAndWakesAsAZombie) {
+TEST(DeathTrials, GuaranteesHoldWhenALeaderPausesAndResumes) {
     try_seeds(separate(3), [](Trial& trial) {
         for (int i = 0; i < 3; ++i) {
             const std::string leader = trial.some_leader();
@@ -163,7 +163,7 @@ TEST(DeathTrials, ALeaderSleepsAndWakesAsAZombie) {
     });
 }
 
-TEST(DeathTrials, TheControllerSleepsAndWakesAsAZombie) {
+TEST(DeathTrials, GuaranteesHoldWhenTheControllerPausesAndResumes) {
     try_seeds(separate(3), [](Trial& trial) {
         for (int i = 0; i < 3; ++i) {
             const std::string controller = trial.active_controller();

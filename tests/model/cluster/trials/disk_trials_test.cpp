@@ -10,7 +10,7 @@
 namespace assize::model {
 namespace {
 
-TEST(DiskTrials, ADiskIsSlow) {
+TEST(DiskTrials, GuaranteesHoldWhenADiskIsSlow) {
     try_seeds(separate(3), [](Trial& trial) {
         for (int i = 0; i < 2; ++i) {
             const std::string node =
@@ -30,7 +30,7 @@ TEST(DiskTrials, ADiskIsSlow) {
     });
 }
 
-TEST(DiskTrials, ADiskIsFull) {
+TEST(DiskTrials, GuaranteesHoldWhenADiskIsFull) {
     try_seeds(separate(3), [](Trial& trial) {
         for (int i = 0; i < 2; ++i) {
             const bool all = trial.random().below(2) == 0;
@@ -47,7 +47,7 @@ TEST(DiskTrials, ADiskIsFull) {
     });
 }
 
-TEST(DiskTrials, ADiskFailsToSync) {
+TEST(DiskTrials, GuaranteesHoldWhenADiskFailsToSync) {
     try_seeds(separate(3), [](Trial& trial) {
         trial.install(trial.some_leader(),
                       {.path = "*orders*",
@@ -66,17 +66,17 @@ void try_moving(Trial& trial, const std::function<void()>& harm) {
     trial.go_on(2_s, 5_s);
 }
 
-TEST(ReassignmentTrials, ReplicasMoveWhileProducersWrite) {
+TEST(ReassignmentTrials, GuaranteesHoldWhenReplicasMoveWhileProducersWrite) {
     try_seeds(separate(5), [](Trial& trial) { try_moving(trial, [] {}); });
 }
 
-TEST(ReassignmentTrials, ReplicasMoveWhileABrokerCrashes) {
+TEST(ReassignmentTrials, GuaranteesHoldWhenReplicasMoveWhileABrokerCrashes) {
     try_seeds(separate(5), [](Trial& trial) {
         try_moving(trial, [&] { trial.cluster().crash(trial.some_leader()); });
     });
 }
 
-TEST(ReassignmentTrials, ReplicasMoveWhileTheControllerCrashes) {
+TEST(ReassignmentTrials, GuaranteesHoldWhenReplicasMoveWhileTheControllerCrashes) {
     try_seeds(separate(5), [](Trial& trial) {
         try_moving(trial, [&] { trial.cluster().crash(trial.active_controller()); });
     });

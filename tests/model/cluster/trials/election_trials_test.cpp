@@ -35,7 +35,7 @@ void stop(Trial& trial, const std::string& broker) {
 // The brokers stop one after another, slowly enough for the ISR to shrink, and restart in any
 // order. Below min.insync.replicas nothing is committed, so every replica that was in sync then is
 // eligible, except one that crashed, because it may have lost data.
-TEST(ElectionTrials, AllBrokersGoAndWhoeverIsEligibleLeads) {
+TEST(ElectionTrials, AnEligibleReplicaLeadsAfterAllBrokersStop) {
     try_seeds(with_elr(), [](Trial& trial) {
         for (int round = 0; round < 2; ++round) {
             const std::string crashes = trial.some_of(trial.brokers());

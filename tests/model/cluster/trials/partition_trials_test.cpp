@@ -40,22 +40,22 @@ std::vector<std::string> all_nodes(const Trial& trial) {
     return nodes;
 }
 
-TEST(PartitionTrials, ALeaderIsCutFromItsFollowers) {
+TEST(PartitionTrials, GuaranteesHoldWhenALeaderIsCutFromItsFollowers) {
     try_seeds(separate(3),
               twice([](Trial& trial) { cut(trial, trial.some_leader(), trial.brokers()); }));
 }
 
-TEST(PartitionTrials, ALeaderIsCutFromTheControllers) {
+TEST(PartitionTrials, GuaranteesHoldWhenALeaderIsCutFromTheControllers) {
     try_seeds(separate(3),
               twice([](Trial& trial) { cut(trial, trial.some_leader(), trial.controllers()); }));
 }
 
-TEST(PartitionTrials, ALeaderIsCutFromAllNodesButNotFromClients) {
+TEST(PartitionTrials, GuaranteesHoldWhenALeaderIsCutFromAllNodesButNotFromClients) {
     try_seeds(separate(3),
               twice([](Trial& trial) { cut(trial, trial.some_leader(), all_nodes(trial)); }));
 }
 
-TEST(PartitionTrials, TwoGroupsSeeEachOtherThroughABridgeOnly) {
+TEST(PartitionTrials, GuaranteesHoldWhenTwoGroupsSeeEachOtherThroughABridgeOnly) {
     try_seeds(separate(5), twice([](Trial& trial) {
                   std::vector<std::string> nodes = all_nodes(trial);
                   std::erase(nodes, trial.some_of(nodes));
@@ -68,13 +68,13 @@ TEST(PartitionTrials, TwoGroupsSeeEachOtherThroughABridgeOnly) {
               }));
 }
 
-TEST(PartitionTrials, WhatABrokerSendsGetsLostOneWay) {
+TEST(PartitionTrials, GuaranteesHoldWhenWhatABrokerSendsGetsLostOneWay) {
     try_seeds(separate(3), twice([](Trial& trial) {
                   cut(trial, trial.some_leader(), all_nodes(trial), sim::Ways::kOne);
               }));
 }
 
-TEST(PartitionTrials, WhatIsSentToABrokerGetsLostOneWay) {
+TEST(PartitionTrials, GuaranteesHoldWhenWhatIsSentToABrokerGetsLostOneWay) {
     try_seeds(separate(3), twice([](Trial& trial) {
                   const std::string leader = trial.some_leader();
                   for (const std::string& node : all_nodes(trial)) {
@@ -83,7 +83,7 @@ TEST(PartitionTrials, WhatIsSentToABrokerGetsLostOneWay) {
               }));
 }
 
-TEST(PartitionTrials, BrokersInARingSeeTheirNeighboursOnly) {
+TEST(PartitionTrials, GuaranteesHoldWhenBrokersInARingSeeTheirNeighboursOnly) {
     try_seeds(separate(5), twice([](Trial& trial) {
                   std::vector<sim::HostId> circle;
                   for (const std::string& broker : trial.brokers()) {
@@ -96,14 +96,14 @@ TEST(PartitionTrials, BrokersInARingSeeTheirNeighboursOnly) {
               }));
 }
 
-TEST(PartitionTrials, TwoBrokersDoNotSeeEachOtherThoughAllOthersSeeBoth) {
+TEST(PartitionTrials, GuaranteesHoldWhenTwoBrokersDoNotSeeEachOtherThoughAllOthersSeeBoth) {
     try_seeds(separate(4), twice([](Trial& trial) {
                   const std::string one = trial.some_leader();
                   cut(trial, one, {trial.some_of(trial.other_brokers(one))});
               }));
 }
 
-TEST(PartitionTrials, TheControllerIsCutOff) {
+TEST(PartitionTrials, GuaranteesHoldWhenTheControllerIsCutOff) {
     try_seeds(separate(3), twice([](Trial& trial) {
                   const std::string active = trial.active_controller();
                   cut(trial, active,
@@ -111,7 +111,7 @@ TEST(PartitionTrials, TheControllerIsCutOff) {
               }));
 }
 
-TEST(PartitionTrials, TheControllersAreCutFromOneAnother) {
+TEST(PartitionTrials, GuaranteesHoldWhenTheControllersAreCutFromOneAnother) {
     try_seeds(separate(3), twice([](Trial& trial) {
                   std::vector<sim::HostSet> groups;
                   for (const std::string& controller : trial.controllers()) {

@@ -109,35 +109,35 @@ TrialOptions in_a_storm(ClusterConfig cluster) {
     return {.cluster = std::move(cluster)};
 }
 
-TEST(StormTrials, ThreeBrokersWeatherAStorm) {
+TEST(StormTrials, ThreeBrokersSurviveRandomFaults) {
     try_seeds(in_a_storm(ClusterConfig::separate(3, 3)),
               [](Trial& trial) { Storm(trial).blow(25); });
 }
 
-TEST(StormTrials, FiveBrokersWeatherAStormWhileReplicasMove) {
+TEST(StormTrials, FiveBrokersSurviveRandomFaultsWhileReplicasMove) {
     try_seeds(in_a_storm(ClusterConfig::separate(5, 3)), [](Trial& trial) {
         trial.start_moving_replicas();
         Storm(trial).blow(30);
     });
 }
 
-TEST(StormTrials, BrokersLosePowerInAStorm) {
+TEST(StormTrials, GuaranteesHoldWhenBrokersLosePowerDuringRandomFaults) {
     try_seeds(in_a_storm(ClusterConfig::separate(3, 3)),
               [](Trial& trial) { Storm(trial, Power::kIsLost).blow(25); });
 }
 
-TEST(StormTrials, BrokersWithoutEligibleLeaderReplicasLosePowerInAStorm) {
+TEST(StormTrials, GuaranteesHoldWithoutElrWhenBrokersLosePowerDuringRandomFaults) {
     TrialOptions options = in_a_storm(ClusterConfig::separate(3, 3));
     options.cluster.features["eligible.leader.replicas.version"] = 0;
     try_seeds(options, [](Trial& trial) { Storm(trial, Power::kIsLost).blow(25); });
 }
 
-TEST(StormTrials, FiveControllersWeatherAStorm) {
+TEST(StormTrials, FiveControllersSurviveRandomFaults) {
     try_seeds(in_a_storm(ClusterConfig::separate(3, 5)),
               [](Trial& trial) { Storm(trial).blow(30); });
 }
 
-TEST(StormTrials, NodesThatAreBrokerAndControllerWeatherAStorm) {
+TEST(StormTrials, NodesThatAreBrokerAndControllerSurviveRandomFaults) {
     try_seeds(in_a_storm(ClusterConfig::combined(3)), [](Trial& trial) { Storm(trial).blow(25); });
 }
 

@@ -113,7 +113,7 @@ TEST(EpochStateTest, only_a_lost_pre_election_without_a_leader_detaches_in_the_s
                      {"resigned", "illegal: unattached in its own epoch"}}));
 }
 
-TEST(EpochStateTest, a_vote_is_given_once_and_only_by_who_knows_no_leader) {
+TEST(EpochStateTest, a_vote_is_given_once_and_only_by_a_node_that_knows_no_leader) {
     EXPECT_EQ(table([](const EpochState& from) {
                   return to_voted(kVoter, from, {.id = BrokerId(3)}, kDeadlines);
               }),
@@ -150,7 +150,7 @@ TEST(EpochStateTest, a_leader_that_resigned_waits_for_one_election_timeout_alone
     EXPECT_EQ(std::get<Unattached>(unattached->role).election_deadline, at(50));
 }
 
-TEST(EpochStateTest, a_leader_of_the_same_epoch_is_followed_by_who_knew_none) {
+TEST(EpochStateTest, a_leader_of_the_same_epoch_is_followed_by_a_node_that_knew_none) {
     EXPECT_EQ(table([](const EpochState& from) {
                   return to_follower(kVoter, from, LeaderEpoch(5), BrokerId(3), kDeadlines);
               }),
@@ -174,7 +174,7 @@ TEST(EpochStateTest, a_leader_of_a_greater_epoch_is_followed_from_everywhere) {
     }
 }
 
-TEST(EpochStateTest, who_led_in_an_epoch_does_not_run_in_it) {
+TEST(EpochStateTest, a_replica_that_led_in_an_epoch_does_not_run_in_it) {
     EXPECT_EQ(
         table([](const EpochState& from) { return to_prospective(kVoter, from, kDeadlines); }),
         (Table{{"unattached", "prospective 5"},

@@ -106,7 +106,7 @@ TEST(MetadataLogTest, a_follower_cuts_where_both_logs_may_agree) {
     });
 }
 
-TEST(MetadataLogTest, who_is_behind_the_log_start_needs_a_snapshot) {
+TEST(MetadataLogTest, a_replica_that_is_behind_the_log_start_needs_a_snapshot) {
     LogWorld().run([](sim::Fiber& fiber, MetadataLog& log) {
         fill(fiber, log);
         snapshot(fiber, log, 1, 10);

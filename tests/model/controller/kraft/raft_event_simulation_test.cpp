@@ -322,7 +322,7 @@ TEST(RaftEventSimulationTest, a_node_that_lost_its_disk_recovers_what_is_committ
 }
 
 /// Not one of Kafka's tests: random failures in any order, followed by a quiet period.
-TEST(RaftEventSimulationTest, a_storm_of_failures_breaks_no_invariant) {
+TEST(RaftEventSimulationTest, random_failures_break_no_invariant) {
     const auto storm = [](Trial& trial) {
         QuorumWorld& world = trial.world();
         world.start_all();

@@ -240,7 +240,7 @@ TEST(RaftInvariantsTest, k3_two_votes_in_an_epoch_are_rejected_even_across_a_res
     EXPECT_EQ(story.broken(), "K3");
 }
 
-TEST(RaftInvariantsTest, k3_a_vote_for_who_has_less_is_rejected) {
+TEST(RaftInvariantsTest, k3_a_vote_for_a_shorter_log_is_rejected) {
     Story story;
     story.appended(2, 0, 5);
     story.stored(2, 0, {}, 1);
@@ -397,7 +397,7 @@ TEST(RaftInvariantsTest, k12_what_only_some_roles_do_is_rejected_of_others) {
     EXPECT_EQ(story.broken(), "K12 K12 K12");
 }
 
-TEST(RaftInvariantsTest, k12_who_is_unattached_does_not_know_the_leader_and_have_voted) {
+TEST(RaftInvariantsTest, k12_a_node_that_is_unattached_does_not_know_the_leader_and_have_voted) {
     Story story;
     story.becomes(2, kUnattached, 0, kUnattached, 0, 1, 3);
     EXPECT_EQ(story.broken(), "K12");

@@ -41,7 +41,7 @@ TEST(RaftNodeTest, a_minority_elects_nobody_and_raises_no_epoch) {
     EXPECT_TRUE(world.run_until([&] { return world.leader().has_value(); }, 10_s));
 }
 
-TEST(RaftNodeTest, who_comes_late_is_given_a_snapshot_and_the_log_behind_it) {
+TEST(RaftNodeTest, a_replica_that_comes_late_is_given_a_snapshot_and_the_log_behind_it) {
     QuorumWorld world({.voters = 3, .observers = 1});
     for (const int node : {0, 1, 2}) world.start(node);
     ASSERT_TRUE(world.run_until([&] { return world.some_reached(200); }));
@@ -101,7 +101,7 @@ TEST(RaftNodeTest, a_leader_whose_voters_are_all_gone_resigns) {
     EXPECT_TRUE(world.healthy()) << world.complaints();
 }
 
-TEST(RaftNodeTest, a_leader_that_wakes_after_a_successor_came_gives_way) {
+TEST(RaftNodeTest, a_paused_leader_steps_down_when_it_resumes_after_a_new_election) {
     QuorumWorld world({.voters = 3});
     world.start_all();
     ASSERT_TRUE(world.run_until([&] { return world.some_reached(10); }));

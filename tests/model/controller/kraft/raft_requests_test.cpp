@@ -113,7 +113,7 @@ TEST(RaftRequestsTest, a_pre_vote_changes_neither_epoch_nor_vote) {
     EXPECT_EQ(node.world().raft(0)->leader_and_epoch().epoch, LeaderEpoch(0));
 }
 
-TEST(RaftRequestsTest, a_follower_that_hears_from_nobody_yet_grants_a_pre_vote_but_no_vote) {
+TEST(RaftRequestsTest, a_follower_that_has_not_fetched_yet_grants_a_pre_vote_but_no_vote) {
     Lonely node;
     EXPECT_EQ(node.begin(node.begin_of(1, 3)), "NONE epoch=3 leader=1");
     EXPECT_EQ(node.vote(node.vote_of(2, 3, kPreVote)), "NONE epoch=3 leader=1 granted");

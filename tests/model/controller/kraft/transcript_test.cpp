@@ -128,7 +128,7 @@ private:
 
 class QuorumTranscript : public testing::TestWithParam<const char*> {};
 
-TEST_P(QuorumTranscript, answers_as_it_did) {
+TEST_P(QuorumTranscript, matches_the_recorded_transcript) {
     expect_transcript(
         fmt::format("{}/{}.txt", TRANSCRIPTS, GetParam()),
         [story = std::make_shared<QuorumStory>()](const Words& words) { return (*story)(words); });

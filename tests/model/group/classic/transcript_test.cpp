@@ -247,25 +247,25 @@ void expect_story(const std::string& name, const config::BrokerConfig& config = 
                       [&](const Words& words) { return story(words); });
 }
 
-TEST(ClassicGroupStory, first_members) {
+TEST(ClassicGroupStory, first_members_match_the_transcript) {
     expect_story("first_members");
 }
-TEST(ClassicGroupStory, members_come_and_go) {
+TEST(ClassicGroupStory, members_come_and_go_match_the_transcript) {
     expect_story("members_come_and_go");
 }
-TEST(ClassicGroupStory, silent_members) {
+TEST(ClassicGroupStory, silent_members_match_the_transcript) {
     expect_story("silent_members");
 }
-TEST(ClassicGroupStory, static_members) {
+TEST(ClassicGroupStory, static_members_match_the_transcript) {
     expect_story("static_members");
 }
-TEST(ClassicGroupStory, another_coordinator) {
+TEST(ClassicGroupStory, a_coordinator_change_matches_the_transcript) {
     expect_story("another_coordinator");
 }
-TEST(ClassicGroupStory, records_that_are_lost) {
+TEST(ClassicGroupStory, records_that_are_lost_match_the_transcript) {
     expect_story("records_that_are_lost");
 }
-TEST(ClassicGroupStory, a_full_group) {
+TEST(ClassicGroupStory, a_full_group_matches_the_transcript) {
     config::BrokerConfig config;
     config.group_max_size = 1;
     config.group_initial_rebalance_delay = 0_s;

@@ -186,7 +186,7 @@ private:
 
 class ModernGroupTranscripts : public testing::TestWithParam<std::string> {};
 
-TEST_P(ModernGroupTranscripts, AnswersAsThen) {
+TEST_P(ModernGroupTranscripts, MatchesTheRecordedTranscript) {
     expect_transcript(
         std::string(TRANSCRIPTS) + "/" + GetParam() + ".txt",
         [story = std::make_shared<GroupStory>()](const Words& words) { return (*story)(words); });

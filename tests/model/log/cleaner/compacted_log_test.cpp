@@ -206,11 +206,13 @@ RC_GTEST_PROP(CompactedLog, a_reader_sees_the_last_value_of_every_key, (std::uin
     RC_ASSERT(CompactedLog(seed, {}).run(*log_steps()) == "");
 }
 
-RC_GTEST_PROP(CompactedLog, also_when_nothing_unsynced_survives, (std::uint64_t seed)) {
+RC_GTEST_PROP(CompactedLog, the_last_value_of_every_key_is_read_when_nothing_unsynced_survives,
+              (std::uint64_t seed)) {
     RC_ASSERT(CompactedLog(seed, nothing_survives()).run(*log_steps()) == "");
 }
 
-RC_GTEST_PROP(CompactedLog, also_when_only_the_process_dies, (std::uint64_t seed)) {
+RC_GTEST_PROP(CompactedLog, the_last_value_of_every_key_is_read_after_process_crashes,
+              (std::uint64_t seed)) {
     RC_ASSERT(CompactedLog(seed, everything_survives()).run(*log_steps()) == "");
 }
 
@@ -307,7 +309,7 @@ TEST(CompactedLog, a_reader_waits_when_the_next_record_is_not_committed_again_ye
     });
 }
 
-TEST(CompactedLog, the_planted_bug_is_found) {
+TEST(CompactedLog, a_planted_compaction_bug_is_found) {
     const std::vector<LogStep> steps{{Deed::kPut, 1, 0}, {Deed::kRoll, 0, 0}, {Deed::kClean, 0, 0}};
     EXPECT_EQ(CompactedLog(1, {}).run(steps), "");
     EXPECT_EQ(CompactedLog(1, {}, Variant::kCompactAwayLastValue).run(steps),

@@ -100,7 +100,7 @@ TEST_F(LogCleanerTest, a_truncated_log_is_dirty_from_there_on) {
     });
 }
 
-TEST_F(LogCleanerTest, its_options_change_while_it_runs) {
+TEST_F(LogCleanerTest, cleaner_options_change_while_it_runs) {
     run([&](sim::Fiber& fiber, LogManager& manager) {
         const auto log = open(fiber, manager);
         manager.reconfigure_cleaner({.threads = 3, .backoff = sim::Duration::seconds(100)});

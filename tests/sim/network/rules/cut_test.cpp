@@ -47,7 +47,7 @@ TEST(Cut, one_way_the_other_direction_flows) {
     EXPECT_EQ(world.by_client.when, (std::vector{101_ms}));
 }
 
-TEST(Cut, the_sender_gives_up_after_a_long_one_and_the_receiver_never_knows) {
+TEST(Cut, the_sender_gives_up_after_a_long_cut_and_the_receiver_never_knows) {
     LinkProfile link = millisecond_link();
     link.give_up_after = 10_s;
     RuleWorld world(link);
@@ -82,7 +82,7 @@ TEST(Cut, an_end_that_is_cut_off_is_not_seen) {
     EXPECT_EQ(world.by_client.texts, (Texts{}));
 }
 
-TEST(Cut, what_was_lost_is_not_sent_again_by_who_has_aborted) {
+TEST(Cut, what_was_lost_is_not_sent_again_by_an_end_that_has_aborted) {
     RuleWorld world;
     auto cut = world.install<Cut>(kOtherSide, kOneSide, Ways::kOne);
     world.server_sends(100_ms, "lost");
@@ -96,7 +96,7 @@ TEST(Cut, what_was_lost_is_not_sent_again_by_who_has_aborted) {
     EXPECT_EQ(world.by_client.texts, (Texts{"<reset>"}));
 }
 
-TEST(Cut, says_what_it_does) {
+TEST(Cut, describes_its_effect) {
     EXPECT_EQ(Cut(kOneSide, kOtherSide, Ways::kOne).describe(), "cut {0} -> {1}");
     EXPECT_EQ(Cut(kOneSide, kOtherSide, Ways::kBoth).describe(), "cut {0} <-> {1}");
 }

@@ -48,7 +48,7 @@ TEST(FrameRule, sees_where_a_frame_goes_and_which_it_is) {
     EXPECT_EQ(seen, expected);
 }
 
-TEST(FrameRule, those_behind_a_delayed_frame_wait_for_it) {
+TEST(FrameRule, frames_behind_a_delayed_frame_wait_for_it) {
     RuleWorld world;
     const auto rule = install(world, Occurrence::every(), Verdict::delayed(50_ms));
     const auto more = install(world, Occurrence::every(), Verdict::delayed(20_ms));
@@ -136,7 +136,7 @@ TEST(FrameRule, a_dropped_frame_is_dropped_even_behind_a_cut) {
     EXPECT_EQ(world.by_client.texts, (Texts{"<reset>"}));
 }
 
-TEST(FrameRule, says_what_it_does) {
+TEST(FrameRule, describes_its_effect) {
     const FrameRule rule("answers to p1", begins_with_x, Occurrence::nth(2), Verdict::hold());
     EXPECT_EQ(rule.describe(), "hold match 2 of answers to p1");
     const FrameRule other("frames", begins_with_x, Occurrence::every(), Verdict::delayed(3_ns));

@@ -13,7 +13,7 @@ Packet frame(std::uint64_t number, std::string_view text) {
     return Packet{.bytes = bytes_of(text), .message = MessageId(number)};
 }
 
-TEST(Stream, counts_what_is_under_way_and_what_can_be_read) {
+TEST(Stream, counts_what_is_in_flight_and_what_can_be_read) {
     Stream stream;
     for (std::uint64_t i = 1; i <= 5; ++i) stream.send(frame(i, "abc"));
     EXPECT_EQ(stream.unread_bytes(), 15u);

@@ -6,7 +6,7 @@
 
 #include "reports/html/lane_data.h"
 #include "reports/html/slice.h"
-#include "reports/json/account_json.h"
+#include "reports/json/verdict_json.h"
 #include "reports/terminal/headline.h"
 #include "reports/trace/replica_state.h"
 #include "reports/words/property_words.h"
@@ -132,6 +132,7 @@ Json headline_json(const RunSummary& run, const Headline& headline) {
 
 std::string run_data(const RunSummary& run, const EventLog& log, const Describer& describer,
                      std::string_view plan) {
+    const nlohmann::ordered_json verdict = verdict_document(run);
     const Headline headline = headline_of(run.verdict);
     const Json data{
         {"scenario", run.scenario},
@@ -161,11 +162,11 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
         {"slice", slice_of(log, run.verdict)},
         {"properties", properties_of(run.verdict)},
         {"expectations", expectations_of(run.verdict)},
-        {"groups", accounts_json(run.verdict.groups)},
-        {"pipelines", accounts_json(run.verdict.pipelines)},
-        {"errors", accounts_json(run.verdict.errors)},
-        {"account", account_json(run.verdict.account)},
-        {"advice", accounts_json(run.verdict.advice)},
+        {"groups", verdict.at("groups")},
+        {"pipelines", verdict.at("pipelines")},
+        {"errors", verdict.at("errors")},
+        {"account", verdict.at("account")},
+        {"advice", verdict.at("advice")},
         {"periods", periods_data(log)},
         {"transactions", transactions_data(log, describer, run.verdict)},
         {"lanes", lanes_data(log, describer, run.verdict)},

@@ -1,102 +1,172 @@
 #pragma once
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cmath>
 #include <cstdint>
 #include <initializer_list>
+#include <map>
 #include <nlohmann/json.hpp>
+#include <optional>
+#include <stdexcept>
 #include <string>
 #include <string_view>
-#include <type_traits>
 #include <utility>
+#include <vector>
 
+#include "checkers/verdict.h"
 #include "sim/trace.h"
 
 namespace assize::reports {
 
-// Reads the members of an object by name and type. Stores the first error, and continues with an
-// empty value.
+/// Thrown by a read at the first member that makes no sense, with a sentence that names it.
+struct BadJsonMember : std::runtime_error {
+    using std::runtime_error::runtime_error;
+};
+
+/// A place in a JSON document that is either written or read, so that one list of members serves
+/// both directions. A struct T is listed by a function `void members(JsonMembers&, T&)`.
+/// Times are milliseconds, with fractions. A read throws BadJsonMember.
 class JsonMembers {
 public:
-    JsonMembers(const nlohmann::ordered_json& json, std::string where, std::string& error)
-        : json_(json), where_(std::move(where)), error_(error) {
-        if (!json.is_object()) complain("", "an object");
+    using Json = nlohmann::ordered_json;
+    enum class Direction : bool { kWrite, kRead };
+
+    /// `path` names the place in errors, "properties[1].witness"; it is empty for the document.
+    JsonMembers(Json& json, Direction direction, std::string path = "")
+        : json_(json), direction_(direction), path_(std::move(path)) {}
+
+    bool is_reading() const { return direction_ == Direction::kRead; }
+
+    /// Writes or reads a member. Required members that are missing are read as null.
+    template <class T>
+    void required(const char* name, T& value) {
+        member(name).transfer(value);
     }
 
-    bool has(std::string_view name) const { return json_.is_object() && json_.contains(name); }
-
-    std::string text(std::string_view name) { return get<std::string>(name, "a text"); }
-    std::string text_or_none(std::string_view name) { return has(name) ? text(name) : ""; }
-    bool flag(std::string_view name) { return get<bool>(name, "true or false"); }
-    bool flag_or_no(std::string_view name) { return has(name) && flag(name); }
-    std::int64_t number(std::string_view name) { return get<std::int64_t>(name, "a number"); }
-    std::uint64_t unsigned_number(std::string_view name) {
-        return get<std::uint64_t>(name, "a number that is not negative");
+    /// Like required(), but a read leaves `value` as it is if the member is missing.
+    template <class T>
+    void optional(const char* name, T& value) {
+        if (!is_reading() || json_.contains(name)) required(name, value);
     }
-    /// Returns a number of milliseconds, with a fraction, as a duration.
-    sim::Duration milliseconds(std::string_view name) {
-        const double number = get<double>(name, "a number of milliseconds");
-        return sim::Duration::nanoseconds(std::llround(number * 1e6));
+
+    /// Writes or reads an enumerator as its to_string(); a read accepts only those in `known`.
+    template <class T>
+    void word(const char* name, T& value, std::initializer_list<T> known) {
+        std::string text = is_reading() ? "" : std::string(to_string(value));
+        required(name, text);
+        if (!is_reading()) return;
+        std::vector<std::string_view> names;
+        for (const T each : known) {
+            value = each;
+            if (names.emplace_back(to_string(each)) == text) return;
+        }
+        member(name).reject(fmt::format("one of {}", fmt::join(names, ", ")));
+    }
+
+    JsonMembers member(const std::string& name) {
+        return {json_[name], direction_, path_.empty() ? name : path_ + "." + name};
+    }
+
+    /// Requires: this place is a list, with that element unless it is written.
+    JsonMembers element(std::size_t index) {
+        return {json_[index], direction_, fmt::format("{}[{}]", path_, index)};
+    }
+
+    /// Throws the error that this place is not `what`.
+    [[noreturn]] void reject(std::string_view what) const {
+        throw BadJsonMember(fmt::format("{} is not {}", path_.empty() ? "the file" : path_, what));
+    }
+
+    /// Writes or reads this place as a whole.
+    template <class T>
+    void transfer(T& value) {
+        container(Json::value_t::object, "an object");
+        members(*this, value);
     }
 
     template <class T>
-    T word(std::string_view name, std::initializer_list<T> known) {
-        const std::string word = text(name);
-        std::string names;
-        for (const T each : known) {
-            if (to_string(each) == word) return each;
-            names += fmt::format("{}{}", names.empty() ? "" : ", ", to_string(each));
-        }
-        complain(name, "one of " + names);
-        return *known.begin();
+    void transfer(std::vector<T>& values) {
+        list(values, T{});
+    }
+    void transfer(std::vector<sim::EventId>& events) { list(events, sim::EventId(0)); }
+    void transfer(std::vector<checkers::TimeSpan>& spans) {
+        list(spans, {sim::Instant::origin(), sim::Instant::origin()});
     }
 
-    /// Calls `take(element, where)` for each element of a list.
-    template <class Take>
-    void each(std::string_view name, const Take& take) {
-        if (!has(name) || !json_.find(name)->is_array()) return complain(name, "a list");
-        std::size_t index = 0;
-        for (const nlohmann::ordered_json& element : *json_.find(name)) {
-            take(element, fmt::format("{}[{}]", path_of(name), index++));
-        }
+    void transfer(std::map<std::string, std::int64_t>& counts) {
+        container(Json::value_t::object, "an object");
+        for (const auto& item : json_.items()) counts[item.key()] = 0;
+        for (auto& [name, count] : counts) member(name).transfer(count);
     }
 
-    void complain(std::string_view name, std::string_view what) {
-        if (!error_.empty()) return;
-        const std::string path = path_of(name);
-        error_ = fmt::format("{} is not {}", path.empty() ? "the file" : path, what);
+    void transfer(std::string& value) { scalar(value, json_.is_string(), "a text"); }
+    void transfer(bool& value) { scalar(value, json_.is_boolean(), "true or false"); }
+    void transfer(std::int64_t& value) { scalar(value, json_.is_number_integer(), "a number"); }
+    void transfer(std::uint64_t& value) {
+        scalar(value, json_.is_number_unsigned(), "a number that is not negative");
     }
 
-    const nlohmann::ordered_json& json() const { return json_; }
-    std::string path_of(std::string_view name) const {
-        return fmt::format("{}{}{}", where_, where_.empty() || name.empty() ? "" : ".", name);
+    void transfer(sim::EventId& event) {
+        std::uint64_t id = event.value();
+        scalar(id, json_.is_number_unsigned(), "the id of an event");
+        event = sim::EventId(id);
+    }
+
+    void transfer(sim::Duration& duration) {
+        double ms = static_cast<double>(duration.nanoseconds()) / 1e6;
+        scalar(ms, json_.is_number(), "a number of milliseconds");
+        if (is_reading()) duration = sim::Duration::nanoseconds(std::llround(ms * 1e6));
+    }
+
+    void transfer(sim::Instant& at) {
+        sim::Duration since = at.since_origin();
+        transfer(since);
+        at = sim::Instant::origin() + since;
+    }
+
+    void transfer(std::optional<sim::Instant>& at) {
+        if (is_reading() && !json_.is_null()) at = sim::Instant::origin();
+        if (at) transfer(*at);
+    }
+
+    /// A span is a pair: [5460.0, 5496.8].
+    void transfer(checkers::TimeSpan& span) {
+        container(Json::value_t::array, "a pair of milliseconds");
+        if (is_reading() && json_.size() != 2) reject("a pair of milliseconds");
+        element(0).transfer(span.from);
+        element(1).transfer(span.to);
     }
 
 private:
+    // A read overwrites copies of `blank`.
     template <class T>
-    T get(std::string_view name, std::string_view what) {
-        if (has(name)) {
-            const nlohmann::ordered_json& member = *json_.find(name);
-            if constexpr (std::is_same_v<T, std::string>) {
-                if (member.is_string()) return member.get<T>();
-            } else if constexpr (std::is_same_v<T, bool>) {
-                if (member.is_boolean()) return member.get<T>();
-            } else if constexpr (std::is_floating_point_v<T>) {
-                if (member.is_number()) return member.get<T>();
-            } else if constexpr (std::is_unsigned_v<T>) {
-                if (member.is_number_unsigned()) return member.get<T>();
-            } else {
-                if (member.is_number_integer()) return member.get<T>();
-            }
-        }
-        complain(name, what);
-        return {};
+    void list(std::vector<T>& values, const T& blank) {
+        container(Json::value_t::array, "a list");
+        if (is_reading()) values.assign(json_.size(), blank);
+        for (std::size_t i = 0; i < values.size(); ++i) element(i).transfer(values[i]);
     }
 
-    const nlohmann::ordered_json& json_;
-    std::string where_;
-    std::string& error_;
+    void container(Json::value_t type, std::string_view what) {
+        if (!is_reading()) json_ = Json(type);
+        if (json_.type() != type) reject(what);
+    }
+
+    template <class T>
+    void scalar(T& value, bool has_type, std::string_view what) {
+        if (!is_reading()) {
+            json_ = value;
+        } else if (has_type) {
+            value = json_.get<T>();
+        } else {
+            reject(what);
+        }
+    }
+
+    Json& json_;
+    Direction direction_;
+    std::string path_;
 };
 
 }  // namespace assize::reports

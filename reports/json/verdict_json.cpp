@@ -4,101 +4,274 @@
 
 #include <nlohmann/json.hpp>
 
-#include "reports/json/account_json.h"
+#include "reports/json/json_members.h"
 
 namespace assize::reports {
 
 namespace {
 
-using Json = nlohmann::ordered_json;
-
-Json to_json(const checkers::SubjectRange& subject) {
-    return {{"kind", subject.kind},
-            {"name", subject.name},
-            {"begin", subject.begin},
-            {"end", subject.end}};
+void schema_member(JsonMembers& json) {
+    std::int64_t schema = kVerdictSchema;
+    json.required("schema", schema);
+    if (schema == kVerdictSchema) return;
+    throw BadJsonMember(fmt::format(
+        "schema is {}, and this program reads schema {}: another version of Assize wrote it; "
+        "run the scenario again",
+        schema, kVerdictSchema));
 }
 
-Json to_json(const checkers::PropertyVerdict& property) {
-    const WitnessLists witness(property.witness);
-    Json subjects = Json::array();
-    for (const checkers::SubjectRange& subject : property.subjects) {
-        subjects.push_back(to_json(subject));
+void hash_member(JsonMembers& json, std::uint64_t& hash) {
+    std::string text = hash_text(hash);
+    json.required("trace_hash", text);
+    if (text.size() != 16 || text.find_first_not_of("0123456789abcdef") != std::string::npos) {
+        json.member("trace_hash").reject("16 hex digits");
     }
-    Json exposure = Json::object();
-    for (const auto& [name, count] : property.exposure) exposure[name] = count;
-    return {{"name", property.name},
-            {"promised", property.promise == checkers::Promise::kPromised},
-            {"status", checkers::to_string(property.status)},
-            {"reason", property.reason},
-            {"summary", property.summary},
-            {"expected", property.expected},
-            {"observed", property.observed},
-            {"witness", witness.events},
-            {"roles", witness.roles},
-            {"subjects", subjects},
-            {"cases", property.cases},
-            {"exposure", exposure}};
+    hash = std::stoull(text, nullptr, 16);
 }
 
-Json to_json(const checkers::Expectation& expectation) {
-    return {{"property", expectation.property},
-            {"expected", checkers::to_string(expectation.expected)},
-            {"met", expectation.met}};
+void promise_member(JsonMembers& json, checkers::Promise& promise) {
+    bool is_promised = promise == checkers::Promise::kPromised;
+    json.required("promised", is_promised);
+    promise = is_promised ? checkers::Promise::kPromised : checkers::Promise::kNone;
 }
 
-Json to_json(const RunStats& stats) {
-    return {{"events", stats.events},
-            {"virtual_ns", stats.virtual_ns},
-            {"wall_ns", stats.wall_ns},
-            {"records_acked", stats.records_acked},
-            {"records_delivered", stats.records_delivered},
-            {"faults", stats.faults},
-            {"faults_idle", stats.faults_idle}};
+void status_member(JsonMembers& json, const char* name, checkers::Status& status) {
+    using enum checkers::Status;
+    json.word(name, status, {kHeld, kViolated, kVacuous, kUndecided});
 }
 
-template <class T>
-Json list_of(const std::vector<T>& all) {
-    Json list = Json::array();
-    for (const T& each : all) list.push_back(to_json(each));
-    return list;
+// A witness is two lists beside each other: the ids of its events, and their roles.
+void witness_members(JsonMembers& json, std::vector<checkers::WitnessStep>& witness) {
+    std::vector<sim::EventId> events;
+    std::vector<std::string> roles;
+    for (const checkers::WitnessStep& step : witness) {
+        events.push_back(step.event);
+        roles.push_back(step.role);
+    }
+    json.required("witness", events);
+    json.optional("roles", roles);
+    if (!json.is_reading()) return;
+    if (roles.size() > events.size()) {
+        json.member("roles").element(events.size()).reject("a text for a step of the witness");
+    }
+    roles.resize(events.size());
+    for (std::size_t i = 0; i < events.size(); ++i) witness.push_back({events[i], roles[i]});
 }
 
 }  // namespace
+
+// --- The members of verdict.json, in its order. JsonMembers finds these functions by
+// argument-dependent lookup, which does not see an anonymous namespace.
+
+static void members(JsonMembers& json, checkers::SubjectRange& subject) {
+    json.required("kind", subject.kind);
+    json.required("name", subject.name);
+    json.required("begin", subject.begin);
+    json.required("end", subject.end);
+}
+
+static void members(JsonMembers& json, checkers::PropertyVerdict& property) {
+    json.required("name", property.name);
+    promise_member(json, property.promise);
+    status_member(json, "status", property.status);
+    json.optional("reason", property.reason);
+    json.optional("summary", property.summary);
+    json.required("expected", property.expected);
+    json.required("observed", property.observed);
+    witness_members(json, property.witness);
+    json.required("subjects", property.subjects);
+    json.optional("cases", property.cases);
+    json.optional("exposure", property.exposure);
+}
+
+static void members(JsonMembers& json, checkers::Expectation& expectation) {
+    json.required("property", expectation.property);
+    status_member(json, "expected", expectation.expected);
+    json.required("met", expectation.met);
+}
+
+static void members(JsonMembers& json, checkers::GroupCause& cause) {
+    using enum checkers::GroupAnomaly;
+    json.word("anomaly", cause.anomaly, {kRepeated, kSkipped});
+    json.required("records", cause.records);
+    json.required("kind", cause.kind);
+    json.required("cause", cause.cause);
+    promise_member(json, cause.promise);
+    witness_members(json, cause.witness);
+}
+
+static void members(JsonMembers& json, checkers::GroupAccount& account) {
+    json.required("group", account.group);
+    json.required("processed_once", account.processed_once);
+    json.required("repeated", account.repeated);
+    json.required("skipped", account.skipped);
+    json.required("never_seen", account.never_seen);
+    json.required("behind", account.behind);
+    json.required("causes", account.causes);
+}
+
+static void members(JsonMembers& json, checkers::PipelineAccount& account) {
+    json.required("group", account.group);
+    json.required("output", account.output);
+    json.required("processed_once", account.processed_once);
+    json.required("repeated", account.repeated);
+    json.required("lost", account.lost);
+    json.required("behind", account.behind);
+    json.required("wrong_folds", account.wrong_folds);
+    json.required("committed", account.committed);
+    json.required("aborted", account.aborted);
+    json.required("causes", account.causes);
+}
+
+static void members(JsonMembers& json, checkers::ErrorAccount& account) {
+    json.required("request", account.request);
+    json.required("error", account.error);
+    json.required("outcome", account.outcome);
+    json.required("applied", account.applied);
+    json.required("not_applied", account.not_applied);
+    json.required("undecided", account.undecided);
+}
+
+static void members(JsonMembers& json, checkers::Advice& advice) {
+    json.required("property", advice.property);
+    json.required("where", advice.where);
+    json.required("key", advice.key);
+    json.required("present", advice.present);
+    json.required("proposed", advice.proposed);
+    json.required("cost", advice.cost);
+}
+
+static void members(JsonMembers& json, checkers::ImpactTotal& total) {
+    using enum checkers::Harm;
+    json.word("harm", total.harm,
+              {kLost, kTorn, kSkipped, kRepeated, kWrong, kReordered, kStuck, kRefused, kUnstable});
+    json.required("records", total.records);
+    json.required("of", total.of);
+    json.required("what", total.what);
+    json.required("property", total.property);
+    json.required("sentence", total.sentence);
+}
+
+static void members(JsonMembers& json, checkers::DeletedUnread& deleted) {
+    json.required("limit", deleted.limit);
+    json.required("records", deleted.records);
+}
+
+static void members(JsonMembers& json, checkers::FailedSends& failed) {
+    json.required("error", failed.error);
+    json.required("records", failed.records);
+    json.required("in_log", failed.in_log);
+}
+
+static void members(JsonMembers& json, checkers::PartitionOutage& outage) {
+    json.required("partition", outage.partition);
+    json.required("longest_without_leader_ms", outage.longest_without_leader);
+    json.optional("leaderless_since_ms", outage.leaderless_since);
+    json.required("longest_below_min_isr_ms", outage.longest_below_min_isr);
+    json.optional("below_min_isr_since_ms", outage.below_min_isr_since);
+    json.optional("without_leader_ms", outage.without_leader);
+    json.optional("below_min_isr_ms", outage.below_min_isr);
+    json.required("elections", outage.elections);
+    json.required("unclean_elections", outage.unclean_elections);
+}
+
+static void members(JsonMembers& json, checkers::LatencyAccount& latency) {
+    using enum checkers::FaultPeriod;
+    json.word("period", latency.period, {kBefore, kDuring, kAfter});
+    json.required("sends", latency.sends);
+    json.required("median_ms", latency.median);
+    json.required("p99_ms", latency.p99);
+    json.required("worst_ms", latency.worst);
+}
+
+static void members(JsonMembers& json, checkers::RunImpact& account) {
+    json.required("sent", account.sent);
+    json.required("acknowledged", account.acknowledged);
+    json.required("unanswered", account.unanswered);
+    json.required("lost", account.lost);
+    json.required("repeated", account.repeated);
+    json.required("reordered", account.reordered);
+    json.required("skipped", account.skipped);
+    json.required("deleted_unread", account.deleted_unread);
+    json.required("failed", account.failed);
+    json.required("outages", account.outages);
+    json.required("elections", account.elections);
+    json.required("latency", account.latency);
+    json.required("harms", account.harms);
+}
+
+static void members(JsonMembers& json, RunStats& stats) {
+    json.required("events", stats.events);
+    json.required("virtual_ns", stats.virtual_ns);
+    json.required("wall_ns", stats.wall_ns);
+    json.required("records_acked", stats.records_acked);
+    json.required("records_delivered", stats.records_delivered);
+    json.required("faults", stats.faults);
+    json.optional("faults_idle", stats.faults_idle);
+}
+
+static void members(JsonMembers& json, RunSummary& run) {
+    using enum checkers::Result;
+    schema_member(json);
+    json.required("scenario", run.scenario);
+    json.required("seed", run.seed);
+    json.required("git", run.git);
+    json.word("result", run.verdict.result, {kHeld, kViolated, kUndecided});
+    hash_member(json, run.trace_hash);
+    json.optional("path", run.path);
+    json.optional("title", run.title);
+    json.optional("version", run.version);
+    json.optional("cluster", run.cluster);
+    json.optional("faults", run.faults);
+    json.optional("variant", run.variant);
+    bool is_checked = run.determinism == Determinism::kChecked;
+    json.optional("determinism_checked", is_checked);
+    run.determinism = is_checked ? Determinism::kChecked : Determinism::kNotChecked;
+    json.optional("expectations", run.verdict.expectations);
+    json.required("properties", run.verdict.properties);
+    json.optional("account", run.verdict.account);
+    json.optional("advice", run.verdict.advice);
+    json.optional("groups", run.verdict.groups);
+    json.optional("pipelines", run.verdict.pipelines);
+    json.optional("errors", run.verdict.errors);
+    json.required("stats", run.stats);
+    json.optional("folder", run.folder);
+    json.optional("files", run.files);
+    json.optional("notes", run.notes);
+    json.required("reproduce", run.reproduce);
+}
 
 std::string hash_text(std::uint64_t hash) {
     return fmt::format("{:016x}", hash);
 }
 
+nlohmann::ordered_json verdict_document(RunSummary run) {
+    nlohmann::ordered_json json;
+    JsonMembers(json, JsonMembers::Direction::kWrite).transfer(run);
+    return json;
+}
+
 std::string to_verdict_json(const RunSummary& run) {
-    const Json json{
-        {"schema", kVerdictSchema},
-        {"scenario", run.scenario},
-        {"seed", run.seed},
-        {"git", run.git},
-        {"result", checkers::to_string(run.verdict.result)},
-        {"trace_hash", hash_text(run.trace_hash)},
-        {"path", run.path},
-        {"title", run.title},
-        {"version", run.version},
-        {"cluster", run.cluster},
-        {"faults", run.faults},
-        {"variant", run.variant},
-        {"determinism_checked", run.determinism == Determinism::kChecked},
-        {"expectations", list_of(run.verdict.expectations)},
-        {"properties", list_of(run.verdict.properties)},
-        {"account", account_json(run.verdict.account)},
-        {"advice", accounts_json(run.verdict.advice)},
-        {"groups", accounts_json(run.verdict.groups)},
-        {"pipelines", accounts_json(run.verdict.pipelines)},
-        {"errors", accounts_json(run.verdict.errors)},
-        {"stats", to_json(run.stats)},
-        {"folder", run.folder},
-        {"files", run.files},
-        {"notes", run.notes},
-        {"reproduce", run.reproduce},
-    };
-    return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+    constexpr auto kReplace = nlohmann::ordered_json::error_handler_t::replace;
+    return verdict_document(run).dump(2, ' ', false, kReplace) + "\n";
+}
+
+tl::expected<RunSummary, std::string> read_verdict_json(std::string_view text,
+                                                        std::string_view name) {
+    try {
+        nlohmann::ordered_json json = nlohmann::ordered_json::parse(text);
+        RunSummary run;
+        JsonMembers(json, JsonMembers::Direction::kRead).transfer(run);
+        return run;
+    } catch (const BadJsonMember& bad) {
+        return tl::unexpected(fmt::format("{}: {}", name, bad.what()));
+    } catch (const nlohmann::ordered_json::parse_error& bad) {
+        // The library's own code for the error precedes "parse error at line 3, column 5: ...".
+        const std::string_view what = bad.what();
+        const std::size_t begin = what.find("parse error");
+        return tl::unexpected(
+            fmt::format("{}: {}", name, what.substr(begin == std::string_view::npos ? 0 : begin)));
+    }
 }
 
 }  // namespace assize::reports

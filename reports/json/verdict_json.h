@@ -1,5 +1,6 @@
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -14,6 +15,9 @@ constexpr int kVerdictSchema = 1;
 /// Returns the text of verdict.json (docs/reports.md). It also has what a later report of the run
 /// needs: `title`, `cluster`, `expectations`, each property's `summary`, `reason`, `roles` ...
 std::string to_verdict_json(const RunSummary& run);
+
+/// Returns the document of which to_verdict_json() returns the text.
+nlohmann::ordered_json verdict_document(RunSummary run);
 
 /// What to_verdict_json() wrote; members that only it writes may be missing.
 /// Fails: with a sentence that names the member that makes no sense and what it may be, or the

@@ -15,7 +15,6 @@
 #include "model/wire/messages/elect_leaders.h"
 #include "model/wire/messages/incremental_alter_configs.h"
 #include "model/wire/messages/list_offsets.h"
-#include "model/wire/messages/list_partition_reassignments.h"
 #include "model/wire/messages/unregister_broker.h"
 #include "sim/process.h"
 #include "sim/simulation.h"
@@ -270,37 +269,6 @@ AdminResult<void> Admin::reassign_anew(sim::Fiber& fiber, const TopicPartition& 
         return cancelled;
     }
     return reassign(fiber, partition, std::move(replicas));
-}
-
-AdminResult<std::vector<Reassignment>> Admin::list_reassignments(sim::Fiber& fiber) {
-    const wire::ListPartitionReassignmentsRequest request{.timeout_ms = timeout_ms()};
-    return retry(fiber, [&]() -> AdminResult<std::vector<Reassignment>> {
-        const auto answer = ask_any(fiber, request, versions::kListPartitionReassignments);
-        if (!answer) return sim::Failure(answer.error());
-        if (answer->error_code != ErrorCode::kNone) {
-            return admin_failure(answer->error_code, answer->error_message);
-        }
-        std::vector<Reassignment> all;
-        for (const auto& topic : answer->topics) {
-            for (const auto& told : topic.partitions) {
-                all.push_back({.partition = {topic.name, told.partition_index},
-                               .replicas = from_the_wire(told.replicas),
-                               .adding = from_the_wire(told.adding_replicas),
-                               .removing = from_the_wire(told.removing_replicas)});
-            }
-        }
-        return all;
-    });
-}
-
-AdminResult<wire::DescribeClusterResponse> Admin::describe_cluster(sim::Fiber& fiber) {
-    return retry(fiber, [&]() -> AdminResult<wire::DescribeClusterResponse> {
-        auto answer = ask_any(fiber, wire::DescribeClusterRequest{}, versions::kDescribeCluster);
-        if (answer && answer->error_code != ErrorCode::kNone) {
-            return admin_failure(answer->error_code, answer->error_message);
-        }
-        return answer;
-    });
 }
 
 AdminResult<void> Admin::unregister_broker(sim::Fiber& fiber, BrokerId broker) {

@@ -14,7 +14,6 @@
 #include "model/config/client_config.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
-#include "model/wire/messages/describe_cluster.h"
 #include "model/wire/messages/metadata.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
@@ -52,25 +51,10 @@ struct DescribedPartition {
     std::vector<BrokerId> isr;
 };
 
-struct Reassignment {
-    TopicPartition partition;
-    std::vector<BrokerId> replicas;
-    std::vector<BrokerId> adding;
-    std::vector<BrokerId> removing;
-};
-
 /// The replicas that can become leader.
 enum class Election : std::int8_t { kPreferred = 0, kUnclean = 1 };
 
 enum class ConfigResource : std::int8_t { kTopic = 2, kBroker = 4 };
-
-/// A group in a list. Its type is `classic` or `consumer`, and its state Kafka's name ("Stable").
-struct ListedGroup {
-    std::string group;
-    std::string type;
-    std::string protocol_type;
-    std::string state;
-};
 
 struct DescribedMember {
     std::string member_id;
@@ -83,8 +67,8 @@ struct DescribedMember {
 /// The state of a group, from its coordinator.
 struct DescribedGroup {
     std::string group;
-    std::string type;      // Like ListedGroup.
-    std::string state;     // Like ListedGroup.
+    std::string type;      // `classic` or `consumer`.
+    std::string state;     // Kafka's name: "Stable".
     std::string assignor;  // Empty if not selected yet.
     BrokerId coordinator;
     std::optional<std::int32_t> epoch;  // Only for groups of the protocol `consumer`.
@@ -183,13 +167,9 @@ public:
     /// admin/reassignment_changed_on_its_way).
     AdminResult<void> reassign_anew(sim::Fiber& fiber, const TopicPartition& partition,
                                     std::vector<BrokerId> replicas);
-    AdminResult<std::vector<Reassignment>> list_reassignments(sim::Fiber& fiber);
 
-    AdminResult<wire::DescribeClusterResponse> describe_cluster(sim::Fiber& fiber);
     AdminResult<void> unregister_broker(sim::Fiber& fiber, BrokerId broker);
 
-    /// Returns the groups of all coordinators, ordered by name.
-    AdminResult<std::vector<ListedGroup>> list_groups(sim::Fiber& fiber);
     /// Fails: GROUP_ID_NOT_FOUND.
     AdminResult<DescribedGroup> describe_group(sim::Fiber& fiber, std::string_view group);
     /// Deletes a group with its offsets. Fails: GROUP_ID_NOT_FOUND; NON_EMPTY_GROUP.

@@ -10,7 +10,6 @@
 #include "model/wire/messages/consumer_group_describe.h"
 #include "model/wire/messages/delete_groups.h"
 #include "model/wire/messages/describe_groups.h"
-#include "model/wire/messages/list_groups.h"
 #include "model/wire/messages/offset_delete.h"
 #include "sim/process.h"
 #include "sim/simulation.h"
@@ -70,34 +69,6 @@ DescribedGroup described(const ClassicGroupInAnswer& told, BrokerId coordinator)
 }
 
 }  // namespace
-
-AdminResult<std::vector<ListedGroup>> Admin::list_groups(sim::Fiber& fiber) {
-    return retry(fiber, [&]() -> AdminResult<std::vector<ListedGroup>> {
-        wire::MetadataRequest no_topics{.allow_auto_topic_creation = false};
-        const auto metadata = ask_any(fiber, no_topics, versions::kMetadata);
-        if (!metadata) return sim::Failure(metadata.error());
-        std::vector<ListedGroup> groups;
-        for (const BrokerId broker : connections_.learn(fiber.process().simulation(), *metadata)) {
-            const auto answer = connections_.to(broker)->call(fiber, wire::ListGroupsRequest{},
-                                                              versions::kListGroups);
-            if (!answer) {
-                return admin_failure(wire::ErrorCode::kRequestTimedOut,
-                                     std::string(to_string(answer.error())));
-            }
-            if (answer->error_code != wire::ErrorCode::kNone) {
-                return admin_failure(answer->error_code);
-            }
-            for (const auto& told : answer->groups) {
-                groups.push_back({.group = told.group_id,
-                                  .type = told.group_type,
-                                  .protocol_type = told.protocol_type,
-                                  .state = told.group_state});
-            }
-        }
-        std::ranges::sort(groups, {}, &ListedGroup::group);
-        return groups;
-    });
-}
 
 // Requests for one type of group do not find groups of the other.
 AdminResult<DescribedGroup> Admin::describe_group(sim::Fiber& fiber, std::string_view group) {

@@ -114,18 +114,6 @@ LogManager::Answer<void> LogManager::remove(sim::Fiber& fiber, const TopicPartit
     return {};
 }
 
-LogManager::Answer<void> LogManager::set_aside(sim::Fiber& fiber, const TopicPartition& partition) {
-    const auto turn = placing_.lock(fiber);
-    const auto log = get(partition);
-    if (!turn || !log) return {};
-    const std::string path = log->directory().path() + "/" + name_of_removed(partition, "stray");
-    if (auto renamed = log->rename_and_close(fiber, path); !renamed) return renamed;
-    logs_.erase(partition);
-    cleaner_.forget(fiber, *log);
-    checkpoint_all_of(fiber, log->directory());
-    return {};
-}
-
 /// As Kafka's "orders-0.<32 hexadecimal digits>-delete"; here they count instead of being random.
 std::string LogManager::name_of_removed(const TopicPartition& partition, std::string_view suffix) {
     ++removed_ever_;

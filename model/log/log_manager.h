@@ -112,8 +112,6 @@ public:
     /// Renames the log's directory to "...-delete"; its files go after file.delete.delay.ms.
     /// No log: nothing to do.
     Answer<void> remove(sim::Fiber& fiber, const TopicPartition& partition);
-    /// As remove, but keeps the files, renamed to "...-stray".
-    Answer<void> set_aside(sim::Fiber& fiber, const TopicPartition& partition);
     /// Truncates, and checkpoints the recovery point. Fails: as PartitionLog::truncate_to.
     Answer<RecordCount> truncate_to(sim::Fiber& fiber, PartitionLog& log, Offset end);
     Answer<void> truncate_fully_and_start_at(sim::Fiber& fiber, PartitionLog& log, Offset start);

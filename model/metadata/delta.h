@@ -36,9 +36,6 @@ public:
     /// Returns brokers that were registered, changed or unregistered.
     const std::set<BrokerId>& changed_brokers() const { return brokers_; }
     const std::set<ConfigResource>& changed_configs() const { return configs_; }
-    bool features_changed() const { return features_changed_; }
-    /// Returns true if quotas or credentials of clients changed.
-    bool clients_changed() const { return clients_changed_; }
     bool producer_ids_changed() const {
         return image_.next_producer_id != before_.next_producer_id;
     }

@@ -94,14 +94,6 @@ std::vector<std::shared_ptr<Partition>> ReplicaManager::partitions() const {
     return all;
 }
 
-std::size_t ReplicaManager::leader_count() const {
-    std::size_t leaders = 0;
-    for (const auto& [id, topic] : topics_) {
-        for (const auto& [number, partition] : topic.partitions) leaders += partition->is_leader();
-    }
-    return leaders;
-}
-
 bool ReplicaManager::may_be_in_isr(BrokerId broker, std::optional<BrokerEpoch> broker_epoch) const {
     const metadata::BrokerRegistration* registration = image_.broker(broker);
     if (!registration || !registration->is_active()) return false;

@@ -130,7 +130,6 @@ public:
                                                         std::int32_t partition) const;
     /// Returns all leaders and followers, by topic and partition.
     std::vector<std::shared_ptr<Partition>> partitions() const;
-    std::size_t leader_count() const;
 
     /// Appends to each partition, and for Acks::kAll waits until each append is committed.
     /// The results are in the order of `appends`.

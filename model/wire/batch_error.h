@@ -23,9 +23,4 @@ enum class BatchError : std::uint8_t {
 
 std::string_view to_string(BatchError error);
 
-/// Returns the error of a broker's response to a producer that sent such a batch: kCorruptMessage
-/// if bytes were lost or changed in transit, else kInvalidRecord. Departs: Kafka has no limit for
-/// decompressed records; kMessageTooLarge lets the producer split the batch.
-ErrorCode error_code_of(BatchError error);
-
 }  // namespace assize::model::wire

@@ -40,7 +40,6 @@ public:
     void send(Packet packet);
 
     bool nothing_in_flight() const { return arrived_ == tail_; }
-    std::size_t packets_in_flight() const { return tail_ - arrived_; }
     /// Returns the first or the last packet in flight. Requires: there is one.
     Packet& first_in_flight() { return at(arrived_); }
     Packet& last_in_flight() { return at(tail_ - 1); }

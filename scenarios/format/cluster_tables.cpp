@@ -73,6 +73,25 @@ struct RoleWords {
     }
 };
 
+/// Named sets of Kafka's keys. With the short timeouts the cluster reacts to a fault within seconds
+/// instead of half a minute.
+struct TimeoutWords {
+    using type = model::config::Settings;
+    static std::vector<std::pair<std::string_view, type>> all() {
+        const type short_timeouts{{"broker.heartbeat.interval.ms", "500"},
+                                  {"broker.session.timeout.ms", "2000"},
+                                  {"replica.fetch.wait.max.ms", "200"},
+                                  {"replica.lag.time.max.ms", "2500"},
+                                  {"replica.socket.timeout.ms", "2000"}};
+        return {{"default", type()}, {"short", short_timeouts}};
+    }
+};
+
+// Requires that 'config' was read before: its keys take precedence.
+void read_timeouts(Reading& reading, const Value& value, ClusterScenario& cluster) {
+    if (auto keys = WordForm<TimeoutWords>::read(reading, value)) cluster.config.merge(*keys);
+}
+
 using StartUp = DurationForm<0, kHour>;
 
 NodeScenario base_of(const ClusterScenario& cluster) {
@@ -269,6 +288,15 @@ const std::vector<Field<ClusterScenario>>& fields() {
                                                 "the racks, assigned to the brokers in turn",
                                                 Presence::kOptional, In::kScenarios),
         field<&C::config, SettingsForm<BrokerConfig>>("config", "Kafka's keys for all nodes"),
+        Field<C>{.name = "timeouts",
+                 .documentation =
+                     "\"short\": broker.heartbeat.interval.ms=500, broker.session.timeout.ms=2000, "
+                     "replica.fetch.wait.max.ms=200, replica.lag.time.max.ms=2500 and "
+                     "replica.socket.timeout.ms=2000, unless 'config' sets them",
+                 .in = In::kScenarios,
+                 .read = read_timeouts,
+                 .write = nullptr,  // Plans have the keys in 'config'.
+                 .schema = WordForm<TimeoutWords>::schema},
         field<&C::features, FeaturesForm>("features", "levels of Kafka's features (KIP-584)"),
         field_onto<&C::link>("link", "the network between any two hosts"),
         field_onto<&C::disk>("disk", "the disk of each node"),

@@ -284,6 +284,11 @@ TEST(Refusals, AreTopicsThatThereAreNot) {
               "is defined 2 times\n");
 }
 
+TEST(Refusals, ListTheNamesOfTimeouts) {
+    EXPECT_EQ(refusal(with("[cluster]\ntimeouts = \"tiny\"\n")),
+              "s.toml:23:12: expected one of default, short, found 'tiny'\n");
+}
+
 TEST(Refusals, AreKafkasKeysThatThereAreNot) {
     EXPECT_EQ(refusal(with("[cluster.config]\n\"broker.sesion.timeout.ms\" = 2000\n")),
               "s.toml:23:1: Unknown broker config name: broker.sesion.timeout.ms; did you mean "

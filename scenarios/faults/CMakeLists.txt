@@ -9,6 +9,7 @@ assize_sources(
   response_watch.h
   transactional_id.h
   SOURCES
+  clock_faults.cpp
   disk_faults.cpp
   down_counts.cpp
   effect.cpp
@@ -16,8 +17,8 @@ assize_sources(
   group_faults.cpp
   message_faults.cpp
   network_faults.cpp
-  node_faults.cpp
   node_restarts.cpp
   operator_faults.cpp
+  process_faults.cpp
   response_watch.cpp
   transactional_id.cpp)

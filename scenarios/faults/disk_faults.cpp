@@ -83,9 +83,7 @@ std::optional<LastByte> last_byte(const World& world, const std::string& name,
     return last;
 }
 
-}  // namespace
-
-EffectResult effect_of(const fault::Disk& disk, const FaultTools& tools) {
+EffectResult make_effect(const fault::Disk& disk, const FaultTools& tools) {
     const auto names = resolve(tools.world, disk.target);
     if (!names) return sim::Failure(names.error());
     return of_faults(tools, *names,
@@ -93,7 +91,7 @@ EffectResult effect_of(const fault::Disk& disk, const FaultTools& tools) {
                      {disk.fault});
 }
 
-EffectResult effect_of(const fault::DiskFull& full, const FaultTools& tools) {
+EffectResult make_effect(const fault::DiskFull& full, const FaultTools& tools) {
     const auto names = resolve(tools.world, full.target);
     if (!names) return sim::Failure(names.error());
     const sim::disk_fault::Fails no_space{.error = sim::DiskError::kNoSpace};
@@ -103,7 +101,7 @@ EffectResult effect_of(const fault::DiskFull& full, const FaultTools& tools) {
          {.path = "*", .operation = sim::DiskOperation::kCreateDirectory, .effect = no_space}});
 }
 
-EffectResult effect_of(const fault::RotLog& rot, const FaultTools& tools) {
+EffectResult make_effect(const fault::RotLog& rot, const FaultTools& tools) {
     const World& world = tools.world;
     const auto names = resolve(world, rot.target);
     if (!names) return sim::Failure(names.error());
@@ -123,6 +121,12 @@ EffectResult effect_of(const fault::RotLog& rot, const FaultTools& tools) {
                     world.host(name).disk().corrupt(last->path, last->offset, std::byte{0x10}));
             }
         }};
+}
+
+}  // namespace
+
+EffectResult effect_in_family(const fault::DiskFault& action, const FaultTools& tools) {
+    return std::visit([&](const auto& one) { return make_effect(one, tools); }, action);
 }
 
 }  // namespace assize::scenarios

@@ -5,7 +5,8 @@
 namespace assize::scenarios {
 
 EffectResult effect_of(const FaultAction& action, const FaultTools& tools) {
-    return std::visit([&](const auto& one) { return effect_of(one, tools); }, action);
+    // An action converts only to the variant of its own family.
+    return std::visit([&](const auto& one) { return effect_in_family(one, tools); }, action);
 }
 
 }  // namespace assize::scenarios

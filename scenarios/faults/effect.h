@@ -46,41 +46,14 @@ struct Effect {
 /// Fails: with a description, if there is no target at this time.
 using EffectResult = sim::Result<Effect, std::string>;
 
-// One function for each action, grouped by type of target.
-
-EffectResult effect_of(const fault::Crash& crash, const FaultTools& tools);
-EffectResult effect_of(const fault::PowerLoss& loss, const FaultTools& tools);
-EffectResult effect_of(const fault::Wipe& wipe, const FaultTools& tools);
-EffectResult effect_of(const fault::Pause& pause, const FaultTools& tools);
-EffectResult effect_of(const fault::ShutDown& shut_down, const FaultTools& tools);
-EffectResult effect_of(const fault::ClockJump& jump, const FaultTools& tools);
-EffectResult effect_of(const fault::ClockDrift& drift, const FaultTools& tools);
-
-EffectResult effect_of(const fault::Cut& cut, const FaultTools& tools);
-EffectResult effect_of(const fault::Partition& partition, const FaultTools& tools);
-EffectResult effect_of(const fault::Ring& ring, const FaultTools& tools);
-EffectResult effect_of(const fault::SlowLink& slow, const FaultTools& tools);
-EffectResult effect_of(const fault::Stall& stall, const FaultTools& tools);
-EffectResult effect_of(const fault::Refuse& refuse, const FaultTools& tools);
-EffectResult effect_of(const fault::Reset& reset, const FaultTools& tools);
-EffectResult effect_of(const fault::Corrupt& corrupt, const FaultTools& tools);
-EffectResult effect_of(const fault::Message& message, const FaultTools& tools);
-
-EffectResult effect_of(const fault::Disk& disk, const FaultTools& tools);
-EffectResult effect_of(const fault::DiskFull& full, const FaultTools& tools);
-EffectResult effect_of(const fault::RotLog& rot, const FaultTools& tools);
-
-EffectResult effect_of(const fault::Reassign& reassign, const FaultTools& tools);
-EffectResult effect_of(const fault::ElectLeader& elect, const FaultTools& tools);
-EffectResult effect_of(const fault::CreateTopic& create, const FaultTools& tools);
-EffectResult effect_of(const fault::DeleteTopic& del, const FaultTools& tools);
-EffectResult effect_of(const fault::AddPartitions& add, const FaultTools& tools);
-EffectResult effect_of(const fault::AlterTopic& alter, const FaultTools& tools);
-EffectResult effect_of(const fault::AlterBrokers& alter, const FaultTools& tools);
-EffectResult effect_of(const fault::DeleteRecords& del, const FaultTools& tools);
-
-EffectResult effect_of(const fault::SlowProcessing& slow, const FaultTools& tools);
-EffectResult effect_of(const fault::ReadOffsets& read, const FaultTools& tools);
+// Each is defined in the file of its family, such as network_faults.cpp.
+EffectResult effect_in_family(const fault::ProcessFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::NetworkFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::MessageFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::DiskFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::ClockFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::OperatorFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::GroupFault& action, const FaultTools& tools);
 
 EffectResult effect_of(const FaultAction& action, const FaultTools& tools);
 

@@ -18,9 +18,7 @@ struct OffsetReader {
     std::uint64_t answers = 0;
 };
 
-}  // namespace
-
-EffectResult effect_of(const fault::SlowProcessing& slow, const FaultTools& tools) {
+EffectResult make_effect(const fault::SlowProcessing& slow, const FaultTools& tools) {
     const auto names = resolve(tools.world, slow.target);
     if (!names) return sim::Failure(names.error());
     for (const std::string& name : *names) {
@@ -39,7 +37,7 @@ EffectResult effect_of(const fault::SlowProcessing& slow, const FaultTools& tool
         .revert = [slow_down, by = slow.by] { slow_down(-by); }};
 }
 
-EffectResult effect_of(const fault::ReadOffsets& read, const FaultTools& tools) {
+EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools) {
     const auto stable = read.require_stable ? model::client::RequireStable::kYes
                                             : model::client::RequireStable::kNo;
     const auto reader = std::make_shared<OffsetReader>();
@@ -56,6 +54,12 @@ EffectResult effect_of(const fault::ReadOffsets& read, const FaultTools& tools) 
         .act = [&by = tools.by_operator, go_on_reading] { by.begin(go_on_reading); },
         .revert = [reader] { reader->stopped = true; },
         .hits = [reader] { return reader->answers; }};
+}
+
+}  // namespace
+
+EffectResult effect_in_family(const fault::GroupFault& action, const FaultTools& tools) {
+    return std::visit([&](const auto& one) { return make_effect(one, tools); }, action);
 }
 
 }  // namespace assize::scenarios

@@ -77,9 +77,7 @@ struct Picked {
     }
 };
 
-}  // namespace
-
-EffectResult effect_of(const fault::Message& message, const FaultTools& tools) {
+EffectResult make_effect(const fault::Message& message, const FaultTools& tools) {
     const World& world = tools.world;
     const auto api = api_named(message.api);
     if (!api) return sim::Failure(fmt::format("Kafka has no API '{}'", message.api));
@@ -120,6 +118,12 @@ EffectResult effect_of(const fault::Message& message, const FaultTools& tools) {
                       if (!nth) return *matched;
                       return *matched >= *nth ? 1 : 0;
                   }};
+}
+
+}  // namespace
+
+EffectResult effect_in_family(const fault::MessageFault& action, const FaultTools& tools) {
+    return std::visit([&](const auto& one) { return make_effect(one, tools); }, action);
 }
 
 }  // namespace assize::scenarios

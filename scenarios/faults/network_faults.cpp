@@ -87,9 +87,7 @@ MakeRules one_rule(Args... args) {
     };
 }
 
-}  // namespace
-
-EffectResult effect_of(const fault::Cut& cut, const FaultTools& tools) {
+EffectResult make_effect(const fault::Cut& cut, const FaultTools& tools) {
     const auto sides = sides_of(tools.world, cut.from, cut.to);
     if (!sides) return sim::Failure(sides.error());
     const auto ways = cut.one_way ? sim::Ways::kOne : sim::Ways::kBoth;
@@ -100,7 +98,7 @@ EffectResult effect_of(const fault::Cut& cut, const FaultTools& tools) {
         one_rule<sim::Cut>(tools.world.hosts(sides->from), tools.world.hosts(sides->to), ways));
 }
 
-EffectResult effect_of(const fault::Partition& partition, const FaultTools& tools) {
+EffectResult make_effect(const fault::Partition& partition, const FaultTools& tools) {
     Names all;
     std::vector<std::string> words;
     std::vector<sim::HostSet> groups;
@@ -117,7 +115,7 @@ EffectResult effect_of(const fault::Partition& partition, const FaultTools& tool
                     one_rule<sim::Partition>(groups));
 }
 
-EffectResult effect_of(const fault::Ring& ring, const FaultTools& tools) {
+EffectResult make_effect(const fault::Ring& ring, const FaultTools& tools) {
     const auto names = resolve_all(tools.world, ring.nodes);
     if (!names) return sim::Failure(names.error());
     std::vector<sim::HostId> circle;
@@ -126,7 +124,7 @@ EffectResult effect_of(const fault::Ring& ring, const FaultTools& tools) {
                     one_rule<sim::Ring>(circle));
 }
 
-EffectResult effect_of(const fault::SlowLink& slow, const FaultTools& tools) {
+EffectResult make_effect(const fault::SlowLink& slow, const FaultTools& tools) {
     const auto sides = sides_of(tools.world, slow.from, slow.to);
     if (!sides) return sim::Failure(sides.error());
     std::string what = fmt::format("slow {} -> {}", in_braces(sides->from), in_braces(sides->to));
@@ -141,7 +139,7 @@ EffectResult effect_of(const fault::SlowLink& slow, const FaultTools& tools) {
                                             tools.world.hosts(sides->to), slowdown));
 }
 
-EffectResult effect_of(const fault::Stall& stall, const FaultTools& tools) {
+EffectResult make_effect(const fault::Stall& stall, const FaultTools& tools) {
     const auto sides = sides_of(tools.world, stall.from, stall.to);
     if (!sides) return sim::Failure(sides.error());
     return of_rules(
@@ -150,7 +148,7 @@ EffectResult effect_of(const fault::Stall& stall, const FaultTools& tools) {
         one_rule<sim::Stall>(tools.world.hosts(sides->from), tools.world.hosts(sides->to)));
 }
 
-EffectResult effect_of(const fault::Refuse& refuse, const FaultTools& tools) {
+EffectResult make_effect(const fault::Refuse& refuse, const FaultTools& tools) {
     const auto names = resolve(tools.world, refuse.target);
     if (!names) return sim::Failure(names.error());
     const World& world = tools.world;
@@ -164,7 +162,7 @@ EffectResult effect_of(const fault::Refuse& refuse, const FaultTools& tools) {
                     });
 }
 
-EffectResult effect_of(const fault::Reset& reset, const FaultTools& tools) {
+EffectResult make_effect(const fault::Reset& reset, const FaultTools& tools) {
     const auto sides = sides_of(tools.world, reset.from, reset.to);
     if (!sides) return sim::Failure(sides.error());
     const World& world = tools.world;
@@ -177,7 +175,7 @@ EffectResult effect_of(const fault::Reset& reset, const FaultTools& tools) {
                   }};
 }
 
-EffectResult effect_of(const fault::Corrupt& corrupt, const FaultTools& tools) {
+EffectResult make_effect(const fault::Corrupt& corrupt, const FaultTools& tools) {
     const auto sides = sides_of(tools.world, corrupt.from, corrupt.to);
     if (!sides) return sim::Failure(sides.error());
     const auto chance =
@@ -187,6 +185,12 @@ EffectResult effect_of(const fault::Corrupt& corrupt, const FaultTools& tools) {
                                 in_braces(sides->to), corrupt.per_mille),
                     one_rule<sim::Corruption>(tools.world.hosts(sides->from),
                                               tools.world.hosts(sides->to), chance));
+}
+
+}  // namespace
+
+EffectResult effect_in_family(const fault::NetworkFault& action, const FaultTools& tools) {
+    return std::visit([&](const auto& one) { return make_effect(one, tools); }, action);
 }
 
 }  // namespace assize::scenarios

@@ -58,9 +58,7 @@ auto altering(ConfigResource resource, std::string name, Wishes wishes) {
     };
 }
 
-}  // namespace
-
-EffectResult effect_of(const fault::Reassign& reassign, const FaultTools& tools) {
+EffectResult make_effect(const fault::Reassign& reassign, const FaultTools& tools) {
     const auto partition = partition_named(reassign.partition);
     if (!partition) return sim::Failure(partition.error());
     std::vector<model::BrokerId> replicas;
@@ -75,7 +73,7 @@ EffectResult effect_of(const fault::Reassign& reassign, const FaultTools& tools)
                   }};
 }
 
-EffectResult effect_of(const fault::ElectLeader& elect, const FaultTools&) {
+EffectResult make_effect(const fault::ElectLeader& elect, const FaultTools&) {
     const auto partition = partition_named(elect.partition);
     if (!partition) return sim::Failure(partition.error());
     const auto kind =
@@ -88,7 +86,7 @@ EffectResult effect_of(const fault::ElectLeader& elect, const FaultTools&) {
                   }};
 }
 
-EffectResult effect_of(const fault::CreateTopic& create, const FaultTools&) {
+EffectResult make_effect(const fault::CreateTopic& create, const FaultTools&) {
     const TopicPlan& topic = create.topic;
     return Effect{
         .targets = {},
@@ -98,7 +96,7 @@ EffectResult effect_of(const fault::CreateTopic& create, const FaultTools&) {
         }};
 }
 
-EffectResult effect_of(const fault::DeleteTopic& del, const FaultTools&) {
+EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools&) {
     return Effect{.targets = {},
                   .what = fmt::format("delete topic {}", del.topic),
                   .ask = [topic = del.topic](sim::Fiber& fiber, Admin& admin) {
@@ -106,7 +104,7 @@ EffectResult effect_of(const fault::DeleteTopic& del, const FaultTools&) {
                   }};
 }
 
-EffectResult effect_of(const fault::AddPartitions& add, const FaultTools&) {
+EffectResult make_effect(const fault::AddPartitions& add, const FaultTools&) {
     return Effect{.targets = {},
                   .what = fmt::format("extend {} to {} partitions", add.topic, add.count),
                   .ask = [add](sim::Fiber& fiber, Admin& admin) {
@@ -114,7 +112,7 @@ EffectResult effect_of(const fault::AddPartitions& add, const FaultTools&) {
                   }};
 }
 
-EffectResult effect_of(const fault::AlterTopic& alter, const FaultTools& tools) {
+EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools) {
     std::string what = fmt::format("alter {}:", alter.topic);
     for (const auto& [key, value] : alter.config) what += fmt::format(" {}={}", key, value);
     Wishes set(alter.config.begin(), alter.config.end());
@@ -125,7 +123,7 @@ EffectResult effect_of(const fault::AlterTopic& alter, const FaultTools& tools) 
                                        as_made(tools.world.plan(), alter))};
 }
 
-EffectResult effect_of(const fault::AlterBrokers& alter, const FaultTools&) {
+EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {
     const std::string name = alter.broker ? std::to_string(*alter.broker) : "";
     std::string what = fmt::format("alter {}:", alter.broker ? "broker " + name : "all brokers");
     Wishes unset;
@@ -140,7 +138,7 @@ EffectResult effect_of(const fault::AlterBrokers& alter, const FaultTools&) {
                   .ask_back = altering(ConfigResource::kBroker, name, std::move(unset))};
 }
 
-EffectResult effect_of(const fault::DeleteRecords& del, const FaultTools&) {
+EffectResult make_effect(const fault::DeleteRecords& del, const FaultTools&) {
     const auto partition = partition_named(del.partition);
     if (!partition) return sim::Failure(partition.error());
     std::optional<model::Offset> before;
@@ -151,6 +149,12 @@ EffectResult effect_of(const fault::DeleteRecords& del, const FaultTools&) {
                   .ask = [partition = *partition, before](sim::Fiber& fiber, Admin& admin) {
                       return answer_of(admin.delete_records(fiber, partition, before));
                   }};
+}
+
+}  // namespace
+
+EffectResult effect_in_family(const fault::OperatorFault& action, const FaultTools& tools) {
+    return std::visit([&](const auto& one) { return make_effect(one, tools); }, action);
 }
 
 }  // namespace assize::scenarios

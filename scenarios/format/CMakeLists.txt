@@ -31,7 +31,6 @@ assize_sources(
   fields.cpp
   file_error.cpp
   forms.cpp
-  group_action_tables.cpp
   java_properties.cpp
   latency_form.cpp
   member_forms.cpp

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <tuple>
-#include <type_traits>
 #include <utility>
 
 #include "scenarios/format/units.h"
@@ -215,55 +214,6 @@ void Whole<EventPattern>::validate(Reading& reading, const Value& value, EventPa
 
 // --- Faults.
 
-namespace {
-
-template <class A>
-struct ActionForm : ShortForm<A> {};
-template <>
-struct ActionForm<fault::Disk> : DiskForm {};
-template <>
-struct ActionForm<fault::CreateTopic> : CreateTopicForm {};
-
-template <class A>
-Field<FaultTable> action() {
-    return {
-        .name = A::kKind.name,
-        .documentation = A::kKind.meaning,
-        .read =
-            [](Reading& reading, const Value& value, FaultTable& fault) {
-                auto read = ActionForm<A>::read(reading, value);
-                if (!read) read.emplace();  // Checks at compile time that no action is missing.
-                if (fault.action) {
-                    reading.refuse(
-                        value.place,
-                        fmt::format("a fault has one action, and this one already has '{}'",
-                                    name_of(*fault.action)));
-                    return;
-                }
-                fault.action = std::move(*read);
-            },
-        .write = [](const FaultTable& fault, const FaultTable*) -> std::optional<Value> {
-            const A* mine = std::get_if<A>(&*fault.action);
-            if (!mine) return std::nullopt;
-            return ActionForm<A>::write(*mine);
-        },
-        .schema = [](Language language) { return ActionForm<A>::schema(language); },
-    };
-}
-
-template <class... A>
-std::vector<Field<FaultTable>> actions_in(std::type_identity<std::variant<A...>>) {
-    return {action<A>()...};
-}
-
-// In the order of the variant.
-const std::vector<Field<FaultTable>>& actions() {
-    static const auto kActions = actions_in(std::type_identity<FaultAction>());
-    return kActions;
-}
-
-}  // namespace
-
 template <>
 const std::vector<Field<FaultTable>>& fields() {
     using F = FaultTable;
@@ -279,7 +229,7 @@ const std::vector<Field<FaultTable>>& fields() {
             field<&F::since, DurationForm<0>>(
                 "since", "with 'when': earlier events do not count; default: 0s"),
         };
-        std::ranges::copy(actions(), std::back_inserter(made));
+        std::ranges::copy(action_fields(), std::back_inserter(made));
         made.push_back(field<&F::lasts, DurationForm<1'000>>(
             "for", "the duration; default: until the healing phase"));
         made.push_back(field<&F::drawn, FlagForm>("drawn",

@@ -44,75 +44,11 @@ struct CreateTopicForm {
 template <>
 const std::vector<Field<DiskTable>>& fields();
 template <>
-const std::vector<Field<fault::Crash>>& fields();
-template <>
-const std::vector<Field<fault::PowerLoss>>& fields();
-template <>
-const std::vector<Field<fault::Wipe>>& fields();
-template <>
-const std::vector<Field<fault::Pause>>& fields();
-template <>
-const std::vector<Field<fault::ShutDown>>& fields();
-template <>
-const std::vector<Field<fault::Cut>>& fields();
-template <>
-const std::vector<Field<fault::Partition>>& fields();
-template <>
-const std::vector<Field<fault::Ring>>& fields();
-template <>
-const std::vector<Field<fault::SlowLink>>& fields();
-template <>
-const std::vector<Field<fault::Stall>>& fields();
-template <>
-const std::vector<Field<fault::Refuse>>& fields();
-template <>
-const std::vector<Field<fault::Reset>>& fields();
-template <>
-const std::vector<Field<fault::Corrupt>>& fields();
-template <>
-const std::vector<Field<fault::Message>>& fields();
-template <>
-const std::vector<Field<fault::DiskFull>>& fields();
-template <>
-const std::vector<Field<fault::RotLog>>& fields();
-template <>
-const std::vector<Field<fault::ClockJump>>& fields();
-template <>
-const std::vector<Field<fault::ClockDrift>>& fields();
-template <>
-const std::vector<Field<fault::Reassign>>& fields();
-template <>
-const std::vector<Field<fault::ElectLeader>>& fields();
-template <>
-const std::vector<Field<fault::DeleteTopic>>& fields();
-template <>
-const std::vector<Field<fault::AddPartitions>>& fields();
-template <>
-const std::vector<Field<fault::AlterTopic>>& fields();
-template <>
-const std::vector<Field<fault::AlterBrokers>>& fields();
-template <>
-const std::vector<Field<fault::DeleteRecords>>& fields();
-template <>
-const std::vector<Field<fault::SlowProcessing>>& fields();
-template <>
-const std::vector<Field<fault::ReadOffsets>>& fields();
-
-template <>
-struct Whole<fault::Message> {
-    static void validate(Reading& reading, const Value& value, fault::Message& message);
-};
-template <>
-struct Whole<fault::SlowLink> {
-    static void validate(Reading& reading, const Value& value, fault::SlowLink& slow);
-};
-template <>
-struct Whole<fault::Reassign> {
-    static void validate(Reading& reading, const Value& value, fault::Reassign& reassign);
-};
-template <>
 struct Whole<DiskTable> {
     static void validate(Reading& reading, const Value& value, DiskTable& disk);
 };
+
+/// Returns a key of [[fault]] for each action, in the order of FaultAction.
+std::vector<Field<FaultTable>> action_fields();
 
 }  // namespace assize::scenarios::file

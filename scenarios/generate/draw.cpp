@@ -58,22 +58,6 @@ Target drawn(const TargetText& target, const Scenario& scenario, sim::Random& ra
     }
 }
 
-// Calls `visit` for each target of an action.
-template <class Visit>
-void for_each_target(FaultAction& action, const Visit& visit) {
-    std::visit(
-        [&]<class A>(A& one) {
-            if constexpr (requires { one.target; }) visit(one.target);
-            if constexpr (requires { one.from; }) std::ranges::for_each(one.from, visit);
-            if constexpr (requires { one.to; }) std::ranges::for_each(one.to, visit);
-            if constexpr (std::is_same_v<A, fault::Ring>) std::ranges::for_each(one.nodes, visit);
-            if constexpr (std::is_same_v<A, fault::Partition>) {
-                for (std::vector<Target>& group : one.groups) std::ranges::for_each(group, visit);
-            }
-        },
-        action);
-}
-
 void draw_partition(std::string& partition, const Scenario& scenario, sim::Random& random) {
     if (!partition.starts_with(kRandomPartition)) return;
     constexpr std::string_view kOf = " of ";
@@ -151,14 +135,11 @@ void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& rando
         }
         met.push_back(text);
     };
-    for_each_target(fault.action, draw);
-    std::visit(
-        [&](auto& action) {
-            if constexpr (requires { action.partition; }) {
-                draw_partition(action.partition, scenario, random);
-            }
-        },
-        fault.action);
+    const FaultReferences references = references_of(fault.action);
+    for (Target* target : references.targets) draw(*target);
+    for (std::vector<Target>* side : references.sides()) std::ranges::for_each(*side, draw);
+    for (std::string* partition : references.partitions)
+        draw_partition(*partition, scenario, random);
     if (auto* event = std::get_if<AtEvent>(&fault.begins)) {
         if (event->when.by) draw(*event->when.by);
         if (event->before && event->before->by) draw(*event->before->by);

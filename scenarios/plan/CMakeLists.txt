@@ -5,6 +5,14 @@ assize_sources(
   consumer_defaults.h
   event_kinds.h
   fault.h
+  faults/clock_faults.h
+  faults/disk_faults.h
+  faults/group_faults.h
+  faults/keys.h
+  faults/message_faults.h
+  faults/network_faults.h
+  faults/operator_faults.h
+  faults/process_faults.h
   gateway_facts.h
   membership.h
   plan.h
@@ -18,6 +26,7 @@ assize_sources(
   SOURCES
   event_kinds.cpp
   fault.cpp
+  faults/message_faults.cpp
   membership.cpp
   plan.cpp
   property_names.cpp

@@ -1,6 +1,7 @@
 #include "scenarios/plan/fault.h"
 
 #include <array>
+#include <optional>
 #include <type_traits>
 
 namespace assize::scenarios {
@@ -15,6 +16,35 @@ constexpr std::array<FaultKind, sizeof...(Action)> kinds_in(
 
 constexpr auto kFaultKinds = kinds_in(std::type_identity<FaultAction>());
 
+/// Collects the references of an action from its keys.
+template <class Action>
+struct ReferenceCollector {
+    Action& action;
+    FaultReferences& found;
+
+    template <auto member, class Type>
+    void operator()(fault::Key<member, Type>) {
+        if constexpr (!std::is_base_of_v<fault::as::Plain, Type>) add(list(Type()), action.*member);
+    }
+    template <class T>
+    static void add(std::vector<T*>& to, T& value) {
+        to.push_back(&value);
+    }
+    template <class T>
+    static void add(std::vector<T*>& to, std::optional<T>& value) {
+        if (value) to.push_back(&*value);
+    }
+    auto& list(fault::as::Target) { return found.targets; }
+    auto& list(fault::as::Targets) { return found.target_lists; }
+    auto& list(fault::as::TargetGroups) { return found.target_groups; }
+    auto& list(fault::as::Broker) { return found.brokers; }
+    auto& list(fault::as::Brokers) { return found.broker_lists; }
+    auto& list(fault::as::Topic) { return found.topics; }
+    auto& list(fault::as::Partition) { return found.partitions; }
+    auto& list(fault::as::Group) { return found.groups; }
+    auto& list(fault::as::TransactionalId) { return found.transactional_ids; }
+};
+
 }  // namespace
 
 std::span<const FaultKind> fault_kinds() {
@@ -23,6 +53,27 @@ std::span<const FaultKind> fault_kinds() {
 
 const FaultKind& kind_of(const FaultAction& action) {
     return kFaultKinds[action.index()];
+}
+
+std::optional<std::string> topic_changed_by(const FaultAction& action) {
+    if (const auto* create = std::get_if<fault::CreateTopic>(&action)) return create->topic.name;
+    if (const auto* remove = std::get_if<fault::DeleteTopic>(&action)) return remove->topic;
+    if (const auto* add = std::get_if<fault::AddPartitions>(&action)) return add->topic;
+    return std::nullopt;
+}
+
+FaultReferences references_of(FaultAction& action) {
+    FaultReferences found;
+    std::visit([&]<class A>(A& one) { A::keys(ReferenceCollector<A>{one, found}); }, action);
+    return found;
+}
+
+std::vector<std::vector<Target>*> FaultReferences::sides() const {
+    std::vector<std::vector<Target>*> all = target_lists;
+    for (auto* lists : target_groups) {
+        for (std::vector<Target>& list : *lists) all.push_back(&list);
+    }
+    return all;
 }
 
 }  // namespace assize::scenarios

@@ -1,7 +1,6 @@
 #include "scenarios/run/branch.h"
 
 #include <algorithm>
-#include <variant>
 #include <vector>
 
 #include "scenarios/run/fault_driver.h"
@@ -12,9 +11,7 @@ namespace {
 
 /// Returns true if clients and checkers are set up for this fault.
 bool changes_topics(const FaultPlan& plan) {
-    return std::holds_alternative<fault::CreateTopic>(plan.action) ||
-           std::holds_alternative<fault::DeleteTopic>(plan.action) ||
-           std::holds_alternative<fault::AddPartitions>(plan.action);
+    return topic_changed_by(plan.action).has_value();
 }
 
 /// Returns the plan without the parts that only matter after its branch point.

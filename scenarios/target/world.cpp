@@ -13,18 +13,6 @@
 
 namespace assize::scenarios {
 
-namespace {
-
-/// Returns the topic that an action creates, deletes or extends.
-std::optional<std::string> topic_changed_by(const FaultAction& action) {
-    if (const auto* create = std::get_if<fault::CreateTopic>(&action)) return create->topic.name;
-    if (const auto* remove = std::get_if<fault::DeleteTopic>(&action)) return remove->topic;
-    if (const auto* add = std::get_if<fault::AddPartitions>(&action)) return add->topic;
-    return std::nullopt;
-}
-
-}  // namespace
-
 sim::Result<std::unique_ptr<World>, std::string> World::make(sim::Simulation& simulation,
                                                              const Plan& plan) {
     auto cluster = model::Cluster::make(simulation, plan.cluster);

@@ -87,52 +87,32 @@ bool Defined::has(const Target& target) const {
     }
 }
 
-/// Removes what is not defined from a fault. Returns false if the rest makes no sense.
-class FaultFitter {
-public:
-    explicit FaultFitter(const Defined& defined) : defined_(defined) {}
-
-    template <class Fault>
-    bool operator()(Fault& fault) const {
-        if constexpr (requires { fault.target; }) {
-            if (!defined_.has(fault.target)) return false;
-        }
-        if constexpr (requires { fault.partition; }) return defined_.has_partition(fault.partition);
-        if constexpr (requires { fault.group; }) return defined_.has_group(fault.group);
-        if constexpr (requires { fault.from; }) return fit(fault.from) && fit(fault.to);
-        return true;
+/// Removes what is not defined from an action. Returns false if the rest makes no sense.
+bool fit(FaultAction& action, const Defined& defined) {
+    const FaultReferences used = references_of(action);
+    const auto is_gone = [&](const Target& target) { return !defined.has(target); };
+    bool is_valid = true;
+    for (auto* targets : used.target_lists) {
+        // An empty list would mean any target.
+        if (std::erase_if(*targets, is_gone) > 0) is_valid &= !targets->empty();
     }
-    bool operator()(fault::Partition& fault) const {
-        std::erase_if(fault.groups, [this](auto& group) { return !fit(group) || group.empty(); });
-        return fault.groups.size() > 1;
+    for (auto* groups : used.target_groups) {
+        for (std::vector<Target>& group : *groups) std::erase_if(group, is_gone);
+        std::erase(*groups, std::vector<Target>());
+        is_valid &= groups->size() > 1;
     }
-    bool operator()(fault::Ring& fault) const { return fit(fault.nodes); }
-    bool operator()(fault::Message& fault) const {
-        const std::optional<std::string>& id = fault.transactional_id;
-        return fit(fault.from) && fit(fault.to) && (!id || defined_.has_transactional_id(*id));
+    for (auto* ids : used.broker_lists) {
+        std::erase_if(*ids, [&](std::int32_t id) { return !defined.has_broker(id); });
+        is_valid &= !ids->empty();
     }
-    bool operator()(fault::Reassign& fault) const {
-        std::erase_if(fault.replicas, [this](auto id) { return !defined_.has_broker(id); });
-        return defined_.has_partition(fault.partition) && !fault.replicas.empty();
-    }
-    bool operator()(fault::CreateTopic&) const { return true; }
-    bool operator()(fault::DeleteTopic& fault) const { return defined_.has_topic(fault.topic); }
-    bool operator()(fault::AddPartitions& fault) const { return defined_.has_topic(fault.topic); }
-    bool operator()(fault::AlterTopic& fault) const { return defined_.has_topic(fault.topic); }
-    bool operator()(fault::AlterBrokers& fault) const {
-        return !fault.broker || defined_.has_broker(*fault.broker);
-    }
-
-private:
-    /// Returns false if all targets of a list are gone.
-    bool fit(std::vector<Target>& targets) const {
-        const bool was_empty = targets.empty();
-        std::erase_if(targets, [this](const Target& each) { return !defined_.has(each); });
-        return was_empty || !targets.empty();
-    }
-
-    const Defined& defined_;
-};
+    for (const auto* target : used.targets) is_valid &= defined.has(*target);
+    for (const auto* id : used.brokers) is_valid &= defined.has_broker(*id);
+    for (const auto* topic : used.topics) is_valid &= defined.has_topic(*topic);
+    for (const auto* partition : used.partitions) is_valid &= defined.has_partition(*partition);
+    for (const auto* group : used.groups) is_valid &= defined.has_group(*group);
+    for (const auto* id : used.transactional_ids) is_valid &= defined.has_transactional_id(*id);
+    return is_valid;
+}
 
 bool fits(const EventPattern& pattern, const Defined& defined) {
     if (pattern.by && !defined.has(*pattern.by)) return false;
@@ -145,7 +125,7 @@ bool fit(FaultPlan& fault, const Defined& defined) {
         if (!fits(event->when, defined)) return false;
         if (event->before && !fits(*event->before, defined)) event->before.reset();
     }
-    return std::visit(FaultFitter(defined), fault.action);
+    return fit(fault.action, defined);
 }
 
 void fit_replicas(TopicPlan& topic, const Plan& plan, const Defined& defined) {

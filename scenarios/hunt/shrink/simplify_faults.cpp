@@ -18,47 +18,29 @@ bool is_role(const Target& target) {
 }
 
 /// Replaces the roles in a fault by the processes on its sides. Returns false if there is none.
-class RoleReplacer {
-public:
-    explicit RoleReplacer(const std::vector<std::vector<std::string>>& sides) : sides_(sides) {}
-
-    template <class Fault>
-    bool operator()(Fault& fault) const {
-        if constexpr (requires { fault.target; }) return replace(fault.target);
-        if constexpr (requires { fault.from; }) {
-            if (sides_.size() != 2) return false;
-            const bool is_changed = replace(fault.from, 0);
-            return replace(fault.to, 1) || is_changed;
-        }
-        return false;
-    }
-    bool operator()(fault::Message&) const { return false; }  // It has no fixed sides.
-    bool operator()(fault::Ring& fault) const { return replace(fault.nodes, 0); }
-    bool operator()(fault::Partition& fault) const {
-        bool is_changed = false;
-        if (sides_.size() != fault.groups.size()) return false;
-        for (std::size_t i = 0; i < sides_.size(); ++i) is_changed |= replace(fault.groups[i], i);
-        return is_changed;
-    }
-
-private:
-    bool replace(Target& target) const {
-        if (!is_role(target) || sides_.size() != 1 || sides_[0].size() != 1) return false;
-        target = sides_[0][0];
+bool replace_roles(FaultAction& action, const std::vector<std::vector<std::string>>& sides) {
+    if (std::holds_alternative<fault::Message>(action)) return false;  // It has no fixed sides.
+    const FaultReferences references = references_of(action);
+    if (references.targets.size() == 1) {
+        Target& target = *references.targets[0];
+        if (!is_role(target) || sides.size() != 1 || sides[0].size() != 1) return false;
+        target = sides[0][0];
         return true;
     }
-    bool replace(std::vector<Target>& targets, std::size_t side) const {
-        if (sides_[side].empty() || std::ranges::none_of(targets, is_role)) return false;
-        targets = sides_[side];
-        return true;
+    const std::vector<std::vector<Target>*> lists = references.sides();
+    if (lists.size() != sides.size()) return false;
+    bool is_changed = false;
+    for (std::size_t i = 0; i < sides.size(); ++i) {
+        if (sides[i].empty() || std::ranges::none_of(*lists[i], is_role)) continue;
+        *lists[i] = sides[i];
+        is_changed = true;
     }
-
-    const std::vector<std::vector<std::string>>& sides_;
-};
+    return is_changed;
+}
 
 /// Names the targets and the time of one fault. Returns false if they were known.
 bool name_targets_of(FaultPlan& fault, const Choices::BegunFault& begun) {
-    bool is_changed = std::visit(RoleReplacer(begun.sides), fault.action);
+    bool is_changed = replace_roles(fault.action, begun.sides);
     if (std::holds_alternative<AtEvent>(fault.begins)) {
         fault.begins = AtTime{begun.at};
         is_changed = true;

@@ -31,6 +31,18 @@ TEST(Settings, ReachKafkasKeysWithAndWithoutQuotes) {
     EXPECT_EQ(scenario_with({"producer.0.config.acks=all"}).producers.at(0).config, expected);
 }
 
+TEST(Settings, OverrideSingleKeysOfTheShortTimeouts) {
+    const model::config::Settings expected{{"broker.heartbeat.interval.ms", "500"},
+                                           {"broker.session.timeout.ms", "3000"},
+                                           {"replica.fetch.wait.max.ms", "200"},
+                                           {"replica.lag.time.max.ms", "2500"},
+                                           {"replica.socket.timeout.ms", "2000"}};
+    const Scenario scenario =
+        scenario_with({"cluster.config.broker.session.timeout.ms=3000", "cluster.timeouts=short"});
+    EXPECT_EQ(scenario.cluster.config, expected);
+    EXPECT_TRUE(scenario_with({"cluster.timeouts=default"}).cluster.config.empty());
+}
+
 TEST(Settings, ChooseFeaturesWithAndWithoutQuotes) {
     const model::metadata::FeatureLevels expected{{"eligible.leader.replicas.version", 0}};
     for (const char* key : {"cluster.features.eligible.leader.replicas.version=0",

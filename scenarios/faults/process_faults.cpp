@@ -1,0 +1,67 @@
+// Crashes, shutdowns and pauses of processes.
+
+#include <fmt/format.h>
+
+#include "scenarios/faults/effect.h"
+#include "sim/host.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+EffectResult death(const Target& target, DownCounts::Death how, std::string_view verb,
+                   const FaultTools& tools) {
+    const auto names = resolve(tools.world, target);
+    if (!names) return sim::Failure(names.error());
+    DownCounts& lives = tools.lives;
+    return Effect{.targets = *names,
+                  .what = fmt::format("{} {}", verb, in_words(*names)),
+                  .act =
+                      [&lives, names = *names, how] {
+                          for (const std::string& name : names) lives.bring_down(name, how);
+                      },
+                  .revert =
+                      [&lives, names = *names] {
+                          for (const std::string& name : names) lives.bring_up(name);
+                      }};
+}
+
+EffectResult make_effect(const fault::Crash& crash, const FaultTools& tools) {
+    return death(crash.target, DownCounts::Death::kCrash, "crash", tools);
+}
+
+EffectResult make_effect(const fault::PowerLoss& loss, const FaultTools& tools) {
+    return death(loss.target, DownCounts::Death::kPowerLoss, "cut the power of", tools);
+}
+
+EffectResult make_effect(const fault::Wipe& wipe, const FaultTools& tools) {
+    return death(wipe.target, DownCounts::Death::kWipe, "wipe the disk of", tools);
+}
+
+EffectResult make_effect(const fault::ShutDown& shut_down, const FaultTools& tools) {
+    return death(shut_down.target, DownCounts::Death::kShutDown, "shut down", tools);
+}
+
+EffectResult make_effect(const fault::Pause& pause, const FaultTools& tools) {
+    const auto names = resolve(tools.world, pause.target);
+    if (!names) return sim::Failure(names.error());
+    DownCounts& lives = tools.lives;
+    return Effect{.targets = *names,
+                  .what = fmt::format("pause {}", in_words(*names)),
+                  .act =
+                      [&lives, names = *names] {
+                          for (const std::string& name : names) lives.freeze(name);
+                      },
+                  .revert =
+                      [&lives, names = *names] {
+                          for (const std::string& name : names) lives.thaw(name);
+                      }};
+}
+
+}  // namespace
+
+EffectResult effect_in_family(const fault::ProcessFault& action, const FaultTools& tools) {
+    return std::visit([&](const auto& one) { return make_effect(one, tools); }, action);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,156 @@
+#pragma once
+
+// Network partitions, and other faults of links and connections.
+
+#include <cstdint>
+#include <variant>
+#include <vector>
+
+#include "scenarios/plan/faults/keys.h"
+#include "sim/time.h"
+
+namespace assize::scenarios::fault {
+
+struct Cut {
+    static constexpr FaultKind kKind{
+        .name = "cut",
+        .meaning = "no message passes between two sides, or in one direction",
+        .example = R"(cut = { from = ["broker-1"], to = ["brokers"], one_way = true })",
+        .area = FaultArea::kNetwork,
+        .lasting = Lasting::kUntilEnd};
+    std::vector<Target> from;
+    std::vector<Target> to;
+    bool one_way = false;  // Only messages of `from` are lost.
+    static void keys(auto add) {
+        add(Key<&Cut::from, as::Targets>{"from", "one side", kRequired});
+        add(Key<&Cut::to, as::Targets>{"to", "the other side", kRequired});
+        add(Key<&Cut::one_way, as::Flag>{
+            "one_way", "drops only messages from 'from' to 'to'; default: false"});
+    }
+    bool operator==(const Cut&) const = default;
+};
+
+struct Partition {
+    static constexpr FaultKind kKind{
+        .name = "partition",
+        .meaning = "no message passes between these groups; hosts in none of them reach all",
+        .example = R"(partition = { groups = [["broker-1"], ["broker-2", "broker-3"]] })",
+        .area = FaultArea::kNetwork,
+        .lasting = Lasting::kUntilEnd};
+    std::vector<std::vector<Target>> groups;
+    static void keys(auto add) {
+        add(Key<&Partition::groups, as::TargetGroups>{
+            "groups", "groups that cannot reach each other; all other hosts reach everyone",
+            kRequired});
+    }
+    bool operator==(const Partition&) const = default;
+};
+
+struct Ring {
+    static constexpr FaultKind kKind{
+        .name = "ring",
+        .meaning = "each host reaches its two neighbours only",
+        .example = R"(ring = { nodes = ["broker-1", "broker-2", "broker-3"] })",
+        .area = FaultArea::kNetwork,
+        .lasting = Lasting::kUntilEnd};
+    std::vector<Target> nodes;
+    static void keys(auto add) {
+        add(Key<&Ring::nodes, as::Targets>{
+            "nodes", "the hosts, each of which reaches only its two neighbours", kRequired});
+    }
+    bool operator==(const Ring&) const = default;
+};
+
+struct SlowLink {
+    static constexpr FaultKind kKind{
+        .name = "slow_link",
+        .meaning = "messages between two sides take longer, or have less bandwidth",
+        .example = R"(slow_link = { from = ["clients"], to = ["brokers"], by = "50ms" })",
+        .area = FaultArea::kNetwork,
+        .lasting = Lasting::kUntilEnd};
+    std::vector<Target> from;
+    std::vector<Target> to;
+    sim::Duration by = sim::Duration::zero();
+    std::int64_t bandwidth_divisor = 1;
+    static void keys(auto add) {
+        add(Key<&SlowLink::from, as::Targets>{"from", "one side", kRequired});
+        add(Key<&SlowLink::to, as::Targets>{"to", "the other side", kRequired});
+        add(Key<&SlowLink::by, as::Duration<0, kHour>>{"by", "the additional latency"});
+        add(Key<&SlowLink::bandwidth_divisor, as::Number<std::int64_t, 1, 1'000'000>>{
+            "bandwidth_divisor", "the divisor of the bandwidth; default: 1"});
+    }
+    KeyErrors errors() const {
+        if (by > sim::Duration::zero() || bandwidth_divisor > 1) return {};
+        return {{"", "a slow link needs 'by' or 'bandwidth_divisor', or both"}};
+    }
+    bool operator==(const SlowLink&) const = default;
+};
+
+struct Stall {
+    static constexpr FaultKind kKind{
+        .name = "stall",
+        .meaning = "messages between two sides wait until the end",
+        .example = R"(stall = { from = ["broker-1"], to = ["controllers"] })",
+        .area = FaultArea::kNetwork,
+        .lasting = Lasting::kUntilEnd};
+    std::vector<Target> from;
+    std::vector<Target> to;
+    static void keys(auto add) {
+        add(Key<&Stall::from, as::Targets>{"from", "one side", kRequired});
+        add(Key<&Stall::to, as::Targets>{"to", "the other side", kRequired});
+    }
+    bool operator==(const Stall&) const = default;
+};
+
+struct Refuse {
+    static constexpr FaultKind kKind{.name = "refuse",
+                                     .meaning = "the host refuses new connections",
+                                     .example = R"(refuse = "broker-1")",
+                                     .area = FaultArea::kNetwork,
+                                     .lasting = Lasting::kUntilEnd};
+    Target target;
+    static void keys(auto add) {
+        add(Key<&Refuse::target, as::Target>{"target", "the node that refuses connections",
+                                             kRequired});
+    }
+    bool operator==(const Refuse&) const = default;
+};
+
+struct Reset {
+    static constexpr FaultKind kKind{
+        .name = "reset",
+        .meaning = "the connections between two sides are reset",
+        .example = R"(reset = { from = ["clients"], to = ["brokers"] })",
+        .area = FaultArea::kNetwork,
+        .lasting = Lasting::kAtOnce};
+    std::vector<Target> from;
+    std::vector<Target> to;
+    static void keys(auto add) {
+        add(Key<&Reset::from, as::Targets>{"from", "one side", kRequired});
+        add(Key<&Reset::to, as::Targets>{"to", "the other side", kRequired});
+    }
+    bool operator==(const Reset&) const = default;
+};
+
+struct Corrupt {
+    static constexpr FaultKind kKind{
+        .name = "corrupt",
+        .meaning = "bits flip in the frames that one side sends to the other",
+        .example = R"(corrupt = { from = ["clients"], to = ["brokers"], per_mille = 10 })",
+        .area = FaultArea::kNetwork,
+        .lasting = Lasting::kUntilEnd};
+    std::vector<Target> from;
+    std::vector<Target> to;
+    std::int32_t per_mille = 10;  // Share of corrupted frames.
+    static void keys(auto add) {
+        add(Key<&Corrupt::from, as::Targets>{"from", "the senders", kRequired});
+        add(Key<&Corrupt::to, as::Targets>{"to", "the receivers", kRequired});
+        add(Key<&Corrupt::per_mille, as::Number<std::int32_t, 1, 1000>>{
+            "per_mille", "the share of corrupted frames; default: 10"});
+    }
+    bool operator==(const Corrupt&) const = default;
+};
+
+using NetworkFault = std::variant<Cut, Partition, Ring, SlowLink, Stall, Refuse, Reset, Corrupt>;
+
+}  // namespace assize::scenarios::fault

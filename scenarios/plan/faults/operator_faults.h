@@ -1,0 +1,161 @@
+#pragma once
+
+// An operator's requests that change topics and brokers.
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "model/config/parse.h"
+#include "scenarios/plan/faults/keys.h"
+#include "scenarios/plan/topic_plan.h"
+
+namespace assize::scenarios::fault {
+
+struct Reassign {
+    static constexpr FaultKind kKind{
+        .name = "reassign",
+        .meaning = "the operator moves a partition to other brokers",
+        .example = R"(reassign = { partition = "orders-0", replicas = [2, 3, 4] })",
+        .area = FaultArea::kOperator,
+        .lasting = Lasting::kAtOnce};
+    std::string partition;
+    std::vector<std::int32_t> replicas;
+    static void keys(auto add) {
+        add(Key<&Reassign::partition, as::Partition>{"partition", "a partition such as orders-0",
+                                                     kRequired});
+        add(Key<&Reassign::replicas, as::Brokers>{
+            "replicas", "the ids of the new brokers, the preferred leader first", kRequired});
+    }
+    KeyErrors errors() const {
+        for (const std::int32_t id : replicas) {
+            if (std::count(replicas.begin(), replicas.end(), id) == 1) continue;
+            return {{"replicas", "a broker is listed twice"}};
+        }
+        return {};
+    }
+    bool operator==(const Reassign&) const = default;
+};
+
+struct ElectLeader {
+    static constexpr FaultKind kKind{
+        .name = "elect_leader",
+        .meaning = "the operator asks for an election",
+        .example = R"(elect_leader = { partition = "orders-0", unclean = true })",
+        .area = FaultArea::kOperator,
+        .lasting = Lasting::kAtOnce};
+    std::string partition;
+    bool unclean = false;
+    static void keys(auto add) {
+        add(Key<&ElectLeader::partition, as::Partition>{"partition", "a partition such as orders-0",
+                                                        kRequired});
+        add(Key<&ElectLeader::unclean, as::Flag>{
+            "unclean",
+            "allows leaders outside of the ISR, which can lose records; default: false"});
+    }
+    bool operator==(const ElectLeader&) const = default;
+};
+
+struct CreateTopic {
+    static constexpr FaultKind kKind{
+        .name = "create_topic",
+        .meaning = "the operator creates a topic, with the keys of a [[topic]]",
+        .example = R"(create_topic = { name = "orders", partitions = 3 })",
+        .area = FaultArea::kOperator,
+        .lasting = Lasting::kAtOnce};
+    TopicPlan topic;
+    static void keys(auto) {}  // CreateTopicForm reads the keys of a [[topic]].
+    bool operator==(const CreateTopic&) const = default;
+};
+
+struct DeleteTopic {
+    static constexpr FaultKind kKind{.name = "delete_topic",
+                                     .meaning = "the operator deletes a topic with its records",
+                                     .example = R"(delete_topic = "orders")",
+                                     .area = FaultArea::kOperator,
+                                     .lasting = Lasting::kAtOnce};
+    std::string topic;
+    static void keys(auto add) {
+        add(Key<&DeleteTopic::topic, as::Topic>{"topic", "the topic", kRequired});
+    }
+    bool operator==(const DeleteTopic&) const = default;
+};
+
+struct AddPartitions {
+    static constexpr FaultKind kKind{
+        .name = "add_partitions",
+        .meaning = "the operator adds partitions to a topic, until it has so many",
+        .example = R"(add_partitions = { topic = "orders", count = 6 })",
+        .area = FaultArea::kOperator,
+        .lasting = Lasting::kAtOnce};
+    std::string topic;
+    std::int32_t count = 1;
+    static void keys(auto add) {
+        add(Key<&AddPartitions::topic, as::Topic>{"topic", "the topic", kRequired});
+        add(Key<&AddPartitions::count, as::PartitionCount>{"count", "the new number of partitions",
+                                                           kRequired});
+    }
+    bool operator==(const AddPartitions&) const = default;
+};
+
+struct AlterTopic {
+    static constexpr FaultKind kKind{
+        .name = "alter_topic",
+        .meaning = "the operator changes keys of a topic, and changes them back at the end",
+        .example = R"(alter_topic = { topic = "orders", config = { "min.insync.replicas" = 1 } })",
+        .area = FaultArea::kOperator,
+        .lasting = Lasting::kUntilEnd};
+    std::string topic;
+    model::config::Settings config;
+    static void keys(auto add) {
+        add(Key<&AlterTopic::topic, as::Topic>{"topic", "the topic", kRequired});
+        add(Key<&AlterTopic::config, as::Settings<model::config::TopicConfig>>{
+            "config", "Kafka's keys", kRequired});
+    }
+    bool operator==(const AlterTopic&) const = default;
+};
+
+struct AlterBrokers {
+    static constexpr FaultKind kKind{
+        .name = "alter_brokers",
+        .meaning = "the operator sets dynamic keys of brokers, and removes them at the end",
+        .example =
+            R"(alter_brokers = { config = { "leader.replication.throttled.rate" = 100000 } })",
+        .area = FaultArea::kOperator,
+        .lasting = Lasting::kUntilEnd};
+    std::optional<std::int32_t> broker = std::nullopt;  // None: the cluster-wide default.
+    model::config::Settings config = {};
+    static void keys(auto add) {
+        add(Key<&AlterBrokers::broker, as::Broker>{"broker",
+                                                   "the id of one broker; default: all brokers"});
+        add(Key<&AlterBrokers::config, as::Settings<model::config::BrokerConfig>>{
+            "config", "Kafka's keys", kRequired});
+    }
+    bool operator==(const AlterBrokers&) const = default;
+};
+
+struct DeleteRecords {
+    static constexpr FaultKind kKind{
+        .name = "delete_records",
+        .meaning = "the operator deletes the first records of a partition",
+        .example = R"(delete_records = { partition = "orders-0", before = 40 })",
+        .area = FaultArea::kOperator,
+        .lasting = Lasting::kAtOnce};
+    std::string partition;
+    std::int64_t before = -1;  // -1: the high watermark.
+    static void keys(auto add) {
+        add(Key<&DeleteRecords::partition, as::Partition>{
+            "partition", "a partition such as orders-0", kRequired});
+        add(Key<&DeleteRecords::before, as::Number<std::int64_t, -1>>{
+            "before", "the first offset to keep; default: -1, the high watermark"});
+    }
+    bool operator==(const DeleteRecords&) const = default;
+};
+
+using OperatorFault = std::variant<Reassign, ElectLeader, CreateTopic, DeleteTopic, AddPartitions,
+                                   AlterTopic, AlterBrokers, DeleteRecords>;
+
+}  // namespace assize::scenarios::fault

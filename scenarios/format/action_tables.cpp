@@ -66,26 +66,34 @@ struct EnumeratorWords {
 
 /// The form for each type of key is the return type of its overload.
 struct KeyForms {
-    static TargetForm of(fault::as::Target);
-    static TargetsForm of(fault::as::Targets);
-    static ListForm<TargetsForm, 2> of(fault::as::TargetGroups);
-    static BrokerForm of(fault::as::Broker);
-    static ListForm<BrokerForm, 1> of(fault::as::Brokers);
-    static TopicForm of(fault::as::Topic);
-    static PartitionForm of(fault::as::Partition);
-    static GroupForm of(fault::as::Group);
-    static UsedTransactionalIdForm of(fault::as::TransactionalId);
-    static FlagForm of(fault::as::Flag);
-    static ApiForm of(fault::as::Api);
-    static PartitionCount of(fault::as::PartitionCount);
+    static TargetForm of(fault::as::Target) { return {}; }
+    static TargetsForm of(fault::as::Targets) { return {}; }
+    static ListForm<TargetsForm, 2> of(fault::as::TargetGroups) { return {}; }
+    static BrokerForm of(fault::as::Broker) { return {}; }
+    static ListForm<BrokerForm, 1> of(fault::as::Brokers) { return {}; }
+    static TopicForm of(fault::as::Topic) { return {}; }
+    static PartitionForm of(fault::as::Partition) { return {}; }
+    static GroupForm of(fault::as::Group) { return {}; }
+    static UsedTransactionalIdForm of(fault::as::TransactionalId) { return {}; }
+    static FlagForm of(fault::as::Flag) { return {}; }
+    static ApiForm of(fault::as::Api) { return {}; }
+    static PartitionCount of(fault::as::PartitionCount) { return {}; }
     template <class Integer, std::int64_t... limits>
-    static NumberForm<Integer, limits...> of(fault::as::Number<Integer, limits...>);
+    static NumberForm<Integer, limits...> of(fault::as::Number<Integer, limits...>) {
+        return {};
+    }
     template <std::int64_t... limits>
-    static DurationForm<limits...> of(fault::as::Duration<limits...>);
+    static DurationForm<limits...> of(fault::as::Duration<limits...>) {
+        return {};
+    }
     template <class Enum, const auto& words>
-    static WordForm<EnumeratorWords<Enum, words>> of(fault::as::Word<Enum, words>);
+    static WordForm<EnumeratorWords<Enum, words>> of(fault::as::Word<Enum, words>) {
+        return {};
+    }
     template <class Config>
-    static SettingsForm<Config> of(fault::as::Settings<Config>);
+    static SettingsForm<Config> of(fault::as::Settings<Config>) {
+        return {};
+    }
 };
 
 }  // namespace

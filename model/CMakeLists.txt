@@ -5,12 +5,12 @@ assize_library(
   facts.h
   legend.h
   types.h
-  variant.h
+  planted_bug.h
   SOURCES
   cluster.cpp
   legend.cpp
   types.cpp
-  variant.cpp
+  planted_bug.cpp
   DEPENDS
   PUBLIC
   assize::sim

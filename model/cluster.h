@@ -14,7 +14,7 @@
 #include "model/metadata/image.h"
 #include "model/node/node.h"
 #include "model/types.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "model/wire/error_code.h"
 #include "sim/clock.h"
 #include "sim/disk/profile.h"

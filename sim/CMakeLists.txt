@@ -6,7 +6,7 @@ assize_library(
   disk/device.h
   disk/directories.h
   disk/disk.h
-  disk/disk_parts.h
+  disk/disk_state.h
   disk/error.h
   disk/facts.h
   disk/fault.h
@@ -43,7 +43,7 @@ assize_library(
   network/error.h
   network/facts.h
   network/host_set.h
-  network/interference.h
+  network/rule_set.h
   network/listener.h
   network/network.h
   network/profile.h
@@ -57,10 +57,10 @@ assize_library(
   network/rules/slow_link.h
   network/rules/stall.h
   network/tcp/backlog.h
-  network/tcp/carrier.h
-  network/tcp/circuit.h
+  network/tcp/packet_transport.h
+  network/tcp/tcp_state.h
   network/tcp/endpoints.h
-  network/tcp/holdings.h
+  network/tcp/process_sockets.h
   network/tcp/key.h
   network/tcp/link.h
   network/tcp/slab.h
@@ -88,8 +88,8 @@ assize_library(
   disk/device.cpp
   disk/directories.cpp
   disk/disk.cpp
-  disk/disk_parts.cpp
-  disk/disk_unseen.cpp
+  disk/disk_state.cpp
+  disk/disk_external.cpp
   disk/error.cpp
   disk/fault.cpp
   disk/fault_set.cpp
@@ -107,7 +107,7 @@ assize_library(
   kernel/event_queue.cpp
   kernel/ready_queue.cpp
   kernel/scheduler.cpp
-  kernel/scheduler_crews.cpp
+  kernel/scheduler_groups.cpp
   kernel/scheduler_jobs.cpp
   kernel/stacks.cpp
   kernel/wait_queue.cpp
@@ -118,7 +118,7 @@ assize_library(
   network/error.cpp
   network/facts.cpp
   network/host_set.cpp
-  network/interference.cpp
+  network/rule_set.cpp
   network/listener.cpp
   network/network.cpp
   network/rule_guard.cpp
@@ -129,10 +129,10 @@ assize_library(
   network/rules/refusal.cpp
   network/rules/slow_link.cpp
   network/rules/stall.cpp
-  network/tcp/arrivals.cpp
-  network/tcp/carrier.cpp
+  network/tcp/packet_handler.cpp
+  network/tcp/packet_transport.cpp
   network/tcp/endpoints.cpp
-  network/tcp/holdings.cpp
+  network/tcp/process_sockets.cpp
   network/tcp/link.cpp
   network/tcp/stream.cpp
   process.cpp

@@ -2,8 +2,9 @@
 assize_sources(
   model
   HEADERS
-  api_versions_answer.h
+  api_versions_response.h
   broker.h
+  broker_control_plane.h
   broker_requests.h
   cpu.h
   directory_assignments.h
@@ -21,7 +22,7 @@ assize_sources(
   handlers/describe_producers.h
   handlers/describe_topic_partitions.h
   handlers/fetch.h
-  handlers/fetch_answer.h
+  handlers/fetch_response.h
   handlers/find_coordinator.h
   handlers/forwarding.h
   handlers/group_admin.h
@@ -40,19 +41,15 @@ assize_sources(
   handlers/scram_credentials.h
   handlers/transactions.h
   handlers/write_txn_markers.h
-  kraft_control_plane.h
   lifecycle.h
   listeners.h
-  metadata_feed.h
   node_setup.h
-  quorum_changes.h
-  raft_transport.h
   request_dispatch.h
   request_table.h
   services.h
   topic_creation.h
   SOURCES
-  api_versions_answer.cpp
+  api_versions_response.cpp
   broker.cpp
   broker_requests.cpp
   cpu.cpp
@@ -69,7 +66,7 @@ assize_sources(
   handlers/describe_producers.cpp
   handlers/describe_topic_partitions.cpp
   handlers/fetch.cpp
-  handlers/fetch_answer.cpp
+  handlers/fetch_response.cpp
   handlers/find_coordinator.cpp
   handlers/forwarding.cpp
   handlers/group_admin.cpp
@@ -87,10 +84,6 @@ assize_sources(
   handlers/scram_credentials.cpp
   handlers/transactions.cpp
   handlers/write_txn_markers.cpp
-  kraft_control_plane.cpp
   lifecycle.cpp
   listeners.cpp
-  metadata_feed.cpp
-  quorum_changes.cpp
-  raft_transport.cpp
   topic_creation.cpp)

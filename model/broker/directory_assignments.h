@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <map>
 
-#include "model/broker/kraft_control_plane.h"
+#include "model/node/kraft_control_plane.h"
 #include "model/log/log_manager.h"
 #include "model/metadata/delta.h"
 #include "model/types.h"

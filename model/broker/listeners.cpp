@@ -11,7 +11,7 @@
 #include <string_view>
 #include <utility>
 
-#include "model/broker/quorum_changes.h"
+#include "model/node/quorum_changes.h"
 #include "model/config/key_text.h"
 #include "model/config/words.h"
 #include "model/rpc/resolve.h"

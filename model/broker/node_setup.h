@@ -5,7 +5,7 @@
 
 #include "model/broker/cpu.h"
 #include "model/broker/listeners.h"
-#include "model/broker/raft_transport.h"
+#include "model/node/raft_transport.h"
 #include "model/config/broker_config.h"
 #include "model/metadata/features.h"
 #include "sim/time.h"

@@ -87,7 +87,7 @@ assize_sources(
   producer/partitioner.cpp
   producer/record.cpp
   producer/sequences.cpp
-  producer/transaction_answers.cpp
+  producer/transaction_responses.cpp
   producer/transaction_errors.cpp
   producer/transaction_facts.cpp
   producer/transaction_sender.cpp

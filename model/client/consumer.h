@@ -19,7 +19,7 @@
 #include "model/client/rebalance_listener.h"
 #include "model/config/client_config.h"
 #include "model/types.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
 #include "sim/sync/task_group.h"

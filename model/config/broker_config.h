@@ -9,7 +9,7 @@
 
 #include "model/config/values.h"
 #include "model/types.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "sim/time.h"
 
 namespace assize::model::config {

@@ -17,7 +17,6 @@ assize_sources(
   producer_id_control.h
   quorum_controller.h
   raft_client.h
-  refused_responses.h
   replica_placer.h
   topic_control.h
   SOURCES
@@ -36,7 +35,6 @@ assize_sources(
   producer_id_control.cpp
   quorum_controller.cpp
   raft_client.cpp
-  refused_responses.cpp
   replica_placer.cpp
   requests.cpp
   topic_control.cpp)

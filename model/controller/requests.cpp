@@ -11,7 +11,7 @@
 #include "model/controller/partition_admin.h"
 #include "model/controller/producer_id_control.h"
 #include "model/controller/quorum_controller.h"
-#include "model/controller/refused_responses.h"
+#include "model/metadata/refused_responses.h"
 #include "model/controller/topic_control.h"
 #include "model/facts/controller.h"
 

@@ -12,7 +12,7 @@
 #include "model/coordinator/record.h"
 #include "model/replication/partition.h"
 #include "model/types.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "model/wire/control_batch.h"
 #include "sim/fiber.h"
 #include "sim/time.h"

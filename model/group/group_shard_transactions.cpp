@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "model/group/group_shard.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 
 namespace assize::model::group {
 

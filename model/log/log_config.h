@@ -4,7 +4,7 @@
 #include <limits>
 #include <optional>
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "model/wire/compression.h"
 #include "sim/time.h"
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <limits>
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "model/wire/control_batch.h"
 
 namespace assize::model::log {

@@ -9,6 +9,8 @@ assize_sources(
   image.h
   loader.h
   record.h
+  refusal.h
+  refused_responses.h
   registration.h
   replay.h
   shared.h
@@ -20,6 +22,7 @@ assize_sources(
   image.cpp
   loader.cpp
   record.cpp
+  refused_responses.cpp
   registration.cpp
   replay.cpp
   snapshot.cpp

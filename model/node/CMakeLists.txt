@@ -4,9 +4,17 @@ assize_sources(
   HEADERS
   controller_node.h
   controller_requests.h
+  kraft_control_plane.h
+  metadata_feed.h
   node.h
+  quorum_changes.h
   quorum_listeners.h
+  raft_transport.h
   SOURCES
   controller_node.cpp
   controller_requests.cpp
-  node.cpp)
+  kraft_control_plane.cpp
+  metadata_feed.cpp
+  node.cpp
+  quorum_changes.cpp
+  raft_transport.cpp)

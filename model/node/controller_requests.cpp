@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/broker/api_versions_answer.h"
-#include "model/broker/quorum_changes.h"
+#include "model/broker/api_versions_response.h"
+#include "model/node/quorum_changes.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/begin_quorum_epoch.h"
 #include "model/wire/messages/describe_quorum.h"

@@ -8,9 +8,9 @@
 
 #include "model/broker/broker.h"
 #include "model/broker/cpu.h"
-#include "model/broker/kraft_control_plane.h"
-#include "model/broker/metadata_feed.h"
-#include "model/broker/raft_transport.h"
+#include "model/node/kraft_control_plane.h"
+#include "model/node/metadata_feed.h"
+#include "model/node/raft_transport.h"
 #include "model/controller/kraft/raft_node.h"
 #include "model/log/log_manager.h"
 #include "model/node/controller_node.h"

@@ -7,7 +7,7 @@ assize_sources(
   client.h
   error.h
   frame_reader.h
-  frames_that.h
+  frame_predicates.h
   link.h
   message_facts.h
   resolve.h
@@ -17,7 +17,7 @@ assize_sources(
   client.cpp
   error.cpp
   frame_reader.cpp
-  frames_that.cpp
+  frame_predicates.cpp
   link.cpp
   message_facts.cpp
   resolve.cpp

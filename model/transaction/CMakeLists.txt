@@ -20,7 +20,7 @@ assize_sources(
   transaction_shard.cpp
   transaction_shard_admin.cpp
   transaction_shard_end.cpp
-  transaction_shard_upkeep.cpp
+  transaction_shard_expiry.cpp
   transaction_state.cpp
   transaction_trace.cpp
   transitions.cpp)

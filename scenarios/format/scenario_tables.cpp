@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <array>
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/property_names.h"

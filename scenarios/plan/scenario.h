@@ -11,7 +11,7 @@
 #include "model/config/parse.h"
 #include "model/config/values.h"
 #include "model/metadata/features.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "scenarios/plan/plan.h"
 #include "sim/clock.h"
 #include "sim/disk/profile.h"

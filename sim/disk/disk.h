@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/disk/disk_parts.h"
+#include "sim/disk/disk_state.h"
 #include "sim/disk/error.h"
 #include "sim/disk/fault.h"
 #include "sim/disk/fault_guard.h"

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/disk/disk_parts.h"
+#include "sim/disk/disk_state.h"
 #include "sim/disk/facts.h"
 #include "sim/disk/subject.h"
 

@@ -10,7 +10,7 @@
 #include "sim/network/connection.h"
 #include "sim/network/error.h"
 #include "sim/network/host_set.h"
-#include "sim/network/interference.h"
+#include "sim/network/rule_set.h"
 #include "sim/network/listener.h"
 #include "sim/network/profile.h"
 #include "sim/network/rule.h"

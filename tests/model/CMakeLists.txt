@@ -3,7 +3,7 @@ assize_test(
   LABEL model
   SOURCES
   types_test.cpp
-  variant_test.cpp
+  planted_bug_test.cpp
   DEPENDS
   assize::model)
 

@@ -1,6 +1,6 @@
 #include "model/broker/handlers/api_versions.h"
 
-#include "model/broker/api_versions_answer.h"
+#include "model/broker/api_versions_response.h"
 #include "model/broker/broker_requests.h"
 
 namespace assize::model::broker {

@@ -1,6 +1,6 @@
 #include "model/broker/handlers/fetch.h"
 
-#include "model/broker/handlers/fetch_answer.h"
+#include "model/broker/handlers/fetch_response.h"
 #include "model/broker/handlers/leader_hint.h"
 #include "model/wire/error_code.h"
 

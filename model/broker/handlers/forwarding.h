@@ -2,7 +2,7 @@
 
 #include "model/broker/request_table.h"
 #include "model/broker/services.h"
-#include "model/controller/refused_responses.h"
+#include "model/metadata/refused_responses.h"
 #include "model/wire/error_code.h"
 #include "sim/time.h"
 

@@ -10,7 +10,7 @@
 #include "model/client/coordinator.h"
 #include "model/client/metadata.h"
 #include "model/config/client_config.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "sim/random.h"
 #include "sim/sync/task_group.h"
 

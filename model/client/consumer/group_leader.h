@@ -8,7 +8,7 @@
 
 #include "model/client/metadata.h"
 #include "model/group/assignors/client_assignor.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "model/wire/messages/join_group.h"
 #include "model/wire/messages/sync_group.h"
 #include "sim/fiber.h"

@@ -15,7 +15,7 @@
 #include "model/config/client_config.h"
 #include "model/facts/group_client.h"
 #include "model/types.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/offset_commit.h"
 #include "sim/fiber.h"

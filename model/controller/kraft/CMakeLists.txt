@@ -33,7 +33,7 @@ assize_sources(
   peers.cpp
   quorum_state_file.cpp
   raft_machine.cpp
-  raft_machine_answers.cpp
+  raft_machine_responses.cpp
   raft_machine_poll.cpp
   raft_machine_requests.cpp
   raft_messages.cpp

@@ -7,7 +7,7 @@
 
 #include "model/controller/kraft/voter_set.h"
 #include "model/types.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "sim/time.h"
 
 namespace assize::model::kraft {

@@ -21,7 +21,7 @@
 #include "model/group/modern/subscription.h"
 #include "model/metadata/image.h"
 #include "model/metadata/shared.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/consumer_group_describe.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"

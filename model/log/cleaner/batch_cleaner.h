@@ -11,7 +11,7 @@
 #include "model/log/cleaner/offset_map.h"
 #include "model/log/producer_states.h"
 #include "model/types.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "model/wire/record_batch.h"
 #include "sim/result.h"
 

@@ -12,7 +12,7 @@
 #include "model/log/log_directory.h"
 #include "model/log/partition_log.h"
 #include "model/types.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "sim/fiber.h"
 #include "sim/sync/condition.h"
 #include "sim/sync/task_group.h"

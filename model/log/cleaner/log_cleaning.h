@@ -12,7 +12,7 @@
 #include "model/log/log_segments.h"
 #include "model/log/partition_log.h"
 #include "model/types.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "model/wire/error_code.h"
 #include "sim/fiber.h"
 #include "sim/result.h"

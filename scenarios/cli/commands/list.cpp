@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "reports/words/property_words.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/options/scenario_library.h"

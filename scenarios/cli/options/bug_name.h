@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {

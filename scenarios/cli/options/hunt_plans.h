@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "scenarios/cli/options/load_plan.h"
 #include "scenarios/hunt/hunt.h"
 #include "sim/result.h"

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "scenarios/cli/exit_code.h"
 #include "scenarios/plan/plan.h"
 #include "sim/result.h"

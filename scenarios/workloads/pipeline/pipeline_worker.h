@@ -8,7 +8,7 @@
 #include "model/client/rebalance_listener.h"
 #include "model/config/client_config.h"
 #include "model/types.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/workloads/group_member/restarting_member.h"
 #include "scenarios/workloads/pipeline/folded_keys.h"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "model/config/client_config.h"
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/workloads/group_member/restarting_member.h"
 #include "scenarios/workloads/producer/chosen_aborts.h"

@@ -5,7 +5,7 @@
 
 #include "sim/kernel/wait_queue.h"
 #include "sim/network/address.h"
-#include "sim/network/tcp/circuit.h"
+#include "sim/network/tcp/tcp_state.h"
 #include "sim/network/tcp/key.h"
 #include "sim/process.h"
 

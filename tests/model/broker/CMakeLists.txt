@@ -5,7 +5,7 @@ assize_test(
   ../replication/replication_world.cpp
   broker_requests_test.cpp
   cpu_test.cpp
-  handlers/fetch_answer_test.cpp
+  handlers/fetch_response_test.cpp
   lifecycle_test.cpp
   DEPENDS
   assize::model)

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "model/controller/refused_responses.h"
+#include "model/metadata/refused_responses.h"
 #include "tests/model/controller/cluster_state.h"
 #include "tests/model/controller/invariants.h"
 

@@ -6,7 +6,7 @@ assize_test(
   group_trace_test.cpp
   random_groups_test.cpp
   transactions_test.cpp
-  variants_test.cpp
+  planted_bugs_test.cpp
   DEPENDS
   assize::model)
 target_compile_definitions(model_group_test

@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "tests/model/group/shard_world.h"
 
 namespace assize::model::group {

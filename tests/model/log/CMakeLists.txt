@@ -22,7 +22,7 @@ assize_test(
   random_transactions_test.cpp
   retention_test.cpp
   transcript_test.cpp
-  variants_test.cpp
+  planted_bugs_test.cpp
   DEPENDS
   assize::checkers
   assize::model)

@@ -17,6 +17,6 @@ assize_test(
   replication_throttle_test.cpp
   replication_world.cpp
   transaction_verification_test.cpp
-  variants_test.cpp
+  planted_bugs_test.cpp
   DEPENDS
   assize::model)

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "model/broker/handlers/fetch_answer.h"
+#include "model/broker/handlers/fetch_response.h"
 #include "model/log/log_manager.h"
 #include "model/log/partition_log.h"
 #include "model/rpc/resolve.h"

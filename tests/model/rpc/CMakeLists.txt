@@ -3,7 +3,7 @@ assize_test(
   LABEL model
   SOURCES
   client_test.cpp
-  frames_that_test.cpp
+  frame_predicates_test.cpp
   garbage_test.cpp
   message_facts_test.cpp
   server_test.cpp

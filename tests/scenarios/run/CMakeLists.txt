@@ -25,7 +25,7 @@ assize_test(
   ../library/library_file.cpp
   historical_bugs.cpp
   plans.cpp
-  variants_test.cpp
+  planted_bugs_test.cpp
   DEPENDS
   assize::scenarios)
 target_compile_definitions(scenarios_variants_test

@@ -4,13 +4,13 @@
 #include <cstdint>
 #include <optional>
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "scenarios/hunt/outcome.h"
 #include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
 
-/// The ten historical bugs of docs/variants.md.
+/// The ten historical bugs of docs/planted-bugs.md.
 inline constexpr std::array kHistoricalBugs{model::Variant::kTruncateToHighWatermark,
                                             model::Variant::kEpochEndWithoutEpoch,
                                             model::Variant::kFetchNotFenced,

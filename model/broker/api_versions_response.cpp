@@ -1,4 +1,4 @@
-#include "model/broker/api_versions_answer.h"
+#include "model/broker/api_versions_response.h"
 
 #include <algorithm>
 #include <bit>

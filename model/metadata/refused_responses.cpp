@@ -1,4 +1,4 @@
-#include "model/controller/refused_responses.h"
+#include "model/metadata/refused_responses.h"
 
 #include <set>
 #include <string>

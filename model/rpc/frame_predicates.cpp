@@ -1,4 +1,4 @@
-#include "model/rpc/frames_that.h"
+#include "model/rpc/frame_predicates.h"
 
 #include <cstdint>
 #include <memory>

@@ -1,4 +1,4 @@
-#include "sim/network/tcp/carrier.h"
+#include "sim/network/tcp/packet_transport.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "model/broker/handlers/fetch_answer.h"
+#include "model/broker/handlers/fetch_response.h"
 
 #include <algorithm>
 #include <memory>

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "model/broker/raft_transport.h"
+#include "model/node/raft_transport.h"
 #include "model/wire/messages/add_raft_voter.h"
 #include "model/wire/messages/remove_raft_voter.h"
 #include "model/wire/messages/unregister_controller.h"

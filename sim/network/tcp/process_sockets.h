@@ -4,7 +4,7 @@
 
 #include "sim/id.h"
 #include "sim/network/tcp/backlog.h"
-#include "sim/network/tcp/circuit.h"
+#include "sim/network/tcp/tcp_state.h"
 
 namespace assize::sim::tcp {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "model/broker/metadata_feed.h"
-#include "model/broker/raft_transport.h"
+#include "model/node/metadata_feed.h"
+#include "model/node/raft_transport.h"
 #include "model/metadata/control_plane.h"
 #include "model/rpc/client.h"
 #include "model/types.h"

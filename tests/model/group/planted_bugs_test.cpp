@@ -3,7 +3,7 @@
 #include <memory>
 #include <optional>
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 #include "tests/model/group/consumers.h"
 
 // Each variant has its described effect; the same steps without it have Kafka's result.

@@ -1,4 +1,4 @@
-#include "model/broker/raft_transport.h"
+#include "model/node/raft_transport.h"
 
 #include "model/wire/messages/begin_quorum_epoch.h"
 #include "model/wire/messages/end_quorum_epoch.h"

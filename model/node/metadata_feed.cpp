@@ -1,4 +1,4 @@
-#include "model/broker/metadata_feed.h"
+#include "model/node/metadata_feed.h"
 
 #include <string>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "model/variant.h"
+#include "model/planted_bug.h"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 //
 // With $ASSIZE_SEEDS=30 it tries so many seeds, and prints those that catch each variant.
 
-#include "model/variant.h"
+#include "model/planted_bug.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -170,7 +170,7 @@ TEST_P(VariantsTest, is_in_the_table_of_the_documentation) {
     const std::string row =
         fmt::format("| `{}` | {} | {} | `{}` |\n", to_string(variant), describe(variant),
                     source.empty() ? "invented" : source, GetParam().property);
-    std::ifstream file(ASSIZE_SCENARIO_FOLDER "/../../docs/variants.md");
+    std::ifstream file(ASSIZE_SCENARIO_FOLDER "/../../docs/planted-bugs.md");
     const std::string table(std::istreambuf_iterator<char>(file), {});
     EXPECT_NE(table.find(row), std::string::npos) << row;
 }

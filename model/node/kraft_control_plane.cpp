@@ -1,4 +1,4 @@
-#include "model/broker/kraft_control_plane.h"
+#include "model/node/kraft_control_plane.h"
 
 #include <algorithm>
 #include <utility>

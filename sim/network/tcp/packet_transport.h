@@ -3,8 +3,8 @@
 #include <cstdint>
 
 #include "sim/id.h"
-#include "sim/network/interference.h"
-#include "sim/network/tcp/circuit.h"
+#include "sim/network/rule_set.h"
+#include "sim/network/tcp/tcp_state.h"
 #include "sim/time.h"
 
 namespace assize::sim {

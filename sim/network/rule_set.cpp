@@ -1,4 +1,4 @@
-#include "sim/network/interference.h"
+#include "sim/network/rule_set.h"
 
 #include <algorithm>
 #include <utility>

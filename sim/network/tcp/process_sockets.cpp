@@ -1,4 +1,4 @@
-#include "sim/network/tcp/holdings.h"
+#include "sim/network/tcp/process_sockets.h"
 
 namespace assize::sim::tcp {
 

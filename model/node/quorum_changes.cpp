@@ -1,4 +1,4 @@
-#include "model/broker/quorum_changes.h"
+#include "model/node/quorum_changes.h"
 
 #include <algorithm>
 

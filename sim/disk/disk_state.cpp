@@ -1,4 +1,4 @@
-#include "sim/disk/disk_parts.h"
+#include "sim/disk/disk_state.h"
 
 #include <algorithm>
 #include <utility>

@@ -36,7 +36,7 @@ Uuid draw_uuid(sim::Random random) {
 Broker::Broker(sim::Fiber& owner, const BrokerContext& context)
     : context_(context),
       life_(owner.life()),
-      lifecycle_(life_, lifecycle_options(), [this] { return context_.feed.applied(); }),
+      lifecycle_(life_, lifecycle_options(), [this] { return context_.controllers.applied(); }),
       replicas_({.life = life_,
                  .broker = context_.setup.config.node_id,
                  .config = context_.setup.config,
@@ -131,7 +131,7 @@ void Broker::run(sim::Fiber& fiber) {
     });
     lifecycle_.wait_for(fiber, BrokerState::kRecovery);
     if (lifecycle_.state() < BrokerState::kShuttingDown) {
-        context_.feed.publish_to(*this);
+        context_.controllers.publish_to(*this);
         start_done_.wait_until(fiber, sim::Deadline::never(), [this] {
             return started_ || lifecycle_.state() == BrokerState::kShuttingDown;
         });

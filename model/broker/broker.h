@@ -7,9 +7,8 @@
 #include "model/broker/broker_requests.h"
 #include "model/broker/cpu.h"
 #include "model/broker/directory_assignments.h"
-#include "model/node/kraft_control_plane.h"
+#include "model/broker/broker_control_plane.h"
 #include "model/broker/lifecycle.h"
-#include "model/node/metadata_feed.h"
 #include "model/broker/node_setup.h"
 #include "model/broker/services.h"
 #include "model/broker/topic_creation.h"
@@ -33,8 +32,7 @@ namespace assize::model::broker {
 struct BrokerContext {
     const NodeSetup& setup;
     log::LogManager& logs;  // Its directories are open.
-    MetadataFeed& feed;
-    KraftControlPlane& controllers;
+    BrokerControlPlane& controllers;
     Cpu& cpu;
 };
 

@@ -36,7 +36,7 @@ void DirectoryAssignments::look_at(const metadata::LocalPartition& local) {
     }
 }
 
-void DirectoryAssignments::run(sim::Fiber& fiber, KraftControlPlane& controllers,
+void DirectoryAssignments::run(sim::Fiber& fiber, BrokerControlPlane& controllers,
                                BrokerEpoch broker_epoch) {
     for (;;) {
         work_.wait_until(fiber, sim::Deadline::never(), [this] { return !untold_.empty(); });

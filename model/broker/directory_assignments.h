@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <map>
 
-#include "model/node/kraft_control_plane.h"
+#include "model/broker/broker_control_plane.h"
 #include "model/log/log_manager.h"
 #include "model/metadata/delta.h"
 #include "model/types.h"
@@ -26,7 +26,7 @@ public:
     /// Checks the replicas that a delta changed. Requires: their logs exist.
     void look_at(const metadata::MetadataDelta& delta);
     /// Sends reports until the fiber is killed.
-    void run(sim::Fiber& fiber, KraftControlPlane& controllers, BrokerEpoch broker_epoch);
+    void run(sim::Fiber& fiber, BrokerControlPlane& controllers, BrokerEpoch broker_epoch);
 
 private:
     struct Replica {

@@ -11,7 +11,6 @@
 #include <string_view>
 #include <utility>
 
-#include "model/node/quorum_changes.h"
 #include "model/config/key_text.h"
 #include "model/config/words.h"
 #include "model/rpc/resolve.h"

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/config/parse.h"
@@ -10,6 +11,9 @@
 #include "sim/result.h"
 
 namespace assize::model::broker {
+
+/// The listener of controllers for brokers and other controllers.
+inline constexpr std::string_view kControllerListener = "CONTROLLER";
 
 /// The keys that define the listeners of a broker.
 inline constexpr std::array<const char*, 4> kListenerKeys{"listeners", "advertised.listeners",

@@ -1,16 +1,21 @@
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
 #include "model/broker/cpu.h"
 #include "model/broker/listeners.h"
-#include "model/node/raft_transport.h"
 #include "model/config/broker_config.h"
 #include "model/metadata/features.h"
+#include "model/types.h"
+#include "sim/network/address.h"
 #include "sim/time.h"
 
 namespace assize::model::broker {
+
+/// Addresses of the voters of the controller quorum.
+using Voters = std::map<BrokerId, sim::Address>;
 
 /// The configuration of a node when it starts; all other state is on its disk.
 struct NodeSetup {

@@ -10,6 +10,7 @@
 #include "model/metadata/features.h"
 #include "model/metadata/image.h"
 #include "model/metadata/record.h"
+#include "model/metadata/refusal.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "sim/result.h"
@@ -21,6 +22,7 @@ using metadata::BrokerRegistration;
 using metadata::MetadataImage;
 using metadata::MetadataRecord;
 using metadata::PartitionRegistration;
+using metadata::Refusal;
 using metadata::TopicImage;
 using wire::ErrorCode;
 
@@ -36,10 +38,6 @@ struct ClusterView {
     }
 };
 
-/// An error: Kafka's code, and a message for the client.
-struct Refusal {
-    ErrorCode code;
-    std::string message = {};
 };
 
 template <class T>

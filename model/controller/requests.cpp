@@ -52,7 +52,7 @@ typename Request::Response QuorumController::answer(sim::Fiber& fiber, std::stri
                                                     Decide decide) {
     using Response = typename Request::Response;
     auto response = write<Response>(fiber, Operation{.name = name, .reason = {}}, deadline, decide);
-    if (!response) return refused(request, response.error());
+    if (!response) return metadata::refused(request, response.error());
     return std::move(*response);
 }
 
@@ -98,7 +98,7 @@ wire::BrokerHeartbeatResponse QuorumController::handle(sim::Fiber& fiber,
             }
             return decided;
         });
-    if (!response) return refused(request, response.error());
+    if (!response) return metadata::refused(request, response.error());
     if (response->should_shut_down) emit_shutdown_granted(request, leads);
     return std::move(*response);
 }
@@ -225,7 +225,7 @@ wire::AlterPartitionReassignmentsResponse QuorumController::handle(
 wire::ListPartitionReassignmentsResponse QuorumController::handle(
     sim::Fiber&, const wire::ListPartitionReassignmentsRequest& request, sim::Deadline) {
     if (!is_active()) {
-        return refused(request,
+        return metadata::refused(request,
                        Refusal{ErrorCode::kNotController, "This is not the correct controller."});
     }
     return list_partition_reassignments(committed_image(), request);

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-namespace assize::model::controller {
+namespace assize::model::metadata {
 
 wire::CreateTopicsResponse refused(const wire::CreateTopicsRequest& request,
                                    const Refusal& refusal) {
@@ -149,4 +149,4 @@ wire::AlterUserScramCredentialsResponse refused(
     return response;
 }
 
-}  // namespace assize::model::controller
+}  // namespace assize::model::metadata

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/controller/cluster_view.h"
+#include "model/metadata/refusal.h"
 #include "model/wire/messages/alter_client_quotas.h"
 #include "model/wire/messages/alter_configs.h"
 #include "model/wire/messages/alter_partition_reassignments.h"
@@ -12,7 +12,7 @@
 #include "model/wire/messages/incremental_alter_configs.h"
 #include "model/wire/messages/list_partition_reassignments.h"
 
-namespace assize::model::controller {
+namespace assize::model::metadata {
 
 // Responses to requests that are rejected as a whole. They contain all items of the request, each
 // with the error.
@@ -46,4 +46,4 @@ typename Request::Response refused(const Request&, const Refusal& refusal) {
     return response;
 }
 
-}  // namespace assize::model::controller
+}  // namespace assize::model::metadata

@@ -7,8 +7,8 @@
 #include <string_view>
 
 #include "model/node/metadata_feed.h"
-#include "model/node/raft_transport.h"
-#include "model/metadata/control_plane.h"
+#include "model/broker/node_setup.h"
+#include "model/broker/broker_control_plane.h"
 #include "model/rpc/client.h"
 #include "model/types.h"
 #include "sim/fiber.h"
@@ -17,11 +17,6 @@
 namespace assize::model::kraft {
 class RaftNode;
 }
-
-namespace assize::model::wire {
-struct AssignReplicasToDirsRequest;
-struct AssignReplicasToDirsResponse;
-}  // namespace assize::model::wire
 
 namespace assize::model::broker {
 
@@ -32,7 +27,7 @@ namespace assize::model::broker {
 /// connections, as in Kafka, so that none of them delays another.
 /// Source: Kafka, NodeToControllerChannelManager. Departs: a forwarded request is wrapped into an
 /// Envelope without a principal, since clients are not authenticated.
-class KraftControlPlane final : public metadata::ControlPlane {
+class KraftControlPlane final : public BrokerControlPlane {
 public:
     /// Requires: the quorum and the feed outlive it.
     KraftControlPlane(const kraft::RaftNode& quorum, MetadataFeed& feed, const Voters& voters,
@@ -61,13 +56,11 @@ public:
         feed_.publish_to(publisher);
     }
 
-    /// Reports the log directories of replicas. KRaft only.
+    std::optional<Offset> applied() const override { return feed_.applied(); }
     metadata::ControlPlaneResult<wire::AssignReplicasToDirsResponse> assign_directories(
         sim::Fiber& fiber, const wire::AssignReplicasToDirsRequest& request,
-        sim::Deadline deadline);
-
-    /// Makes all further calls fail with kStopped.
-    void stop();
+        sim::Deadline deadline) override;
+    void stop() override;
 
 private:
     /// Connections to each controller for one purpose.

@@ -170,7 +170,7 @@ void Node::run_broker(sim::Fiber& fiber, log::LogManager& logs) {
     KraftControlPlane controllers(*quorum_, feed_, setup_.voters, setup_.name());
     Broker broker(
         fiber,
-        {.setup = setup_, .logs = logs, .feed = feed_, .controllers = controllers, .cpu = cpu_});
+        {.setup = setup_, .logs = logs, .controllers = controllers, .cpu = cpu_});
     sim::TaskGroup tasks(fiber);
     tasks.spawn([this](sim::Fiber& task) { drive_feed(task); });
     tasks.spawn([&](sim::Fiber& task) {

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "model/node/raft_transport.h"
+#include "model/broker/node_setup.h"
 #include "model/wire/messages/add_raft_voter.h"
 #include "model/wire/messages/remove_raft_voter.h"
 #include "model/wire/messages/unregister_controller.h"
@@ -11,9 +11,6 @@ namespace assize::model::broker {
 
 // Requests that change the members of the controller quorum. The feature kraft.version is at level
 // 0: the voters are those of `controller.quorum.voters`, and cannot be changed (KIP-853).
-
-/// The listener of controllers for brokers and other controllers.
-inline constexpr std::string_view kControllerListener = "CONTROLLER";
 
 /// Codes: kInconsistentClusterId, kInvalidRequest for a voter without an id, a directory or an
 /// address for controllers, else kUnsupportedVersion.

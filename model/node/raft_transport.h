@@ -4,17 +4,14 @@
 #include <memory>
 #include <string>
 
+#include "model/broker/node_setup.h"
 #include "model/controller/kraft/transport.h"
 #include "model/rpc/client.h"
 #include "model/types.h"
 #include "sim/fiber.h"
-#include "sim/network/address.h"
 #include "sim/time.h"
 
 namespace assize::model::broker {
-
-/// Addresses of the voters of the controller quorum.
-using Voters = std::map<BrokerId, sim::Address>;
 
 /// Transport of a quorum node, with one connection to each voter.
 class RaftTransport final : public kraft::Transport {

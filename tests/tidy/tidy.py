@@ -43,7 +43,7 @@ MODEL_ROOMS = {
     "transaction": ["wire", "config", "rpc", "metadata", "replication", "coordinator"],
     "controller": ["wire", "config", "metadata", "log"],
     "broker": ["wire", "config", "rpc", "metadata", "log", "replication", "coordinator",
-               "group", "transaction", "controller"],
+               "group", "transaction"],
     "node": ["wire", "config", "rpc", "metadata", "log", "replication", "controller", "broker"],
     "client": ["wire", "config", "rpc", "group"],
 }

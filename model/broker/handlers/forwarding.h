@@ -14,7 +14,7 @@ inline constexpr sim::Duration kForwardTimeout = sim::Duration::seconds(60);
 /// Returns the response for a request that no controller answered in time.
 template <class Request>
 typename Request::Response refuse_unanswered(const Request& request) {
-    return controller::refused(
+    return metadata::refused(
         request, {wire::ErrorCode::kRequestTimedOut, "No controller answered in time."});
 }
 

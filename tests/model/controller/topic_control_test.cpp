@@ -31,7 +31,7 @@ protected:
         request.topics = std::move(topics);
         request.validate_only = validate_only;
         const auto result = create_topics(state_.view(), request, random_);
-        if (!result) return refused(request, result.error());
+        if (!result) return metadata::refused(request, result.error());
         state_.apply(result->records);
         EXPECT_EQ(broken_in(state_.view()), "");
         return result->response;

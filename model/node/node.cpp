@@ -8,9 +8,9 @@
 
 #include "model/broker/broker.h"
 #include "model/broker/cpu.h"
-#include "model/broker/kraft_control_plane.h"
-#include "model/broker/metadata_feed.h"
-#include "model/broker/raft_transport.h"
+#include "model/node/kraft_control_plane.h"
+#include "model/node/metadata_feed.h"
+#include "model/node/raft_transport.h"
 #include "model/controller/kraft/raft_node.h"
 #include "model/log/log_manager.h"
 #include "model/node/controller_node.h"
@@ -170,7 +170,7 @@ void Node::run_broker(sim::Fiber& fiber, log::LogManager& logs) {
     KraftControlPlane controllers(*quorum_, feed_, setup_.voters, setup_.name());
     Broker broker(
         fiber,
-        {.setup = setup_, .logs = logs, .feed = feed_, .controllers = controllers, .cpu = cpu_});
+        {.setup = setup_, .logs = logs, .controllers = controllers, .cpu = cpu_});
     sim::TaskGroup tasks(fiber);
     tasks.spawn([this](sim::Fiber& task) { drive_feed(task); });
     tasks.spawn([&](sim::Fiber& task) {

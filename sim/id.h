@@ -25,7 +25,7 @@ using HostId = Id<struct HostIdTag, std::uint32_t>;
 /// Counted from 0 in creation order. A process keeps its id through all incarnations.
 using ProcessId = Id<struct ProcessIdTag, std::uint32_t>;
 /// Number of times a process was started; the first incarnation is 1.
-using Incarnation = Id<struct IncarnationTag, std::uint32_t>;
+using IncarnationId = Id<struct IncarnationTag, std::uint32_t>;
 /// Position of a fact in the trace, from 1.
 using EventId = Id<struct EventIdTag, std::uint64_t>;
 /// A frame that one process sent to another, from 1.

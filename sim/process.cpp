@@ -41,7 +41,7 @@ void Process::start() {
     INVARIANT(host_.has_power(), "a process is started on a host without power");
     incarnation_ += 1;
     kernel::Scheduler& scheduler = simulation_.scheduler();
-    crew_ = &scheduler.open_crew(*this, incarnation(),
+    crew_ = &scheduler.open_crew(*this, incarnation_id(),
                                  [](Process& process) { process.die(Death::kReturned); });
     life().emit(ProcessStarted{host_.id()}, {.changed = Changed::kYes});
     scheduler.spawn_first(*crew_, body_);

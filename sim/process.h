@@ -28,11 +28,11 @@ std::string_view to_string(Death death);
 /// refer to it; once it has ended, their operations have no effect.
 class Life {
 public:
-    Life(Process& process, Incarnation incarnation)
-        : process_(&process), incarnation_(incarnation) {}
+    Life(Process& process, IncarnationId id)
+        : process_(&process), id_(id) {}
 
     Process& process() const { return *process_; }
-    Incarnation incarnation() const { return incarnation_; }
+    IncarnationId id() const { return id_; }
     bool alive() const;
 
     /// Adds a fact to the trace. Returns nothing if this incarnation has ended.
@@ -43,7 +43,7 @@ public:
 
 private:
     Process* process_;
-    Incarnation incarnation_;
+    IncarnationId id_;
 };
 
 /// A program on a host, through all its incarnations. An incarnation starts with one fiber that
@@ -64,8 +64,8 @@ public:
     bool alive() const { return crew_ != nullptr; }
     bool paused() const;
     /// Returns the current incarnation, or the last one if the process is not running.
-    Incarnation incarnation() const { return Incarnation(incarnation_); }
-    Life life() { return Life(*this, incarnation()); }
+    IncarnationId incarnation_id() const { return IncarnationId(incarnation_); }
+    Life life() { return Life(*this, incarnation_id()); }
 
     /// Starts another fiber of the running incarnation, for code outside of all fibers. A fiber
     /// calls Fiber::spawn, which cannot reach a later incarnation by mistake. The new fiber is
@@ -104,7 +104,7 @@ private:
 };
 
 inline bool Life::alive() const {
-    return process_->alive() && process_->incarnation() == incarnation_;
+    return process_->alive() && process_->incarnation_id() == incarnation_;
 }
 
 template <Fact F>

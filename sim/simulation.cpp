@@ -65,7 +65,7 @@ void Simulation::run_until(Instant limit) {
     if (!failure) return;
     const std::string who =
         failure->process ? fmt::format("process {} (incarnation {})", failure->process->name(),
-                                       failure->process->incarnation().value())
+                                       failure->process->incarnation_id().value())
                          : "an action of the simulation";
     throw ProcessFailure(
         fmt::format("{} ended by an exception at {}, after event #{}: {}", who, milliseconds(now()),
@@ -101,7 +101,7 @@ std::string Simulation::where() const {
     if (fiber && fiber->has_process()) {
         const Process& process = fiber->process();
         who = fmt::format("process {} (incarnation {})", process.name(),
-                          process.incarnation().value());
+                          process.incarnation_id().value());
     }
     const std::string again =
         options_.reproduce.empty() ? "" : fmt::format("; reproduce: {}", options_.reproduce);

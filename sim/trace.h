@@ -59,7 +59,7 @@ struct About {
 /// The process incarnation that emits a fact. None for facts about a whole host or the network.
 struct Emitter {
     ProcessId process;
-    Incarnation incarnation;
+    IncarnationId incarnation;
 };
 
 /// A fact as subscribers see it. Valid only during the call.

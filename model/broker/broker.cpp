@@ -23,7 +23,7 @@ constexpr sim::Duration kControlledShutdownMax = sim::Duration::seconds(300);
 
 sim::Random random_of(const sim::Life& life, std::string_view purpose) {
     return life.process().simulation().random(purpose).split(life.process().name(),
-                                                             life.incarnation().value());
+                                                             life.id().value());
 }
 
 Uuid draw_uuid(sim::Random random) {

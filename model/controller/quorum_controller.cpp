@@ -31,7 +31,7 @@ sim::Random random_of(const sim::Life& life, BrokerId node) {
         .simulation()
         .random("controller")
         .split("node", static_cast<std::uint64_t>(node.value()))
-        .split("life", life.incarnation().value());
+        .split("life", life.id().value());
 }
 
 }  // namespace

@@ -129,7 +129,7 @@ LogManager::Answer<void> LogManager::set_aside(sim::Fiber& fiber, const TopicPar
 /// As Kafka's "orders-0.<32 hexadecimal digits>-delete"; here they count instead of being random.
 std::string LogManager::name_of_removed(const TopicPartition& partition, std::string_view suffix) {
     ++removed_ever_;
-    return fmt::format("{}.{:016x}{:016x}-{}", to_string(partition), life_.incarnation().value(),
+    return fmt::format("{}.{:016x}{:016x}-{}", to_string(partition), life_.id().value(),
                        removed_ever_, suffix);
 }
 

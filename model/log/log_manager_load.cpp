@@ -78,7 +78,7 @@ DiskResult<void> LogManager::open_directory(sim::Fiber& fiber, LogDirectory& dir
                        .simulation()
                        .random("directory ids")
                        .split(life_.process().host().name() + directory.path(),
-                              life_.incarnation().value());
+                              life_.id().value());
         const std::uint64_t most_significant = ids.next();  // In an order that compilers keep.
         const Uuid id(most_significant, ids.next());
         auto written =

@@ -23,7 +23,7 @@ class BoostAlgorithm;
 /// Fibers of one incarnation of a process.
 struct Crew {
     Process* process = nullptr;
-    Incarnation incarnation{0};
+    IncarnationId incarnation{0};
     void (*when_first_is_done)(Process&) = nullptr;  // Called when its first fiber has returned.
     Fiber* oldest = nullptr;                         // Fibers are linked in spawn order.
     Fiber* youngest = nullptr;
@@ -78,7 +78,7 @@ public:
     /// Makes the next run() return this failure, unless there is an earlier one.
     void fail(Process* process, std::exception_ptr exception);
 
-    Crew& open_crew(Process& process, Incarnation incarnation,
+    Crew& open_crew(Process& process, IncarnationId incarnation,
                     void (*when_first_is_done)(Process&));
     /// Kills the fibers of a crew, and removes the crew when they have unwound.
     void close_crew(Crew& crew);

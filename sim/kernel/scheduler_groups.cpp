@@ -5,7 +5,7 @@
 
 namespace assize::sim::kernel {
 
-Crew& Scheduler::open_crew(Process& process, Incarnation incarnation,
+Crew& Scheduler::open_crew(Process& process, IncarnationId incarnation,
                            void (*when_first_is_done)(Process&)) {
     if (crews_free_.empty()) crews_free_.push_back(&crews_.emplace_back());
     Crew& crew = *crews_free_.back();

@@ -118,7 +118,7 @@ private:
 
     void ask(Fiber& fiber) {
         Random random = simulation_.random("client").split(fiber.host().name(),
-                                                           fiber.life().incarnation().value());
+                                                           fiber.life().id().value());
         for (;;) {
             const HostId to(static_cast<std::uint32_t>(random.below(simulation_.hosts())));
             auto connection =

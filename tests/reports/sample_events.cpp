@@ -38,7 +38,7 @@ public:
               sim::ListOf<sim::Subject> subjects = {}) {
         const auto at = sim::Instant::origin() + sim::Duration::microseconds(microseconds);
         std::optional<sim::Emitter> emitter;
-        if (process != kNobody) emitter = {sim::ProcessId(host(process)), sim::Incarnation(1)};
+        if (process != kNobody) emitter = {sim::ProcessId(host(process)), sim::IncarnationId(1)};
         trace_.emit(at, emitter, fact, {.changed = Changed::kYes, .subjects = subjects});
     }
 

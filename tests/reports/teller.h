@@ -32,7 +32,7 @@ public:
         const auto at = sim::Instant::origin() + sim::Duration::milliseconds(milliseconds);
         std::optional<sim::Emitter> emitter;
         if (process < count_) {
-            emitter = {sim::ProcessId(static_cast<std::uint32_t>(process)), sim::Incarnation(1)};
+            emitter = {sim::ProcessId(static_cast<std::uint32_t>(process)), sim::IncarnationId(1)};
         }
         sim::About about{.changed = sim::Changed::kYes, .subjects = subjects};
         if (message) about.message = sim::MessageId(*message);

@@ -88,7 +88,7 @@ TEST_F(ProcessTest, WaitingWhileUnwindingReturnsAtOnce) {
 TEST_F(ProcessTest, ANewLifeBeginsWithTheSameBodyAndAnotherNumber) {
     std::vector<std::uint32_t> lives;
     Process& process = host_.start("p", [&](Fiber& fiber) {
-        lives.push_back(fiber.life().incarnation().value());
+        lives.push_back(fiber.life().id().value());
         fiber.sleep(1_s);
     });
     simulation_.run_for(1_ms);

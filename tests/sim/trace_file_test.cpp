@@ -51,7 +51,7 @@ TEST_F(TraceFileTest, ALineSaysAllThatAFactSays) {
     auto file = TraceFile::create(path_, trace_);
     ASSERT_TRUE(file);
     trace_.add_process("b\"1");
-    trace_.emit(Instant::origin() + 3_ms, Emitter{ProcessId(0), Incarnation(2)},
+    trace_.emit(Instant::origin() + 3_ms, Emitter{ProcessId(0), IncarnationId(2)},
                 ProcessDied{Death::kCrash},
                 {.changed = Changed::kYes,
                  .subjects = {{"records", trace_.intern("orders-0"), 40, 42}},

@@ -63,7 +63,7 @@ TEST(Trace, TheHashOfATraceIsTheSameOnEveryMachine) {
     Trace trace;
     trace.add_process("b1");
     const NameId orders = trace.intern("orders-0");
-    trace.emit(Instant::origin() + 5_ms, Emitter{ProcessId(0), Incarnation(1)}, kPainted,
+    trace.emit(Instant::origin() + 5_ms, Emitter{ProcessId(0), IncarnationId(1)}, kPainted,
                {.changed = Changed::kYes,
                 .subjects = {{"records", orders, 40, 42}},
                 .causes = {EventId(1)},
@@ -88,7 +88,7 @@ TEST(Trace, EveryPartOfAFactIsInTheHash) {
     EXPECT_NE(hash_of(kPainted, at,
                       {.changed = Changed::kYes, .subjects = {{"records", NameId(0), 0, 1}}}),
               hash);
-    EXPECT_NE(hash_of(kPainted, at, plain, Emitter{ProcessId(0), Incarnation(1)}), hash);
+    EXPECT_NE(hash_of(kPainted, at, plain, Emitter{ProcessId(0), IncarnationId(1)}), hash);
 }
 
 TEST(Trace, SubscribersSeeEachFactWithItsType) {

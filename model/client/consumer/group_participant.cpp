@@ -46,7 +46,7 @@ GroupParticipant::GroupParticipant(sim::Fiber& owner, const config::ConsumerConf
                                .variant = variant};
     if (config.group_protocol == config::GroupProtocol::kConsumer) {
         // A process that starts again is a new member, with another id (KIP-1082).
-        const auto life = owner.life().incarnation().value();
+        const auto life = owner.life().id().value();
         membership_ =
             std::make_unique<ModernMembership>(owner, context, random.split("member", life));
     } else {

@@ -40,7 +40,7 @@ sim::Random random_of(const log::LogDirectory& directory) {
     return process.simulation()
         .random("kraft")
         .split("node", static_cast<std::uint64_t>(directory.broker().value()))
-        .split("life", directory.life().incarnation().value());
+        .split("life", directory.life().id().value());
 }
 
 /// Returns the record that begins an epoch, with the leader and the voters that elected it.

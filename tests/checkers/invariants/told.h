@@ -167,7 +167,7 @@ public:
 
 private:
     static sim::Emitter process(std::int32_t broker) {
-        return {sim::ProcessId(static_cast<std::uint32_t>(broker)), sim::Incarnation(1)};
+        return {sim::ProcessId(static_cast<std::uint32_t>(broker)), sim::IncarnationId(1)};
     }
     sim::Trace trace_;
     sim::Instant now_ = sim::Instant::origin();

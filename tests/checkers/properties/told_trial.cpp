@@ -52,7 +52,7 @@ ToldTrial::ToldTrial(RunConfig setup, CheckerSetOptions options)
 sim::Emitter ToldTrial::emitter(std::string_view process) {
     const auto found = processes_.find(process);
     if (found == processes_.end()) throw std::invalid_argument(std::string(process));
-    return {sim::ProcessId(found->second), sim::Incarnation(1)};
+    return {sim::ProcessId(found->second), sim::IncarnationId(1)};
 }
 
 sim::HostId ToldTrial::host(std::string_view process) {

@@ -179,7 +179,7 @@ private:
     template <class F>
     void tell(std::uint32_t process, const F& fact, const std::vector<sim::Subject>& subjects) {
         now_ = now_ + sim::Duration::microseconds(1);
-        trace_.emit(now_, sim::Emitter{sim::ProcessId(process), sim::Incarnation(1)}, fact,
+        trace_.emit(now_, sim::Emitter{sim::ProcessId(process), sim::IncarnationId(1)}, fact,
                     {.changed = sim::Changed::kYes, .subjects = subjects});
     }
     template <class F>

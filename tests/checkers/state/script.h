@@ -155,7 +155,7 @@ protected:
                       std::optional<sim::MessageId> message = std::nullopt) {
         now_ = now_ + sim::Duration::milliseconds(1);
         const auto life = life_.find(std::string(name));
-        const sim::Incarnation incarnation(life == life_.end() ? 1 : life->second + 1);
+        const sim::IncarnationId incarnation(life == life_.end() ? 1 : life->second + 1);
         return trace_.emit(now_, sim::Emitter{process(name), incarnation}, fact,
                            {.changed = sim::Changed::kYes,
                             .subjects = subjects,

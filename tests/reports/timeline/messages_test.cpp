@@ -42,7 +42,7 @@ protected:
         std::optional<sim::MessageId> id;
         if (message) id = sim::MessageId(*message);
         const auto event = trace_.emit(
-            now_, sim::Emitter{sim::ProcessId(who), sim::Incarnation(1)}, fact,
+            now_, sim::Emitter{sim::ProcessId(who), sim::IncarnationId(1)}, fact,
             {.changed = Changed::kYes, .subjects = {{"records", orders_, 7, 8}}, .message = id});
         return *log_.find(event);
     }

@@ -124,7 +124,7 @@ RC_GTEST_FIXTURE_PROP(TraceReader, WhatIsReadIsWhatWasRecorded, ()) {
         std::optional<sim::Emitter> emitter;
         if (*rc::gen::arbitrary<bool>()) {
             emitter = sim::Emitter{sim::ProcessId(*rc::gen::element(0u, 1u)),
-                                   sim::Incarnation(*rc::gen::inRange(1u, 5u))};
+                                   sim::IncarnationId(*rc::gen::inRange(1u, 5u))};
         }
         std::optional<std::int32_t> maybe;
         if (*rc::gen::arbitrary<bool>()) maybe = *rc::gen::arbitrary<std::int32_t>();
@@ -164,7 +164,7 @@ TEST_F(TraceReader, FactsOfTheModelComeBack) {
     const EventRecorder recorder(trace, recorded);
     auto file = sim::TraceFile::create(path_, trace);
     trace.add_process("producer-1");
-    trace.emit(Instant::origin(), sim::Emitter{sim::ProcessId(0), sim::Incarnation(1)},
+    trace.emit(Instant::origin(), sim::Emitter{sim::ProcessId(0), sim::IncarnationId(1)},
                model::SendEnded{.send = 3,
                                 .value = "producer-1/3",
                                 .outcome = model::SendOutcome::kInfo,

@@ -34,7 +34,7 @@ public:
     /// `process`: 0 for broker-1, 1 for broker-2, 2 for consumer-1.
     template <class Fact>
     void emit(std::uint32_t process, const Fact& fact, std::vector<sim::Subject> subjects = {}) {
-        const sim::Emitter emitter{sim::ProcessId(process), sim::Incarnation(1)};
+        const sim::Emitter emitter{sim::ProcessId(process), sim::IncarnationId(1)};
         trace_.emit(sim::Instant::origin() + 1_ms, emitter, fact,
                     {.changed = sim::Changed::kYes, .subjects = subjects});
     }

@@ -127,7 +127,7 @@ private:
     void emit(std::uint32_t process, const Fact& fact) {
         now_ += 1_ms;
         trace_.emit(sim::Instant::at(now_),
-                    sim::Emitter{sim::ProcessId(process), sim::Incarnation(1)}, fact,
+                    sim::Emitter{sim::ProcessId(process), sim::IncarnationId(1)}, fact,
                     {.changed = sim::Changed::kYes});
     }
 

@@ -24,7 +24,7 @@ protected:
     void tell(const F& fact) {
         const sim::About about{};
         const sim::Event event{
-            sim::EventId(1),   now,  sim::Emitter{sim::ProcessId(0), sim::Incarnation(1)}, about,
+            sim::EventId(1),   now,  sim::Emitter{sim::ProcessId(0), sim::IncarnationId(1)}, about,
             sim::kFactKind<F>, &fact};
         settings.on_event(event);
     }

@@ -25,7 +25,7 @@ inline constexpr std::uint32_t kLivelockWaits = 500'000;
 /// Fibers of one incarnation of a process.
 struct Crew {
     Process* process = nullptr;
-    Incarnation incarnation{0};
+    IncarnationId incarnation{0};
     void (*when_first_is_done)(Process&) = nullptr;  // Called when its first fiber has returned.
     Fiber* oldest = nullptr;                         // Fibers are linked in spawn order.
     Fiber* youngest = nullptr;
@@ -82,7 +82,7 @@ public:
     /// Makes run() fail if fibers wait kLivelockWaits times, or at most twice that, at one instant.
     void stop_at_livelock() { stops_at_livelock_ = true; }
 
-    Crew& open_crew(Process& process, Incarnation incarnation,
+    Crew& open_crew(Process& process, IncarnationId incarnation,
                     void (*when_first_is_done)(Process&));
     /// Kills the fibers of a crew, and removes the crew when they have unwound.
     void close_crew(Crew& crew);

@@ -148,7 +148,7 @@ sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& c
                                     wire::ErrorCode::kInvalidReplicationFactor));
     }
     parsed->file = std::make_shared<const config::Settings>(std::move(file));
-    parsed->variant = cluster.variant;
+    parsed->bug = cluster.bug;
     return *parsed;
 }
 

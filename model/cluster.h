@@ -54,7 +54,7 @@ struct ClusterConfig {
     std::vector<NodeConfig> nodes;
     config::Settings settings = {};                 // Kafka's keys for all nodes.
     metadata::FeatureLevels features = {};          // Different from the defaults of Kafka 4.4.
-    std::optional<Variant> variant = std::nullopt;  // A planted bug, for tests of checkers.
+    std::optional<PlantedBug> bug = std::nullopt;  // A planted bug, for tests of checkers.
 
     /// Returns brokers 1, 2, ... and controllers 101, 102, ..., each on its own host.
     static ClusterConfig separate(std::int32_t brokers, std::int32_t controllers);

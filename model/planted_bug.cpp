@@ -10,7 +10,7 @@ namespace assize::model {
 namespace {
 
 struct Described {
-    Variant variant;
+    PlantedBug bug;
     std::string_view name;
     std::string_view meaning;
     std::string_view source;  // Empty: Kafka never had the bug.
@@ -18,108 +18,108 @@ struct Described {
 
 // In the order of the enum.
 constexpr std::array<Described, 33> kDescribed{{
-    {Variant::kAcknowledgeBeforeIsr, "acknowledge_before_isr",
+    {PlantedBug::kAcknowledgeBeforeIsr, "acknowledge_before_isr",
      "acks=all is answered before the ISR has the records", ""},
-    {Variant::kTruncateToHighWatermark, "truncate_to_high_watermark",
+    {PlantedBug::kTruncateToHighWatermark, "truncate_to_high_watermark",
      "a follower of a new leader truncates its log to its high watermark", "KIP-101"},
-    {Variant::kHighWatermarkRunsAhead, "high_watermark_runs_ahead",
+    {PlantedBug::kHighWatermarkRunsAhead, "high_watermark_runs_ahead",
      "a leader's high watermark is the end of its own log", ""},
-    {Variant::kSkipRecordOnFetch, "skip_record_on_fetch",
+    {PlantedBug::kSkipRecordOnFetch, "skip_record_on_fetch",
      "a consumer's fetch leaves out its first record", ""},
-    {Variant::kElectOutsideIsr, "elect_outside_isr",
+    {PlantedBug::kElectOutsideIsr, "elect_outside_isr",
      "any replica that is up is elected as if in sync", ""},
-    {Variant::kCommitMetadataWithMinority, "commit_metadata_with_minority",
+    {PlantedBug::kCommitMetadataWithMinority, "commit_metadata_with_minority",
      "the quorum's leader commits records that only it has", ""},
-    {Variant::kCompactAwayLastValue, "compact_away_last_value",
+    {PlantedBug::kCompactAwayLastValue, "compact_away_last_value",
      "compaction also deletes the last value of a key", ""},
-    {Variant::kCommitFromOldGeneration, "commit_from_old_generation",
+    {PlantedBug::kCommitFromOldGeneration, "commit_from_old_generation",
      "a coordinator accepts commits of older generations", "KAFKA-2596"},
-    {Variant::kOffsetsBeforeReplicated, "offsets_before_replicated",
+    {PlantedBug::kOffsetsBeforeReplicated, "offsets_before_replicated",
      "committed offsets are confirmed before they are replicated", ""},
-    {Variant::kExpiredMemberKeepsPartitions, "expired_member_keeps_partitions",
+    {PlantedBug::kExpiredMemberKeepsPartitions, "expired_member_keeps_partitions",
      "a member whose session expired keeps its partitions", ""},
-    {Variant::kMissedHighWatermark, "missed_high_watermark",
+    {PlantedBug::kMissedHighWatermark, "missed_high_watermark",
      "a new coordinator returns old offsets until the next commit", "Kafka 4.4.0"},
-    {Variant::kOwnedPartitionsWithoutGeneration, "owned_partitions_without_generation",
+    {PlantedBug::kOwnedPartitionsWithoutGeneration, "owned_partitions_without_generation",
      "sticky assignors trust owned partitions of any generation", "KAFKA-7026, KAFKA-12984"},
-    {Variant::kAutoCommitAhead, "auto_commit_ahead",
+    {PlantedBug::kAutoCommitAhead, "auto_commit_ahead",
      "auto-commit includes records that poll() has not returned", "KAFKA-2942"},
-    {Variant::kNoEpochCheckOnAppend, "no_epoch_check_on_append",
+    {PlantedBug::kNoEpochCheckOnAppend, "no_epoch_check_on_append",
      "leaders append batches of older producer epochs", ""},
-    {Variant::kDuplicateWindowOfOne, "duplicate_window_of_one",
+    {PlantedBug::kDuplicateWindowOfOne, "duplicate_window_of_one",
      "a log recognizes only the last batch of a producer as a duplicate", "KAFKA-5494"},
-    {Variant::kMarkerAppliedTwice, "marker_applied_twice",
+    {PlantedBug::kMarkerAppliedTwice, "marker_applied_twice",
      "a late marker ends the next transaction, too", "KIP-1228"},
-    {Variant::kLastStableOffsetTooHigh, "last_stable_offset_too_high",
+    {PlantedBug::kLastStableOffsetTooHigh, "last_stable_offset_too_high",
      "the last stable offset is one too high", ""},
-    {Variant::kAbortedListMissesLast, "aborted_list_misses_last",
+    {PlantedBug::kAbortedListMissesLast, "aborted_list_misses_last",
      "fetches do not list the last aborted transaction", ""},
-    {Variant::kProducerStateNotReloaded, "producer_state_not_reloaded",
+    {PlantedBug::kProducerStateNotReloaded, "producer_state_not_reloaded",
      "a log loses its producer state in a restart", ""},
-    {Variant::kOffsetsOutsideTransaction, "offsets_outside_transaction",
+    {PlantedBug::kOffsetsOutsideTransaction, "offsets_outside_transaction",
      "offsets of a transaction are visible before it is committed", ""},
-    {Variant::kMarkersBeforeDecision, "markers_before_decision",
+    {PlantedBug::kMarkersBeforeDecision, "markers_before_decision",
      "markers are sent before the decision is replicated", ""},
-    {Variant::kRetentionBeforeDue, "retention_before_due",
+    {PlantedBug::kRetentionBeforeDue, "retention_before_due",
      "retention deletes segments before they are due", ""},
-    {Variant::kRecoveryDropsHalf, "recovery_drops_half",
+    {PlantedBug::kRecoveryDropsHalf, "recovery_drops_half",
      "a broker keeps half of each log after its process crashed", ""},
-    {Variant::kLaggingFollowerJoinsIsr, "lagging_follower_joins_isr",
+    {PlantedBug::kLaggingFollowerJoinsIsr, "lagging_follower_joins_isr",
      "a follower joins the ISR before it has caught up", ""},
-    {Variant::kServesFailedDirectory, "serves_failed_directory",
+    {PlantedBug::kServesFailedDirectory, "serves_failed_directory",
      "a broker serves replicas whose log directory has failed", ""},
-    {Variant::kEpochEndWithoutEpoch, "epoch_end_without_epoch",
+    {PlantedBug::kEpochEndWithoutEpoch, "epoch_end_without_epoch",
      "a look-up of a leader epoch returns an offset without its epoch", "KIP-279"},
-    {Variant::kFetchNotFenced, "fetch_not_fenced",
+    {PlantedBug::kFetchNotFenced, "fetch_not_fenced",
      "leaders serve fetches with an older leader epoch", "KIP-320"},
-    {Variant::kAlterPartitionWithoutBrokerEpoch, "alter_partition_without_broker_epoch",
+    {PlantedBug::kAlterPartitionWithoutBrokerEpoch, "alter_partition_without_broker_epoch",
      "the controller ignores the broker epochs of a proposed ISR", "KIP-903"},
-    {Variant::kShrinkBeforeConfirmed, "shrink_before_confirmed",
+    {PlantedBug::kShrinkBeforeConfirmed, "shrink_before_confirmed",
      "a leader uses a smaller ISR before the controller has confirmed it", "KIP-497"},
-    {Variant::kNoEligibleLeaderReplicas, "no_eligible_leader_replicas",
+    {PlantedBug::kNoEligibleLeaderReplicas, "no_eligible_leader_replicas",
      "only the last member of the ISR can be elected, whatever it lost", "KIP-966"},
-    {Variant::kProduceNotVerified, "produce_not_verified",
+    {PlantedBug::kProduceNotVerified, "produce_not_verified",
      "leaders append records without asking whether their transaction is open", "KIP-890"},
-    {Variant::kEndTxnNotFenced, "end_txn_not_fenced", "a late EndTxn ends the next transaction",
+    {PlantedBug::kEndTxnNotFenced, "end_txn_not_fenced", "a late EndTxn ends the next transaction",
      "KAFKA-17754"},
-    {Variant::kMetadataNotFlushed, "metadata_not_flushed",
+    {PlantedBug::kMetadataNotFlushed, "metadata_not_flushed",
      "controllers confirm metadata before it is on disk", "KAFKA-10533"},
 }};
 
-constexpr auto kVariants = [] {
-    std::array<Variant, kDescribed.size()> variants{};
-    for (std::size_t i = 0; i < variants.size(); ++i) variants[i] = kDescribed[i].variant;
-    return variants;
+constexpr auto kBugs = [] {
+    std::array<PlantedBug, kDescribed.size()> bugs{};
+    for (std::size_t i = 0; i < bugs.size(); ++i) bugs[i] = kDescribed[i].bug;
+    return bugs;
 }();
 
-const Described& described(Variant variant) {
-    const auto index = static_cast<std::size_t>(variant);
+const Described& described(PlantedBug bug) {
+    const auto index = static_cast<std::size_t>(bug);
     INVARIANT(index < kDescribed.size(), "each variant is described");
     return kDescribed[index];
 }
 
 }  // namespace
 
-std::string_view to_string(Variant variant) {
-    return described(variant).name;
+std::string_view to_string(PlantedBug bug) {
+    return described(bug).name;
 }
 
-std::string_view describe(Variant variant) {
-    return described(variant).meaning;
+std::string_view describe(PlantedBug bug) {
+    return described(bug).meaning;
 }
 
-std::string_view source_of(Variant variant) {
-    return described(variant).source;
+std::string_view source_of(PlantedBug bug) {
+    return described(bug).source;
 }
 
-std::span<const Variant> all_variants() {
-    return kVariants;
+std::span<const PlantedBug> all_planted_bugs() {
+    return kBugs;
 }
 
-std::optional<Variant> variant_of(std::string_view name) {
+std::optional<PlantedBug> planted_bug_of(std::string_view name) {
     const auto* found = std::ranges::find(kDescribed, name, &Described::name);
     if (found == kDescribed.end()) return std::nullopt;
-    return found->variant;
+    return found->bug;
 }
 
 }  // namespace assize::model

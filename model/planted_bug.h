@@ -8,12 +8,12 @@
 namespace assize::model {
 
 /// A planted bug in the cluster, to test whether the checkers detect it: used in tests and by
-/// `assize run --variant`. It is not part of Kafka's configuration: `ClusterConfig::variant`
+/// `assize run --bug`. It is not part of Kafka's configuration: `ClusterConfig::variant`
 /// selects it.
 ///
 /// Each changes a single rule that is correct in Kafka. docs/planted-bugs.md has the version of Kafka
 /// that had the bug, if any, and the promise that it breaks.
-enum class Variant : std::uint8_t {
+enum class PlantedBug : std::uint8_t {
     /// A leader acknowledges records with acks=all as soon as it has appended them, without waiting
     /// for the rest of the ISR. Then only the leader has them.
     kAcknowledgeBeforeIsr,
@@ -107,14 +107,14 @@ enum class Variant : std::uint8_t {
 };
 
 /// Returns the enumerator in snake case: "acknowledge_before_isr".
-std::string_view to_string(Variant variant);
+std::string_view to_string(PlantedBug bug);
 /// Returns a description of the bug, one sentence.
-std::string_view describe(Variant variant);
+std::string_view describe(PlantedBug bug);
 /// Returns the KIP or the issue of Kafka about the bug. Empty if Kafka never had it.
-std::string_view source_of(Variant variant);
-/// Returns all variants in the order of the enum.
-std::span<const Variant> all_variants();
-/// Returns none if no variant has that name.
-std::optional<Variant> variant_of(std::string_view name);
+std::string_view source_of(PlantedBug bug);
+/// Returns all planted bugs in the order of the enum.
+std::span<const PlantedBug> all_planted_bugs();
+/// Returns none if no planted bug has that name.
+std::optional<PlantedBug> planted_bug_of(std::string_view name);
 
 }  // namespace assize::model

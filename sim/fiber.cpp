@@ -10,15 +10,15 @@
 namespace assize::sim {
 
 Process& Fiber::process() const {
-    return *crew_->process;
+    return *fiber_group_->process;
 }
 
 Host& Fiber::host() const {
     return process().host();
 }
 
-Life Fiber::life() const {
-    return Life(process(), crew_->incarnation);
+Incarnation Fiber::incarnation() const {
+    return Incarnation(process(), fiber_group_->incarnation);
 }
 
 MonotonicInstant Fiber::now() const {
@@ -42,7 +42,7 @@ Wake Fiber::join(const FiberHandle& other, Deadline deadline) {
 }
 
 FiberHandle Fiber::spawn(FiberBody body) {
-    return scheduler_.spawn(*crew_, std::move(body));
+    return scheduler_.spawn(*fiber_group_, std::move(body));
 }
 
 void Fiber::kill_and_join(const FiberHandle& other) {

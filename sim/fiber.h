@@ -17,13 +17,13 @@ namespace assize::sim {
 
 class Fiber;
 class Host;
-class Life;
+class Incarnation;
 class Process;
 
 namespace kernel {
 class ReadyQueue;
 class Scheduler;
-struct Crew;
+struct FiberGroup;
 }  // namespace kernel
 
 /// Reason why a waiting fiber resumed.
@@ -64,8 +64,8 @@ public:
     Process& process() const;
     Host& host() const;
     /// Returns the process incarnation of this fiber. It has ended when the fiber unwinds.
-    Life life() const;
-    bool has_process() const { return crew_ != nullptr; }
+    Incarnation incarnation() const;
+    bool has_process() const { return fiber_group_ != nullptr; }
 
     /// Returns the reading of the host's monotonic clock.
     MonotonicInstant now() const;
@@ -122,7 +122,7 @@ private:
     State state_ = State::kIdle;
     Wake wake_ = Wake::kSignalled;  // Result of the last wait.
     bool killed_ = false;
-    bool paused_ = false;            // Copy of its crew's flag.
+    bool paused_ = false;            // Copy of its fiber group's flag.
     bool uninterruptible_ = false;   // Waits for its children to unwind; a kill does not end it.
     std::uint8_t timers_armed_ = 0;  // Entries of timers_ in use.
     std::uint16_t deaths_ = 0;       // Unwindings in this job: see Scheduler::has_to_unwind().
@@ -132,12 +132,12 @@ private:
     unsigned uncaught_exceptions_ = 0;
     void* caught_exceptions_ = nullptr;
 
-    kernel::Crew* crew_ = nullptr;  // Crew whose job it runs; null in the pool.
+    kernel::FiberGroup* fiber_group_ = nullptr;  // FiberGroup whose job it runs; null in the pool.
     // Armed timers that will check deadline_, the earliest last. They stay armed when a wait ends
     // early, and the next wait uses them.
     std::array<Instant, 3> timers_{Instant::never(), Instant::never(), Instant::never()};
 
-    Fiber* older_ = nullptr;  // Neighbours in the crew, in spawn order.
+    Fiber* older_ = nullptr;  // Neighbours in the fiber group, in spawn order.
     Fiber* younger_ = nullptr;
     std::uint64_t job_ = 0;            // Number of jobs done; see FiberHandle.
     std::uint64_t priority_ = 0;       // Of this job: see kernel::ReadyOrder::kPriority.

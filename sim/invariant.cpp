@@ -9,10 +9,10 @@
 namespace assize::sim {
 
 namespace {
-thread_local const InvariantWitness* current_witness = nullptr;
+thread_local const InvariantContext* current_witness = nullptr;
 }
 
-const InvariantWitness* exchange_invariant_witness(const InvariantWitness* witness) {
+const InvariantContext* exchange_invariant_context(const InvariantContext* witness) {
     return std::exchange(current_witness, witness);
 }
 

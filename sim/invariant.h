@@ -6,14 +6,14 @@ namespace assize::sim {
 
 /// Source of the context that a broken invariant prints: event, process, time, and the command to
 /// reproduce it. Implemented by Simulation.
-class InvariantWitness {
+class InvariantContext {
 public:
-    virtual ~InvariantWitness() = default;
+    virtual ~InvariantContext() = default;
     virtual std::string where() const = 0;
 };
 
 /// Sets the witness of this thread. Returns the previous one, which the caller has to restore.
-const InvariantWitness* exchange_invariant_witness(const InvariantWitness* witness);
+const InvariantContext* exchange_invariant_context(const InvariantContext* witness);
 
 /// Prints one line, `invariant violated: ...`, and ends the program: results after a broken
 /// invariant are invalid.

@@ -10,14 +10,14 @@
 namespace assize::sim {
 
 /// Probability distribution of a latency. Integer arithmetic only.
-class LatencyLaw {
+class LatencyDistribution {
 public:
     /// A constant latency; draws no random number.
-    static LatencyLaw fixed(Duration latency);
+    static LatencyDistribution fixed(Duration latency);
     /// Uniform in [least, most]. Requires: `least` <= `most`.
-    static LatencyLaw uniform(Duration least, Duration most);
+    static LatencyDistribution uniform(Duration least, Duration most);
     /// `least` plus an exponentially distributed excess with mean `mean_excess`.
-    static LatencyLaw exponential(Duration least, Duration mean_excess);
+    static LatencyDistribution exponential(Duration least, Duration mean_excess);
     /// A measured distribution: `per_mille` of all draws are at most `latency`. Draws are uniform
     /// between two points, and between zero and the first point.
     /// Requires: both rise from point to point, and the last `per_mille` is 1000.
@@ -26,7 +26,7 @@ public:
         Duration latency;
         bool operator==(const Quantile&) const = default;
     };
-    static LatencyLaw quantiles(std::vector<Quantile> points);
+    static LatencyDistribution quantiles(std::vector<Quantile> points);
 
     Duration draw(Random& random) const;
 
@@ -41,15 +41,15 @@ public:
         bool operator==(const Exponential&) const = default;
     };
     /// Fixed latency, or the parameters of one of the other distributions.
-    using Law = std::variant<Duration, Uniform, Exponential, std::vector<Quantile>>;
-    const Law& law() const { return law_; }
+    using Distribution = std::variant<Duration, Uniform, Exponential, std::vector<Quantile>>;
+    const Distribution& law() const { return distribution_; }
 
-    bool operator==(const LatencyLaw&) const = default;
+    bool operator==(const LatencyDistribution&) const = default;
 
 private:
-    explicit LatencyLaw(Law law) : law_(std::move(law)) {}
+    explicit LatencyDistribution(Distribution law) : distribution_(std::move(law)) {}
 
-    Law law_;
+    Distribution distribution_;
 };
 
 }  // namespace assize::sim

@@ -28,12 +28,12 @@ Process::Process(Host& host, ProcessId id, std::string name, FiberBody body)
       body_(std::move(body)) {}
 
 bool Process::paused() const {
-    return crew_ && crew_->paused;
+    return fiber_group_ && fiber_group_->paused;
 }
 
 FiberHandle Process::spawn(FiberBody body) {
     INVARIANT(alive(), "a dead process spawns a fiber");
-    return simulation_.scheduler().spawn(*crew_, std::move(body));
+    return simulation_.scheduler().spawn(*fiber_group_, std::move(body));
 }
 
 void Process::start() {
@@ -41,30 +41,30 @@ void Process::start() {
     INVARIANT(host_.has_power(), "a process is started on a host without power");
     incarnation_ += 1;
     kernel::Scheduler& scheduler = simulation_.scheduler();
-    crew_ = &scheduler.open_crew(*this, incarnation_id(),
+    fiber_group_ = &scheduler.open_group(*this, incarnation_id(),
                                  [](Process& process) { process.die(Death::kReturned); });
-    life().emit(ProcessStarted{host_.id()}, {.changed = Changed::kYes});
-    scheduler.spawn_first(*crew_, body_);
+    incarnation().emit(ProcessStarted{host_.id()}, {.changed = Changed::kYes});
+    scheduler.spawn_first(*fiber_group_, body_);
 }
 
 void Process::die(Death death) {
     if (!alive()) return;
-    life().emit(ProcessDied{death}, {.changed = Changed::kYes});
-    kernel::Crew& crew = *std::exchange(crew_, nullptr);
-    simulation_.scheduler().close_crew(crew);
+    incarnation().emit(ProcessDied{death}, {.changed = Changed::kYes});
+    kernel::FiberGroup& fiber_group = *std::exchange(fiber_group_, nullptr);
+    simulation_.scheduler().close_group(fiber_group);
     simulation_.network().on_death(*this, death);
 }
 
 void Process::pause() {
     if (!alive() || paused()) return;
-    life().emit(ProcessPaused{}, {.changed = Changed::kYes});
-    simulation_.scheduler().pause(*crew_);
+    incarnation().emit(ProcessPaused{}, {.changed = Changed::kYes});
+    simulation_.scheduler().pause(*fiber_group_);
 }
 
 void Process::resume() {
     if (!alive() || !paused()) return;
-    life().emit(ProcessResumed{}, {.changed = Changed::kYes});
-    simulation_.scheduler().resume(*crew_);
+    incarnation().emit(ProcessResumed{}, {.changed = Changed::kYes});
+    simulation_.scheduler().resume(*fiber_group_);
 }
 
 Trace& Process::trace() const {

@@ -26,9 +26,9 @@ std::string_view to_string(Death death);
 
 /// One incarnation of a process. Objects of the process (files, connections, parts of a broker)
 /// refer to it; once it has ended, their operations have no effect.
-class Life {
+class Incarnation {
 public:
-    Life(Process& process, IncarnationId id)
+    Incarnation(Process& process, IncarnationId id)
         : process_(&process), id_(id) {}
 
     Process& process() const { return *process_; }
@@ -39,7 +39,7 @@ public:
     template <Fact F>
     std::optional<EventId> emit(const F& fact, const About& about) const;
 
-    bool operator==(const Life&) const = default;
+    bool operator==(const Incarnation&) const = default;
 
 private:
     Process* process_;
@@ -61,11 +61,11 @@ public:
     Host& host() const { return host_; }
     Simulation& simulation() const { return simulation_; }
 
-    bool alive() const { return crew_ != nullptr; }
+    bool alive() const { return fiber_group_ != nullptr; }
     bool paused() const;
     /// Returns the current incarnation, or the last one if the process is not running.
     IncarnationId incarnation_id() const { return IncarnationId(incarnation_); }
-    Life life() { return Life(*this, incarnation_id()); }
+    Incarnation incarnation() { return Incarnation(*this, incarnation_id()); }
 
     /// Starts another fiber of the running incarnation, for code outside of all fibers. A fiber
     /// calls Fiber::spawn, which cannot reach a later incarnation by mistake. The new fiber is
@@ -87,10 +87,10 @@ public:
     void die(Death death);
     /// Called by the destructor of Simulation: ends the incarnation without a fact about its death.
     /// Operations of its destructors have no effect.
-    void end_with_the_world() { crew_ = nullptr; }
+    void detach_at_shutdown() { fiber_group_ = nullptr; }
 
 private:
-    friend class Life;
+    friend class Incarnation;
     Trace& trace() const;
     Instant now() const;
 
@@ -100,15 +100,15 @@ private:
     const std::string name_;
     const FiberBody body_;
     std::uint32_t incarnation_ = 0;
-    kernel::Crew* crew_ = nullptr;  // Null if not running.
+    kernel::FiberGroup* fiber_group_ = nullptr;  // Null if not running.
 };
 
-inline bool Life::alive() const {
+inline bool Incarnation::alive() const {
     return process_->alive() && process_->incarnation_id() == incarnation_;
 }
 
 template <Fact F>
-std::optional<EventId> Life::emit(const F& fact, const About& about) const {
+std::optional<EventId> Incarnation::emit(const F& fact, const About& about) const {
     if (!alive()) return std::nullopt;
     return process_->trace().emit(process_->now(), Emitter{process_->id(), incarnation_}, fact,
                                   about);

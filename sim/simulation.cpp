@@ -29,7 +29,7 @@ std::string milliseconds(Instant at) {
 
 Simulation::Simulation(SimulationOptions options)
     : options_(std::move(options)),
-      witness_before_(exchange_invariant_witness(this)),
+      witness_before_(exchange_invariant_context(this)),
       random_(Random(options_.seed)),
       network_(std::make_unique<Network>(*this, options_.link)),
       scheduler_({.order = options_.ready_order, .changes = options_.priority_changes},
@@ -39,11 +39,11 @@ Simulation::Simulation(SimulationOptions options)
 
 Simulation::~Simulation() {
     end();
-    exchange_invariant_witness(witness_before_);
+    exchange_invariant_context(witness_before_);
 }
 
 void Simulation::end() {
-    for (const auto& process : processes_) process->end_with_the_world();
+    for (const auto& process : processes_) process->detach_at_shutdown();
     scheduler_.end();
 }
 

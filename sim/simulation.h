@@ -52,7 +52,7 @@ private:
 /// A run depends only on the options and on the code that sets it up: the same seed gives the same
 /// trace, byte for byte. A thread can run several simulations one after another, but only one can
 /// exist in it at a time.
-class Simulation final : public InvariantWitness {
+class Simulation final : public InvariantContext {
 public:
     explicit Simulation(SimulationOptions options);
     /// Kills all fibers; destructors on their stacks run.
@@ -105,7 +105,7 @@ private:
     static void run_action(void* simulation, std::uint64_t slot) noexcept;
 
     const SimulationOptions options_;
-    const InvariantWitness* witness_before_;
+    const InvariantContext* witness_before_;
     Random random_;
     Trace trace_;
     std::deque<std::function<void()>> actions_;  // Passed to at(), by slot.

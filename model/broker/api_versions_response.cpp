@@ -89,7 +89,7 @@ void list_finalized_features(const metadata::MetadataImage& image,
 
 }  // namespace
 
-wire::ApiVersionsResponse answer_api_versions(const wire::ApiVersionsRequest& request,
+wire::ApiVersionsResponse api_versions_response_to(const wire::ApiVersionsRequest& request,
                                               std::int16_t version, const NodeIdentity& self,
                                               const rpc::ApiVersionTable& offered,
                                               const metadata::MetadataImage& image) {

@@ -21,9 +21,9 @@ namespace {
 // Time that Kafka waits for the controller to allow a shutdown.
 constexpr sim::Duration kControlledShutdownMax = sim::Duration::seconds(300);
 
-sim::Random random_of(const sim::Life& life, std::string_view purpose) {
-    return life.process().simulation().random(purpose).split(life.process().name(),
-                                                             life.id().value());
+sim::Random random_of(const sim::Incarnation& incarnation, std::string_view purpose) {
+    return incarnation.process().simulation().random(purpose).split(incarnation.process().name(),
+                                                             incarnation.id().value());
 }
 
 Uuid draw_uuid(sim::Random random) {
@@ -35,9 +35,9 @@ Uuid draw_uuid(sim::Random random) {
 
 Broker::Broker(sim::Fiber& owner, const BrokerContext& context)
     : context_(context),
-      life_(owner.life()),
-      lifecycle_(life_, lifecycle_options(), [this] { return context_.controllers.applied(); }),
-      replicas_({.life = life_,
+      incarnation_(owner.incarnation()),
+      lifecycle_(incarnation_, lifecycle_options(), [this] { return context_.controllers.applied(); }),
+      replicas_({.incarnation = incarnation_,
                  .broker = context_.setup.config.node_id,
                  .config = context_.setup.config,
                  .logs = context_.logs,
@@ -45,22 +45,22 @@ Broker::Broker(sim::Fiber& owner, const BrokerContext& context)
                  .address_of = [this](const auto& broker) { return address_of(broker); }}),
       fetch_sessions_(
           static_cast<std::size_t>(context_.setup.config.max_incremental_fetch_session_cache_slots),
-          random_of(life_, "broker.fetch_sessions")),
+          random_of(incarnation_, "broker.fetch_sessions")),
       topic_creation_(context_.controllers, context_.setup.config, tasks_),
       partitions_to_txn_(
           {.broker = context_.setup.config.node_id,
            .find_coordinator = [this](const auto& id) { return transaction_coordinator(id); },
            .tasks = tasks_}),
-      verification_(life_, context_.setup.config, replicas_, partitions_to_txn_),
+      verification_(incarnation_, context_.setup.config, replicas_, partitions_to_txn_),
       groups_({.config = context_.setup.config,
                .controllers = context_.controllers,
-               .life = life_,
-               .random = random_of(life_, "broker.groups"),
+               .incarnation = incarnation_,
+               .random = random_of(incarnation_, "broker.groups"),
                .verification = verification_,
                .tasks = tasks_}),
       transactions_({.config = context_.setup.config,
                      .controllers = context_.controllers,
-                     .life = life_,
+                     .incarnation = incarnation_,
                      .broker_epoch = [this] { return lifecycle_.epoch(); },
                      .address_of = [this](const auto& broker) { return address_of(broker); },
                      .tasks = tasks_}),
@@ -95,7 +95,7 @@ LifecycleOptions Broker::lifecycle_options() const {
         endpoints.push_back(each.advertised);
     return {.broker = config.node_id,
             .cluster_id = context_.setup.cluster_id,
-            .incarnation_id = draw_uuid(random_of(life_, "broker.incarnation")),
+            .incarnation_id = draw_uuid(random_of(incarnation_, "broker.incarnation")),
             .endpoints = std::move(endpoints),
             .rack = config.broker_rack,
             .directories = std::move(directories),
@@ -108,7 +108,7 @@ LifecycleOptions Broker::lifecycle_options() const {
 std::optional<sim::Address> Broker::address_of(const metadata::BrokerRegistration& broker) const {
     const auto* endpoint = broker.endpoint(context_.setup.listeners.front().advertised.name);
     if (!endpoint) return std::nullopt;
-    return rpc::resolve(life_.process().simulation(), endpoint->host, endpoint->port);
+    return rpc::resolve(incarnation_.process().simulation(), endpoint->host, endpoint->port);
 }
 
 std::optional<sim::Address> Broker::transaction_coordinator(const std::string& id) const {
@@ -124,7 +124,7 @@ std::optional<sim::Address> Broker::transaction_coordinator(const std::string& i
 
 void Broker::run(sim::Fiber& fiber) {
     tasks_.spawn([this](sim::Fiber& task) { lifecycle_.run(task, context_.controllers); });
-    tasks_.spawn([this](sim::Fiber& task) { mind_directories(task); });
+    tasks_.spawn([this](sim::Fiber& task) { watch_directories(task); });
     tasks_.spawn([this](sim::Fiber& task) {
         lifecycle_.wait_for(task, BrokerState::kShuttingDown);
         start_done_.notify_all();
@@ -183,7 +183,7 @@ bool Broker::start(sim::Fiber& fiber, const metadata::MetadataImage& image) {
                  return !has_replica(image, partition, topic_id);
              }});
     if (!loaded) return false;
-    context_.logs.spawn_upkeep(tasks_);
+    context_.logs.spawn_periodic_tasks(tasks_);
     replicas_.start(tasks_, *lifecycle_.epoch());
     tasks_.spawn([this](sim::Fiber& task) {
         directories_.run(task, context_.controllers, *lifecycle_.epoch());
@@ -220,7 +220,7 @@ void Broker::serve(sim::Fiber& fiber, const BrokerListener& listener) {
 
 // Reports failed directories to the controller, and ends a broker without any remaining one. A
 // directory that could not be read at the start has no id and is missing in the registration.
-void Broker::mind_directories(sim::Fiber& fiber) {
+void Broker::watch_directories(sim::Fiber& fiber) {
     std::set<Uuid> reported;
     for (;;) {
         for (const auto& directory : context_.logs.directories()) {
@@ -241,7 +241,7 @@ void Broker::mind_directories(sim::Fiber& fiber) {
 void Broker::end_if_unreported(sim::Fiber& fiber, const log::LogDirectory& failed) {
     fiber.sleep(context_.setup.config.log_dir_failure_timeout);
     if (lifecycle_.is_offline_acknowledged(failed.id())) return;
-    life_.emit(NodeFailed{.node = context_.setup.config.node_id.value(),
+    incarnation_.emit(NodeFailed{.node = context_.setup.config.node_id.value(),
                           .why = "no controller acknowledged in time that the log directory " +
                                  failed.path() + " failed"},
                {.changed = sim::Changed::kYes});

@@ -72,12 +72,12 @@ private:
     bool has_replica(const metadata::MetadataImage& image, const TopicPartition& partition,
                      const Uuid& topic_id) const;
     void serve(sim::Fiber& fiber, const BrokerListener& listener);
-    void mind_directories(sim::Fiber& fiber);
+    void watch_directories(sim::Fiber& fiber);
     void end_if_unreported(sim::Fiber& fiber, const log::LogDirectory& failed);
     void end_in_order(sim::Fiber& fiber);
 
     const BrokerContext context_;
-    const sim::Life life_;
+    const sim::Incarnation incarnation_;
     Lifecycle lifecycle_;
     replication::ReplicaManager replicas_;
     replication::FetchSessionCache fetch_sessions_;

@@ -17,11 +17,11 @@ void DirectoryAssignments::look_at(const metadata::MetadataDelta& delta) {
     if (delta.changed_partitions().empty() && delta.deleted_topics().empty()) return;
     const metadata::LocalChanges changes = metadata::local_changes(delta, broker_);
     for (const auto& removed : changes.removed) {
-        untold_.erase({removed.topic_id, removed.partition.partition});
+        unreported_.erase({removed.topic_id, removed.partition.partition});
     }
     for (const metadata::LocalPartition& local : changes.leads) look_at(local);
     for (const metadata::LocalPartition& local : changes.follows) look_at(local);
-    if (!untold_.empty()) work_.notify_all();
+    if (!unreported_.empty()) work_.notify_all();
 }
 
 void DirectoryAssignments::look_at(const metadata::LocalPartition& local) {
@@ -30,17 +30,17 @@ void DirectoryAssignments::look_at(const metadata::LocalPartition& local) {
     if (!log) return;
     const Uuid& directory = log->directory().id();
     if (local.registration->directory_of(broker_) == directory) {
-        untold_.erase(replica);
+        unreported_.erase(replica);
     } else {
-        untold_.insert_or_assign(replica, directory);
+        unreported_.insert_or_assign(replica, directory);
     }
 }
 
 void DirectoryAssignments::run(sim::Fiber& fiber, BrokerControlPlane& controllers,
                                BrokerEpoch broker_epoch) {
     for (;;) {
-        work_.wait_until(fiber, sim::Deadline::never(), [this] { return !untold_.empty(); });
-        const std::map<Replica, Uuid> telling = untold_;
+        work_.wait_until(fiber, sim::Deadline::never(), [this] { return !unreported_.empty(); });
+        const std::map<Replica, Uuid> telling = unreported_;
         const auto answer = controllers.assign_directories(fiber, request(broker_epoch),
                                                            fiber.after(kAssignmentTimeout));
         if (!answer || answer->error_code != wire::ErrorCode::kNone) {
@@ -48,15 +48,15 @@ void DirectoryAssignments::run(sim::Fiber& fiber, BrokerControlPlane& controller
             continue;
         }
         for (const auto& [replica, directory] : telling) {
-            const auto told = untold_.find(replica);
-            if (told != untold_.end() && told->second == directory) untold_.erase(told);
+            const auto told = unreported_.find(replica);
+            if (told != unreported_.end() && told->second == directory) unreported_.erase(told);
         }
     }
 }
 
 wire::AssignReplicasToDirsRequest DirectoryAssignments::request(BrokerEpoch broker_epoch) const {
     std::map<Uuid, std::map<Uuid, std::vector<std::int32_t>>> by_directory;
-    for (const auto& [replica, directory] : untold_) {
+    for (const auto& [replica, directory] : unreported_) {
         by_directory[directory][replica.topic_id].push_back(replica.partition);
     }
     wire::AssignReplicasToDirsRequest request;

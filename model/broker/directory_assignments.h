@@ -41,7 +41,7 @@ private:
 
     const BrokerId broker_;
     const log::LogManager& logs_;
-    std::map<Replica, Uuid> untold_;  // Directories that the controller does not know yet.
+    std::map<Replica, Uuid> unreported_;  // Directories that the controller does not know yet.
     sim::Condition work_;
 };
 

@@ -16,12 +16,12 @@ constexpr sim::Duration kAfterFirstAnswer = sim::Duration::milliseconds(50);
 
 }  // namespace
 
-Lifecycle::Lifecycle(sim::Life life, LifecycleOptions options,
+Lifecycle::Lifecycle(sim::Incarnation incarnation, LifecycleOptions options,
                      std::function<std::optional<Offset>()> applied)
-    : life_(life),
+    : incarnation_(incarnation),
       options_(std::move(options)),
       applied_(std::move(applied)),
-      name_(life.process().simulation().trace().intern("broker-" +
+      name_(incarnation.process().simulation().trace().intern("broker-" +
                                                        std::to_string(options_.broker.value()))) {}
 
 void Lifecycle::run(sim::Fiber& fiber, metadata::ControlPlane& controllers) {
@@ -29,7 +29,7 @@ void Lifecycle::run(sim::Fiber& fiber, metadata::ControlPlane& controllers) {
     const sim::Deadline give_up = fiber.after(options_.registration_timeout);
     while (!over()) {
         const bool done =
-            epoch_ ? beat_once(fiber, controllers) : register_once(fiber, controllers);
+            epoch_ ? heartbeat_once(fiber, controllers) : register_once(fiber, controllers);
         if (over()) return;
         if (!epoch_ && fiber.now() >= give_up.instant()) return shut_down();
         if (!done) beats_at_once_ = false;
@@ -46,7 +46,7 @@ bool Lifecycle::register_once(sim::Fiber& fiber, metadata::ControlPlane& control
     const bool registered = response && response->error_code == wire::ErrorCode::kNone;
     if (!registered) {
         const auto error = response ? to_string(response->error_code) : to_string(response.error());
-        life_.emit(BrokerRegistrationFailed{options_.broker.value(),
+        incarnation_.emit(BrokerRegistrationFailed{options_.broker.value(),
                                             to_string(options_.incarnation_id), std::string(error)},
                    {.changed = sim::Changed::kNo});
         return false;
@@ -54,7 +54,7 @@ bool Lifecycle::register_once(sim::Fiber& fiber, metadata::ControlPlane& control
     const std::int64_t epoch = response->broker_epoch;
     const std::optional<std::int64_t> previous =
         options_.previous_epoch ? std::optional(options_.previous_epoch->value()) : std::nullopt;
-    life_.emit(
+    incarnation_.emit(
         BrokerRegistered{options_.broker.value(), to_string(options_.incarnation_id), previous,
                          epoch},
         {.changed = sim::Changed::kYes, .subjects = {{"broker_epoch", name_, epoch, epoch + 1}}});
@@ -63,7 +63,7 @@ bool Lifecycle::register_once(sim::Fiber& fiber, metadata::ControlPlane& control
     return true;
 }
 
-bool Lifecycle::beat_once(sim::Fiber& fiber, metadata::ControlPlane& controllers) {
+bool Lifecycle::heartbeat_once(sim::Fiber& fiber, metadata::ControlPlane& controllers) {
     const std::size_t reported = offline_.size();
     const auto response =
         controllers.heartbeat(fiber, heartbeat(), fiber.after(options_.session_timeout / 2));
@@ -76,7 +76,7 @@ bool Lifecycle::beat_once(sim::Fiber& fiber, metadata::ControlPlane& controllers
 void Lifecycle::learn(const wire::BrokerHeartbeatResponse& response) {
     if (response.is_fenced != fenced_) {
         const std::int64_t epoch = epoch_->value();
-        life_.emit(BrokerFencingLearned{options_.broker.value(), epoch, response.is_fenced},
+        incarnation_.emit(BrokerFencingLearned{options_.broker.value(), epoch, response.is_fenced},
                    {.changed = sim::Changed::kYes,
                     .subjects = {{"broker_epoch", name_, epoch, epoch + 1}}});
         fenced_ = response.is_fenced;
@@ -167,7 +167,7 @@ wire::BrokerHeartbeatRequest Lifecycle::heartbeat() const {
 }
 
 void Lifecycle::enter(BrokerState state) {
-    life_.emit(BrokerStateChanged{options_.broker.value(), state_, state},
+    incarnation_.emit(BrokerStateChanged{options_.broker.value(), state_, state},
                {.changed = sim::Changed::kYes});
     state_ = state;
     changed_.notify_all();

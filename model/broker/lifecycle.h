@@ -40,7 +40,7 @@ struct LifecycleOptions {
 class Lifecycle {
 public:
     /// `applied` returns the offset up to which the broker has applied the metadata log.
-    Lifecycle(sim::Life life, LifecycleOptions options,
+    Lifecycle(sim::Incarnation incarnation, LifecycleOptions options,
               std::function<std::optional<Offset>()> applied);
 
     /// Registers and sends heartbeats until the broker shuts down: on request, or because it could
@@ -69,7 +69,7 @@ public:
 
 private:
     bool register_once(sim::Fiber& fiber, metadata::ControlPlane& controllers);
-    bool beat_once(sim::Fiber& fiber, metadata::ControlPlane& controllers);
+    bool heartbeat_once(sim::Fiber& fiber, metadata::ControlPlane& controllers);
     void learn(const wire::BrokerHeartbeatResponse& response);
     wire::BrokerRegistrationRequest registration() const;
     wire::BrokerHeartbeatRequest heartbeat() const;
@@ -77,7 +77,7 @@ private:
     void enter(BrokerState state);
     void beat_soon();
 
-    const sim::Life life_;
+    const sim::Incarnation incarnation_;
     const LifecycleOptions options_;
     const std::function<std::optional<Offset>()> applied_;
     const sim::NameId name_;  // "broker-1", in facts.

@@ -16,7 +16,7 @@ namespace assize::model::broker {
 /// the handlers of a table use.
 template <class Services>
 struct RequestRow {
-    using Handle = rpc::Answer (*)(sim::Fiber&, Services&, const rpc::RequestContext&,
+    using Handle = rpc::HandlerResult (*)(sim::Fiber&, Services&, const rpc::RequestContext&,
                                    wire::Reader&);
 
     rpc::ApiVersionRange range;
@@ -56,8 +56,8 @@ RequestRow<Services> row(std::int16_t min, std::int16_t max) {
             [](sim::Fiber& fiber, Services& services, const rpc::RequestContext& context,
                wire::Reader& body) {
                 const auto request = read_request<Request>(context, body);
-                if (!request) return rpc::Answer::close(request.error());
-                return rpc::Answer::with(context, handle(fiber, services, context, *request));
+                if (!request) return rpc::HandlerResult::close(request.error());
+                return rpc::HandlerResult::with(context, handle(fiber, services, context, *request));
             }};
 }
 

@@ -69,7 +69,7 @@ AdminResult<wire::MetadataResponse> Admin::metadata(sim::Fiber& fiber, std::stri
     auto answer = ask_any(fiber, request, versions::kMetadata);
     if (!answer) return answer;
     connections_.learn(fiber.process().simulation(), *answer);
-    if (answer->topics.empty()) return nothing_said();
+    if (answer->topics.empty()) return empty_metadata_error();
     const ErrorCode error = answer->topics.front().error_code;
     if (error != ErrorCode::kNone) return admin_failure(error);
     return answer;
@@ -81,7 +81,7 @@ AdminResult<Uuid> Admin::create_topic(sim::Fiber& fiber, const NewTopic& topic) 
     return retry(fiber, [&]() -> AdminResult<Uuid> {
         const auto answer = ask_any(fiber, request, versions::kCreateTopics);
         if (!answer) return sim::Failure(answer.error());
-        if (answer->topics.empty()) return nothing_said();
+        if (answer->topics.empty()) return empty_metadata_error();
         const auto& told = answer->topics.front();
         if (told.error_code != ErrorCode::kNone)
             return admin_failure(told.error_code, told.error_message);
@@ -95,7 +95,7 @@ AdminResult<void> Admin::delete_topic(sim::Fiber& fiber, std::string_view topic)
     return retry(fiber, [&]() -> AdminResult<void> {
         const auto answer = ask_any(fiber, request, versions::kDeleteTopics);
         if (!answer) return sim::Failure(answer.error());
-        if (answer->responses.empty()) return nothing_said();
+        if (answer->responses.empty()) return empty_metadata_error();
         return admin_verdict(answer->responses.front().error_code,
                              answer->responses.front().error_message);
     });
@@ -109,7 +109,7 @@ AdminResult<void> Admin::create_partitions(sim::Fiber& fiber, std::string_view t
     return retry(fiber, [&]() -> AdminResult<void> {
         const auto answer = ask_any(fiber, request, versions::kCreatePartitions);
         if (!answer) return sim::Failure(answer.error());
-        if (answer->results.empty()) return nothing_said();
+        if (answer->results.empty()) return empty_metadata_error();
         return admin_verdict(answer->results.front().error_code,
                              answer->results.front().error_message);
     });
@@ -145,7 +145,7 @@ AdminResult<Offset> Admin::delete_records(sim::Fiber& fiber, const TopicPartitio
         const auto answer = ask_leader(fiber, partition, request, versions::kDeleteRecords);
         if (!answer) return sim::Failure(answer.error());
         if (answer->topics.empty() || answer->topics.front().partitions.empty()) {
-            return nothing_said();
+            return empty_metadata_error();
         }
         const auto& told = answer->topics.front().partitions.front();
         if (told.error_code != ErrorCode::kNone) return admin_failure(told.error_code);
@@ -171,7 +171,7 @@ AdminResult<Offset> Admin::offset_at(sim::Fiber& fiber, const TopicPartition& pa
         const auto answer = ask_leader(fiber, partition, request, versions::kListOffsets);
         if (!answer) return sim::Failure(answer.error());
         if (answer->topics.empty() || answer->topics.front().partitions.empty()) {
-            return nothing_said();
+            return empty_metadata_error();
         }
         const auto& told = answer->topics.front().partitions.front();
         if (told.error_code != ErrorCode::kNone) return admin_failure(told.error_code);
@@ -190,7 +190,7 @@ AdminResult<std::map<std::string, std::string>> Admin::describe_configs(sim::Fib
     return retry(fiber, [&]() -> AdminResult<Settings> {
         const auto answer = ask_any(fiber, request, versions::kDescribeConfigs);
         if (!answer) return sim::Failure(answer.error());
-        if (answer->results.empty()) return nothing_said();
+        if (answer->results.empty()) return empty_metadata_error();
         const auto& told = answer->results.front();
         if (told.error_code != ErrorCode::kNone)
             return admin_failure(told.error_code, told.error_message);
@@ -216,7 +216,7 @@ AdminResult<void> Admin::alter_config(sim::Fiber& fiber, ConfigResource resource
     return retry(fiber, [&]() -> AdminResult<void> {
         const auto answer = ask_any(fiber, request, versions::kIncrementalAlterConfigs);
         if (!answer) return sim::Failure(answer.error());
-        if (answer->responses.empty()) return nothing_said();
+        if (answer->responses.empty()) return empty_metadata_error();
         return admin_verdict(answer->responses.front().error_code,
                              answer->responses.front().error_message);
     });
@@ -238,7 +238,7 @@ AdminResult<void> Admin::elect_leader(sim::Fiber& fiber, const TopicPartition& p
     });
     if (!answer) return sim::Failure(answer.error());
     const auto& topics = answer->replica_election_results;
-    if (topics.empty() || topics.front().partition_result.empty()) return nothing_said();
+    if (topics.empty() || topics.front().partition_result.empty()) return empty_metadata_error();
     const auto& told = topics.front().partition_result.front();
     return admin_verdict(told.error_code, told.error_message);
 }
@@ -257,7 +257,7 @@ AdminResult<void> Admin::reassign(sim::Fiber& fiber, const TopicPartition& parti
             return admin_failure(answer->error_code, answer->error_message);
         }
         const auto& topics = answer->responses;
-        if (topics.empty() || topics.front().partitions.empty()) return nothing_said();
+        if (topics.empty() || topics.front().partitions.empty()) return empty_metadata_error();
         const auto& told = topics.front().partitions.front();
         return admin_verdict(told.error_code, told.error_message);
     });

@@ -18,10 +18,10 @@
 namespace assize::model::client {
 namespace {
 
-using GroupInAnswer = wire::ConsumerGroupDescribeResponse::Group;
-using ClassicGroupInAnswer = wire::DescribeGroupsResponse::Group;
+using GroupInResponse = wire::ConsumerGroupDescribeResponse::Group;
+using ClassicGroupInResponse = wire::DescribeGroupsResponse::Group;
 
-DescribedMember described(const GroupInAnswer::Member& told) {
+DescribedMember described(const GroupInResponse::Member& told) {
     DescribedMember member{.member_id = told.member_id,
                            .instance_id = told.instance_id,
                            .client_id = told.client_id,
@@ -35,7 +35,7 @@ DescribedMember described(const GroupInAnswer::Member& told) {
     return member;
 }
 
-DescribedMember described(const ClassicGroupInAnswer::Member& told) {
+DescribedMember described(const ClassicGroupInResponse::Member& told) {
     const auto assignment = group::decode_assignment(told.member_assignment);
     return {.member_id = told.member_id,
             .instance_id = told.group_instance_id,
@@ -45,7 +45,7 @@ DescribedMember described(const ClassicGroupInAnswer::Member& told) {
             .epoch = std::nullopt};
 }
 
-DescribedGroup described(const GroupInAnswer& told, BrokerId coordinator) {
+DescribedGroup described(const GroupInResponse& told, BrokerId coordinator) {
     DescribedGroup group{.group = told.group_id,
                          .type = "consumer",
                          .state = told.group_state,
@@ -57,7 +57,7 @@ DescribedGroup described(const GroupInAnswer& told, BrokerId coordinator) {
     return group;
 }
 
-DescribedGroup described(const ClassicGroupInAnswer& told, BrokerId coordinator) {
+DescribedGroup described(const ClassicGroupInResponse& told, BrokerId coordinator) {
     DescribedGroup group{.group = told.group_id,
                          .type = "classic",
                          .state = told.group_state,
@@ -107,7 +107,7 @@ AdminResult<DescribedGroup> Admin::describe_group(sim::Fiber& fiber, std::string
             const wire::ConsumerGroupDescribeRequest modern{.group_ids = {std::string(group)}};
             const auto answer = coordinator.call(fiber, modern, versions::kConsumerGroupDescribe);
             if (!answer) return admin_failure(answer.error());
-            if (answer->groups.empty()) return nothing_said();
+            if (answer->groups.empty()) return empty_metadata_error();
             const auto& told = answer->groups.front();
             if (told.error_code == wire::ErrorCode::kNone) {
                 return described(told, coordinator.broker());
@@ -118,7 +118,7 @@ AdminResult<DescribedGroup> Admin::describe_group(sim::Fiber& fiber, std::string
             const wire::DescribeGroupsRequest classic{.groups = {std::string(group)}};
             const auto other = coordinator.call(fiber, classic, versions::kDescribeGroups);
             if (!other) return admin_failure(other.error());
-            if (other->groups.empty()) return nothing_said();
+            if (other->groups.empty()) return empty_metadata_error();
             const auto& classic_group = other->groups.front();
             if (classic_group.error_code != wire::ErrorCode::kNone) {
                 return admin_failure(classic_group.error_code, classic_group.error_message);
@@ -133,7 +133,7 @@ AdminResult<void> Admin::delete_group(sim::Fiber& fiber, std::string_view group)
         fiber, CoordinatorType::kGroup, group, [&](Coordinator& coordinator) -> AdminResult<void> {
             const auto answer = coordinator.call(fiber, request, versions::kDeleteGroups);
             if (!answer) return admin_failure(answer.error());
-            if (answer->results.empty()) return nothing_said();
+            if (answer->results.empty()) return empty_metadata_error();
             return admin_verdict(answer->results.front().error_code);
         });
 }

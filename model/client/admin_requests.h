@@ -20,7 +20,7 @@ inline auto admin_failure(wire::ErrorCode code,
 }
 
 /// Returns the error for a response without the requested item.
-inline auto nothing_said() {
+inline auto empty_metadata_error() {
     return admin_failure(wire::ErrorCode::kUnknownServerError,
                          "the response does not contain the requested item");
 }

@@ -101,7 +101,7 @@ AdminResult<DescribedTransaction> Admin::describe_transaction(sim::Fiber& fiber,
                                const auto answer = coordinator.call(
                                    fiber, request, versions::kDescribeTransactions);
                                if (!answer) return admin_failure(answer.error());
-                               if (answer->transaction_states.empty()) return nothing_said();
+                               if (answer->transaction_states.empty()) return empty_metadata_error();
                                const auto& told = answer->transaction_states.front();
                                if (told.error_code != wire::ErrorCode::kNone)
                                    return admin_failure(told.error_code);
@@ -128,7 +128,7 @@ AdminResult<std::vector<DescribedProducer>> Admin::describe_producers(
         const auto answer = ask_leader(fiber, partition, request, versions::kDescribeProducers);
         if (!answer) return sim::Failure(answer.error());
         if (answer->topics.empty() || answer->topics.front().partitions.empty()) {
-            return nothing_said();
+            return empty_metadata_error();
         }
         const auto& told = answer->topics.front().partitions.front();
         if (told.error_code != wire::ErrorCode::kNone) {

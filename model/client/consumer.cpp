@@ -28,9 +28,9 @@ ConsumerError to_consumer_error(wire::ErrorCode code) {
 }  // namespace
 
 Consumer::Consumer(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
-                   config::ConsumerConfig config, std::optional<Variant> variant)
+                   config::ConsumerConfig config, std::optional<PlantedBug> bug)
     : config_(std::move(config)),
-      life_(owner.life()),
+      incarnation_(owner.incarnation()),
       random_(owner.process().simulation().random("client").split(owner.process().name())),
       connections_(owner, std::move(bootstrap), connection_options(config_, kConsumerInFlightMax),
                    random_.split("connections")),
@@ -38,7 +38,7 @@ Consumer::Consumer(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
       tasks_(owner) {
     if (config_.group_id) {
         group_ = std::make_unique<GroupParticipant>(owner, config_, connections_, metadata_,
-                                                    assignment_, random_.split("group"), variant);
+                                                    assignment_, random_.split("group"), bug);
     }
     tasks_.spawn([this](sim::Fiber& fiber) { metadata_.run(fiber); });
     tasks_.spawn([this](sim::Fiber& fiber) { follow_leaders(fiber); });
@@ -84,7 +84,7 @@ void Consumer::unsubscribe(sim::Fiber& fiber) {
 }
 
 void Consumer::seek(const TopicPartition& partition, Offset offset) {
-    assigned(partition).set_position(life_, offset, std::nullopt, PositionReason::kSeek);
+    assigned(partition).set_position(incarnation_, offset, std::nullopt, PositionReason::kSeek);
     assignment_.work.notify_all();
 }
 
@@ -154,7 +154,7 @@ sim::Result<void, ConsumerError> Consumer::check_positions() const {
 void Consumer::await_something(sim::Fiber& fiber, sim::Deadline deadline) {
     if (group_) deadline = std::min(deadline, group_->next_poll(fiber.now()));
     assignment_.arrived.wait_until(fiber, deadline, [&] {
-        return anything_to_hand_over() || (group_ && group_->needs_poll(fiber.now()));
+        return has_fetched_data() || (group_ && group_->needs_poll(fiber.now()));
     });
 }
 
@@ -237,7 +237,7 @@ sim::Result<std::vector<PartitionRecords>, ConsumerError> Consumer::collect(sim:
         PartitionState& state = *turn->second;
         if (++turn == partitions.end()) turn = partitions.begin();
         if (state.paused() || !state.has_fetched()) continue;
-        auto records = state.take(life_, left);
+        auto records = state.take(incarnation_, left);
         taken = true;
         if (!records) {
             state.back_off(fiber.now() + config_.retry_backoff);
@@ -251,7 +251,7 @@ sim::Result<std::vector<PartitionRecords>, ConsumerError> Consumer::collect(sim:
     return collected;
 }
 
-bool Consumer::anything_to_hand_over() const {
+bool Consumer::has_fetched_data() const {
     if (!assignment_.errors.empty()) return true;
     return std::ranges::any_of(assignment_.partitions, [](const auto& entry) {
         return entry.second->has_fetched() && !entry.second->paused();

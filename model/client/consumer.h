@@ -47,7 +47,7 @@ public:
     /// `bootstrap`: addresses of some brokers; not empty. `variant`: a planted bug, if it is one of
     /// consumers (kOwnedPartitionsWithoutGeneration, kAutoCommitAhead).
     Consumer(sim::Fiber& owner, std::vector<sim::Address> bootstrap, config::ConsumerConfig config,
-             std::optional<Variant> variant = std::nullopt);
+             std::optional<PlantedBug> bug = std::nullopt);
     ~Consumer();
     Consumer(const Consumer&) = delete;
     Consumer& operator=(const Consumer&) = delete;
@@ -135,14 +135,14 @@ private:
     sim::Result<void, ConsumerError> check_positions() const;
     PartitionState& assigned(const TopicPartition& partition);
     sim::Result<std::vector<PartitionRecords>, ConsumerError> collect(sim::Fiber& fiber);
-    bool anything_to_hand_over() const;
+    bool has_fetched_data() const;
     void await_something(sim::Fiber& fiber, sim::Deadline deadline);
     void follow_leaders(sim::Fiber& fiber);
     void on_metadata();
     void add_node(BrokerId broker);
 
     const config::ConsumerConfig config_;
-    const sim::Life life_;
+    const sim::Incarnation incarnation_;
     sim::Random random_;
     Connections connections_;
     Metadata metadata_;

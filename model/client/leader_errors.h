@@ -6,7 +6,7 @@ namespace assize::model::client {
 
 /// Returns true if an error means that the metadata is stale.
 /// Source: Kafka, InvalidMetadataException and its kin.
-constexpr bool tells_of_another_leader(wire::ErrorCode error) {
+constexpr bool is_leader_change_error(wire::ErrorCode error) {
     switch (error) {
         case wire::ErrorCode::kUnknownTopicOrPartition:
         case wire::ErrorCode::kLeaderNotAvailable:

@@ -52,7 +52,7 @@ void Metadata::wait_until_due(sim::Fiber& fiber) {
 }
 
 bool Metadata::refresh(sim::Fiber& fiber) {
-    rebootstrap_if_long_without_answer(fiber);
+    rebootstrap_if_timed_out(fiber);
     const std::uint32_t rebootstraps = connections_.rebootstraps();
     const auto connection = connections_.await_any(fiber);
     if (connections_.rebootstraps() != rebootstraps) forget_topics();
@@ -66,7 +66,7 @@ bool Metadata::refresh(sim::Fiber& fiber) {
     return true;
 }
 
-void Metadata::rebootstrap_if_long_without_answer(sim::Fiber& fiber) {
+void Metadata::rebootstrap_if_timed_out(sim::Fiber& fiber) {
     if (!without_answer_since_) without_answer_since_ = fiber.now();
     if (options_.recovery == config::MetadataRecoveryStrategy::kNone) return;
     if (fiber.now() - *without_answer_since_ <= options_.rebootstrap_trigger) return;
@@ -122,7 +122,7 @@ void Metadata::learn_topic(const wire::MetadataResponse::Topic& told) {
     Topic& topic = found->second;
     if (told.error_code != wire::ErrorCode::kNone) {
         topic = Topic{.id = std::nullopt, .leaders = {}, .error = told.error_code};
-        needed_ = needed_ || tells_of_another_leader(told.error_code);
+        needed_ = needed_ || is_leader_change_error(told.error_code);
         return;
     }
     topic.error = told.error_code;
@@ -148,7 +148,7 @@ void Metadata::learn_partition(Topic& topic, const wire::MetadataResponse::Topic
     }
     if (told.error_code == wire::ErrorCode::kNone) return;
     topic.error = told.error_code;
-    needed_ = needed_ || tells_of_another_leader(told.error_code);
+    needed_ = needed_ || is_leader_change_error(told.error_code);
 }
 
 void Metadata::learn_broker(sim::Fiber& fiber, BrokerId broker, const std::string& host,

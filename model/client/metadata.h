@@ -123,7 +123,7 @@ private:
 
     void wait_until_due(sim::Fiber& fiber);
     bool refresh(sim::Fiber& fiber);
-    void rebootstrap_if_long_without_answer(sim::Fiber& fiber);
+    void rebootstrap_if_timed_out(sim::Fiber& fiber);
     void forget_topics();
     wire::MetadataRequest request() const;
     void learn(sim::Fiber& fiber, const wire::MetadataResponse& answer);

@@ -13,7 +13,7 @@ namespace {
 using FetchedGroup = wire::OffsetFetchResponse::Group;
 
 wire::OffsetFetchRequest request_for(const std::string& group,
-                                     const OffsetFetchQuestion& question) {
+                                     const OffsetFetchQuery& question) {
     using Topic = wire::OffsetFetchRequest::Group::Topic;
     wire::OffsetFetchRequest request{.require_stable =
                                          question.require_stable == RequireStable::kYes};
@@ -48,7 +48,7 @@ std::optional<OffsetAndMetadata> offset_in(const FetchedGroup::Topic::Partition&
 
 sim::Result<CommittedOffsets, wire::ErrorCode> fetch_offsets(sim::Fiber& fiber,
                                                              Coordinator& coordinator,
-                                                             const OffsetFetchQuestion& question,
+                                                             const OffsetFetchQuery& question,
                                                              sim::Deadline deadline) {
     const auto answer = coordinator.call(fiber, request_for(coordinator.group(), question),
                                          versions::kOffsetFetch, deadline);

@@ -14,7 +14,7 @@
 
 namespace assize::model::client {
 
-struct OffsetFetchQuestion {
+struct OffsetFetchQuery {
     std::optional<std::vector<TopicPartition>> partitions;  // None: all with an offset.
     RequireStable require_stable;
     MemberIdentity member = {};  // Only for members of the protocol `consumer`.
@@ -24,7 +24,7 @@ struct OffsetFetchQuestion {
 /// Fails: like Coordinator::call(); the first error in the response, such as
 /// UNSTABLE_OFFSET_COMMIT.
 sim::Result<CommittedOffsets, wire::ErrorCode> fetch_offsets(
-    sim::Fiber& fiber, Coordinator& coordinator, const OffsetFetchQuestion& question,
+    sim::Fiber& fiber, Coordinator& coordinator, const OffsetFetchQuery& question,
     sim::Deadline deadline = sim::Deadline::never());
 
 }  // namespace assize::model::client

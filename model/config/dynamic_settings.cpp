@@ -23,7 +23,7 @@ std::vector<std::string> parts_of(std::string_view list) {
 }
 
 /// Returns why a running broker cannot change the key to any value, or an empty text if it can.
-std::string_view obstacle_of(const KeyFacts& key, Brokers whose) {
+std::string_view config_error_of(const KeyFacts& key, Brokers whose) {
     switch (key.update) {
         case Update::kReadOnly: return "Cannot update these configs dynamically";
         case Update::kListener:
@@ -80,12 +80,12 @@ bool apply(Scope scope, Operation operation, const std::string& key, const std::
     return true;
 }
 
-std::optional<std::string> find_obstacle(const Settings& after, Brokers whose,
+std::optional<std::string> find_config_error(const Settings& after, Brokers whose,
                                          const BrokerConfig& config, const BrokerSettings& now) {
     for (const auto& [name, value] : after) {
         const KeyFacts* key = find_key(Scope::kBroker, name);
         if (!key) continue;
-        if (const auto obstacle = obstacle_of(*key, whose); !obstacle.empty()) {
+        if (const auto obstacle = config_error_of(*key, whose); !obstacle.empty()) {
             return fmt::format("{}: {}", obstacle, name);
         }
         if (changes_too_much(*key, value, now)) {

@@ -28,7 +28,7 @@ enum class Brokers : std::uint8_t { kOne, kAll };
 /// Returns an error message, or none if a running broker can apply them. `config` is read from the
 /// broker's file, and `now` has its current settings.
 /// Source: DynamicBrokerConfig.validate.
-std::optional<std::string> find_obstacle(const Settings& after, Brokers whose,
+std::optional<std::string> find_config_error(const Settings& after, Brokers whose,
                                          const BrokerConfig& config, const BrokerSettings& now);
 
 }  // namespace assize::model::config

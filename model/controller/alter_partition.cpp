@@ -14,7 +14,7 @@ namespace assize::model::controller {
 namespace {
 
 using Wanted = wire::AlterPartitionRequest::Topic::Partition;
-using Answer = wire::AlterPartitionResponse::Topic::Partition;
+using ResponsePartition = wire::AlterPartitionResponse::Topic::Partition;
 using metadata::LeaderRecoveryState;
 
 constexpr std::int8_t kRecovered = static_cast<std::int8_t>(LeaderRecoveryState::kRecovered);
@@ -37,7 +37,7 @@ std::vector<Member> isr_of(const Wanted& wanted) {
 bool is_eligible(const ClusterView& view, const Member& member) {
     const BrokerRegistration* broker = view.image.broker(member.broker);
     const bool is_any_epoch =
-        member.epoch == -1 || view.config.variant == Variant::kAlterPartitionWithoutBrokerEpoch;
+        member.epoch == -1 || view.config.bug == PlantedBug::kAlterPartitionWithoutBrokerEpoch;
     return broker && broker->is_active() && (is_any_epoch || broker->epoch.value() == member.epoch);
 }
 
@@ -76,7 +76,7 @@ ErrorCode validate(const ClusterView& view, BrokerId sender, const PartitionRegi
     return eligible ? ErrorCode::kNone : ErrorCode::kIneligibleReplica;
 }
 
-void describe(const PartitionRegistration& partition, Answer& answer) {
+void describe(const PartitionRegistration& partition, ResponsePartition& answer) {
     answer.leader_id = partition.leader ? partition.leader->value() : -1;
     answer.leader_epoch = partition.leader_epoch.value();
     answer.isr = metadata::to_wire(partition.isr);
@@ -85,7 +85,7 @@ void describe(const PartitionRegistration& partition, Answer& answer) {
 }
 
 void alter(const ClusterView& view, BrokerId sender, const PartitionRef& partition,
-           const Wanted& wanted, Answer& answer, std::vector<MetadataRecord>& records) {
+           const Wanted& wanted, ResponsePartition& answer, std::vector<MetadataRecord>& records) {
     const std::vector<Member> isr = isr_of(wanted);
     answer.error_code = validate(view, sender, partition.registration, wanted, isr);
     if (answer.error_code != ErrorCode::kNone) return;
@@ -128,7 +128,7 @@ Decision<ControllerResult<wire::AlterPartitionResponse>> alter_partition(
         of_topic.topic_id = topic.topic_id;
         of_topic.topic_name = topic.topic_name;
         for (const Wanted& wanted : topic.partitions) {
-            Answer& answer = of_topic.partitions.emplace_back();
+            ResponsePartition& answer = of_topic.partitions.emplace_back();
             answer.partition_index = wanted.partition_index;
             if (!found) {
                 answer.error_code =

@@ -12,8 +12,8 @@ namespace assize::model::controller {
 namespace {
 
 struct Statement {
-    const sim::Life& life;
-    const Decider& decider;
+    const sim::Incarnation& incarnation;
+    const DecisionSource& decider;
     Offset offset;
     const ClusterView& before;
     const ClusterView& after;
@@ -22,7 +22,7 @@ struct Statement {
     std::int32_t epoch() const { return decider.epoch.value(); }
 
     sim::NameId name(std::string_view text) const {
-        return life.process().simulation().trace().intern(text);
+        return incarnation.process().simulation().trace().intern(text);
     }
     sim::Subject own_record() const {
         return {"records", name("__cluster_metadata-0"), offset.value(), offset.value() + 1};
@@ -30,11 +30,11 @@ struct Statement {
 
     template <class F>
     void emit(const F& fact) const {
-        life.emit(fact, {.changed = sim::Changed::kYes, .subjects = {own_record()}});
+        incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = {own_record()}});
     }
     template <class F>
     void emit(const F& fact, sim::Subject subject) const {
-        life.emit(fact, {.changed = sim::Changed::kYes, .subjects = {own_record(), subject}});
+        incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = {own_record(), subject}});
     }
 
     sim::Subject broker_epoch(std::int32_t broker, std::int64_t number) const {
@@ -216,10 +216,10 @@ struct Statement {
 
 }  // namespace
 
-void emit_decision(const sim::Life& life, const Decider& decider, Offset offset,
+void emit_decision(const sim::Incarnation& incarnation, const DecisionSource& decider, Offset offset,
                    const ClusterView& before, const ClusterView& after,
                    const MetadataRecord& record) {
-    std::visit(Statement{life, decider, offset, before, after}, record);
+    std::visit(Statement{incarnation, decider, offset, before, after}, record);
 }
 
 }  // namespace assize::model::controller

@@ -10,7 +10,7 @@
 namespace assize::model::controller {
 
 /// The controller that made a decision, and the reason.
-struct Decider {
+struct DecisionSource {
     BrokerId controller;
     LeaderEpoch epoch;
     std::string_view reason;
@@ -20,7 +20,7 @@ struct Decider {
 /// Emits the fact about a record that the controller has just decided on: one fact for each record,
 /// except NoOp and registrations of controllers.
 /// `before` and `after`: the cluster without and with the record.
-void emit_decision(const sim::Life& life, const Decider& decider, Offset offset,
+void emit_decision(const sim::Incarnation& incarnation, const DecisionSource& decider, Offset offset,
                    const ClusterView& before, const ClusterView& after,
                    const MetadataRecord& record);
 

@@ -17,7 +17,7 @@ std::int32_t to_wire(std::optional<BrokerId> leader) {
 }
 
 bool has_elr(const ClusterView& view) {
-    return view.elr_enabled() && view.config.variant != Variant::kNoEligibleLeaderReplicas;
+    return view.elr_enabled() && view.config.bug != PlantedBug::kNoEligibleLeaderReplicas;
 }
 
 bool is_no_op(const wire::PartitionChangeRecord& record) {
@@ -118,7 +118,7 @@ void PartitionChangeBuilder::settle_elr() {
 
 bool PartitionChangeBuilder::is_valid_leader(BrokerId broker) const {
     const bool eligible = contains(isr, broker) ||
-                          view_.config.variant == Variant::kElectOutsideIsr ||
+                          view_.config.bug == PlantedBug::kElectOutsideIsr ||
                           (has_elr(view_) && isr.empty() && contains(elr_, broker));
     return eligible && liveness_.may_lead(before_, broker);
 }

@@ -20,26 +20,26 @@ namespace {
 constexpr sim::Duration kFencingIntervalMin = sim::Duration::milliseconds(1);
 constexpr sim::Duration kFencingIntervalAfterExpiry = sim::Duration::milliseconds(10);
 
-sim::Subject records_of_log(const sim::Life& life, Offset from, Offset end) {
-    return {"records", life.process().simulation().trace().intern("__cluster_metadata-0"),
+sim::Subject records_of_log(const sim::Incarnation& incarnation, Offset from, Offset end) {
+    return {"records", incarnation.process().simulation().trace().intern("__cluster_metadata-0"),
             from.value(), end.value()};
 }
 
 // Depends on the incarnation, so that topic ids are never drawn twice.
-sim::Random random_of(const sim::Life& life, BrokerId node) {
-    return life.process()
+sim::Random random_of(const sim::Incarnation& incarnation, BrokerId node) {
+    return incarnation.process()
         .simulation()
         .random("controller")
         .split("node", static_cast<std::uint64_t>(node.value()))
-        .split("life", life.id().value());
+        .split("life", incarnation.id().value());
 }
 
 }  // namespace
 
-QuorumController::QuorumController(sim::Life life, ControllerOptions options)
-    : life_(life),
+QuorumController::QuorumController(sim::Incarnation incarnation, ControllerOptions options)
+    : incarnation_(incarnation),
       options_(std::move(options)),
-      random_(random_of(life_, options_.config.node_id)),
+      random_(random_of(incarnation_, options_.config.node_id)),
       loader_(options_.config.node_id),
       heartbeats_(options_.config.broker_session_timeout),
       no_op_{.interval = options_.config.metadata_max_idle_interval},
@@ -52,7 +52,7 @@ QuorumController::QuorumController(sim::Life life, ControllerOptions options)
 }
 
 sim::MonotonicInstant QuorumController::now() const {
-    const sim::Process& process = life_.process();
+    const sim::Process& process = incarnation_.process();
     return process.host().clock().monotonic(process.simulation().now());
 }
 
@@ -94,7 +94,7 @@ void QuorumController::on_load_snapshot(const kraft::SnapshotContents& snapshot)
 
 void QuorumController::take_step() {
     if (!loader_.has_step()) return;
-    const metadata::MetadataDelta step = loader_.take_step(life_);
+    const metadata::MetadataDelta step = loader_.take_step(incarnation_);
     for (CommittedSteps* observer : observers_) observer->on_step(step);
 }
 
@@ -126,24 +126,24 @@ void QuorumController::on_end() {
 
 // Called when a committed record is invalid or cannot be applied.
 void QuorumController::fail(std::string why) {
-    life_.emit(
+    incarnation_.emit(
         ControllerFailed{
             .controller = node().value(), .end = committed_end_.value(), .why = std::move(why)},
         {.changed = sim::Changed::kYes,
-         .subjects = {records_of_log(life_, committed_end_, next(committed_end_))}});
+         .subjects = {records_of_log(incarnation_, committed_end_, next(committed_end_))}});
     if (active_epoch_) log_->resign(*active_epoch_);
     on_end();
 }
 
 void QuorumController::activate(LeaderEpoch epoch) {
     INVARIANT(uncommitted_.empty(), "nothing is left of an earlier leadership");
-    life_.emit(
+    incarnation_.emit(
         ControllerActivated{.controller = node().value(),
                             .epoch = epoch.value(),
                             .end = committed_end_.value(),
                             .digest = digest(loader_.image())},
         {.changed = sim::Changed::kYes,
-         .subjects = {{"leader_epoch", records_of_log(life_, committed_end_, committed_end_).name,
+         .subjects = {{"leader_epoch", records_of_log(incarnation_, committed_end_, committed_end_).name,
                        epoch.value(), epoch.value() + 1}}});
     active_epoch_ = epoch;
     const sim::MonotonicInstant start = now();
@@ -181,13 +181,13 @@ std::vector<MetadataRecord> QuorumController::activation_records() const {
 
 void QuorumController::deactivate() {
     const Offset decided = next_offset();
-    life_.emit(
+    incarnation_.emit(
         ControllerResigned{.controller = node().value(),
                            .epoch = active_epoch_->value(),
                            .committed_end = committed_end_.value(),
                            .decided_end = decided.value()},
         {.changed = sim::Changed::kYes,
-         .subjects = {records_of_log(life_, committed_end_, std::max(decided, committed_end_))}});
+         .subjects = {records_of_log(incarnation_, committed_end_, std::max(decided, committed_end_))}});
     active_epoch_.reset();
     uncommitted_.clear();
     committed_.notify_all();
@@ -232,7 +232,7 @@ sim::Result<Offset, ErrorCode> QuorumController::append(
 void QuorumController::emit_decisions(const Operation& operation,
                                       const std::vector<MetadataRecord>& records,
                                       metadata::MetadataDelta& delta) {
-    const Decider decider{.controller = node(),
+    const DecisionSource decider{.controller = node(),
                           .epoch = *active_epoch_,
                           .reason = operation.reason.empty() ? operation.name : operation.reason,
                           .broker_metadata_offset = operation.broker_metadata_offset};
@@ -241,7 +241,7 @@ void QuorumController::emit_decisions(const Operation& operation,
         const metadata::MetadataImage before = delta.image();
         const auto applied = delta.apply(record);
         INVARIANT(applied.has_value(), "what the controller decides fits to its image");
-        emit_decision(life_, decider, offset, {.image = before, .config = options_.config},
+        emit_decision(incarnation_, decider, offset, {.image = before, .config = options_.config},
                       {.image = delta.image(), .config = options_.config}, record);
         delta.advance_to({.epoch = *active_epoch_, .offset = offset});
         offset = next(offset);
@@ -261,7 +261,7 @@ ErrorCode QuorumController::wait_until_committed(sim::Fiber& fiber, Offset end,
 void QuorumController::emit_outcome(const Operation& operation, std::size_t records, Offset end,
                                     ErrorCode error) {
     if (error == ErrorCode::kNone) {
-        life_.emit(WriteOperationCompleted{.controller = node().value(),
+        incarnation_.emit(WriteOperationCompleted{.controller = node().value(),
                                            .epoch = active_epoch_->value(),
                                            .operation = operation.name,
                                            .end = end.value(),
@@ -275,14 +275,14 @@ void QuorumController::emit_outcome(const Operation& operation, std::size_t reco
                                 .error = wire::to_string(error),
                                 .records = static_cast<std::int64_t>(records)};
     if (active_epoch_) failed.epoch = active_epoch_->value();
-    life_.emit(failed, {.changed = sim::Changed::kNo});
+    incarnation_.emit(failed, {.changed = sim::Changed::kNo});
 }
 
 // --- Periodic work.
 
 void QuorumController::run(sim::Fiber& fiber) {
     while (!ended_) {
-        if (is_active()) do_what_is_due(fiber.now());
+        if (is_active()) run_due_tasks(fiber.now());
         if (is_snapshot_due()) take_snapshot(fiber);
         if (ended_) return;
         wake_.wait(fiber, sim::Deadline::at(next_due()));
@@ -295,7 +295,7 @@ bool QuorumController::is_due(Periodic& periodic, sim::MonotonicInstant now) con
     return true;
 }
 
-void QuorumController::do_what_is_due(sim::MonotonicInstant now) {
+void QuorumController::run_due_tasks(sim::MonotonicInstant now) {
     if (is_due(fencing_, now)) fence_stale_broker(now);
     if (is_due(balance_, now)) {
         (void)append({.name = "balance_leaders", .reason = "leader_imbalance", .atomic = false},

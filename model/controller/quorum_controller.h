@@ -67,7 +67,7 @@ struct ControllerOptions {
 /// controller only; no metadata transactions are written.
 class QuorumController final : public kraft::RaftListener {
 public:
-    QuorumController(sim::Life life, ControllerOptions options);
+    QuorumController(sim::Incarnation incarnation, ControllerOptions options);
     QuorumController(const QuorumController&) = delete;
     QuorumController& operator=(const QuorumController&) = delete;
 
@@ -203,14 +203,14 @@ private:
     }
     void emit_shutdown_granted(const wire::BrokerHeartbeatRequest& request, std::int64_t leads);
 
-    void do_what_is_due(sim::MonotonicInstant now);
+    void run_due_tasks(sim::MonotonicInstant now);
     bool is_due(Periodic& periodic, sim::MonotonicInstant now) const;
     sim::MonotonicInstant next_due() const;
     void fence_stale_broker(sim::MonotonicInstant now);
     void take_snapshot(sim::Fiber& fiber);
     bool is_snapshot_due() const;
 
-    const sim::Life life_;
+    const sim::Incarnation incarnation_;
     const ControllerOptions options_;
     sim::Random random_;
     RaftClient* log_ = nullptr;

@@ -106,7 +106,7 @@ wire::BrokerHeartbeatResponse QuorumController::handle(sim::Fiber& fiber,
 void QuorumController::emit_shutdown_granted(const wire::BrokerHeartbeatRequest& request,
                                              std::int64_t leads) {
     const BrokerRegistration* registration = latest_image().broker(BrokerId(request.broker_id));
-    life_.emit(
+    incarnation_.emit(
         BrokerShutdownGranted{.controller = node().value(),
                               .epoch = active_epoch_->value(),
                               .broker = request.broker_id,

@@ -219,8 +219,8 @@ std::set<std::string> repeated_names(const Topics& topics) {
 
 const Refusal kRepeatedName{ErrorCode::kInvalidRequest, "Duplicate topic name."};
 
-template <class Answer>
-void set_refusal(Answer& answer, const std::string& name, const Refusal& refusal) {
+template <class TopicResponse>
+void set_refusal(TopicResponse& answer, const std::string& name, const Refusal& refusal) {
     answer.name = name;
     answer.error_code = refusal.code;
     answer.error_message = refusal.message;

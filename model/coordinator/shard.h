@@ -43,7 +43,7 @@ template <class State>
 class Shard : public std::enable_shared_from_this<Shard<State>> {
 public:
     template <class T>
-    using Answer = sim::Result<T, wire::ErrorCode>;
+    using Result = sim::Result<T, wire::ErrorCode>;
 
     /// Requires: `tasks` is destroyed before the shard and before the objects that the state refers
     /// to.
@@ -90,7 +90,7 @@ public:
     /// readers.
     /// Fails: refusal().
     template <class Look>
-    auto read(Look look) const -> Answer<std::invoke_result_t<Look, const State&, Offset>> {
+    auto read(Look look) const -> Result<std::invoke_result_t<Look, const State&, Offset>> {
         if (const auto error = refusal(); error != wire::ErrorCode::kNone) {
             return sim::Failure(error);
         }
@@ -123,7 +123,7 @@ public:
 
     /// Second part of write(), after submit().
     template <class Response>
-    Answer<Response> wait_until_committed(sim::Fiber& fiber, Answer<Written<Response>> written) {
+    Result<Response> wait_until_committed(sim::Fiber& fiber, Result<Written<Response>> written) {
         if (!written) return sim::Failure(written.error());
         if (written->settled) {
             const auto result = written->settled->get(fiber);
@@ -145,13 +145,13 @@ public:
         using Response = std::remove_cvref_t<decltype(decide(state_, now(fiber)).response)>;
         const auto turn = turn_.lock(fiber);
         if (const auto error = refusal(); error != wire::ErrorCode::kNone) {
-            return Answer<Written<Response>>(sim::Failure(error));
+            return Result<Written<Response>>(sim::Failure(error));
         }
         auto outcome = decide(state_, now(fiber));
         wake_if_earlier();
         Written<Response> written{std::move(outcome.response), std::nullopt,
                                   outcome.timeout.value_or(write_timeout_)};
-        if (outcome.records.empty()) return Answer<Written<Response>>(std::move(written));
+        if (outcome.records.empty()) return Result<Written<Response>>(std::move(written));
 
         // At once, so that the trace has the facts of each record, even if the append then fails.
         bool is_in_log = false;
@@ -170,14 +170,14 @@ public:
                                         {.error = wire::ErrorCode::kNone, .is_in_log = is_in_log},
                                         written.timeout);
         }
-        if (!appended) return Answer<Written<Response>>(sim::Failure(appended.error()));
+        if (!appended) return Result<Written<Response>>(sim::Failure(appended.error()));
         written.appended = *appended;
-        return Answer<Written<Response>>(std::move(written));
+        return Result<Written<Response>>(std::move(written));
     }
 
     /// Writes the marker that ends a transaction in this partition, and applies it to the state.
     /// Returns when it is committed. Fails: refusal(); like the append; kRequestTimedOut.
-    Answer<void> end_transaction(sim::Fiber& fiber, const wire::EndTransactionMarker& marker,
+    Result<void> end_transaction(sim::Fiber& fiber, const wire::EndTransactionMarker& marker,
                                  std::int8_t transaction_version) {
         const auto appended = append_marker(fiber, marker, transaction_version);
         if (!appended) return sim::Failure(appended.error());
@@ -206,7 +206,7 @@ private:
         return true;
     }
 
-    Answer<ShardLog::Appended> append_marker(sim::Fiber& fiber,
+    Result<ShardLog::Appended> append_marker(sim::Fiber& fiber,
                                              const wire::EndTransactionMarker& marker,
                                              std::int8_t transaction_version) {
         const auto turn = turn_.lock(fiber);
@@ -238,7 +238,7 @@ private:
     // Calls `then` in a fiber of its own when the records are committed or have failed. Returns
     // their error, or that of the shard if it was closed meanwhile.
     sim::Future<wire::ErrorCode> follow_up(std::function<Outcome<>(WriteResult, Now)> then,
-                                           ShardLog::Answer<ShardLog::Appended> appended,
+                                           ShardLog::Result<ShardLog::Appended> appended,
                                            WriteResult written, sim::Duration timeout) {
         const auto settled = std::make_shared<sim::Promise<wire::ErrorCode>>();
         tasks_.spawn([self = this->shared_from_this(), then = std::move(then),

@@ -43,13 +43,13 @@ bool take_batch(const wire::RecordBatchView& batch, const ShardLog::Reader& read
 // The high watermark of a new leader is outdated until its followers fetch: readers do not see the
 // last records of the previous leader. Kafka 4.4.0 has the same behaviour.
 Offset ShardLog::committed() const {
-    if (variant_ == Variant::kOffsetsBeforeReplicated) return Offset(kMaxOffset);
+    if (bug_ == PlantedBug::kOffsetsBeforeReplicated) return Offset(kMaxOffset);
     const Offset committed = partition_->visible_end(log::FetchIsolation::kHighWatermark);
-    const bool is_missed = variant_ == Variant::kMissedHighWatermark && committed <= loaded_.end;
+    const bool is_missed = bug_ == PlantedBug::kMissedHighWatermark && committed <= loaded_.end;
     return is_missed ? std::min(committed, loaded_.committed) : committed;
 }
 
-ShardLog::Answer<Offset> ShardLog::read_all(sim::Fiber& fiber, const Reader& reader) {
+ShardLog::Result<Offset> ShardLog::read_all(sim::Fiber& fiber, const Reader& reader) {
     const std::shared_ptr<log::PartitionLog> log = partition_->log();
     if (!log) return sim::Failure(ErrorCode::kNotLeaderOrFollower);
     Offset next = log->log_start_offset();
@@ -74,11 +74,11 @@ ShardLog::Answer<Offset> ShardLog::read_all(sim::Fiber& fiber, const Reader& rea
     return next;
 }
 
-ShardLog::Answer<ShardLog::Appended> ShardLog::append(
+ShardLog::Result<ShardLog::Appended> ShardLog::append(
     sim::Fiber& fiber, const std::vector<Record>& records, Now now,
     const std::optional<WriteTransaction>& transaction, const log::OnWritten& on_written) {
     wire::BatchOptions options;
-    log::TransactionTerms terms;
+    log::TransactionContext terms;
     if (transaction) {
         options.producer = wire::ProducerStamp{transaction->producer_id,
                                                transaction->producer_epoch, std::nullopt};
@@ -93,16 +93,16 @@ ShardLog::Answer<ShardLog::Appended> ShardLog::append(
     return append_batch(fiber, batch.build(), terms, on_written);
 }
 
-ShardLog::Answer<ShardLog::Appended> ShardLog::append_marker(
+ShardLog::Result<ShardLog::Appended> ShardLog::append_marker(
     sim::Fiber& fiber, const wire::EndTransactionMarker& marker, std::int8_t transaction_version,
     Now now, const log::OnWritten& on_written) {
     return append_batch(fiber, wire::end_transaction_batch({.timestamp_ms = now.wall_ms}, marker),
                         {.transaction_version = transaction_version}, on_written);
 }
 
-ShardLog::Answer<ShardLog::Appended> ShardLog::append_batch(sim::Fiber& fiber,
+ShardLog::Result<ShardLog::Appended> ShardLog::append_batch(sim::Fiber& fiber,
                                                             const std::vector<std::byte>& batch,
-                                                            const log::TransactionTerms& terms,
+                                                            const log::TransactionContext& terms,
                                                             const log::OnWritten& on_written) {
     const auto note = [&](Offset first) {
         last_written_ = first + RecordCount(wire::first_batch(batch)->last_offset_delta());
@@ -115,13 +115,13 @@ ShardLog::Answer<ShardLog::Appended> ShardLog::append_batch(sim::Fiber& fiber,
     return *appended;
 }
 
-ShardLog::Answer<void> ShardLog::wait_until_committed(sim::Fiber& fiber, const Appended& appended,
+ShardLog::Result<void> ShardLog::wait_until_committed(sim::Fiber& fiber, const Appended& appended,
                                                       sim::Deadline deadline) {
-    if (variant_ == Variant::kOffsetsBeforeReplicated) return {};
+    if (bug_ == PlantedBug::kOffsetsBeforeReplicated) return {};
     return partition_->wait_until_committed(fiber, appended, deadline);
 }
 
-ShardLog::Answer<void> ShardLog::wait_for_earlier(sim::Fiber& fiber, sim::Deadline deadline) const {
+ShardLog::Result<void> ShardLog::wait_for_earlier(sim::Fiber& fiber, sim::Deadline deadline) const {
     if (!last_written_) return {};
     const Offset last = *last_written_;
     replication::WaitingFiber waiting;

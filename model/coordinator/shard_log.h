@@ -26,11 +26,11 @@ class ShardLog {
 public:
     using Appended = replication::Partition::Appended;
     template <class T>
-    using Answer = replication::Partition::Answer<T>;
+    using Result = replication::Partition::Result<T>;
 
     explicit ShardLog(std::shared_ptr<replication::Partition> partition,
-                      std::optional<Variant> variant = std::nullopt)
-        : partition_(std::move(partition)), variant_(variant) {}
+                      std::optional<PlantedBug> bug = std::nullopt)
+        : partition_(std::move(partition)), bug_(bug) {}
 
     const TopicPartition& partition() const { return partition_->partition(); }
     /// Returns the high watermark of the leader.
@@ -44,30 +44,30 @@ public:
     };
     /// Reads the whole log. Returns the offset after the last record read.
     /// Fails: like reading the log; kCorruptMessage for a batch that cannot be decoded.
-    Answer<Offset> read_all(sim::Fiber& fiber, const Reader& reader);
+    Result<Offset> read_all(sim::Fiber& fiber, const Reader& reader);
 
     /// Appends the records as one batch. Fails: like Partition::append() with Acks::kAll.
-    Answer<Appended> append(sim::Fiber& fiber, const std::vector<Record>& records, Now now,
+    Result<Appended> append(sim::Fiber& fiber, const std::vector<Record>& records, Now now,
                             const std::optional<WriteTransaction>& transaction,
                             const log::OnWritten& on_written);
     /// Appends the marker of a transaction. Fails: like append().
-    Answer<Appended> append_marker(sim::Fiber& fiber, const wire::EndTransactionMarker& marker,
+    Result<Appended> append_marker(sim::Fiber& fiber, const wire::EndTransactionMarker& marker,
                                    std::int8_t transaction_version, Now now,
                                    const log::OnWritten& on_written);
     /// Fails: like Partition::wait_until_committed().
-    Answer<void> wait_until_committed(sim::Fiber& fiber, const Appended& appended,
+    Result<void> wait_until_committed(sim::Fiber& fiber, const Appended& appended,
                                       sim::Deadline deadline);
     /// Waits until all records in the log are committed.
     /// Fails: kRequestTimedOut, kNotLeaderOrFollower.
-    Answer<void> wait_for_earlier(sim::Fiber& fiber, sim::Deadline deadline) const;
+    Result<void> wait_for_earlier(sim::Fiber& fiber, sim::Deadline deadline) const;
 
 private:
-    Answer<Appended> append_batch(sim::Fiber& fiber, const std::vector<std::byte>& batch,
-                                  const log::TransactionTerms& terms,
+    Result<Appended> append_batch(sim::Fiber& fiber, const std::vector<std::byte>& batch,
+                                  const log::TransactionContext& terms,
                                   const log::OnWritten& on_written);
 
     const std::shared_ptr<replication::Partition> partition_;
-    const std::optional<Variant> variant_;
+    const std::optional<PlantedBug> bug_;
     std::optional<Offset> last_written_;  // Or last read, when the state was loaded.
     /// Log end and high watermark when the state was loaded.
     struct Loaded {

@@ -37,9 +37,9 @@ void GroupCoordinator::on_elected(const std::shared_ptr<replication::Partition>&
     const auto stream =
         static_cast<std::uint64_t>(index) << 32 | static_cast<std::uint32_t>(epoch.value());
     const auto trace =
-        std::make_shared<GroupTrace>(options_.life, to_string(partition->partition()), epoch);
+        std::make_shared<GroupTrace>(options_.incarnation, to_string(partition->partition()), epoch);
     const auto shard = std::make_shared<Shard>(
-        coordinator::ShardLog(partition, options_.config.variant),
+        coordinator::ShardLog(partition, options_.config.bug),
         GroupShard(options_.config, options_.random.split("member ids", stream), trace),
         options_.config.offsets_commit_timeout, options_.tasks);
     shard->tell([&](GroupShard& groups) { groups.on_metadata(options_.controllers.image()); });
@@ -83,10 +83,10 @@ std::shared_ptr<GroupCoordinator::Shard> GroupCoordinator::shard_of(
 template <class Decide>
 auto GroupCoordinator::write(sim::Fiber& fiber, const std::string& group, Decide decide) {
     const std::shared_ptr<Shard> shard = shard_of(group);
-    using Answer = decltype(shard->write(fiber, decide));
-    if (!shard) return Answer(sim::Failure(ErrorCode::kNotCoordinator));
+    using ShardResult = decltype(shard->write(fiber, decide));
+    if (!shard) return ShardResult(sim::Failure(ErrorCode::kNotCoordinator));
     auto written = shard->write(fiber, std::move(decide));
-    return written ? written : Answer(sim::Failure(error_of_append(written.error())));
+    return written ? written : ShardResult(sim::Failure(error_of_append(written.error())));
 }
 
 // --- Members.

@@ -38,7 +38,7 @@ public:
     struct Options {
         const config::BrokerConfig& config;
         const metadata::ControlPlane& controllers;  // For the metadata.
-        sim::Life life;                             // Of the broker.
+        sim::Incarnation incarnation;                             // Of the broker.
         sim::Random random;                         // For member ids: differs in each incarnation.
         replication::TransactionVerification& verification;
         sim::TaskGroup& tasks;
@@ -100,7 +100,7 @@ private:
 
     /// Returns null if this broker does not coordinate the group.
     std::shared_ptr<Shard> shard_of(const std::string& group) const;
-    coordinator::Shard<GroupShard>::Answer<wire::OffsetCommitResponse> write_in_transaction(
+    coordinator::Shard<GroupShard>::Result<wire::OffsetCommitResponse> write_in_transaction(
         sim::Fiber& fiber, const wire::TxnOffsetCommitRequest& request, std::int16_t version);
     template <class Decide>
     auto write(sim::Fiber& fiber, const std::string& group, Decide decide);

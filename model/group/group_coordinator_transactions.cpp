@@ -42,7 +42,7 @@ ErrorCode error_of_verification(ErrorCode error) {
 
 }  // namespace
 
-coordinator::Shard<GroupShard>::Answer<wire::OffsetCommitResponse>
+coordinator::Shard<GroupShard>::Result<wire::OffsetCommitResponse>
 GroupCoordinator::write_in_transaction(sim::Fiber& fiber,
                                        const wire::TxnOffsetCommitRequest& request,
                                        std::int16_t version) {

@@ -21,7 +21,7 @@ ConsumerGroupSettings settings_of(const config::BrokerConfig& config) {
             .max_size = config.group_consumer_max_size,
             .may_upgrade = may_upgrade(config.group_consumer_migration_policy),
             .may_downgrade = may_downgrade(config.group_consumer_migration_policy),
-            .variant = config.variant};
+            .bug = config.bug};
 }
 
 }  // namespace
@@ -83,7 +83,7 @@ GroupShard::Outcome<Response> GroupShard::modern_outcome(const std::string& grou
     return outcome;
 }
 
-GroupShard::MemberAnswer<wire::JoinGroupResponse> GroupShard::join(
+GroupShard::MemberResult<wire::JoinGroupResponse> GroupShard::join(
     const wire::JoinGroupRequest& request, const RequestOrigin& origin, coordinator::Now now) {
     const ConsumerGroup* modern = modern_.find(request.group_id);
     if (modern && !modern->members().empty()) {
@@ -98,7 +98,7 @@ GroupShard::MemberAnswer<wire::JoinGroupResponse> GroupShard::join(
     return {classic_outcome(wire::JoinGroupResponse()), waiting};
 }
 
-GroupShard::MemberAnswer<wire::SyncGroupResponse> GroupShard::sync(
+GroupShard::MemberResult<wire::SyncGroupResponse> GroupShard::sync(
     const wire::SyncGroupRequest& request, coordinator::Now now) {
     if (modern_.find(request.group_id)) return {{.response = modern_.sync(request, now)}};
     const auto [id, waiting] = add_waiter();

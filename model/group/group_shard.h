@@ -60,13 +60,13 @@ public:
     /// The response to a member of the classic protocol. In a classic group it often depends on
     /// other members: then the future has it, which is broken if this broker stops coordinating.
     template <class Response>
-    struct MemberAnswer {
+    struct MemberResult {
         Outcome<Response> outcome;
         std::optional<Waiting> later = std::nullopt;
     };
-    MemberAnswer<wire::JoinGroupResponse> join(const wire::JoinGroupRequest& request,
+    MemberResult<wire::JoinGroupResponse> join(const wire::JoinGroupRequest& request,
                                                const RequestOrigin& origin, coordinator::Now now);
-    MemberAnswer<wire::SyncGroupResponse> sync(const wire::SyncGroupRequest& request,
+    MemberResult<wire::SyncGroupResponse> sync(const wire::SyncGroupRequest& request,
                                                coordinator::Now now);
     Outcome<wire::HeartbeatResponse> heartbeat(const wire::HeartbeatRequest& request,
                                                coordinator::Now now);

@@ -84,7 +84,7 @@ ErrorCode GroupShard::refusal_of_classic_commit(const ClassicGroup* group,
 }
 
 bool GroupShard::takes_from_old_generation(const wire::OffsetCommitRequest& request) const {
-    if (config_.variant != Variant::kCommitFromOldGeneration) return false;
+    if (config_.bug != PlantedBug::kCommitFromOldGeneration) return false;
     const ConsumerGroup* modern = modern_.find(request.group_id);
     const ClassicGroup* classic = classic_.find(request.group_id);
     const std::int32_t generation = request.generation_id_or_member_epoch;

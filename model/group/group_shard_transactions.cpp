@@ -70,7 +70,7 @@ void GroupShard::replay_offset(const wire::OffsetCommitKey& key, const coordinat
     auto value = record.value ? coordinator::decode_value<wire::OffsetCommitValue>(*record.value)
                               : std::nullopt;
     const bool is_pending =
-        record.producer_id && config_.variant != Variant::kOffsetsOutsideTransaction;
+        record.producer_id && config_.bug != PlantedBug::kOffsetsOutsideTransaction;
     if (value && is_pending) {
         return pending_.add(*record.producer_id, key, CommittedOffset{std::move(*value), at});
     }

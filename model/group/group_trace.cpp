@@ -24,26 +24,26 @@ std::string text_of(const std::vector<TopicPartition>& partitions) {
 template <class F>
 void GroupTrace::emit(const F& fact, sim::Changed changed, const std::string& group,
                       std::int32_t generation) const {
-    if (!life_ || !is_loaded_) return;
-    life_->emit(fact, {.changed = changed, .subjects = {subject_of(group, generation)}});
+    if (!incarnation_ || !is_loaded_) return;
+    incarnation_->emit(fact, {.changed = changed, .subjects = {subject_of(group, generation)}});
 }
 
 template <class F>
 void GroupTrace::emit_of_offset(const F& fact, sim::Changed changed, std::int32_t generation,
                                 std::optional<std::int64_t> offset) const {
-    if (!life_ || !is_loaded_) return;
+    if (!incarnation_ || !is_loaded_) return;
     std::vector<sim::Subject> subjects{subject_of(fact.group, generation)};
     if (offset) {
-        sim::Trace& trace = life_->process().simulation().trace();
+        sim::Trace& trace = incarnation_->process().simulation().trace();
         subjects.push_back({"records", trace.intern(fact.partition), *offset, *offset + 1});
     }
-    life_->emit(fact, {.changed = changed, .subjects = subjects});
+    incarnation_->emit(fact, {.changed = changed, .subjects = subjects});
 }
 
 // --- The coordinator.
 
 sim::Subject GroupTrace::subject_of(std::string_view group, std::int32_t generation) const {
-    const sim::NameId name = life_->process().simulation().trace().intern(group);
+    const sim::NameId name = incarnation_->process().simulation().trace().intern(group);
     return {"group", name, generation, generation + 1};
 }
 
@@ -55,9 +55,9 @@ std::vector<sim::Subject> GroupTrace::subjects_of(const Generations& groups) con
 
 void GroupTrace::loaded(Offset end, const Generations& groups, std::size_t offsets) {
     is_loaded_ = true;
-    if (!life_) return;
+    if (!incarnation_) return;
     const auto subjects = subjects_of(groups);
-    life_->emit(CoordinatorLoaded{.partition = partition_,
+    incarnation_->emit(CoordinatorLoaded{.partition = partition_,
                                   .coordinator_epoch = epoch_.value(),
                                   .end = end.value(),
                                   .groups = static_cast<std::int64_t>(groups.size()),
@@ -66,9 +66,9 @@ void GroupTrace::loaded(Offset end, const Generations& groups, std::size_t offse
 }
 
 void GroupTrace::unloaded(const Generations& groups) {
-    if (!std::exchange(is_loaded_, false) || !life_) return;
+    if (!std::exchange(is_loaded_, false) || !incarnation_) return;
     const auto subjects = subjects_of(groups);
-    life_->emit(CoordinatorUnloaded{.partition = partition_, .coordinator_epoch = epoch_.value()},
+    incarnation_->emit(CoordinatorUnloaded{.partition = partition_, .coordinator_epoch = epoch_.value()},
                 {.changed = sim::Changed::kYes, .subjects = subjects});
 }
 

@@ -27,8 +27,8 @@ class GroupTrace {
 public:
     GroupTrace() = default;
     /// `partition` is the one of __consumer_offsets, and `epoch` its leader epoch.
-    GroupTrace(const sim::Life& life, std::string partition, LeaderEpoch epoch)
-        : life_(life), partition_(std::move(partition)), epoch_(epoch) {}
+    GroupTrace(const sim::Incarnation& incarnation, std::string partition, LeaderEpoch epoch)
+        : incarnation_(incarnation), partition_(std::move(partition)), epoch_(epoch) {}
 
     /// Called when the broker was elected again and keeps its state.
     void set_epoch(LeaderEpoch epoch) { epoch_ = epoch; }
@@ -98,7 +98,7 @@ private:
     void emit_of_offset(const F& fact, sim::Changed changed, std::int32_t generation,
                         std::optional<std::int64_t> offset) const;
 
-    std::optional<sim::Life> life_;
+    std::optional<sim::Incarnation> incarnation_;
     std::string partition_;
     LeaderEpoch epoch_{0};
     bool is_loaded_ = false;

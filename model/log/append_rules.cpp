@@ -49,7 +49,7 @@ std::int64_t IncomingBatches::max_timestamp_ms() const {
     return largest;
 }
 
-Verdict take_apart(std::span<const std::byte> records, PartialTail tail, IncomingBatches& into) {
+Verdict split_batches(std::span<const std::byte> records, PartialTail tail, IncomingBatches& into) {
     into.clear();
     while (into.bytes < records.size()) {
         const auto batch = wire::first_batch(records.subspan(into.bytes));

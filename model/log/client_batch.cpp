@@ -17,9 +17,9 @@ namespace {
 using wire::Compression;
 using wire::ErrorCode;
 using wire::RecordBatchView;
-using ClientVerdict = sim::Result<void, AppendError>;
+using ValidationResult = sim::Result<void, AppendError>;
 
-ClientVerdict refuse(ErrorCode code) {
+ValidationResult refuse(ErrorCode code) {
     return sim::Failure(AppendError(code));
 }
 
@@ -116,7 +116,7 @@ void refresh(IncomingBatches& batches, std::span<const std::byte> records) {
 }
 
 /// Replaces the batch by one with the same records, compressed with the codec of the topic.
-ClientVerdict recompress(std::vector<std::byte>& records, wire::RecordReader& reader,
+ValidationResult recompress(std::vector<std::byte>& records, wire::RecordReader& reader,
                          const StampingRules& rules, IncomingBatches& batches) {
     constexpr std::int64_t kTimestampMin = -1;          // Kafka's builder fails below.
     constexpr std::size_t kRoomForLongerDeltas = 1024;  // An estimate.
@@ -156,7 +156,7 @@ bool is_consistent(const RecordBatchView& batch) {
 
 }  // namespace
 
-ClientVerdict take_client_batch(std::vector<std::byte>& records, const LogConfig& config,
+ValidationResult take_client_batch(std::vector<std::byte>& records, const LogConfig& config,
                                 IncomingBatches& into) {
     into.clear();
     const auto entry = wire::first_entry(records);
@@ -183,7 +183,7 @@ ClientVerdict take_client_batch(std::vector<std::byte>& records, const LogConfig
     return {};
 }
 
-ClientVerdict check_and_stamp_client_batch(std::vector<std::byte>& records,
+ValidationResult check_and_stamp_client_batch(std::vector<std::byte>& records,
                                            const StampingRules& rules, IncomingBatches& batches) {
     const RecordBatchView& batch = batches.views.front();
     auto reader = wire::RecordReader::open(batch);

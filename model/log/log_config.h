@@ -39,7 +39,7 @@ struct LogConfig {
     sim::Duration producer_id_expiration = sim::Duration::seconds(86'400);
     /// A leader accepts the first batch of a transaction only with the guard of a verification.
     bool verify_transactions = false;
-    std::optional<Variant> variant = std::nullopt;
+    std::optional<PlantedBug> bug = std::nullopt;
 
     bool operator==(const LogConfig&) const = default;
 };

@@ -9,14 +9,14 @@
 namespace assize::model::log {
 
 sim::Disk& LogDirectory::disk() const {
-    return life_.process().host().disk();
+    return incarnation_.process().host().disk();
 }
 
 wire::ErrorCode LogDirectory::fail(sim::DiskError error, std::string_view what) {
     // A process that has ended gets errors that do not come from the disk.
     const bool disks = error != sim::DiskError::kDead && error != sim::DiskError::kClosed;
     if (!disks || !online_) return wire::ErrorCode::kKafkaStorageError;
-    life_.emit(
+    incarnation_.emit(
         LogDirectoryFailed{
             .broker = broker_.value(), .path = path_, .operation = what, .error = to_string(error)},
         {.changed = sim::Changed::kYes});

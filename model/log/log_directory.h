@@ -33,13 +33,13 @@ public:
         Uuid id = {};  // Zero: none yet.
     };
 
-    LogDirectory(sim::Life life, Options options)
-        : life_(life), path_(std::move(options.path)), broker_(options.broker), id_(options.id) {}
+    LogDirectory(sim::Incarnation incarnation, Options options)
+        : incarnation_(incarnation), path_(std::move(options.path)), broker_(options.broker), id_(options.id) {}
     LogDirectory(const LogDirectory&) = delete;
     LogDirectory& operator=(const LogDirectory&) = delete;
 
     const std::string& path() const { return path_; }
-    const sim::Life& life() const { return life_; }
+    const sim::Incarnation& incarnation() const { return incarnation_; }
     BrokerId broker() const { return broker_; }
     /// Zero if meta.properties could not be read or written since the process started.
     const Uuid& id() const { return id_; }
@@ -68,7 +68,7 @@ private:
     void do_flushes(sim::Fiber& fiber);
     void do_unlinks(sim::Fiber& fiber);
 
-    sim::Life life_;
+    sim::Incarnation incarnation_;
     std::string path_;
     BrokerId broker_;
     Uuid id_;

@@ -20,7 +20,7 @@ DiskResult<std::shared_ptr<LogSegment>> LogFolder::open_segment(sim::Fiber& fibe
     auto segment = LogSegment::open(fiber, disk(), path_, base);
     const sim::Duration jitter = std::min(config.segment_jitter_ms, config.segment_ms);
     if (!segment || jitter <= sim::Duration::zero()) return segment;
-    const sim::Process& process = directory_.life().process();
+    const sim::Process& process = directory_.incarnation().process();
     sim::Random random = process.simulation()
                              .random("log.roll_jitter")
                              .split(process.host().name() + path_)

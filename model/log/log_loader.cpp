@@ -162,7 +162,7 @@ DiskResult<bool> LogLoader::recover_segment(sim::Fiber& fiber, LogSegment& segme
     ++log_.segments_scanned;
     const std::int64_t size_before = segment.size();
     if (auto begun = segment.begin_rebuild(fiber); !begun) return sim::Failure(begun.error());
-    const bool drops_half = options_.config.variant == Variant::kRecoveryDropsHalf;
+    const bool drops_half = options_.config.bug == PlantedBug::kRecoveryDropsHalf;
     const std::int64_t end = drops_half ? size_before / 2 : size_before;
     auto scanner = segment.scan({.begin = 0, .end = end}, kRecoveryChunk);
     while (true) {

@@ -12,8 +12,8 @@ namespace assize::model::log {
 
 using wire::ErrorCode;
 
-LogManager::LogManager(sim::Life life, LogManagerOptions options)
-    : life_(life),
+LogManager::LogManager(sim::Incarnation incarnation, LogManagerOptions options)
+    : incarnation_(incarnation),
       options_(std::move(options)),
       cleaner_(options_.cleaner,
                {.logs = [this] { return logs(); },
@@ -21,7 +21,7 @@ LogManager::LogManager(sim::Life life, LogManagerOptions options)
                     [this](sim::Fiber& fiber) { checkpoint_recovery_points(fiber); }}) {
     for (const std::string& path : options_.directories) {
         directories_.push_back(std::make_unique<LogDirectory>(
-            life_, LogDirectory::Options{.path = path, .broker = options_.broker}));
+            incarnation_, LogDirectory::Options{.path = path, .broker = options_.broker}));
         directories_.back()->notify_failure_to(directory_failed_);
         ledgers_.emplace_back();
     }
@@ -52,7 +52,7 @@ std::vector<std::shared_ptr<PartitionLog>> LogManager::logs_in(
     return inside;
 }
 
-LogManager::Answer<std::shared_ptr<PartitionLog>> LogManager::get_or_create(
+LogManager::Result<std::shared_ptr<PartitionLog>> LogManager::get_or_create(
     sim::Fiber& fiber, const LogPlacement& placement, const LogConfig& config) {
     const auto turn = placing_.lock(fiber);
     if (!turn) return sim::Failure(ErrorCode::kKafkaStorageError);
@@ -79,7 +79,7 @@ LogManager::Answer<std::shared_ptr<PartitionLog>> LogManager::get_or_create(
 }
 
 /// Source: Kafka, Partition.createLogInAssignedDirectoryId.
-LogManager::Answer<LogDirectory*> LogManager::place(const LogPlacement& placement) const {
+LogManager::Result<LogDirectory*> LogManager::place(const LogPlacement& placement) const {
     if (placement.directory) {
         LogDirectory* assigned = directory(*placement.directory);
         if (assigned && assigned->online()) return assigned;
@@ -101,7 +101,7 @@ LogManager::Answer<LogDirectory*> LogManager::place(const LogPlacement& placemen
     return best;
 }
 
-LogManager::Answer<void> LogManager::remove(sim::Fiber& fiber, const TopicPartition& partition) {
+LogManager::Result<void> LogManager::remove(sim::Fiber& fiber, const TopicPartition& partition) {
     const auto turn = placing_.lock(fiber);
     const auto log = get(partition);
     if (!turn || !log) return {};
@@ -114,7 +114,7 @@ LogManager::Answer<void> LogManager::remove(sim::Fiber& fiber, const TopicPartit
     return {};
 }
 
-LogManager::Answer<void> LogManager::set_aside(sim::Fiber& fiber, const TopicPartition& partition) {
+LogManager::Result<void> LogManager::set_aside(sim::Fiber& fiber, const TopicPartition& partition) {
     const auto turn = placing_.lock(fiber);
     const auto log = get(partition);
     if (!turn || !log) return {};
@@ -129,11 +129,11 @@ LogManager::Answer<void> LogManager::set_aside(sim::Fiber& fiber, const TopicPar
 /// As Kafka's "orders-0.<32 hexadecimal digits>-delete"; here they count instead of being random.
 std::string LogManager::name_of_removed(const TopicPartition& partition, std::string_view suffix) {
     ++removed_ever_;
-    return fmt::format("{}.{:016x}{:016x}-{}", to_string(partition), life_.id().value(),
+    return fmt::format("{}.{:016x}{:016x}-{}", to_string(partition), incarnation_.id().value(),
                        removed_ever_, suffix);
 }
 
-LogManager::Answer<RecordCount> LogManager::truncate_to(sim::Fiber& fiber, PartitionLog& log,
+LogManager::Result<RecordCount> LogManager::truncate_to(sim::Fiber& fiber, PartitionLog& log,
                                                         Offset end) {
     auto dropped = log.truncate_to(fiber, end);
     if (!dropped || *dropped == RecordCount(0)) return dropped;
@@ -142,7 +142,7 @@ LogManager::Answer<RecordCount> LogManager::truncate_to(sim::Fiber& fiber, Parti
     return dropped;
 }
 
-LogManager::Answer<void> LogManager::truncate_fully_and_start_at(sim::Fiber& fiber,
+LogManager::Result<void> LogManager::truncate_fully_and_start_at(sim::Fiber& fiber,
                                                                  PartitionLog& log, Offset start) {
     auto restarted = log.truncate_fully_and_start_at(fiber, start);
     if (!restarted) return restarted;

@@ -70,16 +70,16 @@ struct LogPlacement {
 class LogManager {
 public:
     template <class T>
-    using Answer = sim::Result<T, wire::ErrorCode>;
+    using Result = sim::Result<T, wire::ErrorCode>;
 
-    LogManager(sim::Life life, LogManagerOptions options);
+    LogManager(sim::Incarnation incarnation, LogManagerOptions options);
     LogManager(const LogManager&) = delete;
     LogManager& operator=(const LogManager&) = delete;
 
     /// Reads meta.properties of all directories, and formats those that have none: call it
     /// before the broker registers, which tells the directory ids. A directory that cannot be
     /// read is offline from then on. Fails: kKafkaStorageError when all are.
-    Answer<void> open_directories(sim::Fiber& fiber);
+    Result<void> open_directories(sim::Fiber& fiber);
     /// Returns the broker epoch that the last clean shutdown stored, if all directories are online
     /// and have the same. Valid after open_directories().
     std::optional<BrokerEpoch> previous_broker_epoch() const { return previous_broker_epoch_; }
@@ -87,11 +87,11 @@ public:
     /// Loads all logs, recovering those that need it. Deletes the clean shutdown marks first.
     /// Requires: open_directories() succeeded. Fails: kKafkaStorageError when no directory is left,
     /// or when two directories hold a log of one partition: the operator has to delete one.
-    Answer<void> start(sim::Fiber& fiber, const LogManagerStart& start = {});
+    Result<void> start(sim::Fiber& fiber, const LogManagerStart& start = {});
     /// The recurring work (flush, checkpoints, retention, expiry, unlinking, compaction), one fiber
     /// each.
     /// Requires: `tasks` goes before this does.
-    void spawn_upkeep(sim::TaskGroup& tasks);
+    void spawn_periodic_tasks(sim::TaskGroup& tasks);
     void reconfigure_cleaner(const LogCleanerOptions& options) { cleaner_.reconfigure(options); }
     /// Closes all logs, checkpoints them, and marks the shutdown as clean.
     void shut_down(sim::Fiber& fiber, std::optional<BrokerEpoch> broker_epoch);
@@ -106,17 +106,17 @@ public:
     /// Fails: kKafkaStorageError if the log is in an offline directory; kNotLeaderOrFollower if it
     /// may be in one: the assigned directory is not online, and another one is offline.
     /// kInconsistentTopicId if an online directory has a log of another topic with that name.
-    Answer<std::shared_ptr<PartitionLog>> get_or_create(sim::Fiber& fiber,
+    Result<std::shared_ptr<PartitionLog>> get_or_create(sim::Fiber& fiber,
                                                         const LogPlacement& placement,
                                                         const LogConfig& config);
     /// Renames the log's directory to "...-delete"; its files go after file.delete.delay.ms.
     /// No log: nothing to do.
-    Answer<void> remove(sim::Fiber& fiber, const TopicPartition& partition);
+    Result<void> remove(sim::Fiber& fiber, const TopicPartition& partition);
     /// As remove, but keeps the files, renamed to "...-stray".
-    Answer<void> set_aside(sim::Fiber& fiber, const TopicPartition& partition);
+    Result<void> set_aside(sim::Fiber& fiber, const TopicPartition& partition);
     /// Truncates, and checkpoints the recovery point. Fails: as PartitionLog::truncate_to.
-    Answer<RecordCount> truncate_to(sim::Fiber& fiber, PartitionLog& log, Offset end);
-    Answer<void> truncate_fully_and_start_at(sim::Fiber& fiber, PartitionLog& log, Offset start);
+    Result<RecordCount> truncate_to(sim::Fiber& fiber, PartitionLog& log, Offset end);
+    Result<void> truncate_fully_and_start_at(sim::Fiber& fiber, PartitionLog& log, Offset start);
     /// The logs of directories that are online, by partition.
     std::vector<std::shared_ptr<PartitionLog>> logs() const;
 
@@ -137,7 +137,7 @@ public:
 
 private:
     /// The state of each directory, by the same index.
-    struct Ledger {
+    struct DirectoryState {
         bool marked_clean = false;                        // By the last process.
         bool loaded = false;                              // With all its logs, by this process.
         std::map<std::string, std::string> written = {};  // Checkpoints: name to last content.
@@ -145,9 +145,9 @@ private:
     struct Checkpoints;
 
     // log_manager_load.cpp
-    DiskResult<void> open_directory(sim::Fiber& fiber, LogDirectory& directory, Ledger& ledger,
+    DiskResult<void> open_directory(sim::Fiber& fiber, LogDirectory& directory, DirectoryState& ledger,
                                     std::vector<CleanShutdown>& marks);
-    DiskResult<void> load_directory(sim::Fiber& fiber, LogDirectory& directory, Ledger& ledger,
+    DiskResult<void> load_directory(sim::Fiber& fiber, LogDirectory& directory, DirectoryState& ledger,
                                     const LogManagerStart& start);
     DiskResult<Checkpoints> read_checkpoints(sim::Fiber& fiber, const LogDirectory& directory);
     DiskResult<void> load_log(sim::Fiber& fiber, LogDirectory& directory,
@@ -165,14 +165,14 @@ private:
     bool shut_down_directory(sim::Fiber& fiber, LogDirectory& directory);
 
     std::vector<std::shared_ptr<PartitionLog>> logs_in(const LogDirectory& directory) const;
-    Answer<LogDirectory*> place(const LogPlacement& placement) const;
+    Result<LogDirectory*> place(const LogPlacement& placement) const;
     void report_conflicts() const;
     std::string name_of_removed(const TopicPartition& partition, std::string_view suffix);
 
-    const sim::Life life_;
+    const sim::Incarnation incarnation_;
     const LogManagerOptions options_;
     std::vector<std::unique_ptr<LogDirectory>> directories_;
-    std::vector<Ledger> ledgers_;
+    std::vector<DirectoryState> ledgers_;
     std::map<TopicPartition, std::shared_ptr<PartitionLog>> logs_;
     std::vector<std::string> conflicts_;  // Paths of second logs of a partition.
     std::optional<BrokerEpoch> previous_broker_epoch_;

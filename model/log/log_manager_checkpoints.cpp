@@ -8,7 +8,7 @@ namespace assize::model::log {
 
 // --- Upkeep --------------------------------------------------------------------------------
 
-void LogManager::spawn_upkeep(sim::TaskGroup& tasks) {
+void LogManager::spawn_periodic_tasks(sim::TaskGroup& tasks) {
     for (const auto& directory : directories_) {
         tasks.spawn(
             [&directory = *directory](sim::Fiber& fiber) { directory.run_background(fiber); });
@@ -107,7 +107,7 @@ void LogManager::checkpoint(sim::Fiber& fiber, std::size_t index, std::string_vi
         return;
     }
     last = text;
-    life_.emit(OffsetsCheckpointed{.broker = options_.broker.value(),
+    incarnation_.emit(OffsetsCheckpointed{.broker = options_.broker.value(),
                                    .path = path,
                                    .logs = static_cast<std::int64_t>(offsets.size())},
                {.changed = sim::Changed::kNo});
@@ -131,7 +131,7 @@ void LogManager::shut_down(sim::Fiber& fiber, std::optional<BrokerEpoch> broker_
             directory.fail(marked.error(), "mark a clean shutdown");
             continue;
         }
-        life_.emit(CleanShutdownMarked{.broker = options_.broker.value(), .path = directory.path()},
+        incarnation_.emit(CleanShutdownMarked{.broker = options_.broker.value(), .path = directory.path()},
                    {.changed = sim::Changed::kYes});
     }
 }

@@ -50,7 +50,7 @@ struct LogManager::Checkpoints {
 
 // --- Directories ---------------------------------------------------------------------------
 
-LogManager::Answer<void> LogManager::open_directories(sim::Fiber& fiber) {
+LogManager::Result<void> LogManager::open_directories(sim::Fiber& fiber) {
     std::vector<CleanShutdown> marks;
     for (std::size_t i = 0; i < directories_.size(); ++i) {
         LogDirectory& directory = *directories_[i];
@@ -68,17 +68,17 @@ LogManager::Answer<void> LogManager::open_directories(sim::Fiber& fiber) {
 }
 
 DiskResult<void> LogManager::open_directory(sim::Fiber& fiber, LogDirectory& directory,
-                                            Ledger& ledger, std::vector<CleanShutdown>& marks) {
+                                            DirectoryState& ledger, std::vector<CleanShutdown>& marks) {
     sim::Disk& disk = directory.disk();
     if (auto made = disk.create_directory(fiber, directory.path()); !made) return made;
     const auto text = text_or_nothing(fiber, directory, kMetaPropertiesFile);
     if (!text) return sim::Failure(text.error());
     if (text->empty()) {
-        auto ids = life_.process()
+        auto ids = incarnation_.process()
                        .simulation()
                        .random("directory ids")
-                       .split(life_.process().host().name() + directory.path(),
-                              life_.id().value());
+                       .split(incarnation_.process().host().name() + directory.path(),
+                              incarnation_.id().value());
         const std::uint64_t most_significant = ids.next();  // In an order that compilers keep.
         const Uuid id(most_significant, ids.next());
         auto written =
@@ -107,7 +107,7 @@ DiskResult<void> LogManager::open_directory(sim::Fiber& fiber, LogDirectory& dir
 
 // --- Logs ----------------------------------------------------------------------------------
 
-LogManager::Answer<void> LogManager::start(sim::Fiber& fiber, const LogManagerStart& start) {
+LogManager::Result<void> LogManager::start(sim::Fiber& fiber, const LogManagerStart& start) {
     for (std::size_t i = 0; i < directories_.size(); ++i) {
         LogDirectory& directory = *directories_[i];
         if (!directory.online()) continue;
@@ -128,7 +128,7 @@ LogManager::Answer<void> LogManager::start(sim::Fiber& fiber, const LogManagerSt
 }
 
 DiskResult<void> LogManager::load_directory(sim::Fiber& fiber, LogDirectory& directory,
-                                            Ledger& ledger, const LogManagerStart& start) {
+                                            DirectoryState& ledger, const LogManagerStart& start) {
     sim::Disk& disk = directory.disk();
     // If the process ends while it loads, the next one has to recover the logs again.
     const std::string mark = directory.path() + "/" + std::string(kCleanShutdownFile);
@@ -200,7 +200,7 @@ DiskResult<void> LogManager::load_log(sim::Fiber& fiber, LogDirectory& directory
 
 /// Reports partitions with logs in two directories. Only the operator can decide which one to keep.
 void LogManager::report_conflicts() const {
-    life_.emit(NodeFailed{.node = options_.broker.value(),
+    incarnation_.emit(NodeFailed{.node = options_.broker.value(),
                           .why = fmt::format("{}: another log directory has a log of this "
                                              "partition, too; delete one of them",
                                              fmt::join(conflicts_, ", "))},

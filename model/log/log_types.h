@@ -25,7 +25,7 @@ using AppendOrigin = AppendedBy;
 using VerificationGuard = sim::Id<struct VerificationGuardTag, std::uint64_t>;
 
 /// The terms of an append that begins or ends a transaction in the log.
-struct TransactionTerms {
+struct TransactionContext {
     /// The guard that PartitionLog::start_verification() returned, if it returned one.
     std::optional<VerificationGuard> guard = std::nullopt;
     /// Decides about markers: from version 2 on, one has the epoch after that of its transaction.

@@ -21,18 +21,18 @@ PartitionLog::PartitionLog(LogDirectory& directory, std::string path,
       topic_id_(options.topic_id),
       topic_id_text_(options.topic_id.is_zero() ? "" : to_string(options.topic_id)),
       config_(options.config),
-      name_(directory.life().process().simulation().trace().intern(to_string(options.partition))),
+      name_(directory.incarnation().process().simulation().trace().intern(to_string(options.partition))),
       incoming_(std::make_unique<IncomingBatches>()) {}
 
 PartitionLog::~PartitionLog() = default;
 
-PartitionLog::Answer<std::shared_ptr<PartitionLog>> PartitionLog::open(
+PartitionLog::Result<std::shared_ptr<PartitionLog>> PartitionLog::open(
     sim::Fiber& fiber, LogDirectory& directory, const PartitionLogOptions& options) {
     return open_at(fiber, directory, directory.path() + "/" + to_string(options.partition),
                    options);
 }
 
-PartitionLog::Answer<std::shared_ptr<PartitionLog>> PartitionLog::open_at(
+PartitionLog::Result<std::shared_ptr<PartitionLog>> PartitionLog::open_at(
     sim::Fiber& fiber, LogDirectory& directory, const std::string& path,
     const PartitionLogOptions& options) {
     if (!directory.online()) return sim::Failure(ErrorCode::kKafkaStorageError);
@@ -48,7 +48,7 @@ std::optional<ErrorCode> PartitionLog::refusal() const {
     return std::nullopt;
 }
 
-PartitionLog::Answer<sim::Mutex::Guard> PartitionLog::enter(sim::Fiber& fiber) {
+PartitionLog::Result<sim::Mutex::Guard> PartitionLog::enter(sim::Fiber& fiber) {
     auto guard = lock_.lock(fiber);
     if (!guard || refusal()) return sim::Failure(ErrorCode::kKafkaStorageError);
     return guard;
@@ -60,7 +60,7 @@ Offset PartitionLog::last_stable_offset() const {
     const Offset unstable = producers_.first_unstable_offset().value_or(high_watermark_);
     if (unstable >= high_watermark_) return high_watermark_;
     const Offset stable = std::max(unstable, log_start_offset_);
-    const bool is_too_high = config_.variant == Variant::kLastStableOffsetTooHigh;
+    const bool is_too_high = config_.bug == PlantedBug::kLastStableOffsetTooHigh;
     return is_too_high ? std::min(next(stable), high_watermark_) : stable;
 }
 
@@ -103,7 +103,7 @@ std::optional<Offset> PartitionLog::maybe_increment_high_watermark(Offset high_w
 void PartitionLog::set_high_watermark(Offset high_watermark, HighWatermarkReason reason) {
     if (high_watermark == high_watermark_) return;
     const auto [low, high] = std::minmax(high_watermark_, high_watermark);
-    directory_.life().emit(HighWatermarkMoved{.broker = directory_.broker().value(),
+    directory_.incarnation().emit(HighWatermarkMoved{.broker = directory_.broker().value(),
                                               .topic_id = topic_id_text_,
                                               .from = high_watermark_.value(),
                                               .to = high_watermark.value(),
@@ -118,7 +118,7 @@ void PartitionLog::set_high_watermark(Offset high_watermark, HighWatermarkReason
 void PartitionLog::set_recovery_point(Offset offset) {
     if (offset == recovery_point_) return;
     const auto [low, high] = std::minmax(recovery_point_, offset);
-    directory_.life().emit(RecoveryPointMoved{.broker = directory_.broker().value(),
+    directory_.incarnation().emit(RecoveryPointMoved{.broker = directory_.broker().value(),
                                               .topic_id = topic_id_text_,
                                               .from = recovery_point_.value(),
                                               .to = offset.value()},
@@ -127,7 +127,7 @@ void PartitionLog::set_recovery_point(Offset offset) {
 }
 
 void PartitionLog::set_log_start(Offset start, LogStartReason reason) {
-    directory_.life().emit(
+    directory_.incarnation().emit(
         LogStartMoved{.broker = directory_.broker().value(),
                       .topic_id = topic_id_text_,
                       .from = log_start_offset_.value(),
@@ -138,7 +138,7 @@ void PartitionLog::set_log_start(Offset start, LogStartReason reason) {
     emit_last_stable_offset();
 }
 
-PartitionLog::Answer<bool> PartitionLog::maybe_increment_log_start_offset(sim::Fiber& fiber,
+PartitionLog::Result<bool> PartitionLog::maybe_increment_log_start_offset(sim::Fiber& fiber,
                                                                           Offset start,
                                                                           LogStartReason reason) {
     const auto turn = enter(fiber);
@@ -155,7 +155,7 @@ PartitionLog::Answer<bool> PartitionLog::maybe_increment_log_start_offset(sim::F
 
 // --- Upkeep --------------------------------------------------------------------------------
 
-PartitionLog::Answer<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset) {
+PartitionLog::Result<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset) {
     while (true) {
         if (const auto error = refusal()) return sim::Failure(*error);
         if (auto synced = snapshots_.sync(fiber, offset); !synced) {
@@ -189,7 +189,7 @@ PartitionLog::Answer<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset)
     }
 }
 
-PartitionLog::Answer<void> PartitionLog::roll(sim::Fiber& fiber) {
+PartitionLog::Result<void> PartitionLog::roll(sim::Fiber& fiber) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(turn.error());
     if (auto rolled = roll_to(fiber, log_end_offset_); !rolled) {
@@ -198,7 +198,7 @@ PartitionLog::Answer<void> PartitionLog::roll(sim::Fiber& fiber) {
     return {};
 }
 
-PartitionLog::Answer<std::size_t> PartitionLog::remove_expired_producers(sim::Fiber& fiber) {
+PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fiber& fiber) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(turn.error());
     verifications_.remove_expired(wall_ms(fiber), config_.producer_id_expiration);
@@ -207,19 +207,19 @@ PartitionLog::Answer<std::size_t> PartitionLog::remove_expired_producers(sim::Fi
     ProducersExpired fact{
         .broker = directory_.broker().value(), .topic_id = topic_id_text_, .producer_ids = {}};
     for (const ProducerId id : expired) fact.producer_ids.push_back(id.value());
-    directory_.life().emit(fact, {.changed = sim::Changed::kYes,
+    directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
                                   .subjects = {records(log_start_offset_, log_end_offset_)}});
     return expired.size();
 }
 
-PartitionLog::Answer<void> PartitionLog::close(sim::Fiber& fiber) {
+PartitionLog::Result<void> PartitionLog::close(sim::Fiber& fiber) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(turn.error());
     if (auto saved = save_everything(fiber); !saved) {
         return sim::Failure(fail(saved.error(), "close"));
     }
     set_recovery_point(log_end_offset_);
-    directory_.life().emit(
+    directory_.incarnation().emit(
         LogClosed{.broker = directory_.broker().value(),
                   .topic_id = topic_id_text_,
                   .log_end = log_end_offset_.value()},
@@ -239,11 +239,11 @@ DiskResult<void> PartitionLog::save_everything(sim::Fiber& fiber) {
     return folder_.sync(fiber);
 }
 
-PartitionLog::Answer<void> PartitionLog::rename_and_close(sim::Fiber& fiber,
+PartitionLog::Result<void> PartitionLog::rename_and_close(sim::Fiber& fiber,
                                                           const std::string& new_path) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(turn.error());
-    directory_.life().emit(
+    directory_.incarnation().emit(
         LogSetAside{
             .broker = directory_.broker().value(), .topic_id = topic_id_text_, .to = new_path},
         {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, log_end_offset_)}});

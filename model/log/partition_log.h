@@ -57,13 +57,13 @@ struct StampingRules;
 class PartitionLog : public std::enable_shared_from_this<PartitionLog> {
 public:
     template <class T>
-    using Answer = sim::Result<T, wire::ErrorCode>;
+    using Result = sim::Result<T, wire::ErrorCode>;
 
     /// Opens the log in `<directory>/<topic>-<partition>`, after repairing it, or creates it.
-    static Answer<std::shared_ptr<PartitionLog>> open(sim::Fiber& fiber, LogDirectory& directory,
+    static Result<std::shared_ptr<PartitionLog>> open(sim::Fiber& fiber, LogDirectory& directory,
                                                       const PartitionLogOptions& options);
     /// The same for a directory with another name (a "-stray" or "-future" one).
-    static Answer<std::shared_ptr<PartitionLog>> open_at(sim::Fiber& fiber, LogDirectory& directory,
+    static Result<std::shared_ptr<PartitionLog>> open_at(sim::Fiber& fiber, LogDirectory& directory,
                                                          const std::string& path,
                                                          const PartitionLogOptions& options);
     ~PartitionLog();
@@ -112,28 +112,28 @@ public:
     sim::Result<AppendInfo, AppendError> append_as_leader(sim::Fiber& fiber,
                                                           std::span<const std::byte> records,
                                                           LeaderEpoch epoch, AppendOrigin origin,
-                                                          const TransactionTerms& terms = {},
+                                                          const TransactionContext& terms = {},
                                                           const OnWritten& on_written = {});
     /// Called before the coordinator is asked whether a transaction includes this partition.
     /// Returns the guard with which the batch can be appended after that; none if the transaction
     /// is open here, so that there is nothing to ask. Fails: kInvalidProducerEpoch.
-    Answer<std::optional<VerificationGuard>> start_verification(sim::Fiber& fiber,
+    Result<std::optional<VerificationGuard>> start_verification(sim::Fiber& fiber,
                                                                 const TransactionStart& start);
     /// Appends batches of the leader's log with their offsets and epochs. Drops a partial batch at
     /// the end. If the log is empty and the first batch begins below its end, the log restarts at
     /// that batch.
     /// Fails: kCorruptMessage; kOffsetOutOfRange when the records begin below log_end_offset() or
     /// go back.
-    Answer<AppendInfo> append_as_follower(sim::Fiber& fiber, std::span<const std::byte> records);
+    Result<AppendInfo> append_as_follower(sim::Fiber& fiber, std::span<const std::byte> records);
 
     /// Adds an epoch that begins at `start`. It is durable when the call returns.
-    Answer<void> assign_epoch(sim::Fiber& fiber, LeaderEpoch epoch, Offset start);
+    Result<void> assign_epoch(sim::Fiber& fiber, LeaderEpoch epoch, Offset start);
 
     /// Drops all records at or above `end`; high watermark, recovery point and log start are at
     /// most `end` then. Returns the number of dropped offsets: 0 if `end` >= log_end_offset().
-    Answer<RecordCount> truncate_to(sim::Fiber& fiber, Offset end);
+    Result<RecordCount> truncate_to(sim::Fiber& fiber, Offset end);
     /// Drops all records. The next one gets the offset `start`.
-    Answer<void> truncate_fully_and_start_at(sim::Fiber& fiber, Offset start);
+    Result<void> truncate_fully_and_start_at(sim::Fiber& fiber, Offset start);
 
     // --- Bounds.
 
@@ -145,7 +145,7 @@ public:
     std::optional<Offset> maybe_increment_high_watermark(Offset high_watermark);
     /// Raises the log start. The next retention check deletes segments below it. Returns true if it
     /// rose. Fails: kOffsetOutOfRange if `start` is above the high watermark.
-    Answer<bool> maybe_increment_log_start_offset(sim::Fiber& fiber, Offset start,
+    Result<bool> maybe_increment_log_start_offset(sim::Fiber& fiber, Offset start,
                                                   LogStartReason reason);
 
     // --- Reading.
@@ -154,26 +154,26 @@ public:
     /// isolation level allows. If the request says so, one batch may be larger than max_bytes.
     /// Fails: kOffsetOutOfRange when `from` is outside [log_start_offset(), log_end_offset()];
     /// kCorruptMessage if the bytes on disk are not batches.
-    Answer<FetchData> read(sim::Fiber& fiber, const ReadRequest& request);
+    Result<FetchData> read(sim::Fiber& fiber, const ReadRequest& request);
     /// Finds the first record with at least that timestamp, in the first segment that has one; or
     /// the offset that a special timestamp, such as kLatestTimestamp, stands for. Returns nothing
     /// if there is no such record, or only below the log start.
-    Answer<std::optional<TimestampedOffset>> fetch_offset_by_timestamp(sim::Fiber& fiber,
+    Result<std::optional<TimestampedOffset>> fetch_offset_by_timestamp(sim::Fiber& fiber,
                                                                        std::int64_t timestamp_ms);
 
     // --- Upkeep.
 
     /// Makes all below `offset` durable, and moves the recovery point there.
-    Answer<void> flush(sim::Fiber& fiber, Offset offset);
-    Answer<void> flush(sim::Fiber& fiber) { return flush(fiber, log_end_offset_); }
+    Result<void> flush(sim::Fiber& fiber, Offset offset);
+    Result<void> flush(sim::Fiber& fiber) { return flush(fiber, log_end_offset_); }
     /// The time of the last flush, for flush.ms.
     sim::MonotonicInstant last_flushed() const { return last_flushed_; }
     /// Begins a new segment, unless the active one is empty.
-    Answer<void> roll(sim::Fiber& fiber);
+    Result<void> roll(sim::Fiber& fiber);
     /// Applies retention by time, size and log start. Returns the number of deleted segments.
-    Answer<std::size_t> delete_old_segments(sim::Fiber& fiber);
+    Result<std::size_t> delete_old_segments(sim::Fiber& fiber);
     /// Removes producers that were idle for producer.id.expiration.ms.
-    Answer<std::size_t> remove_expired_producers(sim::Fiber& fiber);
+    Result<std::size_t> remove_expired_producers(sim::Fiber& fiber);
 
     // --- Compaction: for the cleaner.
 
@@ -194,12 +194,12 @@ public:
     /// one. Returns false, and does nothing, if the log has changed since the segments were read.
     /// Requires: the checkpointed recovery point is not below the end of these segments, since
     /// recovery treats a gap above it as lost records.
-    Answer<bool> replace_segments(sim::Fiber& fiber, const Replacement& replacement);
+    Result<bool> replace_segments(sim::Fiber& fiber, const Replacement& replacement);
 
     /// Closes the log for a clean shutdown: takes a producer snapshot and makes everything durable.
-    Answer<void> close(sim::Fiber& fiber);
+    Result<void> close(sim::Fiber& fiber);
     /// Moves the log's directory away ("<name>.<unique>-delete", "-stray") and closes the log.
-    Answer<void> rename_and_close(sim::Fiber& fiber, const std::string& new_path);
+    Result<void> rename_and_close(sim::Fiber& fiber, const std::string& new_path);
 
 private:
     class Change;  // A change that closes the log unless it is completed.
@@ -214,11 +214,11 @@ private:
     void emit_loaded(const PartitionLogOptions& options, const LoadedLog& loaded);
 
     // Writing: partition_log_append.cpp.
-    Answer<AppendInfo> append_batches(sim::Fiber& fiber, std::span<const std::byte> bytes,
+    Result<AppendInfo> append_batches(sim::Fiber& fiber, std::span<const std::byte> bytes,
                                       AppendOrigin origin, const OnWritten& on_written = {});
     sim::Result<void, AppendError> check_and_stamp_scratch(const StampingRules& rules);
-    Answer<std::optional<AppendInfo>> find_duplicate(AppendOrigin origin,
-                                                     const TransactionTerms& terms);
+    Result<std::optional<AppendInfo>> find_duplicate(AppendOrigin origin,
+                                                     const TransactionContext& terms);
     void take_in(const wire::RecordBatchView& batch, std::uint32_t sent_crc, AppendOrigin origin);
     DiskResult<void> index_batches(sim::Fiber& fiber, std::int64_t position);
     Offset base_for(const IncomingBatches& batches) const;
@@ -263,27 +263,27 @@ private:
 
     // Reading: partition_log_read.cpp.
     FetchData empty_fetch() const;
-    Answer<FetchData> read_once(sim::Fiber& fiber, const ReadRequest& request);
+    Result<FetchData> read_once(sim::Fiber& fiber, const ReadRequest& request);
     struct SegmentRead {
         wire::Bytes bytes;
         std::int64_t end;  // A position in the segment.
     };
-    Answer<std::optional<SegmentRead>> read_segment(sim::Fiber& fiber, LogSegment& segment,
+    Result<std::optional<SegmentRead>> read_segment(sim::Fiber& fiber, LogSegment& segment,
                                                     const ReadRequest& request, Offset bound);
     std::size_t index_after(const LogSegment& segment) const;
     Offset end_of_aborted_list(const LogSegment& segment, std::int64_t position) const;
     std::vector<AbortedTxn> aborted_between(Offset begin, Offset end) const;
     Offset bound_of(FetchIsolation isolation) const;
-    Answer<std::optional<TimestampedOffset>> find_timestamp(sim::Fiber& fiber,
+    Result<std::optional<TimestampedOffset>> find_timestamp(sim::Fiber& fiber,
                                                             std::int64_t timestamp_ms);
-    Answer<std::optional<TimestampedOffset>> find_timestamp_in(sim::Fiber& fiber,
+    Result<std::optional<TimestampedOffset>> find_timestamp_in(sim::Fiber& fiber,
                                                                LogSegment& segment,
                                                                std::int64_t timestamp_ms,
                                                                Offset from);
-    Answer<std::optional<TimestampedOffset>> find_max_timestamp(sim::Fiber& fiber);
+    Result<std::optional<TimestampedOffset>> find_max_timestamp(sim::Fiber& fiber);
 
     /// Waits until this fiber may change the log.
-    Answer<sim::Mutex::Guard> enter(sim::Fiber& fiber);
+    Result<sim::Mutex::Guard> enter(sim::Fiber& fiber);
     std::optional<wire::ErrorCode> refusal() const;
     wire::ErrorCode fail(sim::DiskError error, std::string_view what) {
         return directory_.fail(error, what);

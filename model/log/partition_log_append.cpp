@@ -18,7 +18,7 @@ using wire::ErrorCode;
 
 sim::Result<AppendInfo, AppendError> PartitionLog::append_as_leader(
     sim::Fiber& fiber, std::span<const std::byte> records, LeaderEpoch epoch, AppendOrigin origin,
-    const TransactionTerms& terms, const OnWritten& on_written) {
+    const TransactionContext& terms, const OnWritten& on_written) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(AppendError(turn.error()));
 
@@ -50,7 +50,7 @@ sim::Result<void, AppendError> PartitionLog::check_and_stamp_scratch(const Stamp
         auto ready = check_and_stamp_client_batch(scratch_, rules, *incoming_);
         if (!ready) return ready;
     } else {
-        const auto sound = take_apart(scratch_, PartialTail::kRefuse, *incoming_);
+        const auto sound = split_batches(scratch_, PartialTail::kRefuse, *incoming_);
         if (!sound) return sim::Failure(AppendError(sound.error()));
         const auto ready = check_and_stamp(scratch_, rules, *incoming_);
         if (!ready) return sim::Failure(AppendError(ready.error()));
@@ -62,12 +62,12 @@ sim::Result<void, AppendError> PartitionLog::check_and_stamp_scratch(const Stamp
     return {};
 }
 
-PartitionLog::Answer<AppendInfo> PartitionLog::append_as_follower(
+PartitionLog::Result<AppendInfo> PartitionLog::append_as_follower(
     sim::Fiber& fiber, std::span<const std::byte> records) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(turn.error());
 
-    if (auto sound = take_apart(records, PartialTail::kDrop, *incoming_); !sound) {
+    if (auto sound = split_batches(records, PartialTail::kDrop, *incoming_); !sound) {
         return sim::Failure(ErrorCode::kCorruptMessage);
     }
     if (!incoming_->summaries.empty()) {
@@ -86,7 +86,7 @@ PartitionLog::Answer<AppendInfo> PartitionLog::append_as_follower(
     return append_batches(fiber, records.first(incoming_->bytes), AppendOrigin::kReplication);
 }
 
-PartitionLog::Answer<void> PartitionLog::assign_epoch(sim::Fiber& fiber, LeaderEpoch epoch,
+PartitionLog::Result<void> PartitionLog::assign_epoch(sim::Fiber& fiber, LeaderEpoch epoch,
                                                       Offset start) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(turn.error());
@@ -96,13 +96,13 @@ PartitionLog::Answer<void> PartitionLog::assign_epoch(sim::Fiber& fiber, LeaderE
     return {};
 }
 
-PartitionLog::Answer<std::optional<VerificationGuard>> PartitionLog::start_verification(
+PartitionLog::Result<std::optional<VerificationGuard>> PartitionLog::start_verification(
     sim::Fiber& fiber, const TransactionStart& start) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(turn.error());
     const ProducerState* known = producers_.find(start.producer_id);
     if (known && start.producer_epoch < known->epoch) {
-        if (config_.variant == Variant::kNoEpochCheckOnAppend) return std::nullopt;
+        if (config_.bug == PlantedBug::kNoEpochCheckOnAppend) return std::nullopt;
         return sim::Failure(ErrorCode::kInvalidProducerEpoch);
     }
     if (has_open_transaction(known, start.producer_epoch)) return std::nullopt;
@@ -110,8 +110,8 @@ PartitionLog::Answer<std::optional<VerificationGuard>> PartitionLog::start_verif
 }
 
 /// Checks the producers of the batches. Returns the answer for a batch that is already in the log.
-PartitionLog::Answer<std::optional<AppendInfo>> PartitionLog::find_duplicate(
-    AppendOrigin origin, const TransactionTerms& terms) {
+PartitionLog::Result<std::optional<AppendInfo>> PartitionLog::find_duplicate(
+    AppendOrigin origin, const TransactionContext& terms) {
     for (const wire::RecordBatchView& batch : incoming_->views) {
         const auto producer = batch.producer_id();
         if (!producer) continue;
@@ -123,7 +123,7 @@ PartitionLog::Answer<std::optional<AppendInfo>> PartitionLog::find_duplicate(
         if (!known) return sim::Failure(known.error());
         if (!*known) continue;
         const ProducerBatch& original = **known;
-        directory_.life().emit(
+        directory_.incarnation().emit(
             DuplicateRecognized{.broker = directory_.broker().value(),
                                 .topic_id = topic_id_text_,
                                 .base = original.first_offset.value(),
@@ -148,7 +148,7 @@ PartitionLog::Answer<std::optional<AppendInfo>> PartitionLog::find_duplicate(
 
 /// Appends the batches of incoming_, which are in `bytes`. They are in the log as soon as they are
 /// in the file. If the fiber is killed after that, the next call completes the indexes.
-PartitionLog::Answer<AppendInfo> PartitionLog::append_batches(sim::Fiber& fiber,
+PartitionLog::Result<AppendInfo> PartitionLog::append_batches(sim::Fiber& fiber,
                                                               std::span<const std::byte> bytes,
                                                               AppendOrigin origin,
                                                               const OnWritten& on_written) {
@@ -254,7 +254,7 @@ DiskResult<void> PartitionLog::roll_to(sim::Fiber& fiber, Offset base) {
     if (auto taken = snapshots_.take(fiber, producers_, base); !taken) return taken;
     auto segment = folder_.open_segment(fiber, base, config_);
     if (!segment) return sim::Failure(segment.error());
-    directory_.life().emit(
+    directory_.incarnation().emit(
         SegmentRolled{.broker = directory_.broker().value(),
                       .topic_id = topic_id_text_,
                       .base = base.value()},
@@ -277,7 +277,7 @@ DiskResult<void> PartitionLog::note_epoch(sim::Fiber& fiber, LeaderEpoch epoch, 
     if (!changed && epochs_durable_) return {};
     if (auto written = write_epochs(fiber); !written) return written;
     if (!changed) return {};
-    directory_.life().emit(LeaderEpochAssigned{.broker = directory_.broker().value(),
+    directory_.incarnation().emit(LeaderEpochAssigned{.broker = directory_.broker().value(),
                                                .topic_id = topic_id_text_,
                                                .leader_epoch = epoch.value(),
                                                .start = start.value()},

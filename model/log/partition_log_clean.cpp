@@ -21,7 +21,7 @@ bool PartitionLog::is_current(const Replacement& replacement) const {
                        replacement.replaced.end()) != segments_.end();
 }
 
-PartitionLog::Answer<bool> PartitionLog::replace_segments(sim::Fiber& fiber,
+PartitionLog::Result<bool> PartitionLog::replace_segments(sim::Fiber& fiber,
                                                           const Replacement& replacement) {
     const auto turn = enter(fiber);
     if (!turn) {
@@ -76,7 +76,7 @@ void PartitionLog::emit_cleaned(const Replacement& replacement) {
     const auto next = std::ranges::upper_bound(segments_, replacement.replaced.back()->base(), {},
                                                &LogSegment::base);
     const Offset end = (*next)->base();
-    directory_.life().emit(LogCleaned{.broker = directory_.broker().value(),
+    directory_.incarnation().emit(LogCleaned{.broker = directory_.broker().value(),
                                       .topic_id = topic_id_text_,
                                       .base = base.value(),
                                       .end = end.value(),

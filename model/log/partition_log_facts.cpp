@@ -31,7 +31,7 @@ void PartitionLog::emit_appended(const wire::RecordBatchView& batch, std::uint32
         fact.producer_epoch = producer->epoch.value();
         if (producer->base_sequence) fact.base_sequence = producer->base_sequence->value();
     }
-    directory_.life().emit(
+    directory_.incarnation().emit(
         fact, {.changed = sim::Changed::kYes,
                .subjects = {records(batch.base_offset(), batch.next_offset()),
                             {"leader_epoch", name_, epoch.value(), epoch.value() + 1}}});
@@ -40,7 +40,7 @@ void PartitionLog::emit_appended(const wire::RecordBatchView& batch, std::uint32
 void PartitionLog::emit_marker(const wire::RecordBatchView& batch) {
     const auto marker = wire::end_transaction_marker(batch);
     if (!marker) return;
-    directory_.life().emit(
+    directory_.incarnation().emit(
         TxnMarkerAppended{.broker = directory_.broker().value(),
                           .topic_id = topic_id_text_,
                           .base = batch.base_offset().value(),
@@ -70,7 +70,7 @@ void PartitionLog::emit_producer(const wire::RecordBatchView& batch) {
                               .txn_first_offset = std::nullopt};
     if (!state.batches.empty()) fact.last_sequence = state.batches.back().last_sequence.value();
     if (state.txn_first_offset) fact.txn_first_offset = state.txn_first_offset->value();
-    directory_.life().emit(fact, {.changed = sim::Changed::kYes,
+    directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
                                   .subjects = {records(batch.base_offset(), batch.next_offset())}});
 }
 
@@ -93,7 +93,7 @@ void PartitionLog::emit_producers() {
         fact.coordinator_epochs.push_back(state.coordinator_epoch.value_or(-1));
         fact.txn_first_offsets.push_back(state.txn_first_offset.value_or(Offset(-1)).value());
     }
-    directory_.life().emit(fact, {.changed = sim::Changed::kYes,
+    directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
                                   .subjects = {records(log_start_offset_, log_end_offset_)}});
 }
 
@@ -104,7 +104,7 @@ void PartitionLog::emit_last_stable_offset() {
     const auto lagging = stable < high_watermark_ ? std::optional(stable) : std::nullopt;
     if (lagging == stated_stable_) return;
     stated_stable_ = lagging;
-    directory_.life().emit(
+    directory_.incarnation().emit(
         LastStableOffsetChanged{.broker = directory_.broker().value(),
                                 .topic_id = topic_id_text_,
                                 .last_stable_offset = stable.value(),
@@ -140,7 +140,7 @@ void PartitionLog::emit_index_added(const LogSegment& segment, IndexSizes before
         fact.largest_timestamp_ms = entry.timestamp_ms;
         fact.timestamp_offset = base + entry.relative_offset;
     }
-    directory_.life().emit(fact, {.changed = sim::Changed::kYes,
+    directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
                                   .subjects = {records(segment.base(), log_end_offset_)}});
 }
 
@@ -162,7 +162,7 @@ void PartitionLog::emit_indexed(const LogSegment& segment) {
         fact.largest_timestamps_ms.push_back(entry.timestamp_ms);
         fact.timestamp_offsets.push_back(base + entry.relative_offset);
     }
-    directory_.life().emit(fact, {.changed = sim::Changed::kYes,
+    directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
                                   .subjects = {records(segment.base(), log_end_offset_)}});
 }
 
@@ -175,7 +175,7 @@ void PartitionLog::emit_looked_up(std::int64_t timestamp_ms, std::optional<Offse
                            .log_start = log_start.value(),
                            .log_end = log_end.value()};
     if (found) fact.found = found->value();
-    directory_.life().emit(
+    directory_.incarnation().emit(
         fact, {.changed = sim::Changed::kNo, .subjects = {records(log_start, log_end)}});
 }
 

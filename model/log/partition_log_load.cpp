@@ -32,7 +32,7 @@ void PartitionLog::adopt(LoadedLog& loaded) {
     epochs_ = std::move(loaded.epochs);
     epochs_durable_ = loaded.epochs_durable;
     producers_ = std::move(loaded.producers);
-    if (config_.variant == Variant::kProducerStateNotReloaded) producers_.clear();
+    if (config_.bug == PlantedBug::kProducerStateNotReloaded) producers_.clear();
     log_start_offset_ = loaded.log_start;
     log_end_offset_ = loaded.log_end;
     high_watermark_ = loaded.high_watermark;
@@ -40,7 +40,7 @@ void PartitionLog::adopt(LoadedLog& loaded) {
 }
 
 void PartitionLog::emit_created() {
-    directory_.life().emit(
+    directory_.incarnation().emit(
         LogCreated{.broker = directory_.broker().value(),
                    .topic_id = topic_id_text_,
                    .log_start = log_start_offset_.value(),
@@ -49,7 +49,7 @@ void PartitionLog::emit_created() {
 }
 
 void PartitionLog::emit_loaded(const PartitionLogOptions& options, const LoadedLog& loaded) {
-    directory_.life().emit(
+    directory_.incarnation().emit(
         LogLoaded{.broker = directory_.broker().value(),
                   .topic_id = topic_id_text_,
                   .path = path(),

@@ -56,7 +56,7 @@ FetchData PartitionLog::empty_fetch() const {
             .aborted = {}};
 }
 
-PartitionLog::Answer<FetchData> PartitionLog::read(sim::Fiber& fiber, const ReadRequest& request) {
+PartitionLog::Result<FetchData> PartitionLog::read(sim::Fiber& fiber, const ReadRequest& request) {
     while (true) {
         const std::uint64_t cuts = cuts_;
         auto data = read_once(fiber, request);
@@ -64,7 +64,7 @@ PartitionLog::Answer<FetchData> PartitionLog::read(sim::Fiber& fiber, const Read
     }
 }
 
-PartitionLog::Answer<FetchData> PartitionLog::read_once(sim::Fiber& fiber,
+PartitionLog::Result<FetchData> PartitionLog::read_once(sim::Fiber& fiber,
                                                         const ReadRequest& request) {
     if (const auto error = refusal()) return sim::Failure(*error);
     if (request.from < log_start_offset_ || request.from > log_end_offset_) {
@@ -110,7 +110,7 @@ std::size_t PartitionLog::index_after(const LogSegment& segment) const {
 /// Reads a segment from the batch with `request.from` on, up to `bound` if its position is known.
 /// The last batch may be partial. Returns nothing if the segment has no such batch, and no bytes if
 /// the first one is too large.
-PartitionLog::Answer<std::optional<PartitionLog::SegmentRead>> PartitionLog::read_segment(
+PartitionLog::Result<std::optional<PartitionLog::SegmentRead>> PartitionLog::read_segment(
     sim::Fiber& fiber, LogSegment& segment, const ReadRequest& request, Offset bound) {
     const std::int64_t segment_end = segment.size();
     const auto position = segment.find(fiber, request.from);
@@ -169,14 +169,14 @@ std::vector<AbortedTxn> PartitionLog::aborted_between(Offset begin, Offset end) 
     // A marker can be committed while its append still writes the indexes. Departs: Kafka's high
     // watermark waits for the lock of the log.
     collect(aborted_);
-    const bool misses_last = config_.variant == Variant::kAbortedListMissesLast;
+    const bool misses_last = config_.bug == PlantedBug::kAbortedListMissesLast;
     if (misses_last && !aborted.empty()) aborted.pop_back();
     return aborted;
 }
 
 // --- Looking for timestamps ----------------------------------------------------------------
 
-PartitionLog::Answer<std::optional<TimestampedOffset>> PartitionLog::fetch_offset_by_timestamp(
+PartitionLog::Result<std::optional<TimestampedOffset>> PartitionLog::fetch_offset_by_timestamp(
     sim::Fiber& fiber, std::int64_t timestamp_ms) {
     if (const auto error = refusal()) return sim::Failure(*error);
     if (timestamp_ms == kLatestTimestamp) {
@@ -199,7 +199,7 @@ PartitionLog::Answer<std::optional<TimestampedOffset>> PartitionLog::fetch_offse
     }
 }
 
-PartitionLog::Answer<std::optional<TimestampedOffset>> PartitionLog::find_timestamp(
+PartitionLog::Result<std::optional<TimestampedOffset>> PartitionLog::find_timestamp(
     sim::Fiber& fiber, std::int64_t timestamp_ms) {
     if (timestamp_ms == kMaxTimestamp) return find_max_timestamp(fiber);
     if (timestamp_ms < 0) return std::nullopt;
@@ -215,7 +215,7 @@ PartitionLog::Answer<std::optional<TimestampedOffset>> PartitionLog::find_timest
 
 /// Finds the first record with the largest timestamp. As in Kafka it may be below the log start, as
 /// long as its segment exists.
-PartitionLog::Answer<std::optional<TimestampedOffset>> PartitionLog::find_max_timestamp(
+PartitionLog::Result<std::optional<TimestampedOffset>> PartitionLog::find_max_timestamp(
     sim::Fiber& fiber) {
     std::shared_ptr<LogSegment> latest;
     for (const auto& segment : segments_) {
@@ -230,7 +230,7 @@ PartitionLog::Answer<std::optional<TimestampedOffset>> PartitionLog::find_max_ti
                              latest->base());
 }
 
-PartitionLog::Answer<std::optional<TimestampedOffset>> PartitionLog::find_timestamp_in(
+PartitionLog::Result<std::optional<TimestampedOffset>> PartitionLog::find_timestamp_in(
     sim::Fiber& fiber, LogSegment& segment, std::int64_t timestamp_ms, Offset from) {
     const Offset begin = std::max(segment.offset_before(timestamp_ms), from);
     auto scanner = segment.scan({.begin = segment.position_before(begin), .end = segment.size()});

@@ -16,7 +16,7 @@ std::optional<RetentionReason> PartitionLog::reason_to_delete(const LogSegment& 
     if (end > high_watermark_) return std::nullopt;
     if (end <= log_start_offset_ && segments_.size() > 1) return RetentionReason::kLogStart;
     if (!config_.cleanup_delete) return std::nullopt;
-    if (config_.variant == Variant::kRetentionBeforeDue) return RetentionReason::kTime;
+    if (config_.bug == PlantedBug::kRetentionBeforeDue) return RetentionReason::kTime;
     const auto largest = segment.largest_timestamp();
     const std::int64_t newest_ms =
         largest && largest->timestamp_ms >= 0 ? largest->timestamp_ms : segment.created_ms();
@@ -31,7 +31,7 @@ std::optional<RetentionReason> PartitionLog::reason_to_delete(const LogSegment& 
     return std::nullopt;
 }
 
-PartitionLog::Answer<std::size_t> PartitionLog::delete_old_segments(sim::Fiber& fiber) {
+PartitionLog::Result<std::size_t> PartitionLog::delete_old_segments(sim::Fiber& fiber) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(turn.error());
     std::size_t deleted = 0;
@@ -52,7 +52,7 @@ PartitionLog::Answer<std::size_t> PartitionLog::delete_old_segments(sim::Fiber& 
             if (!reason_to_delete(first, end, now_ms)) return deleted;
         }
         const auto largest = first.largest_timestamp();
-        directory_.life().emit(
+        directory_.incarnation().emit(
             SegmentDeleted{.broker = directory_.broker().value(),
                            .topic_id = topic_id_text_,
                            .base = first.base().value(),

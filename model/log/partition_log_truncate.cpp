@@ -25,7 +25,7 @@ private:
     bool done_ = false;
 };
 
-PartitionLog::Answer<RecordCount> PartitionLog::truncate_to(sim::Fiber& fiber, Offset end) {
+PartitionLog::Result<RecordCount> PartitionLog::truncate_to(sim::Fiber& fiber, Offset end) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(turn.error());
     if (end >= log_end_offset_) {
@@ -43,7 +43,7 @@ PartitionLog::Answer<RecordCount> PartitionLog::truncate_to(sim::Fiber& fiber, O
     return dropped;
 }
 
-PartitionLog::Answer<void> PartitionLog::truncate_fully_and_start_at(sim::Fiber& fiber,
+PartitionLog::Result<void> PartitionLog::truncate_fully_and_start_at(sim::Fiber& fiber,
                                                                      Offset start) {
     const auto turn = enter(fiber);
     if (!turn) return sim::Failure(turn.error());
@@ -66,7 +66,7 @@ DiskResult<void> PartitionLog::cut_at(sim::Fiber& fiber, Offset end) {
     log_start_offset_ = std::min(log_start_offset_, end);
     epochs_.truncate_from_end(end);
     epochs_durable_ = false;
-    directory_.life().emit(
+    directory_.incarnation().emit(
         LogTruncated{.broker = directory_.broker().value(),
                      .topic_id = topic_id_text_,
                      .from = log_end_before.value(),
@@ -106,7 +106,7 @@ DiskResult<void> PartitionLog::sync_cut(sim::Fiber& fiber) {
     if (auto synced = folder_.sync(fiber); !synced) return synced;
     // Not earlier: if a power loss brings the records back, it has to bring back their epochs, too.
     if (auto written = write_epochs(fiber); !written) return written;
-    directory_.life().emit(
+    directory_.incarnation().emit(
         LogTruncationFlushed{
             .broker = directory_.broker().value(), .topic_id = topic_id_text_, .to = end.value()},
         {.changed = sim::Changed::kNo, .subjects = {records(end, next(end))}});
@@ -120,7 +120,7 @@ DiskResult<void> PartitionLog::restart_at(sim::Fiber& fiber, Offset start) {
     ++truncations_;
     const Offset log_end_before = log_end_offset_;
     const auto [low, high] = std::minmax(log_start_offset_, start);
-    directory_.life().emit(LogRestarted{.broker = directory_.broker().value(),
+    directory_.incarnation().emit(LogRestarted{.broker = directory_.broker().value(),
                                         .topic_id = topic_id_text_,
                                         .from = log_end_before.value(),
                                         .at = start.value()},

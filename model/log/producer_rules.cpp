@@ -23,7 +23,7 @@ const ProducerBatch* find_original(const wire::RecordBatchView& batch,
                                    const ProducerContext& context) {
     if (!context.known || batch.producer_epoch() != context.known->epoch) return nullptr;
     const auto& batches = context.known->batches;
-    const bool is_short = context.config.variant == Variant::kDuplicateWindowOfOne;
+    const bool is_short = context.config.bug == PlantedBug::kDuplicateWindowOfOne;
     const auto begin = is_short && !batches.empty() ? batches.end() - 1 : batches.begin();
     const auto found = std::find_if(begin, batches.end(), [&](const ProducerBatch& each) {
         return each.first_sequence == batch.base_sequence() &&
@@ -33,7 +33,7 @@ const ProducerBatch* find_original(const wire::RecordBatchView& batch,
 }
 
 /// Returns true if a batch would begin a transaction of which the coordinator may not know.
-bool lacks_verification(const wire::RecordBatchView& batch, const ProducerContext& context) {
+bool missing_verification(const wire::RecordBatchView& batch, const ProducerContext& context) {
     if (!context.config.verify_transactions || !batch.is_transactional()) return false;
     if (has_open_transaction(context.known, *batch.producer_epoch())) return false;
     return !context.verification || context.terms.guard != context.verification->guard;
@@ -59,7 +59,7 @@ Check check_marker(const wire::RecordBatchView& batch, const ProducerContext& co
     const ProducerState& known = *context.known;
     // A marker that comes again must not end the next transaction, which has the marker's epoch.
     const bool must_be_later = context.terms.transaction_version >= 2 && known.txn_first_offset &&
-                               context.config.variant != Variant::kMarkerAppliedTwice;
+                               context.config.bug != PlantedBug::kMarkerAppliedTwice;
     const bool is_late = must_be_later ? marker->producer_epoch <= known.epoch
                                        : marker->producer_epoch < known.epoch;
     if (is_late) return sim::Failure(ErrorCode::kInvalidProducerEpoch);
@@ -80,14 +80,14 @@ Check check_producer(const wire::RecordBatchView& batch, const ProducerContext& 
     const ProducerState* known = context.known;
     const ProducerEpoch epoch = *batch.producer_epoch();
     if (known && epoch < known->epoch) {
-        if (context.config.variant == Variant::kNoEpochCheckOnAppend) return std::nullopt;
+        if (context.config.bug == PlantedBug::kNoEpochCheckOnAppend) return std::nullopt;
         return sim::Failure(ErrorCode::kInvalidProducerEpoch);
     }
     const bool is_client = context.origin == AppendOrigin::kClient;
     if (is_client) {
         if (const ProducerBatch* original = find_original(batch, context)) return *original;
     }
-    if (lacks_verification(batch, context)) return sim::Failure(ErrorCode::kInvalidTxnState);
+    if (missing_verification(batch, context)) return sim::Failure(ErrorCode::kInvalidTxnState);
     if (is_client && !is_next(*batch.base_sequence(), epoch, context)) {
         return sim::Failure(ErrorCode::kOutOfOrderSequenceNumber);
     }

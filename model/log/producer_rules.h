@@ -17,7 +17,7 @@ struct ProducerContext {
     const ProducerState* known;               // Null if the log does not know the producer.
     const PendingVerification* verification;  // Null if none is under way.
     AppendOrigin origin;
-    const TransactionTerms& terms;
+    const TransactionContext& terms;
     const LogConfig& config;
 };
 

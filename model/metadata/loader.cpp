@@ -63,19 +63,19 @@ bool MetadataLoader::has_step() const {
     return !in_transaction() && delta_.image().applied != delta_.before().applied;
 }
 
-MetadataDelta MetadataLoader::take_step(const sim::Life& life) {
+MetadataDelta MetadataLoader::take_step(const sim::Incarnation& incarnation) {
     INVARIANT(has_step(), "a step is taken when there is one");
     MetadataDelta next_step(delta_.image());
     MetadataDelta step = std::exchange(delta_, std::move(next_step));
 
     if (!log_name_) {
-        sim::Trace& trace = life.process().simulation().trace();
+        sim::Trace& trace = incarnation.process().simulation().trace();
         log_name_ = trace.intern("__cluster_metadata-0");
     }
     const LogPosition applied = *step.image().applied;
     const std::int64_t from = from_snapshot_ ? 0 : step.before().end_offset().value();
     const std::int64_t end = step.image().end_offset().value();
-    life.emit(
+    incarnation.emit(
         MetadataApplied{
             .node = node_.value(),
             .from = from,

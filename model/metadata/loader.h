@@ -45,7 +45,7 @@ public:
     bool has_step() const;
     /// Returns the changes since the last step. Their image is then image().
     /// Requires: has_step(). Emits MetadataApplied.
-    MetadataDelta take_step(const sim::Life& life);
+    MetadataDelta take_step(const sim::Incarnation& incarnation);
 
     /// Returns the image of the last step.
     const MetadataImage& image() const { return delta_.before(); }

@@ -10,11 +10,11 @@
 
 namespace assize::model::broker {
 
-ControllerNode::ControllerNode(const sim::Life& life, const NodeSetup& setup,
+ControllerNode::ControllerNode(const sim::Incarnation& incarnation, const NodeSetup& setup,
                                kraft::RaftNode& quorum, Cpu& cpu)
     : log_(quorum),
       controller_(
-          life,
+          incarnation,
           {.cluster_id = setup.cluster_id, .config = setup.config, .features = setup.features}),
       services_{.setup = setup, .quorum = quorum, .controller = controller_},
       cpu_(cpu) {

@@ -14,7 +14,7 @@ namespace assize::model::broker {
 class ControllerNode {
 public:
     /// Requires: the arguments outlive this object.
-    ControllerNode(const sim::Life& life, const NodeSetup& setup, kraft::RaftNode& quorum,
+    ControllerNode(const sim::Incarnation& incarnation, const NodeSetup& setup, kraft::RaftNode& quorum,
                    Cpu& cpu);
 
     controller::QuorumController& controller() { return controller_; }

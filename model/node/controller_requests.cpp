@@ -74,7 +74,7 @@ wire::ApiVersionsResponse on_api_versions(sim::Fiber&, ControllerServices& node,
                                           const rpc::RequestContext& context,
                                           const wire::ApiVersionsRequest& request) {
     static const rpc::ApiVersionTable offered = versions_of(controller_requests());
-    return answer_api_versions(
+    return api_versions_response_to(
         request, context.header.api_version,
         {.cluster_id = node.setup.cluster_id, .node = node.setup.config.node_id}, offered,
         node.controller.committed_image());
@@ -122,13 +122,13 @@ wire::UnregisterControllerResponse on_unregister_controller(
 
 /// Returns true if the response or a part of it has the error kNotController.
 template <class Response>
-bool says_not_controller(const Response& response) {
+bool is_not_controller_error(const Response& response) {
     const auto is_not_controller = [](ErrorCode code) { return code == ErrorCode::kNotController; };
     return first_error(response, is_not_controller) != ErrorCode::kNone;
 }
 
 /// The content of an envelope.
-struct Enclosed {
+struct EmbeddedRequest {
     rpc::RequestContext context;
     wire::Reader body;
 };
@@ -142,7 +142,7 @@ wire::EnvelopeResponse refused(ErrorCode error) {
 template <class Request>
 wire::EnvelopeResponse answer(const rpc::RequestContext& context,
                               const typename Request::Response& response) {
-    if (says_not_controller(response)) return refused(ErrorCode::kNotController);
+    if (is_not_controller_error(response)) return refused(ErrorCode::kNotController);
     const std::vector<std::byte> frame =
         wire::encode_response(context.header.correlation_id, context.header.api_version, response);
     wire::EnvelopeResponse envelope;
@@ -151,30 +151,30 @@ wire::EnvelopeResponse answer(const rpc::RequestContext& context,
 }
 
 template <class Request, auto handle>
-wire::EnvelopeResponse answer_enclosed(sim::Fiber& fiber, ControllerServices& node,
-                                       Enclosed& enclosed) {
+wire::EnvelopeResponse respond_to_embedded(sim::Fiber& fiber, ControllerServices& node,
+                                       EmbeddedRequest& enclosed) {
     const auto request = read_request<Request>(enclosed.context, enclosed.body);
     if (!request) return refused(ErrorCode::kInvalidRequest);
     return answer<Request>(enclosed.context, handle(fiber, node, enclosed.context, *request));
 }
 
 /// An API that can be sent in an envelope, and the function that opens it.
-struct EnclosedRow {
+struct EmbeddedRequestRow {
     wire::ApiKey key;
-    wire::EnvelopeResponse (*open)(sim::Fiber&, ControllerServices&, Enclosed&);
+    wire::EnvelopeResponse (*open)(sim::Fiber&, ControllerServices&, EmbeddedRequest&);
 };
 
 template <class Request, auto handle>
-constexpr EnclosedRow to_node() {
-    return {Request::kApiKey, &answer_enclosed<Request, handle>};
+constexpr EmbeddedRequestRow to_node() {
+    return {Request::kApiKey, &respond_to_embedded<Request, handle>};
 }
 
 template <class Request>
-constexpr EnclosedRow to_controller() {
+constexpr EmbeddedRequestRow to_controller() {
     return to_node<Request, &ask_controller<Request>>();
 }
 
-constexpr EnclosedRow kEnclosed[] = {
+constexpr EmbeddedRequestRow kEnclosed[] = {
     to_controller<wire::CreateTopicsRequest>(),
     to_controller<wire::DeleteTopicsRequest>(),
     to_controller<wire::CreatePartitionsRequest>(),
@@ -200,9 +200,9 @@ wire::EnvelopeResponse on_envelope(sim::Fiber& fiber, ControllerServices& node,
     wire::Reader reader(envelope.request_data);
     auto header = wire::decode_request_header(reader);
     if (!header) return refused(ErrorCode::kInvalidRequest);
-    const auto row = std::ranges::find(kEnclosed, header->api_key, &EnclosedRow::key);
+    const auto row = std::ranges::find(kEnclosed, header->api_key, &EmbeddedRequestRow::key);
     if (row == std::end(kEnclosed)) return refused(ErrorCode::kInvalidRequest);
-    Enclosed enclosed{{.header = std::move(*header),
+    EmbeddedRequest enclosed{{.header = std::move(*header),
                        .peer = context.peer,
                        .message = context.message,
                        .size_bytes = envelope.request_data.size()},

@@ -42,8 +42,8 @@ void MetadataFeed::run(sim::Fiber& fiber, kraft::RaftNode& quorum) {
     snapshot_at_ = fiber.now();
     for (;;) {
         work_.wait_until(fiber, sim::Deadline::never(),
-                         [this] { return !queue_.empty() || !newcomers_.empty(); });
-        introduce_newcomers(fiber);
+                         [this] { return !queue_.empty() || !new_publishers_.empty(); });
+        initialize_new_publishers(fiber);
         if (!take_from_queue(fiber)) return;
         if (!wants_snapshot(fiber)) continue;
         writing_snapshot_ = true;
@@ -58,14 +58,14 @@ void MetadataFeed::note_applied() {
 }
 
 void MetadataFeed::publish_to(metadata::MetadataPublisher& publisher) {
-    newcomers_.push_back(&publisher);
+    new_publishers_.push_back(&publisher);
     work_.notify_all();
 }
 
-void MetadataFeed::introduce_newcomers(sim::Fiber& fiber) {
-    while (!newcomers_.empty()) {
-        metadata::MetadataPublisher* newcomer = newcomers_.front();
-        newcomers_.erase(newcomers_.begin());
+void MetadataFeed::initialize_new_publishers(sim::Fiber& fiber) {
+    while (!new_publishers_.empty()) {
+        metadata::MetadataPublisher* newcomer = new_publishers_.front();
+        new_publishers_.erase(new_publishers_.begin());
         if (image().applied) {
             metadata::MetadataDelta everything{metadata::MetadataImage()};
             everything.replace_by(image());
@@ -88,11 +88,11 @@ bool MetadataFeed::take_from_queue(sim::Fiber& fiber) {
         const auto* batch = std::get_if<kraft::CommittedBatch>(&step);
         const auto done = batch ? read(*batch) : read(std::get<kraft::SnapshotContents>(step));
         if (done) continue;
-        fiber.life().emit(MetadataRefused{node_.value(), done.error().message},
+        fiber.incarnation().emit(MetadataRefused{node_.value(), done.error().message},
                           {.changed = sim::Changed::kYes});
         return false;
     }
-    if (loader_.has_step()) publish(fiber, loader_.take_step(fiber.life()));
+    if (loader_.has_step()) publish(fiber, loader_.take_step(fiber.incarnation()));
     return true;
 }
 

@@ -71,7 +71,7 @@ private:
     sim::Result<void, metadata::ReplayError> read(const kraft::SnapshotContents& snapshot);
     void publish(sim::Fiber& fiber, const metadata::MetadataDelta& delta);
     void note_applied();
-    void introduce_newcomers(sim::Fiber& fiber);
+    void initialize_new_publishers(sim::Fiber& fiber);
     bool wants_snapshot(sim::Fiber& fiber) const;
     void write_snapshot(sim::Fiber& fiber, kraft::RaftNode& quorum);
 
@@ -82,7 +82,7 @@ private:
     const BrokerId node_;
     std::deque<Step> queue_;
     std::vector<metadata::MetadataPublisher*> publishers_;
-    std::vector<metadata::MetadataPublisher*> newcomers_;
+    std::vector<metadata::MetadataPublisher*> new_publishers_;
     std::optional<Offset> applied_;
     std::int64_t last_timestamp_ms_ = 0;  // Timestamp of the last batch in the image.
     std::int64_t bytes_since_snapshot_ = 0;

@@ -59,7 +59,7 @@ kraft::RaftOptions raft_options(const NodeSetup& setup) {
                           .age = config.metadata_max_retention.value_or(
                               sim::Duration::nanoseconds(-1))},
             .segment_bytes = config.metadata_log_segment_bytes,
-            .variant = config.variant};
+            .bug = config.bug};
 }
 
 }  // namespace
@@ -116,13 +116,13 @@ private:
 
 void Node::run(sim::Fiber& fiber) {
     const config::BrokerConfig& config = setup_.config;
-    log::LogManager logs(fiber.life(), log_options(setup_, config.log_dirs));
+    log::LogManager logs(fiber.incarnation(), log_options(setup_, config.log_dirs));
     if (!logs.open_directories(fiber)) return end_because(fiber, "no log directory can be used");
     const std::string metadata_path = config.metadata_log_dir.value_or(config.log_dirs.front());
     for (const auto& directory : logs.directories()) {
         if (directory->path() == metadata_path) return run_with(fiber, logs, *directory);
     }
-    log::LogManager metadata_logs(fiber.life(), log_options(setup_, {metadata_path}));
+    log::LogManager metadata_logs(fiber.incarnation(), log_options(setup_, {metadata_path}));
     if (!metadata_logs.open_directories(fiber)) {
         return end_because(fiber, "the directory of the metadata log cannot be used");
     }
@@ -142,7 +142,7 @@ void Node::run_with(sim::Fiber& fiber, log::LogManager& logs,
 void Node::run_in_quorum(sim::Fiber& fiber, log::LogManager& logs) {
     std::optional<ControllerNode> controller;
     if (setup_.is_controller()) {
-        controller.emplace(fiber.life(), setup_, *quorum_, cpu_);
+        controller.emplace(fiber.incarnation(), setup_, *quorum_, cpu_);
         controller_ = &controller->controller();
         listeners_.add(*controller_);
         feed_.follow(*controller_);
@@ -200,7 +200,7 @@ void Node::drive_feed(sim::Fiber& fiber) {
 
 void Node::end_because(sim::Fiber& fiber, std::string_view why) {
     if (std::exchange(ended_, true)) return;
-    fiber.life().emit(NodeFailed{setup_.config.node_id.value(), std::string(why)},
+    fiber.incarnation().emit(NodeFailed{setup_.config.node_id.value(), std::string(why)},
                       {.changed = sim::Changed::kYes});
     controls_.changed_.notify_all();
 }

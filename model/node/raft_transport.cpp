@@ -31,7 +31,7 @@ RaftTransport::RaftTransport(const Voters& voters, const std::string& client_id)
 }
 
 template <class Request>
-kraft::Transport::Answer<typename Request::Response> RaftTransport::ask(sim::Fiber& fiber,
+kraft::Transport::Result<typename Request::Response> RaftTransport::ask(sim::Fiber& fiber,
                                                                         BrokerId to,
                                                                         const Request& request,
                                                                         sim::Deadline deadline) {
@@ -42,31 +42,31 @@ kraft::Transport::Answer<typename Request::Response> RaftTransport::ask(sim::Fib
     return std::move(*response);
 }
 
-kraft::Transport::Answer<wire::VoteResponse> RaftTransport::call(sim::Fiber& fiber, BrokerId to,
+kraft::Transport::Result<wire::VoteResponse> RaftTransport::call(sim::Fiber& fiber, BrokerId to,
                                                                  const wire::VoteRequest& request,
                                                                  sim::Deadline deadline) {
     return ask(fiber, to, request, deadline);
 }
 
-kraft::Transport::Answer<wire::BeginQuorumEpochResponse> RaftTransport::call(
+kraft::Transport::Result<wire::BeginQuorumEpochResponse> RaftTransport::call(
     sim::Fiber& fiber, BrokerId to, const wire::BeginQuorumEpochRequest& request,
     sim::Deadline deadline) {
     return ask(fiber, to, request, deadline);
 }
 
-kraft::Transport::Answer<wire::EndQuorumEpochResponse> RaftTransport::call(
+kraft::Transport::Result<wire::EndQuorumEpochResponse> RaftTransport::call(
     sim::Fiber& fiber, BrokerId to, const wire::EndQuorumEpochRequest& request,
     sim::Deadline deadline) {
     return ask(fiber, to, request, deadline);
 }
 
-kraft::Transport::Answer<wire::FetchResponse> RaftTransport::call(sim::Fiber& fiber, BrokerId to,
+kraft::Transport::Result<wire::FetchResponse> RaftTransport::call(sim::Fiber& fiber, BrokerId to,
                                                                   const wire::FetchRequest& request,
                                                                   sim::Deadline deadline) {
     return ask(fiber, to, request, deadline);
 }
 
-kraft::Transport::Answer<wire::FetchSnapshotResponse> RaftTransport::call(
+kraft::Transport::Result<wire::FetchSnapshotResponse> RaftTransport::call(
     sim::Fiber& fiber, BrokerId to, const wire::FetchSnapshotRequest& request,
     sim::Deadline deadline) {
     return ask(fiber, to, request, deadline);

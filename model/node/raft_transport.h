@@ -18,25 +18,25 @@ class RaftTransport final : public kraft::Transport {
 public:
     RaftTransport(const Voters& voters, const std::string& client_id);
 
-    Answer<wire::VoteResponse> call(sim::Fiber& fiber, BrokerId to,
+    Result<wire::VoteResponse> call(sim::Fiber& fiber, BrokerId to,
                                     const wire::VoteRequest& request,
                                     sim::Deadline deadline) override;
-    Answer<wire::BeginQuorumEpochResponse> call(sim::Fiber& fiber, BrokerId to,
+    Result<wire::BeginQuorumEpochResponse> call(sim::Fiber& fiber, BrokerId to,
                                                 const wire::BeginQuorumEpochRequest& request,
                                                 sim::Deadline deadline) override;
-    Answer<wire::EndQuorumEpochResponse> call(sim::Fiber& fiber, BrokerId to,
+    Result<wire::EndQuorumEpochResponse> call(sim::Fiber& fiber, BrokerId to,
                                               const wire::EndQuorumEpochRequest& request,
                                               sim::Deadline deadline) override;
-    Answer<wire::FetchResponse> call(sim::Fiber& fiber, BrokerId to,
+    Result<wire::FetchResponse> call(sim::Fiber& fiber, BrokerId to,
                                      const wire::FetchRequest& request,
                                      sim::Deadline deadline) override;
-    Answer<wire::FetchSnapshotResponse> call(sim::Fiber& fiber, BrokerId to,
+    Result<wire::FetchSnapshotResponse> call(sim::Fiber& fiber, BrokerId to,
                                              const wire::FetchSnapshotRequest& request,
                                              sim::Deadline deadline) override;
 
 private:
     template <class Request>
-    Answer<typename Request::Response> ask(sim::Fiber& fiber, BrokerId to, const Request& request,
+    Result<typename Request::Response> ask(sim::Fiber& fiber, BrokerId to, const Request& request,
                                            sim::Deadline deadline);
 
     std::map<BrokerId, std::unique_ptr<rpc::Client>> clients_;

@@ -63,20 +63,20 @@ void AlterPartitionManager::take_answers(sim::Fiber& fiber,
             const auto found = asked.find({topic.topic_id, partition.partition_index});
             if (found == asked.end()) continue;
             const IsrProposal& proposal = found->second;
-            const IsrAnswer answer{.error = partition.error_code,
+            const IsrResponse answer{.error = partition.error_code,
                                    .proposed_in = proposal.leader_epoch,
                                    .proposed_upon = proposal.partition_epoch,
                                    .leader_epoch = LeaderEpoch(partition.leader_epoch),
                                    .partition_epoch = PartitionEpoch(partition.partition_epoch),
                                    .isr = metadata::to_broker_ids(partition.isr)};
-            const AskAgain again = proposal.asker->on_isr_answer(answer, fiber.wall_time());
-            if (again == AskAgain::kNo) asked.erase(found);
+            const Resend again = proposal.requester->on_isr_response(answer, fiber.wall_time());
+            if (again == Resend::kNo) asked.erase(found);
         }
     }
 }
 
 AlterPartitionManager::Key AlterPartitionManager::key_of(const IsrProposal& proposal) {
-    return {proposal.asker->topic_id(), proposal.asker->partition().partition};
+    return {proposal.requester->topic_id(), proposal.requester->partition().partition};
 }
 
 }  // namespace assize::model::replication

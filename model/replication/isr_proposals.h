@@ -20,14 +20,14 @@ struct IsrProposal {
         BrokerId broker;
         std::optional<BrokerEpoch> epoch;  // The epoch of its fetches, if known.
     };
-    std::shared_ptr<Partition> asker;
+    std::shared_ptr<Partition> requester;
     LeaderEpoch leader_epoch;
     PartitionEpoch partition_epoch;  // The epoch that the change is based on.
     std::vector<Member> isr;
 };
 
 /// The controller's response to a proposal: an error, or the committed state.
-struct IsrAnswer {
+struct IsrResponse {
     wire::ErrorCode error;
     LeaderEpoch proposed_in;       // Leader epoch of the proposal.
     PartitionEpoch proposed_upon;  // Partition epoch of the proposal.
@@ -37,9 +37,9 @@ struct IsrAnswer {
 };
 
 /// Tells whether a proposal is sent again.
-enum class AskAgain : bool { kNo, kYes };
+enum class Resend : bool { kNo, kYes };
 
-/// Sends proposals to the controller, and passes the responses to Partition::on_isr_answer().
+/// Sends proposals to the controller, and passes the responses to Partition::on_isr_response().
 class IsrProposals {
 public:
     virtual ~IsrProposals() = default;

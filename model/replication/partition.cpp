@@ -24,7 +24,7 @@ Partition::Partition(TopicPartition partition, Uuid topic_id, const PartitionCon
       topic_id_(topic_id),
       context_(context),
       topic_id_text_(to_string(topic_id)),
-      name_(context.life.process().simulation().trace().intern(to_string(partition_))) {}
+      name_(context.incarnation.process().simulation().trace().intern(to_string(partition_))) {}
 
 Partition::~Partition() = default;
 
@@ -39,23 +39,23 @@ bool Partition::is_offline() const {
 
 // --- Roles.
 
-Partition::Answer<Partition::Became> Partition::become_leader(
+Partition::Result<Partition::RoleChange> Partition::become_leader(
     sim::Fiber& fiber, const metadata::PartitionRegistration& registration,
     std::shared_ptr<log::PartitionLog> log) {
     const auto turn = turn_.lock(fiber);
     if (stopped_) return sim::Failure(*stopped_);
-    if (!is_newer(registration)) return Became{};
+    if (!is_newer(registration)) return RoleChange{};
     log_ = std::move(log);
     if (is_leader() && registration.leader_epoch == leader_epoch_) {
-        go_on_leading(registration, fiber.wall_time());
-        return Became{};
+        continue_leading(registration, fiber.wall_time());
+        return RoleChange{};
     }
     const auto led = begin_to_lead(fiber, registration);
     if (!led) return sim::Failure(led.error());
-    return Became{.new_leader_epoch = true};
+    return RoleChange{.new_leader_epoch = true};
 }
 
-Partition::Answer<void> Partition::begin_to_lead(
+Partition::Result<void> Partition::begin_to_lead(
     sim::Fiber& fiber, const metadata::PartitionRegistration& registration) {
     // Followers may have records of epochs that are unknown here. They can truncate them as soon as
     // they know the start of this epoch, even if it has no records yet.
@@ -88,7 +88,7 @@ Partition::Answer<void> Partition::begin_to_lead(
     return {};
 }
 
-void Partition::go_on_leading(const metadata::PartitionRegistration& registration,
+void Partition::continue_leading(const metadata::PartitionRegistration& registration,
                               sim::WallInstant now) {
     learn(registration);
     auto& leader = std::get<LeaderState>(role_);
@@ -106,16 +106,16 @@ void Partition::go_on_leading(const metadata::PartitionRegistration& registratio
     maybe_advance_high_watermark(now);
 }
 
-Partition::Answer<Partition::Became> Partition::become_follower(
+Partition::Result<Partition::RoleChange> Partition::become_follower(
     sim::Fiber& fiber, const metadata::PartitionRegistration& registration,
     std::shared_ptr<log::PartitionLog> log) {
     const auto turn = turn_.lock(fiber);
     if (stopped_) return sim::Failure(*stopped_);
-    if (!is_newer(registration)) return Became{};
+    if (!is_newer(registration)) return RoleChange{};
     log_ = std::move(log);
     const bool goes_on = role() == Role::kFollower && registration.leader_epoch == leader_epoch_;
     learn(registration);
-    if (goes_on) return Became{};
+    if (goes_on) return RoleChange{};
     role_.emplace<Following>();
     emit(BecameFollower{.broker = context_.broker,
                         .topic_id = topic_id_text_,
@@ -125,7 +125,7 @@ Partition::Answer<Partition::Became> Partition::become_follower(
                         .log_end = log_->log_end_offset()},
          sim::Changed::kYes, log_->log_end_offset(), next(log_->log_end_offset()));
     wake_all();
-    return Became{.new_leader_epoch = true};
+    return RoleChange{.new_leader_epoch = true};
 }
 
 void Partition::stop(wire::ErrorCode answer_from_now_on) {

@@ -43,7 +43,7 @@ std::string_view to_string(Role role);
 
 /// The parts of a broker that all its partitions use. Requires: they outlive the partitions.
 struct PartitionContext {
-    sim::Life life;
+    sim::Incarnation incarnation;
     BrokerId broker;
     const config::BrokerConfig& config;
     log::LogManager& logs;
@@ -52,14 +52,14 @@ struct PartitionContext {
 };
 
 /// The replicas that may answer an OffsetQuery.
-enum class AskedOf : std::uint8_t { kLeader, kAnyReplica };
+enum class QueryTarget : std::uint8_t { kLeader, kAnyReplica };
 
 /// A query of ListOffsets for one partition.
 struct OffsetQuery {
     std::int64_t timestamp_ms;  // Or a special value, see log/log_types.h.
     log::FetchIsolation isolation = log::FetchIsolation::kHighWatermark;  // kLogEnd for replicas.
     std::optional<LeaderEpoch> current_leader_epoch = std::nullopt;
-    AskedOf asked_of = AskedOf::kLeader;
+    QueryTarget asked_of = QueryTarget::kLeader;
 };
 
 /// One replica of one partition, with its role: leader, follower or none.
@@ -74,7 +74,7 @@ struct OffsetQuery {
 class Partition : public std::enable_shared_from_this<Partition> {
 public:
     template <class T>
-    using Answer = sim::Result<T, wire::ErrorCode>;
+    using Result = sim::Result<T, wire::ErrorCode>;
 
     Partition(TopicPartition partition, Uuid topic_id, const PartitionContext& context);
     Partition(const Partition&) = delete;
@@ -105,14 +105,14 @@ public:
     // --- Roles, from the metadata. Metadata that is not newer than the known one is ignored.
 
     /// The effect of a role change.
-    struct Became {
+    struct RoleChange {
         bool new_leader_epoch = false;  // A follower's fetcher has to start again.
     };
     /// Fails: kKafkaStorageError.
-    Answer<Became> become_leader(sim::Fiber& fiber,
+    Result<RoleChange> become_leader(sim::Fiber& fiber,
                                  const metadata::PartitionRegistration& registration,
                                  std::shared_ptr<log::PartitionLog> log);
-    Answer<Became> become_follower(sim::Fiber& fiber,
+    Result<RoleChange> become_follower(sim::Fiber& fiber,
                                    const metadata::PartitionRegistration& registration,
                                    std::shared_ptr<log::PartitionLog> log);
     /// Stops the replica because it is deleted or its directory failed. Waiting requests fail.
@@ -129,15 +129,15 @@ public:
     sim::Result<Appended, log::AppendError> append(sim::Fiber& fiber,
                                                    std::span<const std::byte> records, Acks acks,
                                                    log::AppendOrigin origin,
-                                                   const log::TransactionTerms& terms = {},
+                                                   const log::TransactionContext& terms = {},
                                                    const log::OnWritten& on_written = {});
     /// Calls PartitionLog::start_verification(). Fails also with kNotLeaderOrFollower.
-    Answer<std::optional<log::VerificationGuard>> start_verification(
+    Result<std::optional<log::VerificationGuard>> start_verification(
         sim::Fiber& fiber, const log::TransactionStart& start);
     /// Waits until all in-sync replicas have the appended records. Fails, without removing the
     /// records: kNotEnoughReplicasAfterAppend, kRequestTimedOut; kNotLeaderOrFollower if it is no
     /// longer the leader.
-    Answer<void> wait_until_committed(sim::Fiber& fiber, const Appended& appended,
+    Result<void> wait_until_committed(sim::Fiber& fiber, const Appended& appended,
                                       sim::Deadline deadline);
 
     // --- Fetching.
@@ -163,18 +163,18 @@ public:
     // --- Offsets.
 
     /// Fails: kOffsetNotAvailable until a new leader knows the high watermark.
-    Answer<std::optional<log::TimestampedOffset>> list_offset(sim::Fiber& fiber,
+    Result<std::optional<log::TimestampedOffset>> list_offset(sim::Fiber& fiber,
                                                               const OffsetQuery& query);
     /// Returns the end offset of that epoch, or nothing if the epoch is unknown.
-    Answer<std::optional<log::EpochEnd>> offset_for_leader_epoch(
+    Result<std::optional<log::EpochEnd>> offset_for_leader_epoch(
         std::optional<LeaderEpoch> current_leader_epoch, LeaderEpoch epoch) const;
     /// Raises the log start offset to `before`, or to the high watermark if unset. Returns the new
     /// one: all live replicas have deleted the records when low_watermark() reaches it.
     /// Fails: kPolicyViolation, kOffsetOutOfRange, kNotLeaderOrFollower.
-    Answer<Offset> delete_records(sim::Fiber& fiber, std::optional<Offset> before);
+    Result<Offset> delete_records(sim::Fiber& fiber, std::optional<Offset> before);
     /// Waits until low_watermark() is `start` or more. Fails: kRequestTimedOut,
     /// kNotLeaderOrFollower.
-    Answer<void> wait_until_deleted(sim::Fiber& fiber, Offset start, sim::Deadline deadline);
+    Result<void> wait_until_deleted(sim::Fiber& fiber, Offset start, sim::Deadline deadline);
     /// Returns the lowest log start offset of all live replicas. Requires: it is the leader.
     Offset low_watermark() const;
 
@@ -188,10 +188,10 @@ public:
         Offset log_start;
     };
     /// Fails: kFencedLeaderEpoch if it no longer follows in that epoch; as the log.
-    Answer<void> append_as_follower(sim::Fiber& fiber, const FollowerAppend& append);
+    Result<void> append_as_follower(sim::Fiber& fiber, const FollowerAppend& append);
     /// Truncates the log. If the leader's log starts after it, deletes all records and restarts the
     /// log there. Fails: as append_as_follower().
-    Answer<void> truncate_as_follower(sim::Fiber& fiber, LeaderEpoch epoch, Offset to,
+    Result<void> truncate_as_follower(sim::Fiber& fiber, LeaderEpoch epoch, Offset to,
                                       TruncationCause cause);
 
     // --- The ISR, for ReplicaManager and AlterPartitionManager.
@@ -200,7 +200,7 @@ public:
     void maybe_advance_high_watermark(sim::WallInstant now);
     /// Proposes an ISR without the followers that lag for too long.
     void maybe_shrink_isr(sim::WallInstant now);
-    AskAgain on_isr_answer(const IsrAnswer& answer, sim::WallInstant now);
+    Resend on_isr_response(const IsrResponse& answer, sim::WallInstant now);
 
 private:
     struct Following {};
@@ -208,9 +208,9 @@ private:
     // Roles.
     bool is_newer(const metadata::PartitionRegistration& registration) const;
     void learn(const metadata::PartitionRegistration& registration);
-    Answer<void> begin_to_lead(sim::Fiber& fiber,
+    Result<void> begin_to_lead(sim::Fiber& fiber,
                                const metadata::PartitionRegistration& registration);
-    void go_on_leading(const metadata::PartitionRegistration& registration, sim::WallInstant now);
+    void continue_leading(const metadata::PartitionRegistration& registration, sim::WallInstant now);
 
     // Producing.
     std::optional<wire::ErrorCode> refusal_to_append(Acks acks) const;
@@ -223,7 +223,7 @@ private:
     std::optional<wire::ErrorCode> refusal_by_epoch(
         std::optional<LeaderEpoch> current_leader_epoch) const;
     void emit_served(const PartitionFetch& fetch, const log::FetchData& data) const;
-    Answer<std::optional<log::EpochEnd>> divergence(const PartitionFetch& fetch) const;
+    Result<std::optional<log::EpochEnd>> divergence(const PartitionFetch& fetch) const;
     void on_follower_fetch(BrokerId follower, const FollowerFetch& fetch);
 
     // Offsets.

@@ -16,7 +16,7 @@ namespace {
 /// Returns true if the leader serves a request with an older leader epoch: kFetchNotFenced.
 bool serves_old_epoch(const config::BrokerConfig& config, std::optional<LeaderEpoch> asked,
                       std::optional<LeaderEpoch> own) {
-    return config.variant == Variant::kFetchNotFenced && asked && asked < own;
+    return config.bug == PlantedBug::kFetchNotFenced && asked && asked < own;
 }
 
 }  // namespace
@@ -56,7 +56,7 @@ FetchedPartition Partition::read(sim::Fiber& fiber, const FetchParams& params,
     if (max_bytes == 0 && min_one_message == log::MinOneMessage::kNo) return found;
 
     Offset from = fetch.fetch_offset;
-    const bool skips = context_.config.variant == Variant::kSkipRecordOnFetch;
+    const bool skips = context_.config.bug == PlantedBug::kSkipRecordOnFetch;
     if (skips && !params.follower && next(from) < visible_end(params.isolation)) from = next(from);
     const auto log = log_;
     auto data = log->read(fiber, {.from = from,
@@ -133,7 +133,7 @@ std::optional<ErrorCode> Partition::refusal_by_epoch(
     return std::nullopt;
 }
 
-Partition::Answer<std::optional<log::EpochEnd>> Partition::divergence(
+Partition::Result<std::optional<log::EpochEnd>> Partition::divergence(
     const PartitionFetch& fetch) const {
     if (!fetch.last_fetched_epoch) return std::nullopt;
     if (serves_old_epoch(context_.config, fetch.current_leader_epoch, leader_epoch_)) {
@@ -141,8 +141,8 @@ Partition::Answer<std::optional<log::EpochEnd>> Partition::divergence(
     }
     auto end = log_->end_offset_for(*fetch.last_fetched_epoch);
     if (!end) return sim::Failure(ErrorCode::kOffsetOutOfRange);
-    const bool lacks_epoch = context_.config.variant == Variant::kEpochEndWithoutEpoch;
-    if (lacks_epoch) end->epoch = *fetch.last_fetched_epoch;
+    const bool missing_epoch = context_.config.bug == PlantedBug::kEpochEndWithoutEpoch;
+    if (missing_epoch) end->epoch = *fetch.last_fetched_epoch;
     if (end->epoch < *fetch.last_fetched_epoch || end->end < fetch.fetch_offset) return end;
     return std::nullopt;
 }
@@ -166,7 +166,7 @@ void Partition::on_follower_fetch(BrokerId follower, const FollowerFetch& fetch)
     }
     remote->on_fetch(fetch);
     LeaderLog log = leader_log();
-    const bool lets_lag = context_.config.variant == Variant::kLaggingFollowerJoinsIsr;
+    const bool lets_lag = context_.config.bug == PlantedBug::kLaggingFollowerJoinsIsr;
     if (lets_lag) log.high_watermark = log_->log_start_offset();
     if (leader->may_join(*remote, log, context_.eligibility)) propose_expand(*remote);
     if (moved) maybe_advance_high_watermark(fetch.at);

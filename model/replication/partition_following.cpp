@@ -14,7 +14,7 @@ bool Partition::follows_in(LeaderEpoch epoch) const {
     return role() == Role::kFollower && leader_epoch_ == epoch;
 }
 
-Partition::Answer<void> Partition::append_as_follower(sim::Fiber& fiber,
+Partition::Result<void> Partition::append_as_follower(sim::Fiber& fiber,
                                                       const FollowerAppend& append) {
     const auto turn = turn_.lock(fiber);
     if (stopped_) return sim::Failure(*stopped_);
@@ -38,7 +38,7 @@ Partition::Answer<void> Partition::append_as_follower(sim::Fiber& fiber,
     return {};
 }
 
-Partition::Answer<void> Partition::truncate_as_follower(sim::Fiber& fiber, LeaderEpoch epoch,
+Partition::Result<void> Partition::truncate_as_follower(sim::Fiber& fiber, LeaderEpoch epoch,
                                                         Offset to, TruncationCause cause) {
     const auto turn = turn_.lock(fiber);
     if (stopped_) return sim::Failure(*stopped_);

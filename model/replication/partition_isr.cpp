@@ -71,12 +71,12 @@ void Partition::maybe_advance_high_watermark(sim::WallInstant now) {
     const LeaderState* leader = leader_state();
     if (!leader) return;
     std::optional<LeaderState> hasty;
-    if (context_.config.variant == Variant::kShrinkBeforeConfirmed) {
+    if (context_.config.bug == PlantedBug::kShrinkBeforeConfirmed) {
         leader = &hasty.emplace(with_confirmed_shrink(*leader));
     }
     auto advanced =
         leader->next_high_watermark(leader_log(), now, min_insync_replicas_, context_.eligibility);
-    if (context_.config.variant == Variant::kHighWatermarkRunsAhead) advanced = leader_log().end;
+    if (context_.config.bug == PlantedBug::kHighWatermarkRunsAhead) advanced = leader_log().end;
     if (!advanced || !log_->maybe_increment_high_watermark(*advanced)) return;
     wake_readers();
 }
@@ -111,7 +111,7 @@ void Partition::submit_proposal(const RemoteReplica* joining) {
                            .high_watermark = log_->high_watermark(),
                            .leader_epoch_start = leader.start()},
          sim::Changed::kYes, log_->high_watermark(), log_->log_end_offset());
-    IsrProposal proposal{.asker = shared_from_this(),
+    IsrProposal proposal{.requester = shared_from_this(),
                          .leader_epoch = leader.epoch(),
                          .partition_epoch = isr.partition_epoch(),
                          .isr = {}};
@@ -122,16 +122,16 @@ void Partition::submit_proposal(const RemoteReplica* joining) {
     context_.isr_proposals.submit(std::move(proposal));
 }
 
-AskAgain Partition::on_isr_answer(const IsrAnswer& answer, sim::WallInstant now) {
+Resend Partition::on_isr_response(const IsrResponse& answer, sim::WallInstant now) {
     auto* leader = std::get_if<LeaderState>(&role_);
-    if (!leader || leader->epoch() != answer.proposed_in) return AskAgain::kNo;
+    if (!leader || leader->epoch() != answer.proposed_in) return Resend::kNo;
     IsrState& isr = leader->isr();
     // The metadata with the result may have arrived before the response.
-    if (!isr.pending() || isr.partition_epoch() != answer.proposed_upon) return AskAgain::kNo;
+    if (!isr.pending() || isr.partition_epoch() != answer.proposed_upon) return Resend::kNo;
 
     switch (reaction_to(answer.error)) {
-        case Reaction::kAskAgain: return AskAgain::kYes;
-        case Reaction::kWaitForMetadata: return AskAgain::kNo;
+        case Reaction::kAskAgain: return Resend::kYes;
+        case Reaction::kWaitForMetadata: return Resend::kNo;
         case Reaction::kRevert:
             emit(IsrChangeReverted{.broker = context_.broker,
                                    .topic_id = topic_id_text_,
@@ -142,11 +142,11 @@ AskAgain Partition::on_isr_answer(const IsrAnswer& answer, sim::WallInstant now)
                  sim::Changed::kYes, log_->high_watermark(), log_->log_end_offset());
             isr.revert();
             maybe_advance_high_watermark(now);
-            return AskAgain::kNo;
+            return Resend::kNo;
         case Reaction::kCommit: break;
     }
     if (answer.leader_epoch != leader->epoch() || answer.partition_epoch < isr.partition_epoch()) {
-        return AskAgain::kNo;
+        return Resend::kNo;
     }
     emit(IsrCommitted{.broker = context_.broker,
                       .topic_id = topic_id_text_,
@@ -158,7 +158,7 @@ AskAgain Partition::on_isr_answer(const IsrAnswer& answer, sim::WallInstant now)
     isr.commit(answer.isr, answer.partition_epoch);
     partition_epoch_ = answer.partition_epoch;
     maybe_advance_high_watermark(now);
-    return AskAgain::kNo;
+    return Resend::kNo;
 }
 
 }  // namespace assize::model::replication

@@ -18,7 +18,7 @@ std::int32_t count(const Brokers& brokers) {
 
 sim::Result<Partition::Appended, log::AppendError> Partition::append(
     sim::Fiber& fiber, std::span<const std::byte> records, Acks acks, log::AppendOrigin origin,
-    const log::TransactionTerms& terms, const log::OnWritten& on_written) {
+    const log::TransactionContext& terms, const log::OnWritten& on_written) {
     const auto turn = turn_.lock(fiber);
     if (const auto error = refusal_to_append(acks)) return sim::Failure(log::AppendError(*error));
     const LeaderEpoch epoch = std::get<LeaderState>(role_).epoch();
@@ -31,7 +31,7 @@ sim::Result<Partition::Appended, log::AppendError> Partition::append(
     return Appended{*info, epoch};
 }
 
-Partition::Answer<std::optional<log::VerificationGuard>> Partition::start_verification(
+Partition::Result<std::optional<log::VerificationGuard>> Partition::start_verification(
     sim::Fiber& fiber, const log::TransactionStart& start) {
     if (stopped_) return sim::Failure(*stopped_);
     if (!is_leader()) return sim::Failure(ErrorCode::kNotLeaderOrFollower);
@@ -59,7 +59,7 @@ std::optional<ErrorCode> Partition::refusal_to_append(Acks acks) const {
     return ErrorCode::kNotEnoughReplicas;
 }
 
-Partition::Answer<void> Partition::wait_until_committed(sim::Fiber& fiber, const Appended& appended,
+Partition::Result<void> Partition::wait_until_committed(sim::Fiber& fiber, const Appended& appended,
                                                         sim::Deadline deadline) {
     WaitingFiber waiting;
     for (bool timed_out = false;;) {
@@ -69,7 +69,7 @@ Partition::Answer<void> Partition::wait_until_committed(sim::Fiber& fiber, const
         if (!leader || *leads_since_ > appended.epoch) {
             return sim::Failure(fail_to_commit(appended, ErrorCode::kNotLeaderOrFollower));
         }
-        if (context_.config.variant == Variant::kAcknowledgeBeforeIsr) break;
+        if (context_.config.bug == PlantedBug::kAcknowledgeBeforeIsr) break;
         if (log_->high_watermark() > appended.info.last_offset) break;
         if (timed_out) return sim::Failure(fail_to_commit(appended, ErrorCode::kRequestTimedOut));
         if (waiting.empty()) waiting.make_watches(1);

@@ -8,7 +8,7 @@ namespace assize::model::replication {
 using log::TimestampedOffset;
 using wire::ErrorCode;
 
-Partition::Answer<std::optional<TimestampedOffset>> Partition::list_offset(
+Partition::Result<std::optional<TimestampedOffset>> Partition::list_offset(
     sim::Fiber& fiber, const OffsetQuery& query) {
     if (stopped_) return sim::Failure(*stopped_);
     if (const auto error = refusal_by_epoch(query.current_leader_epoch)) {
@@ -42,10 +42,10 @@ Partition::Answer<std::optional<TimestampedOffset>> Partition::list_offset(
 }
 
 bool Partition::may_answer(const OffsetQuery& query) const {
-    return is_leader() || (query.asked_of == AskedOf::kAnyReplica && log_);
+    return is_leader() || (query.asked_of == QueryTarget::kAnyReplica && log_);
 }
 
-Partition::Answer<std::optional<log::EpochEnd>> Partition::offset_for_leader_epoch(
+Partition::Result<std::optional<log::EpochEnd>> Partition::offset_for_leader_epoch(
     std::optional<LeaderEpoch> current_leader_epoch, LeaderEpoch epoch) const {
     if (stopped_) return sim::Failure(*stopped_);
     if (const auto error = refusal_by_epoch(current_leader_epoch)) return sim::Failure(*error);
@@ -53,7 +53,7 @@ Partition::Answer<std::optional<log::EpochEnd>> Partition::offset_for_leader_epo
     return log_->end_offset_for(epoch);
 }
 
-Partition::Answer<Offset> Partition::delete_records(sim::Fiber& fiber,
+Partition::Result<Offset> Partition::delete_records(sim::Fiber& fiber,
                                                     std::optional<Offset> before) {
     if (stopped_) return sim::Failure(*stopped_);
     if (!is_leader()) return sim::Failure(ErrorCode::kNotLeaderOrFollower);
@@ -69,7 +69,7 @@ Partition::Answer<Offset> Partition::delete_records(sim::Fiber& fiber,
     return start;
 }
 
-Partition::Answer<void> Partition::wait_until_deleted(sim::Fiber& fiber, Offset start,
+Partition::Result<void> Partition::wait_until_deleted(sim::Fiber& fiber, Offset start,
                                                       sim::Deadline deadline) {
     for (bool timed_out = false;;) {
         if (stopped_) return sim::Failure(*stopped_);

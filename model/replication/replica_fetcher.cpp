@@ -43,7 +43,7 @@ ReplicaFetcher::Key ReplicaFetcher::key_of(const Partition& partition) {
 
 void ReplicaFetcher::add(std::shared_ptr<Partition> partition, LeaderEpoch epoch) {
     const Offset end = partition->log()->log_end_offset();
-    options_.life.emit(FetcherStarted{.broker = options_.broker,
+    options_.incarnation.emit(FetcherStarted{.broker = options_.broker,
                                       .topic_id = partition->topic_id_text(),
                                       .leader = options_.leader,
                                       .leader_epoch = epoch,
@@ -63,7 +63,7 @@ void ReplicaFetcher::remove(const Partition& partition, std::string_view reason)
     if (found == following_.end()) return;
     const LeaderEpoch epoch = found->second.epoch;
     const Offset end = partition.log()->log_end_offset();
-    options_.life.emit(FetcherStopped{.broker = options_.broker,
+    options_.incarnation.emit(FetcherStopped{.broker = options_.broker,
                                       .topic_id = partition.topic_id_text(),
                                       .leader = options_.leader,
                                       .leader_epoch = epoch,
@@ -125,7 +125,7 @@ void ReplicaFetcher::fetch_once(sim::Fiber& fiber) {
     }
     if (!session_.on_response(*response)) return;
     for (auto& topic : response->responses) {
-        for (Answer& answer : topic.partitions) {
+        for (ResponsePartition& answer : topic.partitions) {
             const auto found = asked.find({topic.topic_id, answer.partition_index});
             if (found != asked.end()) take(fiber, found->second, answer);
         }
@@ -152,7 +152,7 @@ bool ReplicaFetcher::still_follows(const Asked& asked) const {
            found->second.epoch == asked.epoch;
 }
 
-void ReplicaFetcher::take(sim::Fiber& fiber, const Asked& asked, Answer& answer) {
+void ReplicaFetcher::take(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer) {
     // The role or the log may have changed since the request was sent.
     if (!still_follows(asked)) return;
     if (asked.partition->log()->log_end_offset() != asked.fetch_offset) return;
@@ -170,7 +170,7 @@ void ReplicaFetcher::take(sim::Fiber& fiber, const Asked& asked, Answer& answer)
     }
 }
 
-void ReplicaFetcher::take_records(sim::Fiber& fiber, const Asked& asked, Answer& answer) {
+void ReplicaFetcher::take_records(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer) {
     const auto bytes = static_cast<std::int64_t>(answer.records ? answer.records->size() : 0);
     const auto taken = asked.partition->append_as_follower(
         fiber, {.epoch = asked.epoch,
@@ -186,7 +186,7 @@ void ReplicaFetcher::take_records(sim::Fiber& fiber, const Asked& asked, Answer&
 }
 
 void ReplicaFetcher::truncate_to_divergence(sim::Fiber& fiber, const Asked& asked,
-                                            const Answer& answer) {
+                                            const ResponsePartition& answer) {
     const log::PartitionLog& log = *asked.partition->log();
     const auto& diverging = answer.diverging_epoch;
     const auto leaders = log::EpochEnd{LeaderEpoch(diverging.epoch), Offset(diverging.end_offset)};

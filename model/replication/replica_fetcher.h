@@ -30,7 +30,7 @@ namespace assize::model::replication {
 class ReplicaFetcher {
 public:
     struct Options {
-        sim::Life life;
+        sim::Incarnation incarnation;
         BrokerId broker;  // The follower.
         BrokerId leader;
         sim::Address address;  // Of the leader.
@@ -56,7 +56,7 @@ public:
 
 private:
     using Key = FollowerSession::Key;
-    using Answer = wire::FetchResponse::Response::Partition;
+    using ResponsePartition = wire::FetchResponse::Response::Partition;
 
     struct Following {
         std::shared_ptr<Partition> partition;
@@ -76,9 +76,9 @@ private:
     void fetch_once(sim::Fiber& fiber);
     wire::FetchRequest request_for(const FollowerSession::Wanted& wanted);
 
-    void take(sim::Fiber& fiber, const Asked& asked, Answer& answer);
-    void take_records(sim::Fiber& fiber, const Asked& asked, Answer& answer);
-    void truncate_to_divergence(sim::Fiber& fiber, const Asked& asked, const Answer& answer);
+    void take(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer);
+    void take_records(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer);
+    void truncate_to_divergence(sim::Fiber& fiber, const Asked& asked, const ResponsePartition& answer);
     void handle_out_of_range(sim::Fiber& fiber, const Asked& asked);
     std::optional<Offset> ask_offset(sim::Fiber& fiber, const Asked& asked,
                                      std::int64_t timestamp_ms);

@@ -47,7 +47,7 @@ void ReplicaManager::shut_down() {
 
 // --- Lookup.
 
-ReplicaManager::Answer<std::shared_ptr<Partition>> ReplicaManager::find(
+ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
     std::string_view topic, std::int32_t partition) const {
     const auto id = ids_by_name_.find(topic);
     if (id != ids_by_name_.end()) {
@@ -56,11 +56,11 @@ ReplicaManager::Answer<std::shared_ptr<Partition>> ReplicaManager::find(
         if (found != partitions.end()) return found->second;
     }
     const metadata::TopicImage* known = image_.topics.find(topic);
-    return sim::Failure(why_not_here(known ? known->partition(partition) : nullptr,
+    return sim::Failure(missing_partition_error(known ? known->partition(partition) : nullptr,
                                      ErrorCode::kUnknownTopicOrPartition));
 }
 
-ReplicaManager::Answer<std::shared_ptr<Partition>> ReplicaManager::find(
+ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
     const Uuid& topic_id, std::int32_t partition) const {
     const auto topic = topics_.find(topic_id);
     if (topic != topics_.end()) {
@@ -70,10 +70,10 @@ ReplicaManager::Answer<std::shared_ptr<Partition>> ReplicaManager::find(
     const metadata::TopicImage* known = image_.topics.find(topic_id);
     if (!known) return sim::Failure(ErrorCode::kUnknownTopicId);
     return sim::Failure(
-        why_not_here(known->partition(partition), ErrorCode::kUnknownTopicOrPartition));
+        missing_partition_error(known->partition(partition), ErrorCode::kUnknownTopicOrPartition));
 }
 
-ErrorCode ReplicaManager::why_not_here(const metadata::PartitionRegistration* registration,
+ErrorCode ReplicaManager::missing_partition_error(const metadata::PartitionRegistration* registration,
                                        ErrorCode unknown) const {
     return registration ? ErrorCode::kNotLeaderOrFollower : unknown;
 }
@@ -127,7 +127,7 @@ void ReplicaManager::shrink_isrs(sim::Fiber& fiber) {
 
 /// Checks the directories before the first wait: one can fail before this fiber first runs.
 void ReplicaManager::mind_failed_directories(sim::Fiber& fiber) {
-    const bool serves_on = options_.config.variant == Variant::kServesFailedDirectory;
+    const bool serves_on = options_.config.bug == PlantedBug::kServesFailedDirectory;
     for (;;) {
         for (const auto& partition : partitions()) {
             const auto& log = partition->log();

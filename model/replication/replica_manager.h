@@ -37,7 +37,7 @@ struct PartitionAppend {
     std::string_view topic;
     std::int32_t partition;
     wire::Bytes records;
-    log::TransactionTerms terms = {};
+    log::TransactionContext terms = {};
     /// The error to return without appending, if the transaction does not include the partition.
     wire::ErrorCode refusal = wire::ErrorCode::kNone;
 };
@@ -68,7 +68,7 @@ struct PartitionToFetch {
 };
 
 struct ReplicaManagerOptions {
-    sim::Life life;
+    sim::Incarnation incarnation;
     BrokerId broker;
     config::BrokerConfig config;
     log::LogManager& logs;             // Started before the first metadata is applied.
@@ -90,7 +90,7 @@ struct ReplicaManagerOptions {
 class ReplicaManager final : public IsrEligibility {
 public:
     template <class T>
-    using Answer = sim::Result<T, wire::ErrorCode>;
+    using Result = sim::Result<T, wire::ErrorCode>;
 
     explicit ReplicaManager(ReplicaManagerOptions options);
     ~ReplicaManager() override;
@@ -118,9 +118,9 @@ public:
     /// Returns the replica of this broker, whatever its role. Fails: kNotLeaderOrFollower if only
     /// other brokers have replicas; kUnknownTopicOrPartition, or kUnknownTopicId;
     /// kKafkaStorageError.
-    Answer<std::shared_ptr<Partition>> find(std::string_view topic, std::int32_t partition) const;
-    Answer<std::shared_ptr<Partition>> find(const Uuid& topic_id, std::int32_t partition) const;
-    Answer<std::shared_ptr<Partition>> find(const TopicPartition& partition) const {
+    Result<std::shared_ptr<Partition>> find(std::string_view topic, std::int32_t partition) const;
+    Result<std::shared_ptr<Partition>> find(const Uuid& topic_id, std::int32_t partition) const;
+    Result<std::shared_ptr<Partition>> find(const TopicPartition& partition) const {
         return find(partition.topic, partition.partition);
     }
     /// Returns the metadata of a partition: by the id of its topic, or by name if the id is zero.
@@ -144,10 +144,10 @@ public:
     std::vector<FetchedPartition> fetch(sim::Fiber& fiber, const FetchParams& params,
                                         const std::vector<PartitionToFetch>& partitions);
 
-    Answer<std::optional<log::TimestampedOffset>> list_offset(sim::Fiber& fiber,
+    Result<std::optional<log::TimestampedOffset>> list_offset(sim::Fiber& fiber,
                                                               const TopicPartition& partition,
                                                               const OffsetQuery& query);
-    Answer<std::optional<log::EpochEnd>> offset_for_leader_epoch(
+    Result<std::optional<log::EpochEnd>> offset_for_leader_epoch(
         const TopicPartition& partition, std::optional<LeaderEpoch> current_leader_epoch,
         LeaderEpoch epoch) const;
 
@@ -175,7 +175,7 @@ private:
         std::map<std::int32_t, std::shared_ptr<Partition>> partitions = {};
     };
     using FetcherKey = std::pair<BrokerId, std::int32_t>;  // Leader and index of the fetcher.
-    struct FetchUnderWay;
+    struct PendingFetch;
     struct Throttles {
         ReplicationThrottle leader;
         ReplicationThrottle follower;
@@ -188,7 +188,7 @@ private:
     void apply_configs(sim::Fiber& fiber, const metadata::MetadataDelta& delta);
     void apply_throttles(const std::string& topic, const config::TopicConfig& config);
     Partition& partition_for(const metadata::LocalPartition& local);
-    Answer<std::shared_ptr<log::PartitionLog>> log_for(sim::Fiber& fiber,
+    Result<std::shared_ptr<log::PartitionLog>> log_for(sim::Fiber& fiber,
                                                        const metadata::LocalPartition& local);
     ReplicaFetcher* fetcher_for(BrokerId leader, std::int32_t partition);
     void stop_fetching(const Partition& partition, std::string_view reason);
@@ -200,26 +200,26 @@ private:
     void mind_failed_directories(sim::Fiber& fiber);
 
     // Fetching.
-    bool fetch_all(sim::Fiber& fiber, FetchUnderWay& fetch);
-    void wait_for_more(sim::Fiber& fiber, FetchUnderWay& fetch);
-    FetchedPartition read_again(sim::Fiber& fiber, const FetchUnderWay& fetch, std::size_t index);
-    bool fetch_again(sim::Fiber& fiber, FetchUnderWay& fetch,
+    bool fetch_all(sim::Fiber& fiber, PendingFetch& fetch);
+    void wait_for_more(sim::Fiber& fiber, PendingFetch& fetch);
+    FetchedPartition read_again(sim::Fiber& fiber, const PendingFetch& fetch, std::size_t index);
+    bool fetch_again(sim::Fiber& fiber, PendingFetch& fetch,
                      const std::vector<std::size_t>& woken);
-    void fetch_what_came_last(sim::Fiber& fiber, FetchUnderWay& fetch);
-    std::vector<std::size_t> wait_for_progress(sim::Fiber& fiber, FetchUnderWay& fetch,
+    void fetch_final_read(sim::Fiber& fiber, PendingFetch& fetch);
+    std::vector<std::size_t> wait_for_progress(sim::Fiber& fiber, PendingFetch& fetch,
                                                WaitingFiber& waiting,
                                                const std::vector<std::size_t>& to_watch,
                                                sim::Deadline deadline);
     /// Returns true if the leader's throttle keeps records of a partition from a follower.
     bool holds_back(sim::Fiber& fiber, const Partition& partition, const FetchParams& params);
-    void record_traffic(sim::Fiber& fiber, const FetchUnderWay& fetch);
+    void record_traffic(sim::Fiber& fiber, const PendingFetch& fetch);
     std::optional<BrokerId> preferred_read_replica(const Partition& partition,
                                                    const FetchParams& params,
                                                    const PartitionFetch& fetch) const;
     /// Finds the partition of a fetch. Fails: kInconsistentTopicId if the topic was deleted and
     /// created again.
-    Answer<std::shared_ptr<Partition>> find(const PartitionToFetch& asked, TopicsNamed named) const;
-    wire::ErrorCode why_not_here(const metadata::PartitionRegistration* registration,
+    Result<std::shared_ptr<Partition>> find(const PartitionToFetch& asked, TopicsNamed named) const;
+    wire::ErrorCode missing_partition_error(const metadata::PartitionRegistration* registration,
                                  wire::ErrorCode unknown) const;
 
     const ReplicaManagerOptions options_;

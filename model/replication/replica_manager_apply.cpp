@@ -38,7 +38,7 @@ void ReplicaManager::remove(sim::Fiber& fiber, const metadata::LocalChanges::Rem
         topics_.erase(topic);
     }
     stop_fetching(*partition, "metadata");
-    partition->stop(why_not_here(image_.topics.find(removed.topic_id, removed.partition.partition),
+    partition->stop(missing_partition_error(image_.topics.find(removed.topic_id, removed.partition.partition),
                                  ErrorCode::kUnknownTopicOrPartition));
     leaderships_.report(partition);
     // If the directory has failed meanwhile, there is nothing left to remove.
@@ -67,7 +67,7 @@ void ReplicaManager::follow(sim::Fiber& fiber, const metadata::LocalPartition& l
     if (!follows) return take_offline(partition, follows.error());
     leaderships_.report(partition.shared_from_this());
     if (!follows->new_leader_epoch || !local.registration->leader) return;
-    if (options_.config.variant == Variant::kTruncateToHighWatermark) {
+    if (options_.config.bug == PlantedBug::kTruncateToHighWatermark) {
         static_cast<void>(partition.truncate_as_follower(fiber, local.registration->leader_epoch,
                                                          partition.log()->high_watermark(),
                                                          TruncationCause::kUnknownEpoch));
@@ -84,7 +84,7 @@ Partition& ReplicaManager::partition_for(const metadata::LocalPartition& local) 
     std::shared_ptr<Partition>& partition = topic.partitions[local.partition.partition];
     if (!partition) {
         partition = std::make_shared<Partition>(local.partition, local.topic_id,
-                                                PartitionContext{.life = options_.life,
+                                                PartitionContext{.incarnation = options_.incarnation,
                                                                  .broker = options_.broker,
                                                                  .config = options_.config,
                                                                  .logs = options_.logs,
@@ -98,7 +98,7 @@ Partition& ReplicaManager::partition_for(const metadata::LocalPartition& local) 
     return *partition;
 }
 
-ReplicaManager::Answer<std::shared_ptr<log::PartitionLog>> ReplicaManager::log_for(
+ReplicaManager::Result<std::shared_ptr<log::PartitionLog>> ReplicaManager::log_for(
     sim::Fiber& fiber, const metadata::LocalPartition& local) {
     const auto& known = topics_.at(local.topic_id).partitions.at(local.partition.partition)->log();
     if (known) return known;
@@ -122,7 +122,7 @@ ReplicaFetcher* ReplicaManager::fetcher_for(BrokerId leader, std::int32_t partit
     const auto address = registration ? options_.address_of(*registration) : std::nullopt;
     if (!address) return nullptr;
     fetcher =
-        std::make_unique<ReplicaFetcher>(ReplicaFetcher::Options{.life = options_.life,
+        std::make_unique<ReplicaFetcher>(ReplicaFetcher::Options{.incarnation = options_.incarnation,
                                                                  .broker = options_.broker,
                                                                  .leader = leader,
                                                                  .address = *address,

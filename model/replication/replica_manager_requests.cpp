@@ -84,7 +84,7 @@ std::vector<AppendedPartition> ReplicaManager::append(sim::Fiber& fiber,
 
 // --- Fetch.
 
-struct ReplicaManager::FetchUnderWay {
+struct ReplicaManager::PendingFetch {
     const FetchParams& params;
     const std::vector<PartitionToFetch>& asked;
     std::vector<std::shared_ptr<Partition>> partitions;  // Null: no replica on this broker.
@@ -130,13 +130,13 @@ struct ReplicaManager::FetchUnderWay {
 
 std::vector<FetchedPartition> ReplicaManager::fetch(
     sim::Fiber& fiber, const FetchParams& params, const std::vector<PartitionToFetch>& partitions) {
-    FetchUnderWay fetch{.params = params, .asked = partitions, .partitions = {}, .found = {}};
+    PendingFetch fetch{.params = params, .asked = partitions, .partitions = {}, .found = {}};
     if (!fetch_all(fiber, fetch)) wait_for_more(fiber, fetch);
     if (params.follower) record_traffic(fiber, fetch);
     return std::move(fetch.found);
 }
 
-void ReplicaManager::wait_for_more(sim::Fiber& fiber, FetchUnderWay& fetch) {
+void ReplicaManager::wait_for_more(sim::Fiber& fiber, PendingFetch& fetch) {
     const sim::Deadline deadline = fiber.after(fetch.params.max_wait);
     std::vector<std::size_t> to_watch;
     to_watch.reserve(fetch.asked.size());
@@ -149,10 +149,10 @@ void ReplicaManager::wait_for_more(sim::Fiber& fiber, FetchUnderWay& fetch) {
         to_watch = wait_for_progress(fiber, fetch, waiting, to_watch, deadline);
         if (to_watch.empty() || fetch_again(fiber, fetch, to_watch)) break;
     }
-    fetch_what_came_last(fiber, fetch);
+    fetch_final_read(fiber, fetch);
 }
 
-bool ReplicaManager::fetch_all(sim::Fiber& fiber, FetchUnderWay& fetch) {
+bool ReplicaManager::fetch_all(sim::Fiber& fiber, PendingFetch& fetch) {
     const FetchParams& params = fetch.params;
     bool answer_at_once = params.max_wait <= sim::Duration::zero();
     bool knows_any = false;
@@ -175,7 +175,7 @@ bool ReplicaManager::fetch_all(sim::Fiber& fiber, FetchUnderWay& fetch) {
         }
         knows_any = true;
         const auto preferred = preferred_read_replica(**partition, params, asked.fetch);
-        FetchUnderWay::Limit limit;
+        PendingFetch::Limit limit;
         if (!preferred && !holds_back(fiber, **partition, params)) limit = fetch.limit(index);
         auto found =
             (*partition)->fetch(fiber, params, asked.fetch, limit.bytes, limit.min_one_message);
@@ -185,7 +185,7 @@ bool ReplicaManager::fetch_all(sim::Fiber& fiber, FetchUnderWay& fetch) {
     return answer_at_once || !knows_any || fetch.bytes >= params.min_bytes;
 }
 
-ReplicaManager::Answer<std::shared_ptr<Partition>> ReplicaManager::find(
+ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
     const PartitionToFetch& asked, TopicsNamed named) const {
     if (named == TopicsNamed::kByName) return find(asked.topic, asked.partition);
     auto found = find(asked.topic_id, asked.partition);
@@ -196,7 +196,7 @@ ReplicaManager::Answer<std::shared_ptr<Partition>> ReplicaManager::find(
                             : ErrorCode::kUnknownTopicOrPartition);
 }
 
-std::vector<std::size_t> ReplicaManager::wait_for_progress(sim::Fiber& fiber, FetchUnderWay& fetch,
+std::vector<std::size_t> ReplicaManager::wait_for_progress(sim::Fiber& fiber, PendingFetch& fetch,
                                                            WaitingFiber& waiting,
                                                            const std::vector<std::size_t>& to_watch,
                                                            sim::Deadline deadline) {
@@ -212,7 +212,7 @@ std::vector<std::size_t> ReplicaManager::wait_for_progress(sim::Fiber& fiber, Fe
     return waiting.wait(fiber, deadline);
 }
 
-bool ReplicaManager::fetch_again(sim::Fiber& fiber, FetchUnderWay& fetch,
+bool ReplicaManager::fetch_again(sim::Fiber& fiber, PendingFetch& fetch,
                                  const std::vector<std::size_t>& woken) {
     bool answer_at_once = false;
     for (const std::size_t index : woken) {
@@ -223,7 +223,7 @@ bool ReplicaManager::fetch_again(sim::Fiber& fiber, FetchUnderWay& fetch,
     return answer_at_once || fetch.bytes >= fetch.params.min_bytes;
 }
 
-void ReplicaManager::fetch_what_came_last(sim::Fiber& fiber, FetchUnderWay& fetch) {
+void ReplicaManager::fetch_final_read(sim::Fiber& fiber, PendingFetch& fetch) {
     for (std::size_t index = 0; index < fetch.asked.size(); ++index) {
         FetchedPartition& found = fetch.found[index];
         if (found.error != ErrorCode::kNone || !found.records.empty() || found.diverging_epoch) {
@@ -233,10 +233,10 @@ void ReplicaManager::fetch_what_came_last(sim::Fiber& fiber, FetchUnderWay& fetc
     }
 }
 
-FetchedPartition ReplicaManager::read_again(sim::Fiber& fiber, const FetchUnderWay& fetch,
+FetchedPartition ReplicaManager::read_again(sim::Fiber& fiber, const PendingFetch& fetch,
                                             std::size_t index) {
     Partition& partition = *fetch.partitions[index];
-    FetchUnderWay::Limit limit;
+    PendingFetch::Limit limit;
     if (!holds_back(fiber, partition, fetch.params)) limit = fetch.limit(index);
     return partition.read(fiber, fetch.params, fetch.asked[index].fetch, limit.bytes,
                           limit.min_one_message);
@@ -251,7 +251,7 @@ bool ReplicaManager::holds_back(sim::Fiber& fiber, const Partition& partition,
     return leader && !metadata::contains(leader->isr().committed(), params.follower->broker);
 }
 
-void ReplicaManager::record_traffic(sim::Fiber& fiber, const FetchUnderWay& fetch) {
+void ReplicaManager::record_traffic(sim::Fiber& fiber, const PendingFetch& fetch) {
     for (std::size_t index = 0; index < fetch.found.size(); ++index) {
         const auto bytes = static_cast<std::int64_t>(fetch.found[index].records.size());
         if (bytes == 0) continue;
@@ -293,14 +293,14 @@ std::optional<BrokerId> ReplicaManager::preferred_read_replica(const Partition& 
 
 // --- Offsets.
 
-ReplicaManager::Answer<std::optional<log::TimestampedOffset>> ReplicaManager::list_offset(
+ReplicaManager::Result<std::optional<log::TimestampedOffset>> ReplicaManager::list_offset(
     sim::Fiber& fiber, const TopicPartition& partition, const OffsetQuery& query) {
     const auto found = find(partition);
     if (!found) return sim::Failure(found.error());
     return (*found)->list_offset(fiber, query);
 }
 
-ReplicaManager::Answer<std::optional<log::EpochEnd>> ReplicaManager::offset_for_leader_epoch(
+ReplicaManager::Result<std::optional<log::EpochEnd>> ReplicaManager::offset_for_leader_epoch(
     const TopicPartition& partition, std::optional<LeaderEpoch> current_leader_epoch,
     LeaderEpoch epoch) const {
     const auto found = find(partition);

@@ -30,7 +30,7 @@ sim::Duration segment_age(const config::TopicConfig& topic) {
 
 bool verifies_transactions(const config::BrokerConfig& broker) {
     return broker.transaction_partition_verification_enable &&
-           broker.variant != Variant::kProduceNotVerified;
+           broker.bug != PlantedBug::kProduceNotVerified;
 }
 
 log::LogConfig log_config_of(const config::TopicConfig& topic, const config::BrokerConfig& broker) {
@@ -61,7 +61,7 @@ log::LogConfig log_config_of(const config::TopicConfig& topic, const config::Bro
         .file_delete_delay = topic.file_delete_delay,
         .producer_id_expiration = broker.producer_id_expiration,
         .verify_transactions = verifies_transactions(broker),
-        .variant = broker.variant,
+        .bug = broker.bug,
     };
 }
 
@@ -70,7 +70,7 @@ log::LogCleanerOptions log_cleaner_options_of(const config::BrokerConfig& broker
             .threads = broker.log_cleaner_threads,
             .backoff = broker.log_cleaner_backoff,
             .dedupe_buffer_size = broker.log_cleaner_dedupe_buffer_size,
-            .variant = broker.variant};
+            .bug = broker.bug};
 }
 
 }  // namespace assize::model::replication

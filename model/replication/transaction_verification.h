@@ -22,9 +22,9 @@ namespace assize::model::replication {
 class TransactionVerification {
 public:
     /// Requires: the arguments outlive this object.
-    TransactionVerification(const sim::Life& life, const config::BrokerConfig& config,
+    TransactionVerification(const sim::Incarnation& incarnation, const config::BrokerConfig& config,
                             const ReplicaManager& replicas, AddPartitionsToTxnManager& coordinators)
-        : life_(life), config_(config), replicas_(replicas), coordinators_(coordinators) {}
+        : incarnation_(incarnation), config_(config), replicas_(replicas), coordinators_(coordinators) {}
 
     /// A write of the producer to a partition that this broker leads.
     struct Write {
@@ -50,7 +50,7 @@ private:
     void emit_verified(const TransactionalProducer& producer, const TopicPartition& partition,
                        wire::ErrorCode error) const;
 
-    const sim::Life life_;
+    const sim::Incarnation incarnation_;
     const config::BrokerConfig& config_;
     const ReplicaManager& replicas_;
     AddPartitionsToTxnManager& coordinators_;

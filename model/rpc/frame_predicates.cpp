@@ -28,11 +28,11 @@ std::optional<std::int32_t> asked_by(const sim::FrameInTransit& frame, wire::Api
 
 }  // namespace
 
-sim::FrameRule::Predicate frames_that_request(wire::ApiKey api) {
+sim::FrameRule::Predicate is_request_of(wire::ApiKey api) {
     return [api](const sim::FrameInTransit& frame) { return asked_by(frame, api).has_value(); };
 }
 
-sim::FrameRule::Predicate frames_that_answer(wire::ApiKey api) {
+sim::FrameRule::Predicate is_response_of(wire::ApiKey api) {
     using UnderWay = std::set<std::pair<sim::ConnectionId, std::int32_t>>;
     return [api, asked = std::make_shared<UnderWay>()](const sim::FrameInTransit& frame) {
         if (const auto id = asked_by(frame, api)) asked->emplace(frame.connection, *id);

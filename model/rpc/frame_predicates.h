@@ -10,10 +10,10 @@ namespace assize::model::rpc {
 // from responses.
 
 /// Selects requests of that API.
-sim::FrameRule::Predicate frames_that_request(wire::ApiKey api);
+sim::FrameRule::Predicate is_request_of(wire::ApiKey api);
 
 /// Selects responses to requests of that API. The predicate must see the requests, too: responses
 /// to requests sent before the rule was installed are not recognized.
-sim::FrameRule::Predicate frames_that_answer(wire::ApiKey api);
+sim::FrameRule::Predicate is_response_of(wire::ApiKey api);
 
 }  // namespace assize::model::rpc

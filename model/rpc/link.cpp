@@ -33,7 +33,7 @@ sim::Result<void, RpcError> Link::send_only(sim::Fiber& fiber, Request request,
                           .bytes = request.frame.size()};
     const auto sent = connection_.send(fiber, std::move(request.frame), deadline);
     if (sent) {
-        emit_sent(fiber.life(), message, *sent);
+        emit_sent(fiber.incarnation(), message, *sent);
         return {};
     }
     // A frame that could not be sent in time makes the connection unusable.
@@ -129,7 +129,7 @@ void Link::on_answer(sim::Fiber& fiber, wire::Bytes frame) {
     if (!expected) return refuse(fiber, hex_of_first(frame.span()));
     Slot& answered = slot(unanswered_);
     unanswered_ += 1;
-    emit_received(fiber.life(),
+    emit_received(fiber.incarnation(),
                   {.api = answered.api,
                    .side = MessageSide::kResponse,
                    .peer = connection_.remote().host,
@@ -165,14 +165,14 @@ void Link::fail(RpcError error, std::optional<sim::MonotonicInstant> at) {
 
 void Link::time_out(sim::Fiber& fiber, Ticket ticket) {
     const sim::Address peer = connection_.remote();
-    fiber.life().emit(RequestTimedOut{peer.host, peer.port, slot(ticket).correlation_id},
+    fiber.incarnation().emit(RequestTimedOut{peer.host, peer.port, slot(ticket).correlation_id},
                       {.changed = sim::Changed::kYes});
     fail(RpcError::kTimedOut, fiber.now());
 }
 
 void Link::refuse(sim::Fiber& fiber, std::string first_bytes) {
     const sim::Address peer = connection_.remote();
-    fiber.life().emit(ResponseRefused{peer.host, peer.port, std::move(first_bytes)},
+    fiber.incarnation().emit(ResponseRefused{peer.host, peer.port, std::move(first_bytes)},
                       {.changed = sim::Changed::kYes});
     fail(RpcError::kBadResponse, fiber.now());
 }

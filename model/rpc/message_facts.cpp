@@ -33,10 +33,10 @@ bool changes_something(wire::ApiKey api) {
     }
 }
 
-void emit_sent(const sim::Life& life, const Message& message, sim::MessageId frame) {
+void emit_sent(const sim::Incarnation& incarnation, const Message& message, sim::MessageId frame) {
     std::optional<std::string_view> error;
     if (wire::is_error(message.error)) error = to_string(message.error);
-    life.emit(MessageSent{.api = to_string(message.api),
+    incarnation.emit(MessageSent{.api = to_string(message.api),
                           .side = message.side,
                           .peer = message.peer,
                           .correlation_id = message.correlation_id,
@@ -45,9 +45,9 @@ void emit_sent(const sim::Life& life, const Message& message, sim::MessageId fra
               about(message, frame));
 }
 
-void emit_received(const sim::Life& life, const Message& message,
+void emit_received(const sim::Incarnation& incarnation, const Message& message,
                    std::optional<sim::MessageId> frame) {
-    life.emit(MessageReceived{.api = to_string(message.api),
+    incarnation.emit(MessageReceived{.api = to_string(message.api),
                               .side = message.side,
                               .peer = message.peer,
                               .correlation_id = message.correlation_id,

@@ -28,8 +28,8 @@ struct Message {
 bool changes_something(wire::ApiKey api);
 
 /// Emit message_sent and message_received. `frame` carries the message.
-void emit_sent(const sim::Life& life, const Message& message, sim::MessageId frame);
-void emit_received(const sim::Life& life, const Message& message,
+void emit_sent(const sim::Incarnation& incarnation, const Message& message, sim::MessageId frame);
+void emit_received(const sim::Incarnation& incarnation, const Message& message,
                    std::optional<sim::MessageId> frame);
 
 }  // namespace assize::model::rpc

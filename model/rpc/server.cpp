@@ -69,7 +69,7 @@ void Server::serve_connection(sim::Fiber& fiber, sim::Connection& connection) co
         }
         context.size_bytes = frame->size();
         wire::Reader reader(*frame);
-        Answer answer = answer_to(fiber, context, reader);
+        HandlerResult answer = answer_to(fiber, context, reader);
         if (answer.refusal()) {
             return refuse(fiber, context, *answer.refusal(), hex_of_first(frame->span()));
         }
@@ -79,52 +79,52 @@ void Server::serve_connection(sim::Fiber& fiber, sim::Connection& connection) co
 
 // Returns true if the connection is still usable.
 bool Server::send(sim::Fiber& fiber, sim::Connection& connection, const RequestContext& context,
-                  Answer& answer) const {
+                  HandlerResult& answer) const {
     std::vector<std::byte> response = answer.take_frame();
     if (response.empty()) return true;
     const std::size_t bytes = response.size();
     const auto sent = connection.send(fiber, std::move(response));
     if (!sent) return false;
-    emit_sent(fiber.life(), message(context, MessageSide::kResponse, bytes, answer.error()), *sent);
+    emit_sent(fiber.incarnation(), message(context, MessageSide::kResponse, bytes, answer.error()), *sent);
     return true;
 }
 
-Answer Server::answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader) const {
+HandlerResult Server::answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader) const {
     auto header = wire::decode_request_header(reader);
     if (!header) {
         context.header = kNoHeader;
-        return Answer::close(RefusalReason::kBadHeader);
+        return HandlerResult::close(RefusalReason::kBadHeader);
     }
     context.header = std::move(*header);
     const std::size_t bytes = wire::kFramePrefixSize + context.size_bytes;
-    emit_received(fiber.life(),
+    emit_received(fiber.incarnation(),
                   message(context, MessageSide::kRequest, bytes, wire::ErrorCode::kNone),
                   context.message);
     const wire::ApiKey key = context.header.api_key;
     const ApiVersionRange* range = options_.apis.find(key);
-    if (!range) return Answer::close(RefusalReason::kUnsupportedApi);
+    if (!range) return HandlerResult::close(RefusalReason::kUnsupportedApi);
     if (!options_.apis.offers(key, context.header.api_version)) {
-        if (key == wire::ApiKey::kApiVersions) return answer_to_unknown_version(context);
-        return Answer::close(RefusalReason::kUnsupportedVersion);
+        if (key == wire::ApiKey::kApiVersions) return unsupported_version_response(context);
+        return HandlerResult::close(RefusalReason::kUnsupportedVersion);
     }
     return handler_(fiber, context, reader);
 }
 
 // Returns the supported versions, so that the client can repeat the request with one of them.
-Answer Server::answer_to_unknown_version(const RequestContext& context) const {
+HandlerResult Server::unsupported_version_response(const RequestContext& context) const {
     wire::ApiVersionsResponse response;
     response.error_code = wire::ErrorCode::kUnsupportedVersion;
     const ApiVersionRange& own = *options_.apis.find(wire::ApiKey::kApiVersions);
     response.api_keys.push_back({.api_key = static_cast<std::int16_t>(own.key),
                                  .min_version = own.min,
                                  .max_version = own.max});
-    return Answer(wire::encode_response(context.header.correlation_id, 0, response),
+    return HandlerResult(wire::encode_response(context.header.correlation_id, 0, response),
                   response.error_code);
 }
 
 void Server::refuse(sim::Fiber& fiber, const RequestContext& context, RefusalReason reason,
                     std::string first_bytes) const {
-    fiber.life().emit(RequestRefused{.peer = context.peer.host,
+    fiber.incarnation().emit(RequestRefused{.peer = context.peer.host,
                                      .peer_port = context.peer.port,
                                      .reason = reason,
                                      .api_key = static_cast<std::int16_t>(context.header.api_key),

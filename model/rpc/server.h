@@ -34,23 +34,23 @@ struct RequestContext {
 };
 
 /// The result of a handler: a response, no response, or closing the connection.
-class Answer {
+class HandlerResult {
 public:
     /// Sends a frame. `error` is the first error code of the response in it.
-    Answer(std::vector<std::byte> frame, wire::ErrorCode error)
+    HandlerResult(std::vector<std::byte> frame, wire::ErrorCode error)
         : frame_(std::move(frame)), error_(error) {}
     /// Result of a successful request without a response (acks=0).
-    static Answer none() { return Answer(); }
+    static HandlerResult none() { return HandlerResult(); }
     /// Closes the connection for this reason.
-    static Answer close(RefusalReason why) {
-        Answer answer;
+    static HandlerResult close(RefusalReason why) {
+        HandlerResult answer;
         answer.refusal_ = why;
         return answer;
     }
     /// Sends the encoded response.
     template <class Response>
-    static Answer with(const RequestContext& request, const Response& response) {
-        return Answer(wire::encode_response(request.header.correlation_id,
+    static HandlerResult with(const RequestContext& request, const Response& response) {
+        return HandlerResult(wire::encode_response(request.header.correlation_id,
                                             request.header.api_version, response),
                       first_error(response));
     }
@@ -60,7 +60,7 @@ public:
     wire::ErrorCode error() const { return error_; }
 
 private:
-    Answer() = default;
+    HandlerResult() = default;
 
     std::vector<std::byte> frame_;  // Empty: no response.
     wire::ErrorCode error_ = wire::ErrorCode::kNone;
@@ -68,7 +68,7 @@ private:
 };
 
 /// Handles a request in a supported version. `body` begins after the header.
-using Handler = std::function<Answer(sim::Fiber&, const RequestContext&, wire::Reader& body)>;
+using Handler = std::function<HandlerResult(sim::Fiber&, const RequestContext&, wire::Reader& body)>;
 
 struct ServerOptions {
     sim::Port port;
@@ -94,9 +94,9 @@ public:
 private:
     void serve_connection(sim::Fiber& fiber, sim::Connection& connection) const;
     bool send(sim::Fiber& fiber, sim::Connection& connection, const RequestContext& context,
-              Answer& answer) const;
-    Answer answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader) const;
-    Answer answer_to_unknown_version(const RequestContext& context) const;
+              HandlerResult& answer) const;
+    HandlerResult answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader) const;
+    HandlerResult unsupported_version_response(const RequestContext& context) const;
     void refuse(sim::Fiber& fiber, const RequestContext& context, RefusalReason reason,
                 std::string first_bytes) const;
 

@@ -184,8 +184,8 @@ void MarkerSender::repeat(const Waiting& refused) {
 void MarkerSender::tell(const Waiting& sent, BrokerId leader) const {
     const TransactionMarkers& markers = sent.markers;
     const std::string partitions = text_of(markers.partitions);
-    sim::Trace& trace = options_.life.process().simulation().trace();
-    options_.life.emit(
+    sim::Trace& trace = options_.incarnation.process().simulation().trace();
+    options_.incarnation.emit(
         TransactionMarkersSent{.transactional_id = markers.transactional_id,
                                .producer_id = markers.producer.id.value(),
                                .producer_epoch = markers.producer.epoch.value(),

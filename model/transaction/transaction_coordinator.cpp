@@ -41,7 +41,7 @@ TransactionCoordinator::TransactionCoordinator(const Options& options)
       producer_ids_(options.controllers, options.config.node_id, options.broker_epoch),
       markers_(
           {.controllers = options.controllers,
-           .life = options.life,
+           .incarnation = options.incarnation,
            .client_id = fmt::format("broker-{}-txn-marker-sender", options.config.node_id.value()),
            .address_of = options.address_of,
            .tasks = options.tasks}) {}
@@ -63,7 +63,7 @@ void TransactionCoordinator::on_elected(const std::shared_ptr<replication::Parti
     const std::shared_ptr<Shard> before = known == shards_.end() ? nullptr : known->second.shard;
     if (before) before->close();
     const auto shard = std::make_shared<Shard>(
-        coordinator::ShardLog(partition, options_.config.variant),
+        coordinator::ShardLog(partition, options_.config.bug),
         TransactionShard(
             {.config = options_.config,
              .version = [this] { return version(); },
@@ -72,7 +72,7 @@ void TransactionCoordinator::on_elected(const std::shared_ptr<replication::Parti
                  [this, index](const TransactionMarkers& markers) {
                      markers_.send(shards_.at(index), markers);
                  },
-             .trace = TransactionTrace(options_.life, to_string(partition->partition()), epoch)}),
+             .trace = TransactionTrace(options_.incarnation, to_string(partition->partition()), epoch)}),
         kTombstoneTimeout, options_.tasks);
     shards_.insert_or_assign(index, CoordinatorShard{shard, epoch});
     options_.tasks.spawn([before, shard](sim::Fiber& fiber) {
@@ -113,13 +113,13 @@ auto TransactionCoordinator::write(sim::Fiber& fiber, const std::string& transac
     const std::shared_ptr<Shard> shard = shard_of(transactional_id);
     auto submit = [&] { return shard->submit(fiber, decide); };
     using Response = decltype(submit()->response);
-    if (transactional_id.empty()) return Answer<Response>(sim::Failure(ErrorCode::kInvalidRequest));
-    if (!shard) return Answer<Response>(sim::Failure(ErrorCode::kNotCoordinator));
+    if (transactional_id.empty()) return Result<Response>(sim::Failure(ErrorCode::kInvalidRequest));
+    if (!shard) return Result<Response>(sim::Failure(ErrorCode::kNotCoordinator));
     auto submitted = submit();
-    if (submitted && !submitted->appended) return Answer<Response>(std::move(submitted->response));
+    if (submitted && !submitted->appended) return Result<Response>(std::move(submitted->response));
     auto written = shard->wait_until_committed(fiber, std::move(submitted));
     if (written) return written;
-    return Answer<Response>(sim::Failure(coordinator::error_of_append(written.error())));
+    return Result<Response>(sim::Failure(coordinator::error_of_append(written.error())));
 }
 
 // --- Requests of producers.

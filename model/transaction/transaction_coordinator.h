@@ -41,7 +41,7 @@ public:
     struct Options {
         const config::BrokerConfig& config;
         metadata::ControlPlane& controllers;  // For metadata, and blocks of producer ids.
-        sim::Life life;                       // Of the broker.
+        sim::Incarnation incarnation;                       // Of the broker.
         /// Returns none while the broker is not registered.
         std::function<std::optional<BrokerEpoch>()> broker_epoch;
         std::function<std::optional<sim::Address>(const metadata::BrokerRegistration&)> address_of;
@@ -83,7 +83,7 @@ public:
 private:
     using Shard = coordinator::Shard<TransactionShard>;
     template <class T>
-    using Answer = Shard::Answer<T>;
+    using Result = Shard::Result<T>;
 
     TransactionVersion version() const;
     /// Returns null if this broker does not coordinate the id.

@@ -39,7 +39,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::en
     if (!has_epoch_per_transaction(client)) return end_by_old_client(request, commit, now);
     if (transaction->pending) return {.response = {.error = ErrorCode::kConcurrentTransactions}};
     const TransactionMetadata& current = transaction->metadata;
-    const bool is_unfenced = context_.config.variant == Variant::kEndTxnNotFenced &&
+    const bool is_unfenced = context_.config.bug == PlantedBug::kEndTxnNotFenced &&
                              current.state == TransactionState::kOngoing;
     const ProducerIdentity producer = is_unfenced ? current.producer() : request.producer;
     const bool is_repetition = is_repeated(current, producer);

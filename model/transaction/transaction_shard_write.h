@@ -31,7 +31,7 @@ TransactionShard::Outcome<Response> TransactionShard::write(const std::string& i
                               .replay = coordinator::Replay::kNo};
     outcome.on_appended = [this, id, from, next](const auto&, Offset at, coordinator::Now) {
         context_.trace.state_changed({id, from, next->to, next->reason, at});
-        const bool is_early = context_.config.variant == Variant::kMarkersBeforeDecision;
+        const bool is_early = context_.config.bug == PlantedBug::kMarkersBeforeDecision;
         if (is_early && is_prepared(next->to.state))
             context_.send_markers(markers_of(id, next->to));
     };

@@ -23,12 +23,12 @@ sim::Subject subject_of(sim::Trace& trace, const std::string& transactional_id,
 
 template <class F>
 void TransactionTrace::emit(const F& fact, const Epochs& transactions) const {
-    if (!life_) return;
+    if (!incarnation_) return;
     std::vector<sim::Subject> subjects;
     for (const auto& [id, epoch] : transactions) {
-        subjects.push_back(subject_of(life_->process().simulation().trace(), id, epoch));
+        subjects.push_back(subject_of(incarnation_->process().simulation().trace(), id, epoch));
     }
-    life_->emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
+    incarnation_->emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
 }
 
 void TransactionTrace::loaded(Offset end, const Epochs& transactions) const {
@@ -47,12 +47,12 @@ void TransactionTrace::unloaded(const Epochs& transactions) const {
 }
 
 void TransactionTrace::state_changed(const Transition& transition) const {
-    if (!life_) return;
+    if (!incarnation_) return;
     const TransactionMetadata& to = transition.to;
     const ProducerEpoch epoch = to.producer_epoch.value_or(ProducerEpoch(0));
     const std::string partitions = text_of(to.partitions);
-    sim::Trace& trace = life_->process().simulation().trace();
-    life_->emit(TransactionStateChanged{.transactional_id = transition.transactional_id,
+    sim::Trace& trace = incarnation_->process().simulation().trace();
+    incarnation_->emit(TransactionStateChanged{.transactional_id = transition.transactional_id,
                                         .producer_id = to.producer_id.value(),
                                         .producer_epoch = epoch.value(),
                                         .coordinator_epoch = epoch_.value(),

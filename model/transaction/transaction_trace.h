@@ -20,8 +20,8 @@ class TransactionTrace {
 public:
     TransactionTrace() = default;
     /// `partition` is the one of __transaction_state, and `epoch` its leader epoch.
-    TransactionTrace(const sim::Life& life, std::string partition, LeaderEpoch epoch)
-        : life_(life), partition_(std::move(partition)), epoch_(epoch) {}
+    TransactionTrace(const sim::Incarnation& incarnation, std::string partition, LeaderEpoch epoch)
+        : incarnation_(incarnation), partition_(std::move(partition)), epoch_(epoch) {}
 
     /// The transactional ids of the coordinator, with their producer epochs.
     using Epochs = std::map<std::string, ProducerEpoch>;
@@ -42,7 +42,7 @@ private:
     template <class F>
     void emit(const F& fact, const Epochs& transactions) const;
 
-    std::optional<sim::Life> life_;
+    std::optional<sim::Incarnation> incarnation_;
     std::string partition_;
     LeaderEpoch epoch_{0};
 };

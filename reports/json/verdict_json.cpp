@@ -83,7 +83,7 @@ std::string to_verdict_json(const RunSummary& run) {
         {"version", run.version},
         {"cluster", run.cluster},
         {"faults", run.faults},
-        {"variant", run.variant},
+        {"variant", run.bug},
         {"determinism_checked", run.determinism == Determinism::kChecked},
         {"expectations", list_of(run.verdict.expectations)},
         {"properties", list_of(run.verdict.properties)},

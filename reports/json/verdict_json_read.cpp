@@ -211,7 +211,7 @@ RunSummary read_summary(const Json& json, std::string& error) {
                    .git = members.text("git"),
                    .cluster = members.text_or_none("cluster"),
                    .faults = members.text_or_none("faults"),
-                   .variant = members.text_or_none("variant"),
+                   .bug = members.text_or_none("variant"),
                    .stats = read_stats(members, error),
                    .trace_hash = read_hash(members),
                    .folder = members.text_or_none("folder"),

@@ -45,8 +45,8 @@ public:
 
 private:
     bool belong(const Shown& one, const Shown& other) const {
-        if (is_fault_of_plan(log_, one.index)) return strikes(one, other);
-        if (is_fault_of_plan(log_, other.index)) return strikes(other, one);
+        if (is_fault_of_plan(log_, one.index)) return hits(one, other);
+        if (is_fault_of_plan(log_, other.index)) return hits(other, one);
         // The new batches are sent at once: in one row with them the split would not be seen.
         if (is_split(one) || is_split(other)) return false;
         const std::string lane = lanes_.of(one.index);
@@ -55,7 +55,7 @@ private:
     bool is_split(const Shown& shown) const {
         return log_.kind_of(shown.index) == "producer_batch_split";
     }
-    bool strikes(const Shown& fault, const Shown& other) const {
+    bool hits(const Shown& fault, const Shown& other) const {
         if (log_.kind_of(other.index) == "operator_answered") {
             return log_.number(fault.index, "fault") == log_.number(other.index, "fault");
         }

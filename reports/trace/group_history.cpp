@@ -154,7 +154,7 @@ void GroupHistory::on_partition(std::size_t index, bool assigned) {
     const std::string partition(log_.text(index, "partition").value_or(""));
     const auto open = open_holdings_.find(process);
     std::vector<std::string> partitions;
-    if (open != open_holdings_.end()) partitions = holdings_[open->second].partitions;
+    if (open != open_holdings_.end()) partitions = sockets_[open->second].partitions;
     std::erase(partitions, partition);
     if (assigned) {
         partitions.insert(std::ranges::upper_bound(partitions, partition, comes_before), partition);
@@ -166,7 +166,7 @@ void GroupHistory::on_partition(std::size_t index, bool assigned) {
 void GroupHistory::hold(std::string_view process, std::size_t index,
                         std::vector<std::string> partitions) {
     if (const auto open = open_holdings_.find(process); open != open_holdings_.end()) {
-        Holding& last = holdings_[open->second];
+        Holding& last = sockets_[open->second];
         if (log_[last.from].at == log_[index].at && !partitions.empty()) {
             last.partitions = std::move(partitions);
             return;
@@ -176,15 +176,15 @@ void GroupHistory::hold(std::string_view process, std::size_t index,
         open_holdings_.erase(open);
     }
     if (partitions.empty()) return;
-    open_holdings_[process] = holdings_.size();
-    holdings_.push_back(
+    open_holdings_[process] = sockets_.size();
+    sockets_.push_back(
         {.process = process, .from = index, .to = index, .partitions = std::move(partitions)});
 }
 
 void GroupHistory::finish() {
     for (const auto& [group, which] : open_periods_) periods_[which].to = log_.size();
-    for (const auto& [process, which] : open_holdings_) holdings_[which].to = log_.size();
-    std::erase_if(holdings_, [](const Holding& each) { return each.from == each.to; });
+    for (const auto& [process, which] : open_holdings_) sockets_[which].to = log_.size();
+    std::erase_if(sockets_, [](const Holding& each) { return each.from == each.to; });
 }
 
 std::string_view GroupHistory::group_of(std::string_view process) const {

@@ -43,7 +43,7 @@ public:
     explicit GroupHistory(const EventLog& log);
 
     const std::vector<Period>& periods() const { return periods_; }
-    const std::vector<Holding>& holdings() const { return holdings_; }
+    const std::vector<Holding>& holdings() const { return sockets_; }
     /// Returns the group that a process is a member of; empty if none.
     std::string_view group_of(std::string_view process) const;
 
@@ -61,9 +61,9 @@ private:
 
     const EventLog& log_;
     std::vector<Period> periods_;
-    std::vector<Holding> holdings_;
+    std::vector<Holding> sockets_;
     std::map<std::string_view, std::size_t> open_periods_;   // By group: which of `periods_`.
-    std::map<std::string_view, std::size_t> open_holdings_;  // By process: which of `holdings_`.
+    std::map<std::string_view, std::size_t> open_holdings_;  // By process: which of `sockets_`.
     std::map<std::string_view, std::string_view> coordinators_;  // Processes, by group.
     std::map<std::string_view, std::string_view> members_;       // Groups, by process.
 };

@@ -27,7 +27,7 @@ Effect of_faults(const FaultTools& tools, Names targets, std::string what,
     const auto installed = std::make_shared<Installed>();
     const auto hits = [installed] {
         std::uint64_t sum = installed->struck;
-        for (const sim::DiskFaultGuard& guard : installed->guards) sum += guard.strikes();
+        for (const sim::DiskFaultGuard& guard : installed->guards) sum += guard.hits();
         return sum;
     };
     return Effect{

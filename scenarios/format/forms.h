@@ -140,7 +140,7 @@ struct ChanceForm {
 
 /// "200us"; ["100us", "300us"] for a range; { least, mean_excess }; { quantiles }.
 struct LatencyForm {
-    using type = sim::LatencyLaw;
+    using type = sim::LatencyDistribution;
     static std::optional<type> read(Reading& reading, const Value& value);
     static Value write(const type& law);
     static Table schema(Language);

@@ -7,21 +7,21 @@ namespace assize::scenarios::file {
 namespace {
 
 using sim::Duration;
-using sim::LatencyLaw;
+using sim::LatencyDistribution;
 using Latency = DurationForm<0, kHour>;
 
 // All keys are optional, since each distribution has its own.
 struct LatencyTable {
     std::optional<Duration> least = std::nullopt;
     std::optional<Duration> mean_excess = std::nullopt;
-    std::vector<LatencyLaw::Quantile> quantiles = {};
+    std::vector<LatencyDistribution::Quantile> quantiles = {};
 
     bool operator==(const LatencyTable&) const = default;
 };
 
 // An array [per mille, latency].
 struct QuantileForm {
-    using type = LatencyLaw::Quantile;
+    using type = LatencyDistribution::Quantile;
     static std::optional<type> read(Reading& reading, const Value& value) {
         const Array* pair = value.array();
         if (!pair || pair->size() != 2) {
@@ -59,7 +59,7 @@ const std::vector<Field<LatencyTable>>& fields() {
 
 namespace {
 
-bool rise(const std::vector<LatencyLaw::Quantile>& points) {
+bool rise(const std::vector<LatencyDistribution::Quantile>& points) {
     for (std::size_t i = 1; i < points.size(); ++i) {
         if (points[i - 1].per_mille >= points[i].per_mille) return false;
         if (points[i - 1].latency > points[i].latency) return false;
@@ -67,7 +67,7 @@ bool rise(const std::vector<LatencyLaw::Quantile>& points) {
     return !points.empty() && points.back().per_mille == 1000;
 }
 
-std::optional<LatencyLaw> read_uniform(Reading& reading, const Value& value, const Array& array) {
+std::optional<LatencyDistribution> read_uniform(Reading& reading, const Value& value, const Array& array) {
     if (array.size() != 2) {
         reading.refuse(value.place, fmt::format("expected [minimum, maximum], found an array of {}",
                                                 array.size()));
@@ -81,18 +81,18 @@ std::optional<LatencyLaw> read_uniform(Reading& reading, const Value& value, con
                                                 to_text(*least), to_text(*most)));
         return std::nullopt;
     }
-    return LatencyLaw::uniform(*least, *most);
+    return LatencyDistribution::uniform(*least, *most);
 }
 
-std::optional<LatencyLaw> read_table(Reading& reading, const Value& value) {
+std::optional<LatencyDistribution> read_table(Reading& reading, const Value& value) {
     const auto table = StructForm<LatencyTable>::read(reading, value);
     if (!table) return std::nullopt;
     const bool exponential = table->least && table->mean_excess;
     if (exponential && table->quantiles.empty()) {
-        return LatencyLaw::exponential(*table->least, *table->mean_excess);
+        return LatencyDistribution::exponential(*table->least, *table->mean_excess);
     }
     if (!table->least && !table->mean_excess) {
-        if (rise(table->quantiles)) return LatencyLaw::quantiles(table->quantiles);
+        if (rise(table->quantiles)) return LatencyDistribution::quantiles(table->quantiles);
         reading.refuse(value.place,
                        "expected quantiles whose per mille and latencies rise, the last at 1000");
         return std::nullopt;
@@ -103,28 +103,28 @@ std::optional<LatencyLaw> read_table(Reading& reading, const Value& value) {
 
 }  // namespace
 
-std::optional<LatencyLaw> LatencyForm::read(Reading& reading, const Value& value) {
+std::optional<LatencyDistribution> LatencyForm::read(Reading& reading, const Value& value) {
     if (value.table()) return read_table(reading, value);
     if (const Array* array = value.array()) return read_uniform(reading, value, *array);
     const auto fixed = Latency::read(reading, value);
     if (!fixed) return std::nullopt;
-    return LatencyLaw::fixed(*fixed);
+    return LatencyDistribution::fixed(*fixed);
 }
 
-Value LatencyForm::write(const LatencyLaw& law) {
+Value LatencyForm::write(const LatencyDistribution& law) {
     if (const auto* fixed = std::get_if<Duration>(&law.law())) return write_duration(*fixed);
-    if (const auto* uniform = std::get_if<LatencyLaw::Uniform>(&law.law())) {
+    if (const auto* uniform = std::get_if<LatencyDistribution::Uniform>(&law.law())) {
         Array both;
         both.push_back(write_duration(uniform->least));
         both.push_back(write_duration(uniform->most));
         return Value::of(std::move(both));
     }
     LatencyTable table;
-    if (const auto* exponential = std::get_if<LatencyLaw::Exponential>(&law.law())) {
+    if (const auto* exponential = std::get_if<LatencyDistribution::Exponential>(&law.law())) {
         table.least = exponential->least;
         table.mean_excess = exponential->mean_excess;
     } else {
-        table.quantiles = std::get<std::vector<LatencyLaw::Quantile>>(law.law());
+        table.quantiles = std::get<std::vector<LatencyDistribution::Quantile>>(law.law());
     }
     return StructForm<LatencyTable>::write(table);
 }

@@ -46,7 +46,7 @@ Scenario scenario_of(const Plan& plan) {
         .title = plan.title,
         .seed = plan.seed,
         .reseed = plan.reseed,
-        .variant = plan.cluster.variant,
+        .bug = plan.cluster.bug,
         .cluster = cluster_of(plan),
         .topics = plan.topics,
         .pipelines = plan.pipelines,

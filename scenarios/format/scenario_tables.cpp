@@ -21,11 +21,11 @@ struct StatusWords {
     }
 };
 
-struct VariantWords {
-    using type = model::Variant;
+struct BugWords {
+    using type = model::PlantedBug;
     static auto all() {
         std::vector<std::pair<std::string_view, type>> words;
-        for (const type each : model::all_variants()) words.emplace_back(to_string(each), each);
+        for (const type each : model::all_planted_bugs()) words.emplace_back(to_string(each), each);
         return words;
     }
 };
@@ -189,9 +189,9 @@ const std::vector<Field<Scenario>>& fields() {
         field<&S::reseed, ExplicitForm<ReseedPlan>>(
             "reseed", "other random numbers from a time on: the events before it stay the same",
             Presence::kOptional, In::kPlans),
-        field<&S::variant, WordForm<VariantWords>>(
+        field<&S::bug, WordForm<BugWords>>(
             "variant",
-            "the bug that is planted in the cluster, unless --variant says another: assize list "
+            "the bug that is planted in the cluster, unless --bug says another: assize list "
             "variants"),
         defining(field_onto<&S::cluster>("cluster", "the cluster"), read_cluster),
         field<&S::phases, ExplicitForm<PhaseScenario>>("phases",

@@ -127,7 +127,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
         .schedule = scenario.schedule.value_or(SchedulePlan{}),
         .expect = scenario.expect,
     };
-    plan.cluster.variant = scenario.variant;
+    plan.cluster.bug = scenario.bug;
     return plan;
 }
 

@@ -168,7 +168,7 @@ struct Scenario {
     std::string title = {};
     std::uint64_t seed = 1;                                // Default; the user can override it.
     std::optional<ReseedPlan> reseed = std::nullopt;       // Only in plans.
-    std::optional<model::Variant> variant = std::nullopt;  // Default; the user can override it.
+    std::optional<model::PlantedBug> bug = std::nullopt;  // Default; the user can override it.
     ClusterScenario cluster = {};
     std::vector<TopicPlan> topics = {};
     std::vector<ProducerScenario> producers = {};

@@ -159,7 +159,7 @@ void FaultDriver::ask(Course& course) {
 
 void FaultDriver::state_answer(sim::Fiber& fiber, const Course& course, const std::string& what,
                                const Effect::Answer& answer) {
-    fiber.life().emit(model::OperatorAnswered{.fault = course.number,
+    fiber.incarnation().emit(model::OperatorAnswered{.fault = course.number,
                                               .action = std::string(name_of(course.plan->action)),
                                               .error = answer.error,
                                               .message = answer.message},

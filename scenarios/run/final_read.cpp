@@ -62,7 +62,7 @@ void FinalRead::read(sim::Fiber& fiber, Spans spans) {
     consumer.assign(partitions);
     for (const auto& [partition, span] : spans) {
         consumer.seek(partition, span.begin);
-        emit_assigned(fiber.life(), partition, span.begin);
+        emit_assigned(fiber.incarnation(), partition, span.begin);
     }
     drop_what_is_read(fiber, consumer, spans);
     while (!spans.empty()) {
@@ -74,10 +74,10 @@ void FinalRead::read(sim::Fiber& fiber, Spans spans) {
         for (const model::client::PartitionRecords& some : *polled) {
             for (const model::wire::Record& record : some.records) {
                 if (const ExternalClients* outside = world_.outside()) {
-                    emit_delivered(fiber.life(), some.partition,
+                    emit_delivered(fiber.incarnation(), some.partition,
                                    outside->labelled(some.partition, record));
                 } else {
-                    emit_delivered(fiber.life(), some.partition, record);
+                    emit_delivered(fiber.incarnation(), some.partition, record);
                 }
             }
         }
@@ -97,7 +97,7 @@ void FinalRead::drop_what_is_read(sim::Fiber& fiber, model::client::Consumer& co
         }
         sim::Trace& trace = world_.simulation().trace();
         const std::string name = to_string(partition);
-        fiber.life().emit(
+        fiber.incarnation().emit(
             model::FinalReadEnded{
                 .partition = name, .from = span.begin.value(), .end = span.end.value()},
             {.changed = sim::Changed::kYes,
@@ -112,7 +112,7 @@ CommittedRead::CommittedRead(World& world)
     : user_(world.partitions(), reader_config(model::config::IsolationLevel::kReadCommitted),
             world.cluster().bootstrap()) {
     world.add_helper(std::string(kCommittedReader),
-                     [this](sim::Fiber& fiber) { user_.live(fiber); });
+                     [this](sim::Fiber& fiber) { user_.run(fiber); });
 }
 
 bool CommittedRead::is_done(const std::map<model::TopicPartition, model::Offset>& ends) const {

@@ -246,7 +246,7 @@ bool Run::heal() {
     });
     // A wait that was cut short says nothing about the cluster or its clients.
     if (has_to_stop()) return false;
-    const std::string lacks = whole ? wholeness.stuck_moves() : wholeness.lacks();
+    const std::string lacks = whole ? wholeness.stuck_moves() : wholeness.missing();
     if (whole && !lacks.empty()) result_.notes.push_back(lacks);
     state(model::HealingEnded{
         .whole = whole, .excused = !whole && wholeness.is_excused(), .lacks = lacks});

@@ -110,7 +110,7 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
 
 void Gateway::drop(SocketId socket, DropReason reason) {
     dropped_ += 1;
-    process_.life().emit(ClientDropped{socket, reason}, {.changed = sim::Changed::kYes});
+    process_.incarnation().emit(ClientDropped{socket, reason}, {.changed = sim::Changed::kYes});
     const auto found = links_.find(socket);
     if (found != links_.end()) close(found->second, Output::Kind::kReset);
 }

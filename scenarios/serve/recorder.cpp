@@ -78,7 +78,7 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
         on_lost(exchange);
         return sim::Failure(taken.error());
     }
-    if (!exchange.attempts.empty()) exchange.client = exchange.attempts.front().producer->life();
+    if (!exchange.attempts.empty()) exchange.client = exchange.attempts.front().producer->incarnation();
     exchange.has_response = request->acks != 0;
     if (exchange.has_response) return exchange;
     for (const auto& [producer, batch] : exchange.attempts) {
@@ -128,7 +128,7 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
     ObservedProducer*& known =
         producer_of_[{id ? id->value() : -1, id ? "" : client, request.acks}];
     if (known || processes_.is_full()) return known;
-    const sim::Life life = processes_.add_producer(exchange.header->client_id.value_or(""));
+    const sim::Incarnation life = processes_.add_producer(exchange.header->client_id.value_or(""));
     setup_.producers.push_back({.name = life.process().name(),
                                 .acks = request.acks,
                                 .enable_idempotence = id.has_value(),
@@ -145,12 +145,12 @@ void Recorder::on_fetch(Exchange& exchange, model::wire::Reader& body) {
     const bool reads_committed = request->isolation_level == 1;
     ObservedConsumer*& known = consumer_of_[{exchange.client.process().name(), reads_committed}];
     if (!known) {
-        const sim::Life life = processes_.add_consumer(exchange.header->client_id.value_or(""));
+        const sim::Incarnation life = processes_.add_consumer(exchange.header->client_id.value_or(""));
         setup_.consumers.push_back(
             {.name = life.process().name(), .reads_committed = reads_committed});
         known = &consumers_.emplace_back(life, setup_.consumers.back(), names_, topics_);
     }
-    exchange.client = known->life();
+    exchange.client = known->incarnation();
     exchange.consumer = known;
     exchange.fetch = std::move(*request);
 }
@@ -165,7 +165,7 @@ void Recorder::on_end_txn(Exchange& exchange, model::wire::Reader& body) {
     const auto found = producer_of_.find({request->producer_id, "", -1});
     if (found == producer_of_.end() || !found->second) return;
     ObservedProducer& producer = *found->second;
-    exchange.client = producer.life();
+    exchange.client = producer.incarnation();
     const auto ending = producer.transactions().begin_to_end(
         {.epoch = request->producer_epoch, .commits = request->committed});
     if (!ending) return;

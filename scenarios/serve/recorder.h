@@ -24,7 +24,7 @@ namespace assize::scenarios::serve {
 /// A request of a real client, with what is needed to understand its response.
 struct Exchange {
     model::BrokerId broker;
-    sim::Life client;
+    sim::Incarnation client;
     std::optional<model::wire::RequestHeader> header = std::nullopt;  // None if it is invalid.
     bool has_response = true;
 

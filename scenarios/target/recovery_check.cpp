@@ -48,7 +48,7 @@ bool RecoveryCheck::is_whole() const {
                                [&](const auto& partition) { return lacks_of(partition).empty(); });
 }
 
-std::string RecoveryCheck::lacks() const {
+std::string RecoveryCheck::missing() const {
     // A controller without a majority may not have noticed yet that it cannot commit.
     if (!has_a_quorum()) return "most of the controllers are down";
     const auto* image = world_.cluster().image();

@@ -21,7 +21,7 @@ public:
     /// controllers, or all members of the ISR and ELR of a partition.
     bool is_excused() const;
     /// Describes what has not recovered yet. Empty if is_whole().
-    std::string lacks() const;
+    std::string missing() const;
     /// Describes the reassignments that cannot end because they add or keep nodes outside `living`.
     /// Empty if there are none. The cluster may have recovered all the same.
     std::string stuck_moves() const;

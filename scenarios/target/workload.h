@@ -11,7 +11,7 @@ public:
     virtual ~Workload() = default;
 
     /// The main function of its process.
-    virtual void live(sim::Fiber& fiber) = 0;
+    virtual void run(sim::Fiber& fiber) = 0;
     /// Asks the application to close its client and to end the process. Returns false if it cannot,
     /// and must be killed.
     virtual bool shut_down() { return false; }

@@ -63,7 +63,7 @@ sim::Process& World::add_client(const std::string& name, const ClientHost& host,
     users_[name] = &user;
     clocks_[name] = host.clock;
     return add_helper(
-        name, [&user](sim::Fiber& fiber) { user.live(fiber); }, host);
+        name, [&user](sim::Fiber& fiber) { user.run(fiber); }, host);
 }
 
 sim::Process& World::add_helper(const std::string& name, sim::FiberBody body,

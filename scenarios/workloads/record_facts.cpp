@@ -10,7 +10,7 @@ namespace assize::scenarios {
 
 namespace {
 
-sim::Subject subject_of(const sim::Life& life, const std::string& partition, model::Offset offset) {
+sim::Subject subject_of(const sim::Incarnation& life, const std::string& partition, model::Offset offset) {
     sim::Trace& trace = life.process().simulation().trace();
     return {"records", trace.intern(partition), offset.value(), offset.value() + 1};
 }
@@ -29,7 +29,7 @@ std::string_view text_of(const model::wire::Record& record) {
     return value.substr(space + 1, value.find(' ', space + 1) - space - 1);
 }
 
-void emit_assigned(const sim::Life& life, const model::TopicPartition& partition,
+void emit_assigned(const sim::Incarnation& life, const model::TopicPartition& partition,
                    std::optional<model::Offset> from) {
     const std::string name = to_string(partition);
     model::ReaderAssigned fact{.partition = name, .from = std::nullopt};
@@ -41,7 +41,7 @@ void emit_assigned(const sim::Life& life, const model::TopicPartition& partition
     life.emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
 }
 
-void emit_delivered(const sim::Life& life, const model::TopicPartition& partition,
+void emit_delivered(const sim::Incarnation& life, const model::TopicPartition& partition,
                     const model::wire::Record& record) {
     const std::string name = to_string(partition);
     model::RecordDelivered fact{.partition = name,
@@ -53,7 +53,7 @@ void emit_delivered(const sim::Life& life, const model::TopicPartition& partitio
               {.changed = sim::Changed::kYes, .subjects = {subject_of(life, name, record.offset)}});
 }
 
-void emit_processed(const sim::Life& life, std::string_view group,
+void emit_processed(const sim::Incarnation& life, std::string_view group,
                     const model::TopicPartition& partition, model::Offset offset,
                     std::string_view value) {
     const std::string name = to_string(partition);
@@ -63,7 +63,7 @@ void emit_processed(const sim::Life& life, std::string_view group,
         {.changed = sim::Changed::kYes, .subjects = {subject_of(life, name, offset)}});
 }
 
-void emit_transformed(const sim::Life& life, const Transformation& made) {
+void emit_transformed(const sim::Incarnation& life, const Transformation& made) {
     const std::string name = to_string(made.partition);
     sim::Trace& trace = life.process().simulation().trace();
     life.emit(

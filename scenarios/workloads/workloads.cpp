@@ -60,7 +60,7 @@ Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
         return {};
     }
     members_.push_back(
-        std::make_unique<MemberWorkload>(plan, *config, bootstrap, world_.plan().cluster.variant));
+        std::make_unique<MemberWorkload>(plan, *config, bootstrap, world_.plan().cluster.bug));
     Group& group = groups_[plan.membership->group];
     group.members.push_back(members_.back().get());
     std::ranges::move(subscribed_topics(world_.plan(), plan), std::back_inserter(group.topics));
@@ -96,7 +96,7 @@ Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
                                           .consumer = *consumer,
                                           .producer = *producer,
                                           .bootstrap = world_.cluster().bootstrap(),
-                                          .variant = world_.plan().cluster.variant,
+                                          .bug = world_.plan().cluster.bug,
                                           .seed = world_.plan().seed}));
         group.members.push_back(workers_.back().get());
     }

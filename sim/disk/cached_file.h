@@ -22,7 +22,7 @@ namespace assize::sim {
 inline constexpr std::int64_t kFileBytesMax = 4ll << 30;
 
 /// Result of a sync for the pages that it writes.
-enum class SyncFate : std::uint8_t {
+enum class SyncOutcome : std::uint8_t {
     kDurable,
     kLost,  // They are clean nevertheless: no later sync writes them.
 };
@@ -75,11 +75,11 @@ public:
     Instant writeback_end() const { return writeback_.until; }
     /// Writes the pages that are dirty now, but none that become dirty later.
     /// Requires: dirty(), and no writeback in flight.
-    void begin_writeback(Instant until, SyncFate fate);
+    void begin_writeback(Instant until, SyncOutcome fate);
 
     /// Keeps what survives a power loss. Afterwards nothing is unsynced and no page is resident.
     /// Returns none if there was nothing to lose.
-    std::optional<PowerLossToll> lose_power(Instant now, PowerCut& cut);
+    std::optional<PowerLossEffect> lose_power(Instant now, PowerCut& cut);
 
     // References to the file: paths and open handles. A file without any uses no space.
 
@@ -96,7 +96,7 @@ private:
         std::int64_t size;
         std::int64_t size_least;
         Instant until;
-        SyncFate fate;
+        SyncOutcome fate;
     };
     /// Unsynced data of a file; `size_least` is the smallest size that the file had since.
     struct Layer {
@@ -115,8 +115,8 @@ private:
 
     void cut_durable(std::int64_t size);
     std::uint64_t clean_but_lost_pages() const;
-    void survive(const Layer& layer, PowerCut& cut, PowerLossToll& toll);
-    static void count(SectorMask sectors, PowerLossToll& toll);
+    void survive(const Layer& layer, PowerCut& cut, PowerLossEffect& toll);
+    static void count(SectorMask sectors, PowerLossEffect& toll);
     void forget_all_but_durable();
     void hold(std::size_t more_pages);
     void release(std::size_t pages);
@@ -134,7 +134,7 @@ private:
     bool size_is_dirty_ = false;
     std::vector<std::uint32_t> dirty_pages_;  // Without duplicates, in the order of becoming dirty.
     bool writeback_in_flight_ = false;
-    Writeback writeback_{{}, 0, 0, Instant::origin(), SyncFate::kDurable};
+    Writeback writeback_{{}, 0, 0, Instant::origin(), SyncOutcome::kDurable};
     bool all_resident_ = true;
 
     std::size_t held_pages_ = 0;

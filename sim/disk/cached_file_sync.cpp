@@ -13,7 +13,7 @@ bool CachedFile::finish_writeback(Instant now) {
     return !writeback_in_flight_;
 }
 
-void CachedFile::begin_writeback(Instant until, SyncFate fate) {
+void CachedFile::begin_writeback(Instant until, SyncOutcome fate) {
     INVARIANT(!writeback_in_flight_, "two writebacks of one file at a time");
     writeback_in_flight_ = true;
     std::swap(writeback_.pages, dirty_pages_);
@@ -30,7 +30,7 @@ void CachedFile::begin_writeback(Instant until, SyncFate fate) {
 
 void CachedFile::end_writeback() {
     writeback_in_flight_ = false;
-    if (writeback_.fate == SyncFate::kDurable) {
+    if (writeback_.fate == SyncOutcome::kDurable) {
         if (writeback_.size_least < durable_size_) cut_durable(writeback_.size_least);
         for (const std::uint32_t page : writeback_.pages) pages_[page].end_writeback();
         durable_size_ = writeback_.size;
@@ -55,9 +55,9 @@ void CachedFile::drop_unused_pages() {
 
 // --- Losing power --------------------------------------------------------------------------
 
-std::optional<PowerLossToll> CachedFile::lose_power(Instant now, PowerCut& cut) {
+std::optional<PowerLossEffect> CachedFile::lose_power(Instant now, PowerCut& cut) {
     finish_writeback(now);
-    PowerLossToll toll{size_, 0, 0, 0, clean_but_lost_pages()};
+    PowerLossEffect toll{size_, 0, 0, 0, clean_but_lost_pages()};
     if (writeback_in_flight_) {
         survive(
             {UnsyncedLayer::kWriteback, writeback_.pages, writeback_.size, writeback_.size_least},
@@ -80,7 +80,7 @@ std::uint64_t CachedFile::clean_but_lost_pages() const {
     return lost;
 }
 
-void CachedFile::survive(const Layer& layer, PowerCut& cut, PowerLossToll& toll) {
+void CachedFile::survive(const Layer& layer, PowerCut& cut, PowerLossEffect& toll) {
     // The truncation comes first. If it is undone, later writes behind it are undone, too.
     const bool truncated = layer.size_least < durable_size_;
     const bool undone = truncated && !cut.truncation_survives();
@@ -100,7 +100,7 @@ void CachedFile::survive(const Layer& layer, PowerCut& cut, PowerLossToll& toll)
     if (!undone) durable_size_ = cut.surviving_size(durable_size_, layer.size, reached);
 }
 
-void CachedFile::count(SectorMask sectors, PowerLossToll& toll) {
+void CachedFile::count(SectorMask sectors, PowerLossEffect& toll) {
     switch (sectors) {
         case kNoSector: toll.pages_lost += 1; break;
         case kAllSectors: toll.pages_kept += 1; break;

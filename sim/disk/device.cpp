@@ -21,7 +21,7 @@ Device::Device(Simulation& simulation, const DiskProfile& profile, Random random
               "a disk with an impossible bandwidth");
 }
 
-Instant Device::work(const LatencyLaw& latency, std::int64_t bytes) {
+Instant Device::work(const LatencyDistribution& latency, std::int64_t bytes) {
     const std::int64_t rate = profile_.bytes_per_second;
     const Duration transfer = Duration::seconds(bytes / rate) +
                               Duration::nanoseconds(bytes % rate * kNanosecondsPerSecond / rate);

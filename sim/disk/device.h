@@ -28,7 +28,7 @@ public:
     void wait_until(Fiber& fiber, Instant instant);
 
 private:
-    Instant work(const LatencyLaw& latency, std::int64_t bytes);
+    Instant work(const LatencyDistribution& latency, std::int64_t bytes);
 
     Simulation& simulation_;
     const DiskProfile& profile_;

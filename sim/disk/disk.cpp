@@ -10,7 +10,7 @@
 
 namespace assize::sim {
 
-Result<Distortion, DiskError> Disk::admit(Fiber& fiber, DiskOperation operation,
+Result<DataFault, DiskError> Disk::admit(Fiber& fiber, DiskOperation operation,
                                           std::string_view path) {
     INVARIANT(&fiber.host() == &parts_.host, "a process uses the disk of another host");
     if (!is_normal_path(path)) return Failure(DiskError::kBadPath);
@@ -28,14 +28,14 @@ Result<File, DiskError> Disk::open(Fiber& fiber, std::string_view path, OpenMode
         file = create_file(fiber, path);
     }
     if (!file) return Failure(file.error());
-    return File(parts_, *std::move(file), fiber.life());
+    return File(parts_, *std::move(file), fiber.incarnation());
 }
 
 Result<std::shared_ptr<CachedFile>, DiskError> Disk::create_file(Fiber& fiber,
                                                                  std::string_view path) {
     const auto parent = parts_.directories.parent_of(path);
     if (!parent) return Failure(parent.error());
-    fiber.life().emit(FileCreated{parts_.host.id(), std::string(path)},
+    fiber.incarnation().emit(FileCreated{parts_.host.id(), std::string(path)},
                       {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
     auto file = std::make_shared<CachedFile>(parts_.space, std::string(path));
     parts_.directories.create_file(path, file);
@@ -61,7 +61,7 @@ Result<void, DiskError> Disk::create_directory(Fiber& fiber, std::string_view pa
         const TreeEntry* entry = parts_.directories.tree().find(directory);
         if (file_in(entry)) return Failure(DiskError::kNotADirectory);
         if (!entry) {
-            fiber.life().emit(
+            fiber.incarnation().emit(
                 DirectoryCreated{parts_.host.id(), std::string(directory)},
                 {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, directory)}});
             parts_.directories.create_directory(directory);
@@ -76,12 +76,12 @@ Result<void, DiskError> Disk::rename(Fiber& fiber, std::string_view from, std::s
     const auto checked = check_rename(from, to);
     if (!checked || from == to) return checked;
 
-    fiber.life().emit(PathRenamed{parts_.host.id(), std::string(from), std::string(to)},
+    fiber.incarnation().emit(PathRenamed{parts_.host.id(), std::string(from), std::string(to)},
                       {.changed = Changed::kYes,
                        .subjects = {whole_file(parts_.host, from), whole_file(parts_.host, to)}});
     if (const auto replaced = file_in(parts_.directories.tree().find(to))) replaced->unlink();
     parts_.directories.rename(from, to);
-    tell_files_below(to);
+    notify_files_below(to);
     return {};
 }
 
@@ -110,7 +110,7 @@ Result<void, DiskError> Disk::unlink(Fiber& fiber, std::string_view path) {
     const auto checked = check_unlink(path);
     if (!checked) return checked;
 
-    fiber.life().emit(PathUnlinked{parts_.host.id(), std::string(path)},
+    fiber.incarnation().emit(PathUnlinked{parts_.host.id(), std::string(path)},
                       {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
     const auto file = file_in(parts_.directories.tree().find(path));
     parts_.directories.unlink(path);
@@ -142,7 +142,7 @@ bool Disk::is_empty(std::string_view directory) const {
     return parts_.directories.tree().paths_below(directory).empty();
 }
 
-void Disk::tell_files_below(std::string_view path) {
+void Disk::notify_files_below(std::string_view path) {
     const Tree& tree = parts_.directories.tree();
     std::vector<std::string> paths = tree.paths_below(path);
     paths.emplace_back(path);
@@ -178,12 +178,12 @@ Result<void, DiskError> Disk::sync_directory(Fiber& fiber, std::string_view path
 
     const Instant done = parts_.device.sync(begin_of_page(1));
     parts_.device.wait_until(fiber, done);
-    const bool died = !fiber.life().alive() || parts_.device.now() < done;
+    const bool died = !fiber.incarnation().alive() || parts_.device.now() < done;
     if (died) return Failure(DiskError::kDead);
     if (effect_in<disk_fault::Lies>(*admitted)) return {};
     const std::size_t changes = parts_.directories.pending_through(*last);
     if (changes == 0) return {};  // A sync of another directory has committed them.
-    fiber.life().emit(DirectorySynced{parts_.host.id(), std::string(path), changes},
+    fiber.incarnation().emit(DirectorySynced{parts_.host.id(), std::string(path), changes},
                       {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
     parts_.directories.commit_through(*last);
     return {};

@@ -101,17 +101,17 @@ public:
     void wipe();
 
 private:
-    Result<Distortion, DiskError> admit(Fiber& fiber, DiskOperation operation,
+    Result<DataFault, DiskError> admit(Fiber& fiber, DiskOperation operation,
                                         std::string_view path);
     Result<std::shared_ptr<CachedFile>, DiskError> file_at(std::string_view path) const;
     Result<std::shared_ptr<CachedFile>, DiskError> create_file(Fiber& fiber, std::string_view path);
     Result<void, DiskError> check_rename(std::string_view from, std::string_view to) const;
     Result<void, DiskError> check_unlink(std::string_view path) const;
     bool is_empty(std::string_view directory) const;
-    void tell_files_below(std::string_view path);
-    void report(CachedFile& file, const PowerLossToll& toll);
+    void notify_files_below(std::string_view path);
+    void report(CachedFile& file, const PowerLossEffect& toll);
 
-    DiskParts parts_;
+    DiskState parts_;
 };
 
 }  // namespace assize::sim

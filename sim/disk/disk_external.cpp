@@ -59,7 +59,7 @@ void Disk::lose_power() {
             DirectoryChangeLost{parts_.host.id(), lost.kind, lost.path},
             {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, lost.path)}});
     }
-    tell_files_below("/");
+    notify_files_below("/");
     parts_.space.give_back_all();
     for (const auto& [path, entry] : parts_.directories.tree().entries()) {
         const auto file = file_in(&entry);
@@ -69,7 +69,7 @@ void Disk::lose_power() {
     }
 }
 
-void Disk::report(CachedFile& file, const PowerLossToll& toll) {
+void Disk::report(CachedFile& file, const PowerLossEffect& toll) {
     const std::int64_t size_most = std::max(toll.size_before, toll.size);
     const Subject touched = bytes_of_file(parts_.host, file, {0, size_most});
     parts_.host.simulation().emit(FileLostPower{parts_.host.id(), toll.size_before, toll.size,

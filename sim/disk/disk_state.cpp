@@ -10,12 +10,12 @@
 
 namespace assize::sim {
 
-DiskParts::DiskParts(Host& its_host, DiskProfile its_profile)
-    : DiskParts(
+DiskState::DiskState(Host& its_host, DiskProfile its_profile)
+    : DiskState(
           its_host, std::move(its_profile),
           its_host.simulation().random("disk").split(its_host.name(), its_host.id().value())) {}
 
-DiskParts::DiskParts(Host& its_host, DiskProfile its_profile, const Random& random)
+DiskState::DiskState(Host& its_host, DiskProfile its_profile, const Random& random)
     : host(its_host),
       profile(std::move(its_profile)),
       space(profile.capacity_bytes),
@@ -23,14 +23,14 @@ DiskParts::DiskParts(Host& its_host, DiskProfile its_profile, const Random& rand
       device(host.simulation(), profile, random.split("latency")),
       faults(host, random.split("faults")) {}
 
-void DiskParts::corrupt(CachedFile& file, std::int64_t offset, std::byte mask) {
+void DiskState::corrupt(CachedFile& file, std::int64_t offset, std::byte mask) {
     host.simulation().emit(
         BytesCorrupted{host.id(), offset, std::to_integer<std::uint8_t>(mask)},
         {.changed = Changed::kYes, .subjects = {bytes_of_file(host, file, {offset, offset + 1})}});
     file.corrupt(offset, mask);
 }
 
-void DiskParts::rot_bit(CachedFile& file, std::int64_t offset, std::size_t bytes) {
+void DiskState::rot_bit(CachedFile& file, std::int64_t offset, std::size_t bytes) {
     if (offset < 0 || offset >= file.size()) return;
     const auto left = static_cast<std::uint64_t>(file.size() - offset);
     const std::uint64_t bits = 8 * std::min<std::uint64_t>(bytes, left);
@@ -39,7 +39,7 @@ void DiskParts::rot_bit(CachedFile& file, std::int64_t offset, std::size_t bytes
     corrupt(file, offset + static_cast<std::int64_t>(bit / 8), std::byte{1} << (bit % 8));
 }
 
-Result<void, DiskError> DiskParts::misdirect(CachedFile& file, std::int64_t offset,
+Result<void, DiskError> DiskState::misdirect(CachedFile& file, std::int64_t offset,
                                              std::span<const std::byte> bytes,
                                              const std::string& onto) {
     const std::shared_ptr<CachedFile> other = onto.empty() ? nullptr : other_file(file, onto);
@@ -72,7 +72,7 @@ Result<void, DiskError> DiskParts::misdirect(CachedFile& file, std::int64_t offs
     return target.write(landed_at, bytes);
 }
 
-std::shared_ptr<CachedFile> DiskParts::other_file(const CachedFile& file,
+std::shared_ptr<CachedFile> DiskState::other_file(const CachedFile& file,
                                                   const std::string& pattern) {
     std::vector<std::shared_ptr<CachedFile>> others;
     for (const auto& [path, entry] : directories.tree().entries()) {

@@ -20,18 +20,18 @@
 namespace assize::sim {
 
 /// The state of a disk that Disk and its open Files share.
-struct DiskParts {
-    DiskParts(Host& host, DiskProfile profile);
-    DiskParts(const DiskParts&) = delete;
-    DiskParts& operator=(const DiskParts&) = delete;
+struct DiskState {
+    DiskState(Host& host, DiskProfile profile);
+    DiskState(const DiskState&) = delete;
+    DiskState& operator=(const DiskState&) = delete;
 
     /// Admits an operation of a process. Returns the fault that distorts it, if any. May wait.
     /// Fails: kDead; the error of a fault.
-    Result<Distortion, DiskError> admit(Fiber& fiber, DiskOperation operation,
+    Result<DataFault, DiskError> admit(Fiber& fiber, DiskOperation operation,
                                         const std::string& path) {
-        if (!fiber.life().alive()) return Failure(DiskError::kDead);
+        if (!fiber.incarnation().alive()) return Failure(DiskError::kDead);
         if (faults.empty()) [[likely]]
-            return Distortion();
+            return DataFault();
         return faults.let_through(fiber, operation, path);
     }
 
@@ -52,7 +52,7 @@ struct DiskParts {
     Directories directories;
 
 private:
-    DiskParts(Host& host, DiskProfile profile, const Random& random);
+    DiskState(Host& host, DiskProfile profile, const Random& random);
     std::shared_ptr<CachedFile> other_file(const CachedFile& file, const std::string& pattern);
 };
 

@@ -6,7 +6,7 @@
 
 namespace assize::sim {
 
-bool FaultTiming::strikes(std::uint64_t number, Random& random) const {
+bool FaultTiming::hits(std::uint64_t number, Random& random) const {
     if (only_) return number == *only_;
     return chance_ == Chance::always() || random.happens(chance_);
 }

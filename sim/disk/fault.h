@@ -22,7 +22,7 @@ public:
     static constexpr FaultTiming by(Chance chance) { return FaultTiming(std::nullopt, chance); }
 
     /// True if the fault affects the operation with that number. Draws only if a chance is given.
-    bool strikes(std::uint64_t number, Random& random) const;
+    bool hits(std::uint64_t number, Random& random) const;
 
     /// Returns the n of nth(), if it was used.
     std::optional<std::uint64_t> only() const { return only_; }

@@ -21,7 +21,7 @@ public:
 
     DiskFaultId id() const { return id_; }
     /// Returns how many operations the fault has affected.
-    std::uint64_t strikes() const { return faults_->strikes(id_); }
+    std::uint64_t hits() const { return faults_->hits(id_); }
     /// Releases the blocked operations; later ones are blocked again.
     void release() { faults_->release(id_); }
 

@@ -24,7 +24,7 @@ DiskFaultId DiskFaultSet::install(DiskFault fault) {
 
 void DiskFaultSet::remove(DiskFaultId id) {
     Installed& installed = faults_.at(id);
-    host_.simulation().emit(DiskFaultRemoved{host_.id(), id, installed.strikes},
+    host_.simulation().emit(DiskFaultRemoved{host_.id(), id, installed.hits},
                             {.changed = Changed::kYes});
     installed.stuck.wake_all();
     faults_.erase(id);
@@ -37,27 +37,27 @@ void DiskFaultSet::release(DiskFaultId id) {
     installed.stuck.wake_all();
 }
 
-std::uint64_t DiskFaultSet::strikes(DiskFaultId id) const {
-    return faults_.at(id).strikes;
+std::uint64_t DiskFaultSet::hits(DiskFaultId id) const {
+    return faults_.at(id).hits;
 }
 
 // All faults count the operation first, each exactly once; then their effects apply.
-Result<Distortion, DiskError> DiskFaultSet::let_through(Fiber& fiber, DiskOperation operation,
+Result<DataFault, DiskError> DiskFaultSet::let_through(Fiber& fiber, DiskOperation operation,
                                                         std::string path) {
-    std::vector<std::pair<DiskFaultId, Distortion>> striking;
+    std::vector<std::pair<DiskFaultId, DataFault>> striking;
     for (auto& [id, installed] : faults_) {
         const DiskFault& fault = *installed.fault;
         if (fault.operation != operation || !matches(fault.path, path)) continue;
         installed.seen += 1;
-        if (!fault.when.strikes(installed.seen, random_)) continue;
-        installed.strikes += 1;
+        if (!fault.when.hits(installed.seen, random_)) continue;
+        installed.hits += 1;
         host_.simulation().emit(
             DiskFaultStruck{host_.id(), id, path, operation, name_of(fault.effect)},
             {.changed = Changed::kYes, .subjects = {whole_file(host_, path)}});
         striking.emplace_back(id, installed.fault);
     }
 
-    Distortion distortion;
+    DataFault distortion;
     for (const auto& [id, fault] : striking) {
         if (const auto* fails = effect_in<disk_fault::Fails>(fault)) return Failure(fails->error);
         if (const auto* slow = effect_in<disk_fault::Slow>(fault)) {
@@ -68,7 +68,7 @@ Result<Distortion, DiskError> DiskFaultSet::let_through(Fiber& fiber, DiskOperat
             distortion = fault;
         }
     }
-    if (!fiber.life().alive()) return Failure(DiskError::kDead);
+    if (!fiber.incarnation().alive()) return Failure(DiskError::kDead);
     return distortion;
 }
 

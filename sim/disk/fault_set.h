@@ -18,10 +18,10 @@ namespace assize::sim {
 class Host;
 
 /// Fault that distorts an operation beyond delay and failure; null if there is none.
-using Distortion = std::shared_ptr<const DiskFault>;
+using DataFault = std::shared_ptr<const DiskFault>;
 
 template <class Effect>
-const Effect* effect_in(const Distortion& distortion) {
+const Effect* effect_in(const DataFault& distortion) {
     return distortion ? std::get_if<Effect>(&distortion->effect) : nullptr;
 }
 
@@ -34,13 +34,13 @@ public:
     void remove(DiskFaultId id);
     /// Releases the blocked operations; later ones are blocked again.
     void release(DiskFaultId id);
-    std::uint64_t strikes(DiskFaultId id) const;
+    std::uint64_t hits(DiskFaultId id) const;
 
     bool empty() const { return faults_.empty(); }
     /// Counts an operation and admits it, possibly after a delay. Returns the fault that distorts
     /// it.
     /// Fails: the error of a fault; kDead if the process has ended meanwhile.
-    Result<Distortion, DiskError> let_through(Fiber& fiber, DiskOperation operation,
+    Result<DataFault, DiskError> let_through(Fiber& fiber, DiskOperation operation,
                                               std::string path);
 
     Random& random() { return random_; }
@@ -49,7 +49,7 @@ private:
     struct Installed {
         std::shared_ptr<const DiskFault> fault;
         std::uint64_t seen = 0;
-        std::uint64_t strikes = 0;
+        std::uint64_t hits = 0;
         std::uint64_t releases = 0;
         kernel::WaitQueue stuck = {};
     };

@@ -8,8 +8,8 @@
 
 namespace assize::sim {
 
-File::File(DiskParts& disk, std::shared_ptr<CachedFile> file, Life life)
-    : disk_(&disk), file_(std::move(file)), life_(life) {
+File::File(DiskState& disk, std::shared_ptr<CachedFile> file, Incarnation incarnation)
+    : disk_(&disk), file_(std::move(file)), incarnation_(incarnation) {
     file_->open();
 }
 
@@ -18,7 +18,7 @@ File& File::operator=(File&& other) noexcept {
     close();
     disk_ = other.disk_;
     file_ = std::move(other.file_);
-    life_ = other.life_;
+    incarnation_ = other.incarnation_;
     return *this;
 }
 
@@ -28,13 +28,13 @@ void File::close() {
 
 Result<std::int64_t, DiskError> File::size() const {
     if (!file_) return Failure(DiskError::kClosed);
-    if (!life_.alive()) return Failure(DiskError::kDead);
+    if (!incarnation_.alive()) return Failure(DiskError::kDead);
     return file_->size();
 }
 
-Result<Distortion, DiskError> File::admit(Fiber& fiber, DiskOperation operation) const {
+Result<DataFault, DiskError> File::admit(Fiber& fiber, DiskOperation operation) const {
     if (!file_) return Failure(DiskError::kClosed);
-    if (!life_.alive()) return Failure(DiskError::kDead);
+    if (!incarnation_.alive()) return Failure(DiskError::kDead);
     auto admitted = disk_->admit(fiber, operation, file_->path());
     if (!file_) return Failure(DiskError::kClosed);  // Closed by another fiber during the wait.
     return admitted;
@@ -56,7 +56,7 @@ Result<void, DiskError> File::pwrite(Fiber& fiber, std::int64_t offset,
 }
 
 Result<void, DiskError> File::write(std::int64_t offset, std::span<const std::byte> bytes,
-                                    const Distortion& distortion) {
+                                    const DataFault& distortion) {
     const auto* misdirects = effect_in<disk_fault::Misdirects>(distortion);
     const bool can_be_written = offset >= 0 && offset <= kFileBytesMax;
     if (misdirects && can_be_written) [[unlikely]] {
@@ -97,7 +97,7 @@ Result<void, DiskError> File::fetch(Fiber& fiber, std::int64_t offset, std::size
 
 Result<void, DiskError> File::wait_until(Fiber& fiber, Instant instant) const {
     disk_->device.wait_until(fiber, instant);
-    if (!life_.alive() || disk_->device.now() < instant) return Failure(DiskError::kDead);
+    if (!incarnation_.alive() || disk_->device.now() < instant) return Failure(DiskError::kDead);
     if (!file_) return Failure(DiskError::kClosed);
     return {};
 }
@@ -116,10 +116,10 @@ Result<void, DiskError> File::sync(Fiber& fiber) {
         return wait_until(fiber, disk_->device.sync(file_->dirty_bytes()));
     }
     const bool loses = effect_in<disk_fault::LosesPages>(*admitted) != nullptr;
-    return write_back(fiber, loses ? SyncFate::kLost : SyncFate::kDurable);
+    return write_back(fiber, loses ? SyncOutcome::kLost : SyncOutcome::kDurable);
 }
 
-Result<void, DiskError> File::write_back(Fiber& fiber, SyncFate fate) {
+Result<void, DiskError> File::write_back(Fiber& fiber, SyncOutcome fate) {
     const std::shared_ptr<CachedFile> file = file_;
     const std::int64_t bytes = file->dirty_bytes();
     const std::int64_t size = file->size();
@@ -129,15 +129,15 @@ Result<void, DiskError> File::write_back(Fiber& fiber, SyncFate fate) {
     if (!waited && waited.error() == DiskError::kDead) return waited;
 
     const Subject synced = bytes_of_file(disk_->host, *file, {0, size});
-    if (fate == SyncFate::kLost) {
-        life_.emit(FileSyncFailed{disk_->host.id(), bytes, size},
+    if (fate == SyncOutcome::kLost) {
+        incarnation_.emit(FileSyncFailed{disk_->host.id(), bytes, size},
                    {.changed = Changed::kYes, .subjects = {synced}});
     } else {
-        life_.emit(FileSynced{disk_->host.id(), bytes, size},
+        incarnation_.emit(FileSynced{disk_->host.id(), bytes, size},
                    {.changed = Changed::kYes, .subjects = {synced}});
     }
     file->finish_writeback(done);
-    if (fate == SyncFate::kLost) return Failure(DiskError::kIo);
+    if (fate == SyncOutcome::kLost) return Failure(DiskError::kIo);
     return waited;
 }
 

@@ -15,7 +15,7 @@
 
 namespace assize::sim {
 
-struct DiskParts;
+struct DiskState;
 
 /// An open file of one process incarnation. An unlinked file stays readable and writable through
 /// its handles, which are closed when the process ends.
@@ -27,7 +27,7 @@ struct DiskParts;
 /// Requires: destroyed before the simulation. Source: POSIX, and Linux where POSIX leaves a choice.
 class File {
 public:
-    File(DiskParts& disk, std::shared_ptr<CachedFile> file, Life life);
+    File(DiskState& disk, std::shared_ptr<CachedFile> file, Incarnation incarnation);
     File(File&& other) noexcept = default;
     File& operator=(File&& other) noexcept;
     ~File() { close(); }
@@ -57,16 +57,16 @@ public:
     void close();
 
 private:
-    Result<Distortion, DiskError> admit(Fiber& fiber, DiskOperation operation) const;
+    Result<DataFault, DiskError> admit(Fiber& fiber, DiskOperation operation) const;
     Result<void, DiskError> write(std::int64_t offset, std::span<const std::byte> bytes,
-                                  const Distortion& distortion);
+                                  const DataFault& distortion);
     Result<void, DiskError> fetch(Fiber& fiber, std::int64_t offset, std::size_t bytes);
     Result<void, DiskError> wait_until(Fiber& fiber, Instant instant) const;
-    Result<void, DiskError> write_back(Fiber& fiber, SyncFate fate);
+    Result<void, DiskError> write_back(Fiber& fiber, SyncOutcome fate);
 
-    DiskParts* disk_;
+    DiskState* disk_;
     std::shared_ptr<CachedFile> file_;  // Null if closed.
-    Life life_;
+    Incarnation incarnation_;
 };
 
 }  // namespace assize::sim

@@ -11,7 +11,7 @@
 namespace assize::sim {
 
 /// Effect of a power loss on the unsynced part of one file.
-struct PowerLossToll {
+struct PowerLossEffect {
     std::int64_t size_before;
     std::int64_t size;
     std::uint64_t pages_kept;

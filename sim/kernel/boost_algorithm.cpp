@@ -26,7 +26,7 @@ void BoostAlgorithm::uninstall() {
     main_.get_scheduler()->set_algo(new boost::fibers::algo::round_robin());
 }
 
-context* BoostAlgorithm::take_newborn() {
+context* BoostAlgorithm::take_new_context() {
     return std::exchange(newborn_, nullptr);
 }
 

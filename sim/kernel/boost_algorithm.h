@@ -24,7 +24,7 @@ public:
     void uninstall();
 
     /// Returns the context that was created last, once.
-    boost::fibers::context* take_newborn();
+    boost::fibers::context* take_new_context();
     /// Sets the bounds of the main context's stack, for the sanitizers.
     void set_main_stack(const void* bottom, std::size_t size);
 

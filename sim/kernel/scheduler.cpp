@@ -49,8 +49,8 @@ void Scheduler::end() {
     INVARIANT(current_ == &main_, "a simulation ends inside one of its fibers");
     ending_ = true;
     halted_ = false;
-    for (Crew& crew : crews_) {
-        if (crew.process && !crew.dying) close_crew(crew);
+    for (FiberGroup& fiber_group : fiber_groups_) {
+        if (fiber_group.process && !fiber_group.dying) close_group(fiber_group);
     }
     run(now_);
     INVARIANT(idle_.size() == hired_.size(), "a fiber survives its simulation");
@@ -102,7 +102,7 @@ void Scheduler::set_limit(Instant limit) {
 [[gnu::noinline]] bool Scheduler::has_to_unwind(Fiber& self) {
     self.wake_ = Wake::kKilled;
     if (std::uncaught_exceptions() > 0) return false;
-    while (self.crew_->dying && self.crew_->youngest != &self) {
+    while (self.fiber_group_->dying && self.fiber_group_->youngest != &self) {
         self.state_ = Fiber::State::kCondemned;
         switch_away(self);
     }
@@ -221,7 +221,7 @@ Fiber& Scheduler::next_to_run() {
 }
 
 [[gnu::noinline]] void Scheduler::hold_back(Fiber& fiber) {
-    fiber.crew_->held_back.push_back(fiber);
+    fiber.fiber_group_->held_back.push_back(fiber);
 }
 
 bool Scheduler::handle_next_event() {

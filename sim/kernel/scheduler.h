@@ -21,7 +21,7 @@ namespace assize::sim::kernel {
 class BoostAlgorithm;
 
 /// Fibers of one incarnation of a process.
-struct Crew {
+struct FiberGroup {
     Process* process = nullptr;
     IncarnationId incarnation{0};
     void (*when_first_is_done)(Process&) = nullptr;  // Called when its first fiber has returned.
@@ -78,17 +78,17 @@ public:
     /// Makes the next run() return this failure, unless there is an earlier one.
     void fail(Process* process, std::exception_ptr exception);
 
-    Crew& open_crew(Process& process, IncarnationId incarnation,
+    FiberGroup& open_group(Process& process, IncarnationId incarnation,
                     void (*when_first_is_done)(Process&));
-    /// Kills the fibers of a crew, and removes the crew when they have unwound.
-    void close_crew(Crew& crew);
-    void pause(Crew& crew);
-    void resume(Crew& crew);
+    /// Kills the fibers of a fiber group, and removes the fiber group when they have unwound.
+    void close_group(FiberGroup& fiber_group);
+    void pause(FiberGroup& fiber_group);
+    void resume(FiberGroup& fiber_group);
 
-    /// Starts a fiber. In a dying crew, starts nothing and returns a finished handle.
-    FiberHandle spawn(Crew& crew, FiberBody body);
-    /// Starts the first fiber of a crew. Requires: `body` outlives it.
-    void spawn_first(Crew& crew, const FiberBody& body);
+    /// Starts a fiber. In a dying fiber group, starts nothing and returns a finished handle.
+    FiberHandle spawn(FiberGroup& fiber_group, FiberBody body);
+    /// Starts the first fiber of a fiber group. Requires: `body` outlives it.
+    void spawn_first(FiberGroup& fiber_group, const FiberBody& body);
     void kill(const FiberHandle& handle);
 
     Wake park(Fiber& self, WaitQueue* queue, Instant deadline);
@@ -101,16 +101,16 @@ public:
     void join_uninterruptibly(Fiber& self, const FiberHandle& other);
 
 private:
-    Fiber& hire();
-    FiberHandle enlist(Crew& crew, Fiber& fiber);
+    Fiber& allocate_fiber();
+    FiberHandle add_to_group(FiberGroup& fiber_group, Fiber& fiber);
     void run_jobs(Fiber& self);
     void run_job(Fiber& self);
     void finish_job(Fiber& self);
 
     bool has_to_unwind(Fiber& self);
-    void condemn(Fiber& fiber);
-    void go_on_dying(Crew& crew);
-    void release_held_back(Crew& crew);
+    void mark_killed(Fiber& fiber);
+    void continue_unwinding(FiberGroup& fiber_group);
+    void release_held_back(FiberGroup& fiber_group);
 
     void wake_parked(Fiber& fiber, Wake why);
     void make_ready(Fiber& fiber);
@@ -149,8 +149,8 @@ private:
     StackSlabs stacks_;
     std::vector<Fiber*> hired_;  // All fibers.
     std::vector<Fiber*> idle_;
-    std::deque<Crew> crews_;
-    std::vector<Crew*> crews_free_;
+    std::deque<FiberGroup> fiber_groups_;
+    std::vector<FiberGroup*> free_fiber_groups_;
 };
 
 }  // namespace assize::sim::kernel

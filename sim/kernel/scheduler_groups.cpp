@@ -5,27 +5,27 @@
 
 namespace assize::sim::kernel {
 
-Crew& Scheduler::open_crew(Process& process, IncarnationId incarnation,
+FiberGroup& Scheduler::open_group(Process& process, IncarnationId incarnation,
                            void (*when_first_is_done)(Process&)) {
-    if (crews_free_.empty()) crews_free_.push_back(&crews_.emplace_back());
-    Crew& crew = *crews_free_.back();
-    crews_free_.pop_back();
-    crew.process = &process;
-    crew.incarnation = incarnation;
-    crew.when_first_is_done = when_first_is_done;
-    return crew;
+    if (free_fiber_groups_.empty()) free_fiber_groups_.push_back(&fiber_groups_.emplace_back());
+    FiberGroup& fiber_group = *free_fiber_groups_.back();
+    free_fiber_groups_.pop_back();
+    fiber_group.process = &process;
+    fiber_group.incarnation = incarnation;
+    fiber_group.when_first_is_done = when_first_is_done;
+    return fiber_group;
 }
 
-void Scheduler::close_crew(Crew& crew) {
-    INVARIANT(!crew.dying, "a process is killed twice");
-    crew.dying = true;
-    crew.paused = false;
-    for (Fiber* fiber = crew.oldest; fiber; fiber = fiber->younger_) condemn(*fiber);
-    release_held_back(crew);
-    go_on_dying(crew);
+void Scheduler::close_group(FiberGroup& fiber_group) {
+    INVARIANT(!fiber_group.dying, "a process is killed twice");
+    fiber_group.dying = true;
+    fiber_group.paused = false;
+    for (Fiber* fiber = fiber_group.oldest; fiber; fiber = fiber->younger_) mark_killed(*fiber);
+    release_held_back(fiber_group);
+    continue_unwinding(fiber_group);
 }
 
-void Scheduler::condemn(Fiber& fiber) {
+void Scheduler::mark_killed(Fiber& fiber) {
     fiber.killed_ = true;
     fiber.paused_ = false;
     if (fiber.state_ != Fiber::State::kParked || fiber.uninterruptible_) return;
@@ -33,30 +33,30 @@ void Scheduler::condemn(Fiber& fiber) {
     fiber.state_ = Fiber::State::kCondemned;
 }
 
-// Lets the youngest fiber unwind, or removes the crew when all have unwound.
-void Scheduler::go_on_dying(Crew& crew) {
-    if (Fiber* youngest = crew.youngest) {
+// Lets the youngest fiber unwind, or removes the fiber group when all have unwound.
+void Scheduler::continue_unwinding(FiberGroup& fiber_group) {
+    if (Fiber* youngest = fiber_group.youngest) {
         if (youngest->state_ == Fiber::State::kCondemned) make_ready(*youngest);
         return;
     }
-    crew.process = nullptr;
-    crew.dying = false;
-    crews_free_.push_back(&crew);
+    fiber_group.process = nullptr;
+    fiber_group.dying = false;
+    free_fiber_groups_.push_back(&fiber_group);
 }
 
-void Scheduler::pause(Crew& crew) {
-    crew.paused = true;
-    for (Fiber* fiber = crew.oldest; fiber; fiber = fiber->younger_) fiber->paused_ = true;
+void Scheduler::pause(FiberGroup& fiber_group) {
+    fiber_group.paused = true;
+    for (Fiber* fiber = fiber_group.oldest; fiber; fiber = fiber->younger_) fiber->paused_ = true;
 }
 
-void Scheduler::resume(Crew& crew) {
-    crew.paused = false;
-    for (Fiber* fiber = crew.oldest; fiber; fiber = fiber->younger_) fiber->paused_ = false;
-    release_held_back(crew);
+void Scheduler::resume(FiberGroup& fiber_group) {
+    fiber_group.paused = false;
+    for (Fiber* fiber = fiber_group.oldest; fiber; fiber = fiber->younger_) fiber->paused_ = false;
+    release_held_back(fiber_group);
 }
 
-void Scheduler::release_held_back(Crew& crew) {
-    while (Fiber* held = crew.held_back.first()) {
+void Scheduler::release_held_back(FiberGroup& fiber_group) {
+    while (Fiber* held = fiber_group.held_back.first()) {
         held->unlink();
         ready_.push(held);
     }

@@ -27,34 +27,34 @@ constexpr std::size_t kFiberSize = (sizeof(Fiber) + 63) / 64 * 64;
 
 }  // namespace
 
-FiberHandle Scheduler::spawn(Crew& crew, FiberBody body) {
-    if (crew.dying || ending_) return FiberHandle(&main_, main_.job_ + 1);
-    Fiber& fiber = hire();
+FiberHandle Scheduler::spawn(FiberGroup& fiber_group, FiberBody body) {
+    if (fiber_group.dying || ending_) return FiberHandle(&main_, main_.job_ + 1);
+    Fiber& fiber = allocate_fiber();
     fiber.own_body_ = std::move(body);
     fiber.body_ = &fiber.own_body_;
-    return enlist(crew, fiber);
+    return add_to_group(fiber_group, fiber);
 }
 
-void Scheduler::spawn_first(Crew& crew, const FiberBody& body) {
+void Scheduler::spawn_first(FiberGroup& fiber_group, const FiberBody& body) {
     if (ending_) return;
-    Fiber& fiber = hire();
+    Fiber& fiber = allocate_fiber();
     fiber.body_ = &body;
-    enlist(crew, fiber);
+    add_to_group(fiber_group, fiber);
 }
 
-FiberHandle Scheduler::enlist(Crew& crew, Fiber& fiber) {
-    fiber.crew_ = &crew;
-    fiber.paused_ = crew.paused;
+FiberHandle Scheduler::add_to_group(FiberGroup& fiber_group, Fiber& fiber) {
+    fiber.fiber_group_ = &fiber_group;
+    fiber.paused_ = fiber_group.paused;
     fiber.priority_ = ready_.draw_priority();
-    fiber.older_ = crew.youngest;
+    fiber.older_ = fiber_group.youngest;
     fiber.younger_ = nullptr;
-    (crew.youngest ? crew.youngest->younger_ : crew.oldest) = &fiber;
-    crew.youngest = &fiber;
+    (fiber_group.youngest ? fiber_group.youngest->younger_ : fiber_group.oldest) = &fiber;
+    fiber_group.youngest = &fiber;
     make_ready(fiber);
     return FiberHandle(&fiber, fiber.job_);
 }
 
-Fiber& Scheduler::hire() {
+Fiber& Scheduler::allocate_fiber() {
     if (!idle_.empty()) {
         Fiber& fiber = *idle_.back();
         idle_.pop_back();
@@ -69,7 +69,7 @@ Fiber& Scheduler::hire() {
     boost::fibers::fiber(boost::fibers::launch::post, std::allocator_arg, StackInSlab(top, size),
                          [this, fiber] { run_jobs(*fiber); })
         .detach();
-    fiber->context_ = algorithm_->take_newborn();
+    fiber->context_ = algorithm_->take_new_context();
     hired_.push_back(fiber);
     idle_.reserve(hired_.size());
     return *fiber;
@@ -84,7 +84,7 @@ void Scheduler::run_jobs(Fiber& self) {
         main_.stack_size_ = size;
         algorithm_->set_main_stack(bottom, size);
     }
-    while (self.crew_) {
+    while (self.fiber_group_) {
         run_job(self);
         finish_job(self);
         switch_away(self);
@@ -96,20 +96,20 @@ void Scheduler::run_job(Fiber& self) {
         try {
             (*self.body_)(self);
             const bool first = self.body_ != &self.own_body_;
-            if (first && !self.killed_) self.crew_->when_first_is_done(*self.crew_->process);
+            if (first && !self.killed_) self.fiber_group_->when_first_is_done(*self.fiber_group_->process);
         } catch (const Killed&) {
         } catch (...) {
-            fail(self.crew_->process, std::current_exception());
+            fail(self.fiber_group_->process, std::current_exception());
         }
     }
     self.own_body_ = nullptr;
 }
 
 void Scheduler::finish_job(Fiber& self) {
-    Crew& crew = *self.crew_;
-    (self.older_ ? self.older_->younger_ : crew.oldest) = self.younger_;
-    (self.younger_ ? self.younger_->older_ : crew.youngest) = self.older_;
-    self.crew_ = nullptr;
+    FiberGroup& fiber_group = *self.fiber_group_;
+    (self.older_ ? self.older_->younger_ : fiber_group.oldest) = self.younger_;
+    (self.younger_ ? self.younger_->older_ : fiber_group.youngest) = self.older_;
+    self.fiber_group_ = nullptr;
     self.job_ += 1;
     self.killed_ = false;
     self.paused_ = false;
@@ -117,7 +117,7 @@ void Scheduler::finish_job(Fiber& self) {
     self.state_ = Fiber::State::kIdle;
     idle_.push_back(&self);
     self.joiners_.wake_all();
-    if (crew.dying) go_on_dying(crew);
+    if (fiber_group.dying) continue_unwinding(fiber_group);
 }
 
 void Scheduler::kill(const FiberHandle& handle) {

@@ -15,17 +15,17 @@ NetworkError error_of(Wake wake) {
 
 }  // namespace
 
-Connection::Connection(tcp::Endpoints& endpoints, const tcp::End& end, const Life& life)
+Connection::Connection(tcp::Endpoints& endpoints, const tcp::End& end, const Incarnation& incarnation)
     : endpoints_(&endpoints),
-      key_(end.circuit.key_of(end)),
-      life_(life),
+      key_(end.tcp_state.key_of(end)),
+      incarnation_(incarnation),
       local_(end.address),
-      remote_(end.circuit.end(opposite(key_.side)).address) {}
+      remote_(end.tcp_state.end(opposite(key_.side)).address) {}
 
 Connection::Connection(Connection&& other) noexcept
     : endpoints_(std::exchange(other.endpoints_, nullptr)),
       key_(other.key_),
-      life_(other.life_),
+      incarnation_(other.incarnation_),
       local_(other.local_),
       remote_(other.remote_) {}
 
@@ -34,7 +34,7 @@ Connection& Connection::operator=(Connection&& other) noexcept {
     close();
     endpoints_ = std::exchange(other.endpoints_, nullptr);
     key_ = other.key_;
-    life_ = other.life_;
+    incarnation_ = other.incarnation_;
     local_ = other.local_;
     remote_ = other.remote_;
     return *this;
@@ -49,12 +49,12 @@ Connection::~Connection() {
 
 // Returns null if the end no longer exists.
 tcp::End* Connection::end() const {
-    return endpoints_ && life_.alive() ? endpoints_->find(key_) : nullptr;
+    return endpoints_ && incarnation_.alive() ? endpoints_->find(key_) : nullptr;
 }
 
 Result<tcp::End*, NetworkError> Connection::end_for(const Fiber& fiber) const {
-    if (!life_.alive()) return Failure(NetworkError::kDead);
-    INVARIANT(fiber.life() == life_, "a process uses the connection of another");
+    if (!incarnation_.alive()) return Failure(NetworkError::kDead);
+    INVARIANT(fiber.incarnation() == incarnation_, "a process uses the connection of another");
     if (!endpoints_) return Failure(NetworkError::kClosed);
     return endpoints_->find(key_);
 }

@@ -70,7 +70,7 @@ public:
 private:
     friend class Network;
     friend class Listener;
-    Connection(tcp::Endpoints& endpoints, const tcp::End& end, const Life& life);
+    Connection(tcp::Endpoints& endpoints, const tcp::End& end, const Incarnation& incarnation);
 
     tcp::End* end() const;
     Result<tcp::End*, NetworkError> end_for(const Fiber& fiber) const;
@@ -79,7 +79,7 @@ private:
 
     tcp::Endpoints* endpoints_;  // Null if closed or moved from.
     tcp::EndKey key_;
-    Life life_;
+    Incarnation incarnation_;
     Address local_;
     Address remote_;
 };

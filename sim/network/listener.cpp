@@ -8,12 +8,12 @@
 namespace assize::sim {
 
 Listener::Listener(tcp::Endpoints& endpoints, const tcp::Backlog& backlog)
-    : endpoints_(&endpoints), key_(backlog.key), life_(backlog.owner), address_(backlog.address) {}
+    : endpoints_(&endpoints), key_(backlog.key), incarnation_(backlog.owner), address_(backlog.address) {}
 
 Listener::Listener(Listener&& other) noexcept
     : endpoints_(std::exchange(other.endpoints_, nullptr)),
       key_(other.key_),
-      life_(other.life_),
+      incarnation_(other.incarnation_),
       address_(other.address_) {}
 
 Listener& Listener::operator=(Listener&& other) noexcept {
@@ -21,19 +21,19 @@ Listener& Listener::operator=(Listener&& other) noexcept {
     close();
     endpoints_ = std::exchange(other.endpoints_, nullptr);
     key_ = other.key_;
-    life_ = other.life_;
+    incarnation_ = other.incarnation_;
     address_ = other.address_;
     return *this;
 }
 
 Result<Connection, NetworkError> Listener::accept(Fiber& fiber, Deadline deadline) {
     for (Wake wake = Wake::kSignalled;;) {
-        if (!life_.alive()) return Failure(NetworkError::kDead);
-        INVARIANT(fiber.life() == life_, "a process uses the listener of another");
+        if (!incarnation_.alive()) return Failure(NetworkError::kDead);
+        INVARIANT(fiber.incarnation() == incarnation_, "a process uses the listener of another");
         if (!endpoints_) return Failure(NetworkError::kClosed);
         tcp::Backlog& backlog = *endpoints_->find(key_);
         if (!backlog.waiting.empty()) {
-            return Connection(*endpoints_, endpoints_->accept(backlog), life_);
+            return Connection(*endpoints_, endpoints_->accept(backlog), incarnation_);
         }
         if (wake == Wake::kTimedOut) return Failure(NetworkError::kTimedOut);
         if (wake == Wake::kKilled) return Failure(NetworkError::kDead);
@@ -42,7 +42,7 @@ Result<Connection, NetworkError> Listener::accept(Fiber& fiber, Deadline deadlin
 }
 
 void Listener::close() {
-    if (endpoints_ && life_.alive()) endpoints_->close(*endpoints_->find(key_));
+    if (endpoints_ && incarnation_.alive()) endpoints_->close(*endpoints_->find(key_));
     endpoints_ = nullptr;
 }
 

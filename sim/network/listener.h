@@ -41,7 +41,7 @@ private:
 
     tcp::Endpoints* endpoints_;  // Null if closed or moved from.
     tcp::BacklogKey key_;
-    Life life_;
+    Incarnation incarnation_;
     Address address_;
 };
 

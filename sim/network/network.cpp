@@ -16,18 +16,18 @@ Network::~Network() = default;
 
 Result<Listener, NetworkError> Network::listen(Fiber& fiber, Port port, ListenOptions options) {
     INVARIANT(options.backlog > 0, "a listener that can take nobody");
-    const Life life = fiber.life();
-    if (!life.alive()) return Failure(NetworkError::kDead);
-    const auto key = endpoints_->listen(life, port, options.backlog);
+    const Incarnation incarnation = fiber.incarnation();
+    if (!incarnation.alive()) return Failure(NetworkError::kDead);
+    const auto key = endpoints_->listen(incarnation, port, options.backlog);
     if (!key) return Failure(key.error());
     return Listener(*endpoints_, *endpoints_->find(*key));
 }
 
 Result<Connection, NetworkError> Network::connect(Fiber& fiber, Address to, Deadline deadline) {
-    const Life life = fiber.life();
-    if (!life.alive()) return Failure(NetworkError::kDead);
+    const Incarnation incarnation = fiber.incarnation();
+    if (!incarnation.alive()) return Failure(NetworkError::kDead);
     // Closes itself if the wait fails or the fiber is killed.
-    Connection connection(*endpoints_, endpoints_->connect(life, to), life);
+    Connection connection(*endpoints_, endpoints_->connect(incarnation, to), incarnation);
     const auto open = connection.wait_until_open(fiber, deadline);
     if (!open) return Failure(open.error());
     return connection;

@@ -70,7 +70,7 @@ public:
     void on_power_restored(Host& host);
 
 private:
-    Interference rules_;
+    RuleSet rules_;
     std::unique_ptr<tcp::Endpoints> endpoints_;
 };
 

@@ -10,7 +10,7 @@ namespace assize::sim {
 /// Properties of one direction between two hosts without faults, and the retransmission times of
 /// its senders.
 struct LinkProfile {
-    LatencyLaw latency = LatencyLaw::uniform(100_us, 300_us);
+    LatencyDistribution latency = LatencyDistribution::uniform(100_us, 300_us);
     std::int64_t bytes_per_second = 1'250'000'000;
     /// Maximum number of unread bytes per direction of a connection, between sender and receiver; a
     /// sender waits above that.
@@ -25,7 +25,7 @@ struct LinkProfile {
 
     /// The link from a host to itself, unless set otherwise.
     static LinkProfile loopback() {
-        return {.latency = LatencyLaw::uniform(10_us, 30_us), .bytes_per_second = 10'000'000'000};
+        return {.latency = LatencyDistribution::uniform(10_us, 30_us), .bytes_per_second = 10'000'000'000};
     }
 };
 

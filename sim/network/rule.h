@@ -16,7 +16,7 @@ namespace assize::sim {
 using RuleId = Id<struct RuleIdTag, std::uint64_t>;
 
 /// Whether packets pass from one host to another. A later value overrides an earlier one.
-enum class Passage : std::uint8_t {
+enum class Reachability : std::uint8_t {
     kOpen,
     kStalled,  // Packets wait until the rule is removed, and no timeout applies.
     kCut,      // Packets are lost. The sender retransmits them and finally gives up.
@@ -75,7 +75,7 @@ public:
 
     /// Called when a packet would arrive, and again after rules have changed if the packet had to
     /// wait.
-    virtual Passage passage(HostId, HostId) const { return Passage::kOpen; }
+    virtual Reachability passage(HostId, HostId) const { return Reachability::kOpen; }
     /// Called when a packet is sent.
     virtual Slowdown slowdown(HostId, HostId) const { return {}; }
     /// True if connecting from `from` to `to` fails as if no process listened there.

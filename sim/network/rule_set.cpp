@@ -8,7 +8,7 @@
 
 namespace assize::sim {
 
-RuleId Interference::install(std::unique_ptr<Rule> rule) {
+RuleId RuleSet::install(std::unique_ptr<Rule> rule) {
     const RuleId id(last_rule_ + 1);
     simulation_.emit(RuleInstalled{id, rule->describe()}, {.changed = Changed::kYes});
     last_rule_ += 1;
@@ -17,7 +17,7 @@ RuleId Interference::install(std::unique_ptr<Rule> rule) {
     return id;
 }
 
-bool Interference::remove(RuleId id) {
+bool RuleSet::remove(RuleId id) {
     const auto is_it = [id](const Installed& installed) { return installed.id == id; };
     const auto found = std::find_if(rules_.begin(), rules_.end(), is_it);
     if (found == rules_.end()) return false;
@@ -27,7 +27,7 @@ bool Interference::remove(RuleId id) {
     return true;
 }
 
-void Interference::release_frames_held_by(RuleId rule) {
+void RuleSet::release_frames_held_by(RuleId rule) {
     for (auto held = held_.begin(); held != held_.end();) {
         auto& [message, holders] = *held;
         const bool was_one = std::erase(holders, rule) != 0;
@@ -40,15 +40,15 @@ void Interference::release_frames_held_by(RuleId rule) {
     }
 }
 
-Passage Interference::passage(HostId from, HostId to) const {
-    Passage strongest = Passage::kOpen;
+Reachability RuleSet::passage(HostId from, HostId to) const {
+    Reachability strongest = Reachability::kOpen;
     for (const Installed& installed : rules_) {
         strongest = std::max(strongest, installed.rule->passage(from, to));
     }
     return strongest;
 }
 
-Slowdown Interference::slowdown(HostId from, HostId to) const {
+Slowdown RuleSet::slowdown(HostId from, HostId to) const {
     Slowdown total;
     for (const Installed& installed : rules_) {
         const Slowdown one = installed.rule->slowdown(from, to);
@@ -58,14 +58,14 @@ Slowdown Interference::slowdown(HostId from, HostId to) const {
     return total;
 }
 
-bool Interference::refuses(HostId from, Address to) const {
+bool RuleSet::refuses(HostId from, Address to) const {
     return std::any_of(rules_.begin(), rules_.end(), [&](const Installed& installed) {
         return installed.rule->refuses(from, to);
     });
 }
 
-Judgement Interference::judge(const FrameInTransit& frame, const Subject& subject) {
-    Judgement judgement;
+FrameDecision RuleSet::judge(const FrameInTransit& frame, const Subject& subject) {
+    FrameDecision judgement;
     for (Installed& installed : rules_) {
         const Verdict verdict = installed.rule->on_frame(frame, installed.random);
         apply(installed, verdict, frame, subject, judgement);
@@ -73,8 +73,8 @@ Judgement Interference::judge(const FrameInTransit& frame, const Subject& subjec
     return judgement;
 }
 
-void Interference::apply(Installed& by, const Verdict& verdict, const FrameInTransit& frame,
-                         const Subject& subject, Judgement& so_far) {
+void RuleSet::apply(Installed& by, const Verdict& verdict, const FrameInTransit& frame,
+                         const Subject& subject, FrameDecision& so_far) {
     const auto state = [&](const auto& fact) {
         simulation_.emit(
             fact, {.changed = Changed::kYes, .subjects = {subject}, .message = frame.message});

@@ -18,18 +18,18 @@ namespace assize::sim {
 class Simulation;
 
 /// Combined verdict of all rules on one frame.
-struct Judgement {
+struct FrameDecision {
     Duration delay = Duration::zero();
-    bool held = false;                      // Interference::holds() returns for how long.
+    bool held = false;                      // RuleSet::holds() returns for how long.
     std::optional<std::size_t> bytes_kept;  // If dropped: number of bytes that arrive nevertheless.
     std::vector<std::uint64_t> flipped;     // Positions of flipped bits in the frame.
 };
 
 /// The installed rules, combined: see Rule for how. Emits facts about their
 /// effects.
-class Interference {
+class RuleSet {
 public:
-    explicit Interference(Simulation& simulation) : simulation_(simulation) {}
+    explicit RuleSet(Simulation& simulation) : simulation_(simulation) {}
 
     bool empty() const { return rules_.empty(); }
 
@@ -37,12 +37,12 @@ public:
     /// Returns false if the rule is not installed.
     bool remove(RuleId id);
 
-    Passage passage(HostId from, HostId to) const;
+    Reachability passage(HostId from, HostId to) const;
     Slowdown slowdown(HostId from, HostId to) const;
     bool refuses(HostId from, Address to) const;
 
     /// Returns the combined verdict on a frame. `subject` is its connection, for the trace.
-    Judgement judge(const FrameInTransit& frame, const Subject& subject);
+    FrameDecision judge(const FrameInTransit& frame, const Subject& subject);
 
     /// True if an installed rule still holds this frame.
     bool holds(MessageId message) const { return held_.contains(message); }
@@ -57,7 +57,7 @@ private:
     };
 
     void apply(Installed& by, const Verdict& verdict, const FrameInTransit& frame,
-               const Subject& subject, Judgement& so_far);
+               const Subject& subject, FrameDecision& so_far);
     void release_frames_held_by(RuleId rule);
 
     Simulation& simulation_;

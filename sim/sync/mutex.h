@@ -39,7 +39,7 @@ public:
             return Guard(this);
         }
         // Passes the mutex on if this fiber is killed just after it was handed the mutex.
-        HandedTo handed(*this, fiber);
+        ListenerScope handed(*this, fiber);
         fiber.wait(&waiters_, deadline);
         return handed.take();
     }
@@ -47,12 +47,12 @@ public:
     bool locked() const { return holder_ != nullptr; }
 
 private:
-    class HandedTo {
+    class ListenerScope {
     public:
-        HandedTo(Mutex& mutex, Fiber& fiber) : mutex_(mutex), fiber_(fiber) {}
-        HandedTo(const HandedTo&) = delete;
-        HandedTo& operator=(const HandedTo&) = delete;
-        ~HandedTo() {
+        ListenerScope(Mutex& mutex, Fiber& fiber) : mutex_(mutex), fiber_(fiber) {}
+        ListenerScope(const ListenerScope&) = delete;
+        ListenerScope& operator=(const ListenerScope&) = delete;
+        ~ListenerScope() {
             if (!taken_ && mutex_.holder_ == &fiber_) mutex_.hand_over();
         }
         Guard take() {

@@ -55,7 +55,7 @@ void FiberRing::post(sim::Duration after, std::uint32_t to) {
 }
 
 void FiberRing::pass_traced_messages_on(sim::Fiber& fiber, std::uint32_t self) {
-    const sim::Life life = fiber.life();
+    const sim::Incarnation life = fiber.incarnation();
     Inbox inbox;
     inboxes_[self] = &inbox;
     for (;;) {

@@ -56,7 +56,7 @@ double rss_mib_of_largest_worker() {
 
 /// Hunts for a bug several times, and shrinks the plan of the median hunt with two workers. The
 /// figures are null if most hunts do not find it.
-Figures planted_figures(model::Variant bug) {
+Figures planted_figures(model::PlantedBug bug) {
     std::vector<scenarios::FoundBug> found;
     for (std::size_t round = 0; round < kHuntRounds; ++round) {
         auto one = scenarios::find_planted(bug, 1 + round * scenarios::kRunsToFindMost);
@@ -108,7 +108,7 @@ std::optional<Figures> measure_hunt() {
     figures["virtual_s_per_wall_s"] = median_of(speedup);
     figures["rss_mib"] = rss_mib_of_largest_worker();
     figures["scaling_2"] = median_of(scaling);
-    for (const model::Variant bug : scenarios::kHistoricalBugs) {
+    for (const model::PlantedBug bug : scenarios::kHistoricalBugs) {
         figures["planted"].push_back(planted_figures(bug));
     }
     return figures;

@@ -77,8 +77,8 @@ private:
     static SimulationOptions options(std::uint64_t seed) {
         const auto order = seed % 2 == 0 ? kernel::ReadyOrder::kFifo : kernel::ReadyOrder::kRandom;
         LinkProfile link;
-        link.latency = seed % 3 == 0 ? LatencyLaw::exponential(50_us, 200_us)
-                                     : LatencyLaw::quantiles({{500, 1_ms}, {1000, 20_ms}});
+        link.latency = seed % 3 == 0 ? LatencyDistribution::exponential(50_us, 200_us)
+                                     : LatencyDistribution::quantiles({{500, 1_ms}, {1000, 20_ms}});
         return {.seed = seed, .ready_order = order, .link = link};
     }
 
@@ -109,7 +109,7 @@ private:
         while (const auto bytes = connection.receive(fiber, 4'096, fiber.after(500_ms))) {
             if (!file->append(fiber, *bytes)) return;
             if (bytes->size() % 3 == 0 && !file->sync(fiber)) return;
-            fiber.life().emit(Written{static_cast<std::int64_t>(bytes->size()),
+            fiber.incarnation().emit(Written{static_cast<std::int64_t>(bytes->size()),
                                       file->size().value_or(-1), fiber.wall_time()},
                               {.changed = Changed::kYes, .message = connection.last_received()});
             if (!connection.send(fiber, std::vector<std::byte>(8))) return;
@@ -118,7 +118,7 @@ private:
 
     void ask(Fiber& fiber) {
         Random random = simulation_.random("client").split(fiber.host().name(),
-                                                           fiber.life().id().value());
+                                                           fiber.incarnation().id().value());
         for (;;) {
             const HostId to(static_cast<std::uint32_t>(random.below(simulation_.hosts())));
             auto connection =
@@ -134,7 +134,7 @@ private:
             std::vector<std::byte> bytes(1 + random.below(3'000));
             if (!connection.send(fiber, std::move(bytes), fiber.after(200_ms))) return;
             if (!connection.receive_exactly(fiber, 8, fiber.after(200_ms))) return;
-            fiber.life().emit(Answered{frame, fiber.now() - asked}, {.changed = Changed::kNo});
+            fiber.incarnation().emit(Answered{frame, fiber.now() - asked}, {.changed = Changed::kNo});
         }
     }
 

@@ -76,7 +76,7 @@ class Verdict(ServeTest):
         self.assertIn("deleted", lost["observed"])
 
     def test_a_broken_promise_becomes_a_plan_that_needs_no_session(self):
-        server = self.lose_three(-1, "--variant", "acknowledge_before_isr")
+        server = self.lose_three(-1, "--bug", "acknowledge_before_isr")
         self.assertIn(SURVIVES, violated(server.stop(exit_code=1)))
         for command in "shrink", "why":
             self.assertIn("--as-plan", assize(command, server.run).stderr)

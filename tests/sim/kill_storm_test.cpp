@@ -26,7 +26,7 @@ public:
         for (int h = 0; h < kHosts; ++h) {
             Host& host = simulation_.add_host({.name = "h" + std::to_string(h)});
             for (int p = 0; p < kProcessesPerHost; ++p) {
-                processes_.push_back(&host.start("p", [this](Fiber& fiber) { live(fiber); }));
+                processes_.push_back(&host.start("p", [this](Fiber& fiber) { run(fiber); }));
             }
         }
     }
@@ -55,13 +55,13 @@ private:
     class Frame {
     public:
         Frame(KillStorm& storm, Fiber& fiber)
-            : storm_(storm), fiber_(fiber), life_(fiber.life()), owned_(std::make_unique<int>(1)) {
+            : storm_(storm), fiber_(fiber), incarnation_(fiber.incarnation()), owned_(std::make_unique<int>(1)) {
             storm_.frames_alive_ += 1;
         }
         ~Frame() {
             storm_.frames_alive_ -= *owned_;
-            const bool alive = life_.alive();
-            const bool heard = life_.emit(ProcessPaused{}, {.changed = Changed::kNo}).has_value();
+            const bool alive = incarnation_.alive();
+            const bool heard = incarnation_.emit(ProcessPaused{}, {.changed = Changed::kNo}).has_value();
             if (heard != alive) storm_.acts_of_the_dead_ += 1;
             if (!alive && fiber_.wait(nullptr, fiber_.after(1_s)) != Wake::kKilled) {
                 storm_.acts_of_the_dead_ += 1;
@@ -71,7 +71,7 @@ private:
     private:
         KillStorm& storm_;
         Fiber& fiber_;
-        Life life_;
+        Incarnation incarnation_;
         std::unique_ptr<int> owned_;
     };
 
@@ -108,7 +108,7 @@ private:
     void deep(Fiber& fiber, int frames, Channel<int>& work, Mutex& mutex) {
         const Frame frame(*this, fiber);
         if (frames > 0) return deep(fiber, frames - 1, work, mutex);
-        while (fiber.life().alive()) {
+        while (fiber.incarnation().alive()) {
             if (!work.receive(fiber, fiber.after(30_us))) fiber.yield();
             const Mutex::Guard guard = mutex.lock(fiber, fiber.after(10_us));
             if (guard) fiber.sleep(2_us);

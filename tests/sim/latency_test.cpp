@@ -6,24 +6,24 @@
 namespace assize::sim {
 namespace {
 
-TEST(LatencyLaw, AFixedLawDrawsNothing) {
+TEST(LatencyDistribution, AFixedLawDrawsNothing) {
     Random random(1);
     Random untouched(1);
-    EXPECT_EQ(LatencyLaw::fixed(3_ms).draw(random), 3_ms);
+    EXPECT_EQ(LatencyDistribution::fixed(3_ms).draw(random), 3_ms);
     EXPECT_EQ(random.next(), untouched.next());
 }
 
-RC_GTEST_PROP(LatencyLaw, DrawsStayBetweenLeastAndMost, (std::uint64_t seed)) {
+RC_GTEST_PROP(LatencyDistribution, DrawsStayBetweenLeastAndMost, (std::uint64_t seed)) {
     Random random(seed);
     for (int i = 0; i < 100; ++i) {
-        const Duration uniform = LatencyLaw::uniform(1_ms, 2_ms).draw(random);
+        const Duration uniform = LatencyDistribution::uniform(1_ms, 2_ms).draw(random);
         RC_ASSERT(uniform >= 1_ms && uniform <= 2_ms);
-        RC_ASSERT(LatencyLaw::exponential(5_ms, 1_ms).draw(random) >= 5_ms);
+        RC_ASSERT(LatencyDistribution::exponential(5_ms, 1_ms).draw(random) >= 5_ms);
     }
 }
 
-TEST(LatencyLaw, QuantilesComeTrue) {
-    const auto law = LatencyLaw::quantiles({{500, 1_ms}, {990, 10_ms}, {1000, 1_s}});
+TEST(LatencyDistribution, QuantilesComeTrue) {
+    const auto law = LatencyDistribution::quantiles({{500, 1_ms}, {990, 10_ms}, {1000, 1_s}});
     Random random(1);
     int below_median = 0;
     int in_tail = 0;
@@ -38,9 +38,9 @@ TEST(LatencyLaw, QuantilesComeTrue) {
 }
 
 TEST(LatencyLawDeathTest, QuantilesMustRiseToTheEnd) {
-    EXPECT_DEATH(LatencyLaw::quantiles({{500, 1_ms}}), "invariant violated");
-    EXPECT_DEATH(LatencyLaw::quantiles({{500, 2_ms}, {1000, 1_ms}}), "invariant violated");
-    EXPECT_DEATH(LatencyLaw::uniform(2_ms, 1_ms), "invariant violated");
+    EXPECT_DEATH(LatencyDistribution::quantiles({{500, 1_ms}}), "invariant violated");
+    EXPECT_DEATH(LatencyDistribution::quantiles({{500, 2_ms}, {1000, 1_ms}}), "invariant violated");
+    EXPECT_DEATH(LatencyDistribution::uniform(2_ms, 1_ms), "invariant violated");
 }
 
 }  // namespace

@@ -18,9 +18,9 @@ protected:
     /// Records its destruction, and the incarnation in which it could still act.
     struct Noting {
         ProcessTest& test;
-        Life life;
+        Incarnation incarnation;
         std::string what;
-        ~Noting() { test.note(what + (life.alive() ? " alive" : " dead")); }
+        ~Noting() { test.note(what + (incarnation.alive() ? " alive" : " dead")); }
     };
 };
 
@@ -34,10 +34,10 @@ TEST_F(ProcessTest, ALifeEndsWhenItsFirstFiberIsDone) {
 
 TEST_F(ProcessTest, ACrashUnwindsEveryFiberYoungestFirst) {
     Process& process = host_.start("p", [this](Fiber& fiber) {
-        const Noting first{*this, fiber.life(), "first"};
+        const Noting first{*this, fiber.incarnation(), "first"};
         for (const char* name : {"second", "third"}) {
             fiber.spawn([this, name](Fiber& inner) {
-                const Noting note{*this, inner.life(), name};
+                const Noting note{*this, inner.incarnation(), name};
                 inner.sleep(1_s);
             });
         }
@@ -52,9 +52,9 @@ TEST_F(ProcessTest, ACrashUnwindsEveryFiberYoungestFirst) {
 
 TEST_F(ProcessTest, AProcessThatCrashesItselfUnwindsAtItsNextWait) {
     host_.start("p", [this](Fiber& fiber) {
-        const Noting first{*this, fiber.life(), "first"};
+        const Noting first{*this, fiber.incarnation(), "first"};
         fiber.spawn([this](Fiber& inner) {
-            const Noting note{*this, inner.life(), "second"};
+            const Noting note{*this, inner.incarnation(), "second"};
             inner.sleep(1_s);
         });
         fiber.sleep(1_ms);
@@ -88,7 +88,7 @@ TEST_F(ProcessTest, WaitingWhileUnwindingReturnsAtOnce) {
 TEST_F(ProcessTest, ANewLifeBeginsWithTheSameBodyAndAnotherNumber) {
     std::vector<std::uint32_t> lives;
     Process& process = host_.start("p", [&](Fiber& fiber) {
-        lives.push_back(fiber.life().id().value());
+        lives.push_back(fiber.incarnation().id().value());
         fiber.sleep(1_s);
     });
     simulation_.run_for(1_ms);
@@ -103,13 +103,13 @@ TEST_F(ProcessTest, ANewLifeBeginsWithTheSameBodyAndAnotherNumber) {
 // it.
 TEST_F(ProcessTest, WhatAnOldLifeStatesInItsDestructorsIsNotHeard) {
     struct StatesAtEnd {
-        Life life;
+        Incarnation incarnation;
         ~StatesAtEnd() {
-            EXPECT_EQ(life.emit(ProcessPaused{}, {.changed = Changed::kYes}), std::nullopt);
+            EXPECT_EQ(incarnation.emit(ProcessPaused{}, {.changed = Changed::kYes}), std::nullopt);
         }
     };
     Process& process = host_.start("p", [](Fiber& fiber) {
-        const StatesAtEnd at_end{fiber.life()};
+        const StatesAtEnd at_end{fiber.incarnation()};
         fiber.sleep(1_s);
     });
     simulation_.run_for(1_ms);
@@ -163,7 +163,7 @@ TEST_F(ProcessTest, APausedProcessWakesToFindItsDeadlinesPassed) {
 
 TEST_F(ProcessTest, APausedProcessCanBeKilled) {
     Process& process = host_.start("p", [this](Fiber& fiber) {
-        const Noting note{*this, fiber.life(), "first"};
+        const Noting note{*this, fiber.incarnation(), "first"};
         fiber.sleep(1_ms);
         fiber.sleep(1_s);
     });

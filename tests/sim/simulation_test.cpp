@@ -84,14 +84,14 @@ TEST(Simulation, DestructorsThatRunAtItsEndAreNotHeard) {
         int facts = 0;
     };
     struct StatesAtEnd {
-        Life life;
-        ~StatesAtEnd() { life.emit(ProcessPaused{}, {.changed = Changed::kNo}); }
+        Incarnation incarnation;
+        ~StatesAtEnd() { incarnation.emit(ProcessPaused{}, {.changed = Changed::kNo}); }
     };
     Counts counts;
     {
         Simulation simulation(SimulationOptions{.seed = 1});
         simulation.add_host({.name = "h"}).start("p", [](Fiber& fiber) {
-            const StatesAtEnd at_end{fiber.life()};
+            const StatesAtEnd at_end{fiber.incarnation()};
             fiber.sleep(1_s);
         });
         simulation.run_for(1_ms);

@@ -31,14 +31,14 @@ void DownReasons::on_event(const Events& event) {
         return node_tracker_[std::string(trace_.name(event.emitter->process))];
     };
     if (name == "process_started") {
-        life() = {.alive = true};
+        incarnation() = {.alive = true};
     } else if (name == "process_died") {
-        life().alive = false;
-        life().death = death_in_words(text_in(event, "death").value_or(""));
+        incarnation().alive = false;
+        incarnation().death = death_in_words(text_in(event, "death").value_or(""));
     } else if (const auto* directory = event.as<model::LogDirectoryFailed>()) {
-        if (life().failure.empty()) life().failure = disk_failure(directory->error);
+        if (incarnation().failure.empty()) incarnation().failure = disk_failure(directory->error);
     } else if (const auto* node = event.as<model::NodeFailed>()) {
-        if (life().failure.empty()) life().failure = node->why;
+        if (incarnation().failure.empty()) incarnation().failure = node->why;
     }
 }
 

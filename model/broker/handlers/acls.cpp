@@ -38,36 +38,36 @@ bool all_known(const Acls& acls) {
 
 }  // namespace
 
-rpc::Answer on_describe_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
+rpc::HandlerResult on_describe_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
                              wire::Reader& body) {
     const auto request = read_request<wire::DescribeAclsRequest>(context, body);
-    if (!request) return rpc::Answer::close(request.error());
-    if (!is_known(*request)) return rpc::Answer::close(RefusalReason::kBadBody);
+    if (!request) return rpc::HandlerResult::close(request.error());
+    if (!is_known(*request)) return rpc::HandlerResult::close(RefusalReason::kBadBody);
     wire::DescribeAclsResponse response;
     refuse(response);
-    return rpc::Answer::with(context, response);
+    return rpc::HandlerResult::with(context, response);
 }
 
-rpc::Answer on_create_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
+rpc::HandlerResult on_create_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
                            wire::Reader& body) {
     const auto request = read_request<wire::CreateAclsRequest>(context, body);
-    if (!request) return rpc::Answer::close(request.error());
-    if (!all_known(request->creations)) return rpc::Answer::close(RefusalReason::kBadBody);
+    if (!request) return rpc::HandlerResult::close(request.error());
+    if (!all_known(request->creations)) return rpc::HandlerResult::close(RefusalReason::kBadBody);
     wire::CreateAclsResponse response;
     response.results.resize(request->creations.size());
     for (auto& result : response.results) refuse(result);
-    return rpc::Answer::with(context, response);
+    return rpc::HandlerResult::with(context, response);
 }
 
-rpc::Answer on_delete_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
+rpc::HandlerResult on_delete_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
                            wire::Reader& body) {
     const auto request = read_request<wire::DeleteAclsRequest>(context, body);
-    if (!request) return rpc::Answer::close(request.error());
-    if (!all_known(request->filters)) return rpc::Answer::close(RefusalReason::kBadBody);
+    if (!request) return rpc::HandlerResult::close(request.error());
+    if (!all_known(request->filters)) return rpc::HandlerResult::close(RefusalReason::kBadBody);
     wire::DeleteAclsResponse response;
     response.filter_results.resize(request->filters.size());
     for (auto& result : response.filter_results) refuse(result);
-    return rpc::Answer::with(context, response);
+    return rpc::HandlerResult::with(context, response);
 }
 
 }  // namespace assize::model::broker

@@ -11,11 +11,11 @@ namespace assize::model::broker {
 // SECURITY_DISABLED. A request with an unknown (0) type of resource, pattern, operation or
 // permission closes the connection.
 
-rpc::Answer on_describe_acls(sim::Fiber& fiber, BrokerServices& broker,
+rpc::HandlerResult on_describe_acls(sim::Fiber& fiber, BrokerServices& broker,
                              const rpc::RequestContext& context, wire::Reader& body);
-rpc::Answer on_create_acls(sim::Fiber& fiber, BrokerServices& broker,
+rpc::HandlerResult on_create_acls(sim::Fiber& fiber, BrokerServices& broker,
                            const rpc::RequestContext& context, wire::Reader& body);
-rpc::Answer on_delete_acls(sim::Fiber& fiber, BrokerServices& broker,
+rpc::HandlerResult on_delete_acls(sim::Fiber& fiber, BrokerServices& broker,
                            const rpc::RequestContext& context, wire::Reader& body);
 
 }  // namespace assize::model::broker

@@ -98,7 +98,7 @@ private:
             if (auto wrong = apply_to(after, change)) return wrong;
         }
         const auto whose = name.empty() ? config::Brokers::kAll : config::Brokers::kOne;
-        const auto obstacle = find_obstacle(after, whose, broker_.config,
+        const auto obstacle = find_config_error(after, whose, broker_.config,
                                             broker_settings(broker_.image(), broker_.config));
         return obstacle ? std::optional(invalid_request(*obstacle)) : std::nullopt;
     }
@@ -189,7 +189,7 @@ typename Request::Response forward_resources(sim::Fiber& fiber, BrokerServices& 
         auto answer = wire::decode_whole<typename Request::Response>(*body, version);
         if (answer) return std::move(*answer);
     }
-    return refuse_unanswered(request);
+    return timed_out_response(request);
 }
 
 template <class Request>

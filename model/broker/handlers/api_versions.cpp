@@ -8,7 +8,7 @@ namespace assize::model::broker {
 wire::ApiVersionsResponse on_api_versions(sim::Fiber&, BrokerServices& broker,
                                           const rpc::RequestContext& context,
                                           const wire::ApiVersionsRequest& request) {
-    return answer_api_versions(request, context.header.api_version,
+    return api_versions_response_to(request, context.header.api_version,
                                {.cluster_id = broker.cluster_id, .node = broker.broker},
                                offered_versions(broker.config), broker.image());
 }

@@ -15,7 +15,7 @@ using wire::ErrorCode;
 
 namespace {
 
-using Answer = wire::FetchResponse::Response::Partition;
+using ResponsePartition = wire::FetchResponse::Response::Partition;
 
 FetchParams params_of(const wire::FetchRequest& request, std::int16_t version,
                       const config::BrokerConfig& config) {
@@ -78,7 +78,7 @@ void update(SessionPartition& known, const FetchedPartition& found) {
 
 /// Lists the aborted transactions for read_committed consumers. The list is empty for an unknown
 /// partition, and null in all other cases.
-void put_aborted(const FetchedPartition& found, log::FetchIsolation isolation, Answer& answer) {
+void put_aborted(const FetchedPartition& found, log::FetchIsolation isolation, ResponsePartition& answer) {
     if (!found.is_known) return;
     const bool was_read =
         found.error == ErrorCode::kNone && !found.diverging_epoch && !found.preferred_read_replica;
@@ -92,8 +92,8 @@ void put_aborted(const FetchedPartition& found, log::FetchIsolation isolation, A
     }
 }
 
-Answer to_wire(std::int32_t partition, FetchedPartition found, log::FetchIsolation isolation) {
-    Answer answer{.partition_index = partition,
+ResponsePartition to_wire(std::int32_t partition, FetchedPartition found, log::FetchIsolation isolation) {
+    ResponsePartition answer{.partition_index = partition,
                   .error_code = found.error,
                   .high_watermark = or_minus_one(found.high_watermark),
                   .last_stable_offset = or_minus_one(found.last_stable_offset),
@@ -110,7 +110,7 @@ Answer to_wire(std::int32_t partition, FetchedPartition found, log::FetchIsolati
     return answer;
 }
 
-void put(wire::FetchResponse& response, const SessionPartition& asked, Answer answer) {
+void put(wire::FetchResponse& response, const SessionPartition& asked, ResponsePartition answer) {
     auto& topics = response.responses;
     const bool same = !topics.empty() && topics.back().topic_id == asked.topic_id &&
                       topics.back().topic == asked.topic;

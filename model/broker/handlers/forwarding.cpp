@@ -35,18 +35,18 @@ std::vector<std::byte> response_frame(const rpc::RequestContext& context, const 
 }
 
 template <class Request>
-rpc::Answer forward(sim::Fiber& fiber, BrokerServices& broker, const rpc::RequestContext& context,
+rpc::HandlerResult forward(sim::Fiber& fiber, BrokerServices& broker, const rpc::RequestContext& context,
                     wire::Reader& reader) {
     const wire::Bytes body = reader.rest();
     const auto request = read_request<Request>(context, reader);
-    if (!request) return rpc::Answer::close(request.error());
+    if (!request) return rpc::HandlerResult::close(request.error());
     const auto answer =
         broker.controllers.forward(fiber, context.header.api_key, context.header.api_version, body,
                                    fiber.after(kForwardTimeout));
-    if (!answer) return rpc::Answer::with(context, refuse_unanswered(*request));
+    if (!answer) return rpc::HandlerResult::with(context, timed_out_response(*request));
     const auto response =
         wire::decode_whole<typename Request::Response>(*answer, context.header.api_version);
-    return rpc::Answer(response_frame(context, *answer),
+    return rpc::HandlerResult(response_frame(context, *answer),
                        response ? first_error(*response) : wire::ErrorCode::kNone);
 }
 

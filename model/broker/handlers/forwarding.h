@@ -13,13 +13,13 @@ inline constexpr sim::Duration kForwardTimeout = sim::Duration::seconds(60);
 
 /// Returns the response for a request that no controller answered in time.
 template <class Request>
-typename Request::Response refuse_unanswered(const Request& request) {
+typename Request::Response timed_out_response(const Request& request) {
     return metadata::refused(
         request, {wire::ErrorCode::kRequestTimedOut, "No controller answered in time."});
 }
 
 /// Requests that a broker forwards unchanged to the active controller. The client gets the
-/// controller's response, or refuse_unanswered().
+/// controller's response, or timed_out_response().
 RequestTable<BrokerServices> forwarded_requests();
 
 }  // namespace assize::model::broker

@@ -11,7 +11,7 @@ namespace assize::model::broker {
 
 namespace {
 
-using replication::AskedOf;
+using replication::QueryTarget;
 using wire::ErrorCode;
 
 constexpr std::int32_t kConsumer = -1;
@@ -112,8 +112,8 @@ wire::ListOffsetsResponse on_list_offsets(sim::Fiber& fiber, BrokerServices& bro
                 {.timestamp_ms = asked.timestamp,
                  .isolation = isolation_of(request),
                  .current_leader_epoch = known_epoch(asked.current_leader_epoch),
-                 .asked_of = request.replica_id == kDebuggingConsumer ? AskedOf::kAnyReplica
-                                                                      : AskedOf::kLeader});
+                 .asked_of = request.replica_id == kDebuggingConsumer ? QueryTarget::kAnyReplica
+                                                                      : QueryTarget::kLeader});
             if (!found) {
                 answer.error_code = error_for(found.error(), version);
             } else if (*found) {

@@ -18,29 +18,29 @@ namespace {
 
 using metadata::MetadataImage;
 using wire::ErrorCode;
-using AskedTopics = std::vector<wire::MetadataRequest::Topic>;
+using RequestedTopics = std::vector<wire::MetadataRequest::Topic>;
 using DescribedTopic = wire::MetadataResponse::Topic;
 
-bool names_ids(const AskedTopics& topics) {
+bool names_ids(const RequestedTopics& topics) {
     return std::ranges::any_of(topics, [](const auto& topic) { return !topic.topic_id.is_zero(); });
 }
 
-bool lacks_name(const AskedTopics& topics) {
+bool missing_name(const RequestedTopics& topics) {
     return std::ranges::any_of(topics, [](const auto& topic) { return !topic.name; });
 }
 
 /// Returns the error if the whole request is rejected. Versions 10 and 11 have topic ids, but do
 /// not support them.
-ErrorCode check(const AskedTopics& topics, std::int16_t version) {
+ErrorCode check(const RequestedTopics& topics, std::int16_t version) {
     constexpr std::int16_t kFirstWithIds = 12;
     const bool ids = names_ids(topics);
     if (version < kFirstWithIds) {
-        return ids || lacks_name(topics) ? ErrorCode::kInvalidRequest : ErrorCode::kNone;
+        return ids || missing_name(topics) ? ErrorCode::kInvalidRequest : ErrorCode::kNone;
     }
-    return !ids && lacks_name(topics) ? ErrorCode::kUnknownServerError : ErrorCode::kNone;
+    return !ids && missing_name(topics) ? ErrorCode::kUnknownServerError : ErrorCode::kNone;
 }
 
-wire::MetadataResponse refuse(const AskedTopics& topics, ErrorCode error) {
+wire::MetadataResponse refuse(const RequestedTopics& topics, ErrorCode error) {
     wire::MetadataResponse response;
     response.error_code = error;
     for (const auto& asked : topics) {
@@ -131,7 +131,7 @@ void describe_by_name(BrokerServices& broker, const wire::MetadataRequest& reque
 }
 
 /// Returns the unknown topics separately: they have no authorized operations.
-std::vector<DescribedTopic> describe_by_id(const MetadataImage& image, const AskedTopics& asked,
+std::vector<DescribedTopic> describe_by_id(const MetadataImage& image, const RequestedTopics& asked,
                                            const rpc::RequestContext& context,
                                            std::vector<DescribedTopic>& topics) {
     std::set<Uuid> ids;

@@ -70,9 +70,9 @@ ErrorCode refusal_of_records(std::span<const std::byte> records, std::int16_t ve
 
 /// Handles one Produce request. A partition that is listed twice gets one result, and its last
 /// valid records are appended.
-class Production {
+class ProduceOperation {
 public:
-    Production(BrokerServices& broker, const rpc::RequestContext& context,
+    ProduceOperation(BrokerServices& broker, const rpc::RequestContext& context,
                const wire::ProduceRequest& request)
         : broker_(broker),
           request_(request),
@@ -242,17 +242,17 @@ private:
 
 }  // namespace
 
-rpc::Answer on_produce(sim::Fiber& fiber, BrokerServices& broker,
+rpc::HandlerResult on_produce(sim::Fiber& fiber, BrokerServices& broker,
                        const rpc::RequestContext& context, wire::Reader& body) {
     if (context.header.api_version < kFirstVersion) {
-        return rpc::Answer::close(RefusalReason::kUnsupportedVersion);
+        return rpc::HandlerResult::close(RefusalReason::kUnsupportedVersion);
     }
     const auto request = read_request<wire::ProduceRequest>(context, body);
-    if (!request) return rpc::Answer::close(request.error());
-    const wire::ProduceResponse response = Production(broker, context, *request).run(fiber);
-    if (request->acks != 0) return rpc::Answer::with(context, response);
+    if (!request) return rpc::HandlerResult::close(request.error());
+    const wire::ProduceResponse response = ProduceOperation(broker, context, *request).run(fiber);
+    if (request->acks != 0) return rpc::HandlerResult::with(context, response);
     const bool failed = first_error(response) != ErrorCode::kNone;
-    return failed ? rpc::Answer::close(RefusalReason::kFailedWithoutAnswer) : rpc::Answer::none();
+    return failed ? rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer) : rpc::HandlerResult::none();
 }
 
 }  // namespace assize::model::broker

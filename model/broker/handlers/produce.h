@@ -12,7 +12,7 @@ namespace assize::model::broker {
 /// Source: Kafka 4.4, KafkaApis.handleProduceRequest. Departs: null
 /// records are rejected like empty ones; Kafka fails without a
 /// response.
-rpc::Answer on_produce(sim::Fiber& fiber, BrokerServices& broker,
+rpc::HandlerResult on_produce(sim::Fiber& fiber, BrokerServices& broker,
                        const rpc::RequestContext& context, wire::Reader& body);
 
 }  // namespace assize::model::broker

@@ -45,7 +45,7 @@ ErrorCode error_of_produce(ErrorCode error, TransactionSupportedOperation operat
 
 /// Retries for a while if the previous transaction is still ending: that costs less than a retry by
 /// the client.
-std::vector<TransactionVerification::Permission> verify_patiently(
+std::vector<TransactionVerification::Permission> verify_with_retries(
     sim::Fiber& fiber, BrokerServices& broker, const TransactionalProducer& producer,
     const std::vector<TransactionVerification::Write>& writes,
     TransactionSupportedOperation operation) {
@@ -86,7 +86,7 @@ void join_transaction(sim::Fiber& fiber, BrokerServices& broker,
     if (!producer) return;
     const auto operation = replication::operation_of_produce(version);
     const auto permissions =
-        verify_patiently(fiber, broker, {*request.transactional_id, producer->id, producer->epoch},
+        verify_with_retries(fiber, broker, {*request.transactional_id, producer->id, producer->epoch},
                          writes, operation);
     for (std::size_t i = 0; i < writes.size(); ++i) {
         PartitionAppend& append = appends[places[i]];

@@ -145,16 +145,16 @@ AddResponse add_by_brokers(sim::Fiber& fiber, BrokerServices& broker, const AddR
 
 }  // namespace
 
-rpc::Answer on_add_partitions_to_txn(sim::Fiber& fiber, BrokerServices& broker,
+rpc::HandlerResult on_add_partitions_to_txn(sim::Fiber& fiber, BrokerServices& broker,
                                      const rpc::RequestContext& context, wire::Reader& body) {
     const std::int16_t version = context.header.api_version;
     const auto request = read_request<AddRequest>(context, body);
-    if (!request) return rpc::Answer::close(request.error());
+    if (!request) return rpc::HandlerResult::close(request.error());
     if (version < kAddWithSeveralTransactions) {
-        return rpc::Answer::with(context, add_by_client(fiber, broker, *request, version));
+        return rpc::HandlerResult::with(context, add_by_client(fiber, broker, *request, version));
     }
-    if (request->transactions.empty()) return rpc::Answer::none();
-    return rpc::Answer::with(context, add_by_brokers(fiber, broker, *request, version));
+    if (request->transactions.empty()) return rpc::HandlerResult::none();
+    return rpc::HandlerResult::with(context, add_by_brokers(fiber, broker, *request, version));
 }
 
 // --- The other requests.

@@ -23,7 +23,7 @@ wire::InitProducerIdResponse on_init_producer_id(sim::Fiber& fiber, BrokerServic
 /// Adds partitions to a transaction. From version 4 on, leaders of partitions send it for
 /// several transactions, and can also just verify partitions. Without a transaction there is no
 /// response.
-rpc::Answer on_add_partitions_to_txn(sim::Fiber& fiber, BrokerServices& broker,
+rpc::HandlerResult on_add_partitions_to_txn(sim::Fiber& fiber, BrokerServices& broker,
                                      const rpc::RequestContext& context, wire::Reader& body);
 /// Adds the partition of __consumer_offsets with the group's offsets.
 wire::AddOffsetsToTxnResponse on_add_offsets_to_txn(sim::Fiber& fiber, BrokerServices& broker,

@@ -36,7 +36,7 @@ ClassicMembership::ClassicMembership(sim::Fiber& owner, GroupContext context, si
       backoff_(context_.config.retry_backoff, context_.config.retry_backoff_max),
       random_(random),
       protocol_(protocol_of(context_.config)),
-      leader_(context_.metadata, context_.variant),
+      leader_(context_.metadata, context_.bug),
       timers_({.heartbeat_interval = context_.config.heartbeat_interval,
                .session_timeout = context_.config.session_timeout,
                .max_poll_interval = context_.config.max_poll_interval},

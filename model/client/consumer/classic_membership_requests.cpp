@@ -36,7 +36,7 @@ void ClassicMembership::start_to_join(sim::Fiber& fiber) {
 ClassicMembership::Joined ClassicMembership::join(sim::Fiber& fiber) {
     const MemberIdentity sent = member_.identity();
     const auto answer =
-        context_.coordinator.call_patiently(fiber, join_request(), versions::kJoinGroup);
+        context_.coordinator.call_with_retries(fiber, join_request(), versions::kJoinGroup);
     const wire::ErrorCode error = answer ? answer->error_code : answer.error();
     if (error != wire::ErrorCode::kNone) {
         context_.coordinator.on_error(error);

@@ -53,7 +53,7 @@ MemberIdentity CommittedPositions::identity() const {
 
 void CommittedPositions::look_up() {
     if (under_way_) return;
-    Questions questions = without_position();
+    Queries questions = without_position();
     if (questions.empty()) return;
     under_way_ = true;
     tasks_.spawn([this, questions](sim::Fiber& fiber) {
@@ -64,8 +64,8 @@ void CommittedPositions::look_up() {
     });
 }
 
-CommittedPositions::Questions CommittedPositions::without_position() const {
-    Questions questions;
+CommittedPositions::Queries CommittedPositions::without_position() const {
+    Queries questions;
     for (const auto& [partition, state] : assignment_.partitions) {
         if (state->state() != FetchState::kInitializing) continue;
         questions.emplace(partition, state->version());
@@ -73,7 +73,7 @@ CommittedPositions::Questions CommittedPositions::without_position() const {
     return questions;
 }
 
-void CommittedPositions::answer(sim::Fiber& fiber, const Questions& questions) {
+void CommittedPositions::answer(sim::Fiber& fiber, const Queries& questions) {
     std::vector<TopicPartition> partitions;
     for (const auto& [partition, version] : questions) partitions.push_back(partition);
     const auto offsets = attempt(fiber, partitions, fiber.after(config_.request_timeout));
@@ -95,7 +95,7 @@ void CommittedPositions::answer(sim::Fiber& fiber, const Questions& questions) {
 void CommittedPositions::begin_at(sim::Fiber& fiber, PartitionState& state,
                                   const std::optional<OffsetAndMetadata>& committed) {
     if (committed) {
-        state.set_position(fiber.life(), committed->offset, committed->leader_epoch,
+        state.set_position(fiber.incarnation(), committed->offset, committed->leader_epoch,
                            PositionReason::kCommitted);
     } else if (const auto reset = reset_policy(config_)) {
         state.request_reset(*reset);

@@ -45,12 +45,12 @@ public:
 private:
     /// Versions of partition states without a position, to detect a position that was set
     /// meanwhile.
-    using Questions = std::map<TopicPartition, std::uint64_t>;
+    using Queries = std::map<TopicPartition, std::uint64_t>;
 
-    Questions without_position() const;
+    Queries without_position() const;
     sim::Result<CommittedOffsets, wire::ErrorCode> attempt(
         sim::Fiber& fiber, const std::vector<TopicPartition>& partitions, sim::Deadline deadline);
-    void answer(sim::Fiber& fiber, const Questions& questions);
+    void answer(sim::Fiber& fiber, const Queries& questions);
     void begin_at(sim::Fiber& fiber, PartitionState& state,
                   const std::optional<OffsetAndMetadata>& committed);
     MemberIdentity identity() const;

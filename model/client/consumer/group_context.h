@@ -26,7 +26,7 @@ struct GroupContext {
     OwnedPartitions& owned;
     OffsetCommits& commits;
     sim::TaskGroup& tasks;
-    std::optional<Variant> variant;
+    std::optional<PlantedBug> bug;
 };
 
 }  // namespace assize::model::client

@@ -54,7 +54,7 @@ GroupLeader::Assignments GroupLeader::assign(sim::Fiber& fiber,
     if (generation.skip_assignment) return assignments;
     const group::ClientAssignor* assignor = group::find_client_assignor(*generation.protocol_name);
     group::ClientAssignment assignment = assignor->assign(*assigned_, subscriptions);
-    if (variant_ == Variant::kOwnedPartitionsWithoutGeneration) {
+    if (bug_ == PlantedBug::kOwnedPartitionsWithoutGeneration) {
         keep_old_claims(assignment, subscriptions);
     }
     for (auto& [member, partitions] : assignment) {

@@ -23,8 +23,8 @@ public:
     using Assignments = std::vector<wire::SyncGroupRequest::Assignment>;
 
     /// `variant`: kOwnedPartitionsWithoutGeneration lets members keep everything that they claim.
-    GroupLeader(Metadata& metadata, std::optional<Variant> variant)
-        : metadata_(metadata), variant_(variant) {}
+    GroupLeader(Metadata& metadata, std::optional<PlantedBug> bug)
+        : metadata_(metadata), bug_(bug) {}
 
     /// Assigns the partitions of all topics that a member of the generation subscribes to. Waits
     /// for the metadata of unknown topics. Returns none if all members keep their assignment.
@@ -41,7 +41,7 @@ private:
     group::PartitionCounts partition_counts() const;
 
     Metadata& metadata_;
-    const std::optional<Variant> variant_;
+    const std::optional<PlantedBug> bug_;
     std::set<std::string> topics_;                    // Of all members.
     std::optional<group::PartitionCounts> assigned_;  // None if it is not the leader.
     std::uint64_t compared_version_ = 0;              // Metadata version of the last comparison.

@@ -26,13 +26,13 @@ CoordinatorOptions coordinator_options(const config::ConsumerConfig& config) {
 GroupParticipant::GroupParticipant(sim::Fiber& owner, const config::ConsumerConfig& config,
                                    Connections& connections, Metadata& metadata,
                                    Assignment& assignment, sim::Random random,
-                                   std::optional<Variant> variant)
+                                   std::optional<PlantedBug> bug)
     : config_(config),
       metadata_(metadata),
       coordinator_(owner, connections, *config.group_id, coordinator_options(config),
                    random.split("coordinator")),
       owned_(*config.group_id, assignment, metadata),
-      commits_(config, coordinator_, assignment, tasks_, random.split("commits"), variant),
+      commits_(config, coordinator_, assignment, tasks_, random.split("commits"), bug),
       positions_(config, coordinator_, assignment, tasks_, random.split("positions")),
       tasks_(owner) {
     const GroupContext context{.config = config_,
@@ -43,12 +43,12 @@ GroupParticipant::GroupParticipant(sim::Fiber& owner, const config::ConsumerConf
                                .owned = owned_,
                                .commits = commits_,
                                .tasks = tasks_,
-                               .variant = variant};
+                               .bug = bug};
     if (config.group_protocol == config::GroupProtocol::kConsumer) {
         // A process that starts again is a new member, with another id (KIP-1082).
-        const auto life = owner.life().id().value();
+        const auto incarnation = owner.incarnation().id().value();
         membership_ =
-            std::make_unique<ModernMembership>(owner, context, random.split("member", life));
+            std::make_unique<ModernMembership>(owner, context, random.split("member", incarnation));
     } else {
         membership_ = std::make_unique<ClassicMembership>(owner, context, random.split("member"));
     }

@@ -30,7 +30,7 @@ public:
     /// Requires: `config` has a group.id.
     GroupParticipant(sim::Fiber& owner, const config::ConsumerConfig& config,
                      Connections& connections, Metadata& metadata, Assignment& assignment,
-                     sim::Random random, std::optional<Variant> variant);
+                     sim::Random random, std::optional<PlantedBug> bug);
 
     bool is_subscribed() const { return is_subscribed_; }
     /// Joins the group in the next poll(), or changes the subscription of the member.

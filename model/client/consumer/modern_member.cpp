@@ -83,7 +83,7 @@ ModernMember::Request ModernMember::heartbeat(const Topics& topics) {
     return request;
 }
 
-ModernMember::Request ModernMember::farewell() const {
+ModernMember::Request ModernMember::leave_request() const {
     return {.group_id = options_.group_id,
             .member_id = options_.member_id,
             .member_epoch = options_.instance_id ? kLeaveForAWhileEpoch : kLeaveEpoch,

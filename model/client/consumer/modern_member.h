@@ -57,7 +57,7 @@ public:
     /// Returns true while the coordinator expects heartbeats.
     bool sends_heartbeats() const;
     /// Returns true if a heartbeat must be sent before the interval is over.
-    bool has_news() const {
+    bool needs_early_heartbeat() const {
         return state_ == ModernState::kJoining || state_ == ModernState::kAcknowledging;
     }
 
@@ -81,7 +81,7 @@ public:
     /// Returns the next heartbeat, with the fields that have changed since the last one.
     Request heartbeat(const Topics& topics);
     /// Returns the heartbeat that leaves the group. A static member can return.
-    Request farewell() const;
+    Request leave_request() const;
 
     void on_answer(const Response& answer);
     /// Called if there was no response, or an error in it. Returns true if the next heartbeat can

@@ -156,7 +156,7 @@ void ModernMembership::leave(sim::Fiber& fiber, sim::Deadline deadline, const st
     }
     member_.leave();
     if (!was_member) return;
-    static_cast<void>(context_.coordinator.call(fiber, member_.farewell(),
+    static_cast<void>(context_.coordinator.call(fiber, member_.leave_request(),
                                                 versions::kConsumerGroupHeartbeat, deadline));
 }
 
@@ -172,7 +172,7 @@ void ModernMembership::send_heartbeats(sim::Fiber& fiber) {
             }
         } else if (poll_due_at_ <= now) {
             on_poll_timeout(fiber);
-        } else if (heartbeat_at_ <= now || (member_.has_news() && failed_heartbeats_ == 0)) {
+        } else if (heartbeat_at_ <= now || (member_.needs_early_heartbeat() && failed_heartbeats_ == 0)) {
             send_heartbeat(fiber);
         } else {
             membership_changed_.wait(fiber,
@@ -209,11 +209,11 @@ void ModernMembership::send_heartbeat(sim::Fiber& fiber) {
 }
 
 void ModernMembership::on_poll_timeout(sim::Fiber& fiber) {
-    const ModernMember::Request farewell = member_.farewell();
+    const ModernMember::Request leave_request = member_.leave_request();
     member_.on_poll_timeout();
     was_too_slow_ = true;
     static_cast<void>(
-        context_.coordinator.call(fiber, farewell, versions::kConsumerGroupHeartbeat));
+        context_.coordinator.call(fiber, leave_request, versions::kConsumerGroupHeartbeat));
     context_.assignment.arrived.notify_all();
 }
 

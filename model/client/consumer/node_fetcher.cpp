@@ -152,7 +152,7 @@ void NodeFetcher::on_error(sim::Fiber& fiber, PartitionState& state,
         on_out_of_range(fiber, state);
         return;
     }
-    if (tells_of_another_leader(answer.error_code) ||
+    if (is_leader_change_error(answer.error_code) ||
         answer.error_code == wire::ErrorCode::kOffsetNotAvailable) {
         state.forget_preferred_replica();
         metadata_.request_update();

@@ -28,14 +28,14 @@ CommitOutcome outcome_of(wire::ErrorCode error) {
 
 OffsetCommits::OffsetCommits(const config::ConsumerConfig& config, Coordinator& coordinator,
                              Assignment& assignment, sim::TaskGroup& tasks, sim::Random random,
-                             std::optional<Variant> variant)
+                             std::optional<PlantedBug> bug)
     : config_(config),
       coordinator_(coordinator),
       assignment_(assignment),
       tasks_(tasks),
       backoff_(config.retry_backoff, config.retry_backoff_max),
       random_(random),
-      variant_(variant) {}
+      bug_(bug) {}
 
 Offsets OffsetCommits::consumed() const {
     Offsets offsets;
@@ -117,7 +117,7 @@ OffsetCommits::Commit OffsetCommits::begin(sim::Fiber& fiber, const Offsets& off
         commit.ended[partition];
         const std::string name = to_string(partition);
         const std::int64_t offset = committed.offset.value();
-        fiber.life().emit(
+        fiber.incarnation().emit(
             OffsetCommitBegan{.group = coordinator_.group(),
                               .partition = name,
                               .offset = offset,
@@ -125,7 +125,7 @@ OffsetCommits::Commit OffsetCommits::begin(sim::Fiber& fiber, const Offsets& off
                               .trigger = trigger,
                               .generation = generation},
             {.changed = sim::Changed::kYes,
-             .subjects = {group_subject(fiber.life(), coordinator_.group(), generation),
+             .subjects = {group_subject(fiber.incarnation(), coordinator_.group(), generation),
                           {"records", trace.intern(name), offset, offset + 1}}});
     }
     return commit;
@@ -137,7 +137,7 @@ void OffsetCommits::end(sim::Fiber& fiber, const Commit& commit) {
         const std::string name = to_string(partition);
         const std::int64_t offset = commit.offsets.at(partition).offset.value();
         const bool failed = ended.outcome != CommitOutcome::kOk;
-        fiber.life().emit(
+        fiber.incarnation().emit(
             OffsetCommitEnded{.group = coordinator_.group(),
                               .partition = name,
                               .offset = offset,
@@ -256,7 +256,7 @@ void OffsetCommits::commit_before_end(sim::Fiber& fiber, sim::Deadline deadline)
 
 Offsets OffsetCommits::to_commit_automatically() const {
     Offsets offsets = consumed();
-    if (variant_ != Variant::kAutoCommitAhead) return offsets;
+    if (bug_ != PlantedBug::kAutoCommitAhead) return offsets;
     for (auto& [partition, offset] : offsets) {
         offset.offset = assignment_.find(partition)->fetched_end();
     }

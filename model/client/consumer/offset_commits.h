@@ -39,7 +39,7 @@ public:
     /// `variant`: kAutoCommitAhead also commits records that poll() has not returned yet.
     OffsetCommits(const config::ConsumerConfig& config, Coordinator& coordinator,
                   Assignment& assignment, sim::TaskGroup& tasks, sim::Random random,
-                  std::optional<Variant> variant);
+                  std::optional<PlantedBug> bug);
 
     /// Sets the member. Null if the consumer is not subscribed: then commits have no member id.
     void act_for(Membership* member) { member_ = member; }
@@ -105,7 +105,7 @@ private:
     sim::TaskGroup& tasks_;
     const Backoff backoff_;
     sim::Random random_;
-    const std::optional<Variant> variant_;
+    const std::optional<PlantedBug> bug_;
     Membership* member_ = nullptr;
     std::int64_t commits_ = 0;
     std::deque<std::shared_ptr<AsyncCommit>> async_;  // Their callbacks were not called yet.

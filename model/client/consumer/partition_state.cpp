@@ -13,9 +13,9 @@ std::optional<config::AutoOffsetReset> reset_policy(const config::ConsumerConfig
     return config.auto_offset_reset;
 }
 
-void PartitionState::set_position(const sim::Life& life, Offset position,
+void PartitionState::set_position(const sim::Incarnation& incarnation, Offset position,
                                   std::optional<LeaderEpoch> epoch, PositionReason reason) {
-    life.emit(ConsumerPositionSet{.partition = name_,
+    incarnation.emit(ConsumerPositionSet{.partition = name_,
                                   .position_before = position_,
                                   .position_after = position,
                                   .reason = reason},
@@ -75,7 +75,7 @@ std::optional<OffsetAndMetadata> PartitionState::consumed() const {
     return OffsetAndMetadata{.offset = *position_, .leader_epoch = position_epoch_};
 }
 
-sim::Result<std::vector<wire::Record>, wire::ErrorCode> PartitionState::take(const sim::Life& life,
+sim::Result<std::vector<wire::Record>, wire::ErrorCode> PartitionState::take(const sim::Incarnation& incarnation,
                                                                              std::size_t at_most) {
     const Offset before = *position_;
     auto records = fetched_->take(at_most);
@@ -85,9 +85,9 @@ sim::Result<std::vector<wire::Record>, wire::ErrorCode> PartitionState::take(con
     }
     const Offset after = fetched_->position();
     if (after != before) {
-        sim::Trace& trace = life.process().simulation().trace();
+        sim::Trace& trace = incarnation.process().simulation().trace();
         const sim::Subject read{"records", trace.intern(name_), before.value(), after.value()};
-        life.emit(RecordsConsumed{.partition = name_,
+        incarnation.emit(RecordsConsumed{.partition = name_,
                                   .records = static_cast<std::int32_t>(records->size()),
                                   .position_before = before,
                                   .position_after = after},

@@ -33,10 +33,10 @@ std::optional<LeaderEpoch> from_the_wire(std::int32_t epoch) {
 
 void PositionKeeper::run(sim::Fiber& fiber) {
     for (;;) {
-        const Questions resets = in_doubt(fiber, FetchState::kAwaitReset);
+        const Queries resets = in_doubt(fiber, FetchState::kAwaitReset);
         if (!resets.empty()) reset(fiber, resets);
         // Only now: partitions may have been revoked during that request.
-        const Questions validations = in_doubt(fiber, FetchState::kAwaitValidation);
+        const Queries validations = in_doubt(fiber, FetchState::kAwaitValidation);
         if (!validations.empty()) validate(fiber, validations);
         if (resets.empty() && validations.empty()) {
             assignment_.work.wait(fiber, next_retry(fiber));
@@ -48,11 +48,11 @@ bool PositionKeeper::is_mine(const PartitionState& state, FetchState wanted) con
     return state.state() == wanted && state.leader().broker == broker_;
 }
 
-PositionKeeper::Questions PositionKeeper::in_doubt(sim::Fiber& fiber, FetchState wanted) const {
-    Questions questions;
+PositionKeeper::Queries PositionKeeper::in_doubt(sim::Fiber& fiber, FetchState wanted) const {
+    Queries questions;
     for (const auto& [partition, state] : assignment_.partitions) {
         if (!is_mine(*state, wanted) || fiber.now() < state->retry_at()) continue;
-        questions.push_back(Question{partition, state->version()});
+        questions.push_back(Query{partition, state->version()});
     }
     return questions;
 }
@@ -68,15 +68,15 @@ sim::Deadline PositionKeeper::next_retry(sim::Fiber& fiber) const {
     return earliest;
 }
 
-PartitionState* PositionKeeper::still_asks(const Questions& questions,
+PartitionState* PositionKeeper::state_if_pending(const Queries& questions,
                                            const TopicPartition& partition) const {
-    const auto question = std::ranges::find(questions, partition, &Question::partition);
+    const auto question = std::ranges::find(questions, partition, &Query::partition);
     PartitionState* state = assignment_.find(partition);
     const bool asks = question != questions.end() && state && state->version() == question->version;
     return asks ? state : nullptr;
 }
 
-void PositionKeeper::reset(sim::Fiber& fiber, const Questions& questions) {
+void PositionKeeper::reset(sim::Fiber& fiber, const Queries& questions) {
     const auto request = list_offsets(questions, fiber.wall_time());
     const auto answer = connection_->call(fiber, request, versions::kListOffsets);
     if (!answer) {
@@ -85,13 +85,13 @@ void PositionKeeper::reset(sim::Fiber& fiber, const Questions& questions) {
     }
     for (const auto& topic : answer->topics) {
         for (const auto& partition : topic.partitions) {
-            auto* state = still_asks(questions, {topic.name, partition.partition_index});
+            auto* state = state_if_pending(questions, {topic.name, partition.partition_index});
             if (state) on_offset(fiber, *state, partition);
         }
     }
 }
 
-wire::ListOffsetsRequest PositionKeeper::list_offsets(const Questions& questions,
+wire::ListOffsetsRequest PositionKeeper::list_offsets(const Queries& questions,
                                                       sim::WallInstant now) const {
     using Topic = wire::ListOffsetsRequest::Topic;
     wire::ListOffsetsRequest request{
@@ -116,13 +116,13 @@ void PositionKeeper::on_offset(sim::Fiber& fiber, PartitionState& state,
         state.back_off(fiber.now() + config_.request_timeout);
         return;
     }
-    state.set_position(fiber.life(), Offset(answer.offset), from_the_wire(answer.leader_epoch),
+    state.set_position(fiber.incarnation(), Offset(answer.offset), from_the_wire(answer.leader_epoch),
                        PositionReason::kReset);
     assignment_.arrived.notify_all();
     assignment_.work.notify_all();
 }
 
-void PositionKeeper::validate(sim::Fiber& fiber, const Questions& questions) {
+void PositionKeeper::validate(sim::Fiber& fiber, const Queries& questions) {
     const auto answer =
         connection_->call(fiber, ends_of_epochs(questions), versions::kOffsetForLeaderEpoch);
     if (!answer) {
@@ -131,13 +131,13 @@ void PositionKeeper::validate(sim::Fiber& fiber, const Questions& questions) {
     }
     for (const auto& topic : answer->topics) {
         for (const auto& partition : topic.partitions) {
-            auto* state = still_asks(questions, {topic.topic, partition.partition});
+            auto* state = state_if_pending(questions, {topic.topic, partition.partition});
             if (state) on_end_of_epoch(fiber, *state, partition);
         }
     }
 }
 
-wire::OffsetForLeaderEpochRequest PositionKeeper::ends_of_epochs(const Questions& questions) const {
+wire::OffsetForLeaderEpochRequest PositionKeeper::ends_of_epochs(const Queries& questions) const {
     using Topic = wire::OffsetForLeaderEpochRequest::Topic;
     wire::OffsetForLeaderEpochRequest request{.replica_id = -1};
     for (const auto& [partition, version] : questions) {
@@ -178,7 +178,7 @@ void PositionKeeper::on_truncation(sim::Fiber& fiber, PartitionState& state,
         return;
     }
     if (divergence) {
-        state.set_position(fiber.life(), divergence->offset, divergence->epoch,
+        state.set_position(fiber.incarnation(), divergence->offset, divergence->epoch,
                            PositionReason::kTruncation);
     } else {
         state.request_reset(*policy);
@@ -188,13 +188,13 @@ void PositionKeeper::on_truncation(sim::Fiber& fiber, PartitionState& state,
 
 void PositionKeeper::on_error(sim::Fiber& fiber, PartitionState& state, wire::ErrorCode error) {
     state.back_off(fiber.now() + config_.retry_backoff);
-    if (tells_of_another_leader(error)) metadata_.request_update();
+    if (is_leader_change_error(error)) metadata_.request_update();
     const bool hopeless = !wire::is_retriable(error) && error != wire::ErrorCode::kNone &&
-                          !tells_of_another_leader(error);
+                          !is_leader_change_error(error);
     if (hopeless) assignment_.report({.code = error, .partition = state.partition()});
 }
 
-void PositionKeeper::on_no_answer(sim::Fiber& fiber, const Questions& questions) {
+void PositionKeeper::on_no_answer(sim::Fiber& fiber, const Queries& questions) {
     metadata_.request_update();
     for (const auto& [partition, version] : questions) {
         if (auto* state = assignment_.find(partition)) {

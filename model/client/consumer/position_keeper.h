@@ -33,36 +33,36 @@ public:
     void run(sim::Fiber& fiber);
 
 private:
-    struct Question {
+    struct Query {
         TopicPartition partition;
         std::uint64_t version;
     };
-    using Questions = std::vector<Question>;
+    using Queries = std::vector<Query>;
     /// The last position up to which the leader's log equals the consumed records.
     struct Divergence {
         Offset offset;
         LeaderEpoch epoch;
     };
 
-    Questions in_doubt(sim::Fiber& fiber, FetchState state) const;
+    Queries in_doubt(sim::Fiber& fiber, FetchState state) const;
     sim::Deadline next_retry(sim::Fiber& fiber) const;
     bool is_mine(const PartitionState& state, FetchState wanted) const;
-    PartitionState* still_asks(const Questions& questions, const TopicPartition& partition) const;
+    PartitionState* state_if_pending(const Queries& questions, const TopicPartition& partition) const;
 
-    void reset(sim::Fiber& fiber, const Questions& questions);
-    wire::ListOffsetsRequest list_offsets(const Questions& questions, sim::WallInstant now) const;
+    void reset(sim::Fiber& fiber, const Queries& questions);
+    wire::ListOffsetsRequest list_offsets(const Queries& questions, sim::WallInstant now) const;
     void on_offset(sim::Fiber& fiber, PartitionState& state,
                    const wire::ListOffsetsResponse::Topic::Partition& answer);
 
-    void validate(sim::Fiber& fiber, const Questions& questions);
-    wire::OffsetForLeaderEpochRequest ends_of_epochs(const Questions& questions) const;
+    void validate(sim::Fiber& fiber, const Queries& questions);
+    wire::OffsetForLeaderEpochRequest ends_of_epochs(const Queries& questions) const;
     void on_end_of_epoch(sim::Fiber& fiber, PartitionState& state,
                          const wire::OffsetForLeaderEpochResponse::Topic::Partition& answer);
     void on_truncation(sim::Fiber& fiber, PartitionState& state,
                        std::optional<Divergence> divergence);
 
     void on_error(sim::Fiber& fiber, PartitionState& state, wire::ErrorCode error);
-    void on_no_answer(sim::Fiber& fiber, const Questions& questions);
+    void on_no_answer(sim::Fiber& fiber, const Queries& questions);
 
     const BrokerId broker_;
     const config::ConsumerConfig& config_;

@@ -98,7 +98,7 @@ void ProducerBatch::back_off(wire::ErrorCode error, sim::MonotonicInstant retry_
 }
 
 SendError ProducerBatch::verdict(wire::ErrorCode error) const {
-    const bool maybe = maybe_written_ || fate_after(error) == Fate::kMaybeWritten;
+    const bool maybe = maybe_written_ || write_status_after(error) == Fate::kMaybeWritten;
     return SendError{error, maybe ? Fate::kMaybeWritten : Fate::kNotWritten};
 }
 

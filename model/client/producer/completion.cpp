@@ -42,7 +42,7 @@ std::int32_t records_in(const ProducerBatch& batch) {
 template <sim::Fact F>
 void state(sim::Fiber& fiber, const ProducerBatch& batch, const F& fact) {
     const auto subjects = subjects_of(batch, fiber);
-    fiber.life().emit(fact, sim::About{.changed = sim::Changed::kYes, .subjects = subjects});
+    fiber.incarnation().emit(fact, sim::About{.changed = sim::Changed::kYes, .subjects = subjects});
 }
 
 }  // namespace
@@ -59,7 +59,7 @@ void Completion::on_answer(sim::Fiber& fiber, Batches batches,
         }
         const auto* told = find(*answer, *batch);
         if (told) metadata_.learn_leader(fiber, batch->partition(), *told, *answer);
-        on_partition_answer(fiber, std::move(batch), told);
+        on_partition_response(fiber, std::move(batch), told);
     }
 }
 
@@ -77,7 +77,7 @@ void Completion::on_unsent(sim::Fiber& fiber, Batches batches, rpc::RpcError err
     }
 }
 
-void Completion::on_sent_for_good(sim::Fiber& fiber, Batches batches) {
+void Completion::on_sent_without_acks(sim::Fiber& fiber, Batches batches) {
     for (const auto& batch : batches) {
         release(*batch);
         if (!batch->settled()) acknowledge(fiber, *batch, BatchPlace{});
@@ -102,7 +102,7 @@ void Completion::fail_batches(sim::Fiber& fiber, Which which, wire::ErrorCode er
     }
 }
 
-void Completion::on_partition_answer(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
+void Completion::on_partition_response(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
                                      const PartitionResponse* answer) {
     if (!answer) {
         on_failed_attempt(fiber, std::move(batch), wire::ErrorCode::kUnknownServerError);
@@ -131,7 +131,7 @@ void Completion::acknowledge(sim::Fiber& fiber, ProducerBatch& batch, const Batc
 
 void Completion::on_failed_attempt(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
                                    wire::ErrorCode error) {
-    if (tells_of_another_leader(error)) metadata_.request_update();
+    if (is_leader_change_error(error)) metadata_.request_update();
     if (error == wire::ErrorCode::kMessageTooLarge && batch->record_count() > 1) {
         split(fiber, std::move(batch));
     } else if (can_retry(fiber, *batch, error)) {

@@ -20,7 +20,7 @@
 namespace assize::model::client {
 
 /// Handles the result of an attempt to send a batch: acknowledges, retries, splits or fails it.
-/// Source: Kafka, Sender.completeBatch and canRetry; see fate_after().
+/// Source: Kafka, Sender.completeBatch and canRetry; see write_status_after().
 class Completion {
 public:
     Completion(const config::ProducerConfig& config, RecordAccumulator& accumulator,
@@ -42,7 +42,7 @@ public:
     /// Called when the request could not be sent completely.
     void on_unsent(sim::Fiber& fiber, Batches batches, rpc::RpcError error);
     /// Called when a request without a response (acks=0) was sent.
-    void on_sent_for_good(sim::Fiber& fiber, Batches batches);
+    void on_sent_without_acks(sim::Fiber& fiber, Batches batches);
     /// Called when delivery.timeout.ms has passed. Settles the batch, even if it is in flight.
     void on_expired(sim::Fiber& fiber, ProducerBatch& batch);
     /// Fails batches whose transaction, or producer, has failed.
@@ -56,7 +56,7 @@ public:
 private:
     using PartitionResponse = wire::ProduceResponse::Response::PartitionResponse;
 
-    void on_partition_answer(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
+    void on_partition_response(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
                              const PartitionResponse* answer);
     void acknowledge(sim::Fiber& fiber, ProducerBatch& batch, const BatchPlace& place);
     void on_failed_attempt(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,

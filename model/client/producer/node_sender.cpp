@@ -73,7 +73,7 @@ void NodeSender::send(sim::Fiber& fiber, Batches batches) {
         batch->begin_attempt(by_id ? metadata_.topic_id(batch->partition().topic) : std::nullopt);
     }
     if (config_.acks == config::Acks::kNone) {
-        send_without_answer(fiber, request, std::move(batches));
+        send_without_response(fiber, request, std::move(batches));
         return;
     }
     auto answer = connection_->send(fiber, request.body, request.version);
@@ -85,10 +85,10 @@ void NodeSender::send(sim::Fiber& fiber, Batches batches) {
     arrived_.notify_all();
 }
 
-void NodeSender::send_without_answer(sim::Fiber& fiber, const Request& request, Batches batches) {
+void NodeSender::send_without_response(sim::Fiber& fiber, const Request& request, Batches batches) {
     const auto sent = connection_->send_only(fiber, request.body, request.version);
     if (sent) {
-        completion_.on_sent_for_good(fiber, std::move(batches));
+        completion_.on_sent_without_acks(fiber, std::move(batches));
     } else {
         completion_.on_unsent(fiber, std::move(batches), sent.error());
     }
@@ -120,7 +120,7 @@ NodeSender::Request NodeSender::request_with(const Batches& batches) const {
 }
 
 void NodeSender::emit_sending(sim::Fiber& fiber, const Batches& batches) const {
-    const sim::Life life = fiber.life();
+    const sim::Incarnation incarnation = fiber.incarnation();
     for (const auto& batch : batches) {
         const auto subjects = subjects_of(*batch, fiber);
         std::optional<std::int64_t> producer_id;
@@ -131,7 +131,7 @@ void NodeSender::emit_sending(sim::Fiber& fiber, const Batches& batches) const {
             producer_epoch = stamp->epoch.value();
             base_sequence = stamp->base_sequence->value();
         }
-        life.emit(ProducerBatchSent{.partition = batch->name(),
+        incarnation.emit(ProducerBatchSent{.partition = batch->name(),
                                     .batch = batch->number(),
                                     .broker = broker_,
                                     .records = static_cast<std::int32_t>(batch->record_count()),

@@ -15,7 +15,7 @@ std::size_t lone_batch_bound(const ProducerRecord& record) {
                                                        record.headers);
 }
 
-Fate fate_after(wire::ErrorCode error) {
+Fate write_status_after(wire::ErrorCode error) {
     switch (error) {
         case wire::ErrorCode::kMessageTooLarge:
         case wire::ErrorCode::kRecordListTooLarge:

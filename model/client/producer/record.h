@@ -59,7 +59,7 @@ struct SendError {
 /// Returns whether an attempt that failed with `error` may have written the batch. True for errors
 /// that no broker sends, such as a lost connection.
 /// Source: docs/kafka/rules.md#what-an-error-says-about-a-record.
-Fate fate_after(wire::ErrorCode error);
+Fate write_status_after(wire::ErrorCode error);
 
 using SendResult = sim::Result<RecordMetadata, SendError>;
 /// Called once for each record, in the order of the partition. It must not wait.

@@ -19,7 +19,7 @@ void emit_change(sim::Fiber& fiber, std::string_view transactional_id,
                  const ProducerChange& change) {
     sim::About about{.changed = sim::Changed::kYes};
     if (const auto* failure = std::get_if<TransactionError>(&change)) {
-        fiber.life().emit(ProducerFailed{.transactional_id = transactional_id,
+        fiber.incarnation().emit(ProducerFailed{.transactional_id = transactional_id,
                                          .fatal = failure->kind == TransactionError::Kind::kFatal,
                                          .error = to_string(failure->code)},
                           about);
@@ -31,11 +31,11 @@ void emit_change(sim::Fiber& fiber, std::string_view transactional_id,
                                   .producer_epoch = obtained.identity.epoch.value(),
                                   .reason = obtained.reason};
     if (transactional_id.empty()) {
-        fiber.life().emit(fact, about);
+        fiber.incarnation().emit(fact, about);
         return;
     }
     const sim::Subject subject = transaction_subject(fiber, transactional_id, obtained.identity);
-    fiber.life().emit(fact, {.changed = sim::Changed::kYes, .subjects = {subject}});
+    fiber.incarnation().emit(fact, {.changed = sim::Changed::kYes, .subjects = {subject}});
 }
 
 }  // namespace assize::model::client

@@ -11,7 +11,7 @@ namespace assize::model::client {
 namespace {
 
 /// Returns true if the coordinator has to be looked up again.
-bool tells_of_another_coordinator(wire::ErrorCode error) {
+bool is_coordinator_error(wire::ErrorCode error) {
     return error == wire::ErrorCode::kNotCoordinator ||
            error == wire::ErrorCode::kCoordinatorNotAvailable;
 }
@@ -112,7 +112,7 @@ void TransactionSender::ask(sim::Fiber& fiber, const TransactionRequest& request
                                           : TransactionState::NoAnswer::kNotSent);
         return;
     }
-    coordinator.on_error(wire::first_error(*answer, tells_of_another_coordinator));
+    coordinator.on_error(wire::first_error(*answer, is_coordinator_error));
     state_.on_answer(request, *answer);
 }
 

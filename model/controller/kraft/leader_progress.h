@@ -35,7 +35,7 @@ public:
         sim::MonotonicInstant now;
         sim::Duration check_quorum_timeout;
         sim::Duration observer_session = sim::Duration::seconds(300);
-        std::optional<Variant> variant = std::nullopt;
+        std::optional<PlantedBug> bug = std::nullopt;
     };
     explicit LeaderProgress(const Options& options);
 
@@ -75,7 +75,7 @@ private:
     Offset epoch_start_;
     sim::Duration check_quorum_timeout_;
     sim::Duration observer_session_;
-    std::optional<Variant> variant_;
+    std::optional<PlantedBug> bug_;
     sim::MonotonicInstant check_quorum_deadline_;
     std::map<BrokerId, ReplicaProgress> voters_;
     std::map<BrokerId, ReplicaProgress> observers_;

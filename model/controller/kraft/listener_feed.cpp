@@ -59,13 +59,13 @@ sim::Result<void, wire::ErrorCode> ListenerFeed::load_snapshot(sim::Fiber& fiber
     if (!file) return sim::Failure(file.error());
     const auto contents = decode_snapshot(id, file->span());
     if (!contents) return sim::Failure(wire::ErrorCode::kCorruptMessage);
-    context.life.emit(KraftSnapshotLoaded{.node = context.node.value(),
+    context.incarnation.emit(KraftSnapshotLoaded{.node = context.node.value(),
                                           .end = id.offset.value(),
                                           .epoch = id.epoch.value(),
                                           .role = context.role,
                                           .writable = writable_},
                       {.changed = sim::Changed::kYes,
-                       .subjects = {records_subject(context.life, Offset(0), id.offset)}});
+                       .subjects = {records_subject(context.incarnation, Offset(0), id.offset)}});
     next_ = id.offset;
     listener_.on_load_snapshot(*contents);
     return {};
@@ -78,12 +78,12 @@ void ListenerFeed::notify_leader(const LeaderAndEpoch& leader,
     if (epoch_start) {
         if (next_ <= *epoch_start) return;  // Earlier committed records are missing.
         writable_ = true;
-        context.life.emit(KraftLeadershipClaimed{.node = context.node.value(),
+        context.incarnation.emit(KraftLeadershipClaimed{.node = context.node.value(),
                                                  .epoch = leader.epoch.value(),
                                                  .epoch_start = epoch_start->value(),
                                                  .applied = next_.value()},
                           {.changed = sim::Changed::kYes,
-                           .subjects = {epoch_subject(context.life, leader.epoch)}});
+                           .subjects = {epoch_subject(context.incarnation, leader.epoch)}});
     }
     told_ = leader;
     listener_.on_leader_change(leader);

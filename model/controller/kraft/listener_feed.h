@@ -26,7 +26,7 @@ public:
     bool writable() const { return writable_; }
 
     struct Context {
-        sim::Life life;
+        sim::Incarnation incarnation;
         BrokerId node;
         KraftRole role;
         LeaderEpoch epoch;

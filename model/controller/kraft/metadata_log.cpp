@@ -20,13 +20,13 @@ log::LogConfig config_of(const RaftOptions& options) {
     config.max_message_bytes = options.batch_bytes_max;
     config.retention_ms = sim::Duration::nanoseconds(-1);
     config.retention_bytes = -1;
-    if (options.variant == Variant::kMetadataNotFlushed) config.variant = options.variant;
+    if (options.bug == PlantedBug::kMetadataNotFlushed) config.bug = options.bug;
     return config;
 }
 
 }  // namespace
 
-MetadataLog::Answer<std::unique_ptr<MetadataLog>> MetadataLog::open(sim::Fiber& fiber,
+MetadataLog::Result<std::unique_ptr<MetadataLog>> MetadataLog::open(sim::Fiber& fiber,
                                                                     log::LogDirectory& directory,
                                                                     const RaftOptions& options) {
     const std::string folder = directory.path() + "/" + to_string(metadata_partition());
@@ -51,7 +51,7 @@ MetadataLog::Answer<std::unique_ptr<MetadataLog>> MetadataLog::open(sim::Fiber& 
     return metadata;
 }
 
-MetadataLog::Answer<void> MetadataLog::join_start_to_snapshot(sim::Fiber& fiber) {
+MetadataLog::Result<void> MetadataLog::join_start_to_snapshot(sim::Fiber& fiber) {
     if (start() == Offset(0)) return {};
     for (const auto& [id, size] : snapshots_.sizes()) {
         if (id.offset < start()) continue;
@@ -93,7 +93,7 @@ OffsetValidity MetadataLog::validate(Offset fetch_offset, LeaderEpoch last_fetch
     return ValidOffset{};
 }
 
-MetadataLog::Answer<void> MetadataLog::append_as_leader(sim::Fiber& fiber,
+MetadataLog::Result<void> MetadataLog::append_as_leader(sim::Fiber& fiber,
                                                         std::span<const std::byte> batches,
                                                         LeaderEpoch epoch) {
     const auto appended =
@@ -102,19 +102,19 @@ MetadataLog::Answer<void> MetadataLog::append_as_leader(sim::Fiber& fiber,
     return {};
 }
 
-MetadataLog::Answer<void> MetadataLog::append_as_follower(sim::Fiber& fiber,
+MetadataLog::Result<void> MetadataLog::append_as_follower(sim::Fiber& fiber,
                                                           std::span<const std::byte> batches) {
     const auto appended = log_->append_as_follower(fiber, batches);
     if (!appended) return sim::Failure(appended.error());
     return {};
 }
 
-MetadataLog::Answer<void> MetadataLog::flush(sim::Fiber& fiber) {
-    if (log_->config().variant == Variant::kMetadataNotFlushed) return {};
+MetadataLog::Result<void> MetadataLog::flush(sim::Fiber& fiber) {
+    if (log_->config().bug == PlantedBug::kMetadataNotFlushed) return {};
     return log_->flush(fiber);
 }
 
-MetadataLog::Answer<wire::Bytes> MetadataLog::read(sim::Fiber& fiber, Offset from,
+MetadataLog::Result<wire::Bytes> MetadataLog::read(sim::Fiber& fiber, Offset from,
                                                    std::int32_t bytes_max) {
     auto data = log_->read(
         fiber, {.from = from, .max_bytes = bytes_max, .isolation = log::FetchIsolation::kLogEnd});
@@ -129,13 +129,13 @@ Offset MetadataLog::truncation_point(const LogPosition& diverging) const {
     return std::min(own.offset, diverging.offset);
 }
 
-MetadataLog::Answer<void> MetadataLog::truncate_to(sim::Fiber& fiber, Offset end) {
+MetadataLog::Result<void> MetadataLog::truncate_to(sim::Fiber& fiber, Offset end) {
     const auto dropped = log_->truncate_to(fiber, end);
     if (!dropped) return sim::Failure(dropped.error());
     return {};
 }
 
-MetadataLog::Answer<bool> MetadataLog::truncate_to_latest_snapshot(sim::Fiber& fiber) {
+MetadataLog::Result<bool> MetadataLog::truncate_to_latest_snapshot(sim::Fiber& fiber) {
     const auto latest = snapshots_.latest();
     if (!latest) return false;
     const bool beyond =
@@ -153,7 +153,7 @@ void MetadataLog::update_high_watermark(Offset high_watermark) {
     log_->maybe_increment_high_watermark(high_watermark);
 }
 
-MetadataLog::Answer<void> MetadataLog::apply_retention(sim::Fiber& fiber,
+MetadataLog::Result<void> MetadataLog::apply_retention(sim::Fiber& fiber,
                                                        const SnapshotRetention& retention) {
     while (snapshots_.sizes().size() >= 2) {
         const auto oldest = snapshots_.sizes().begin();
@@ -172,7 +172,7 @@ MetadataLog::Answer<void> MetadataLog::apply_retention(sim::Fiber& fiber,
     return {};
 }
 
-MetadataLog::Answer<bool> MetadataLog::begin_at(sim::Fiber& fiber, const LogPosition& snapshot) {
+MetadataLog::Result<bool> MetadataLog::begin_at(sim::Fiber& fiber, const LogPosition& snapshot) {
     if (snapshot.offset <= start() || snapshot.offset > log_->high_watermark()) return false;
     const auto moved =
         log_->maybe_increment_log_start_offset(fiber, snapshot.offset, LogStartReason::kSnapshot);
@@ -184,7 +184,7 @@ MetadataLog::Answer<bool> MetadataLog::begin_at(sim::Fiber& fiber, const LogPosi
     return true;
 }
 
-MetadataLog::Answer<bool> MetadataLog::is_expired(sim::Fiber& fiber, const LogPosition& snapshot,
+MetadataLog::Result<bool> MetadataLog::is_expired(sim::Fiber& fiber, const LogPosition& snapshot,
                                                   const SnapshotRetention& retention) {
     if (retention.age < sim::Duration::zero()) return false;
     const auto file = snapshots_.read(fiber, snapshot);

@@ -36,9 +36,9 @@ using OffsetValidity = std::variant<ValidOffset, DivergingOffset, NeedsSnapshot>
 class MetadataLog {
 public:
     template <class T>
-    using Answer = sim::Result<T, wire::ErrorCode>;
+    using Result = sim::Result<T, wire::ErrorCode>;
 
-    static Answer<std::unique_ptr<MetadataLog>> open(sim::Fiber& fiber,
+    static Result<std::unique_ptr<MetadataLog>> open(sim::Fiber& fiber,
                                                      log::LogDirectory& directory,
                                                      const RaftOptions& options);
 
@@ -55,32 +55,32 @@ public:
     OffsetValidity validate(Offset fetch_offset, LeaderEpoch last_fetched_epoch) const;
 
     /// Appends batches that already have their offsets and that epoch.
-    Answer<void> append_as_leader(sim::Fiber& fiber, std::span<const std::byte> batches,
+    Result<void> append_as_leader(sim::Fiber& fiber, std::span<const std::byte> batches,
                                   LeaderEpoch epoch);
-    Answer<void> append_as_follower(sim::Fiber& fiber, std::span<const std::byte> batches);
-    Answer<void> flush(sim::Fiber& fiber);
-    Answer<wire::Bytes> read(sim::Fiber& fiber, Offset from, std::int32_t bytes_max);
+    Result<void> append_as_follower(sim::Fiber& fiber, std::span<const std::byte> batches);
+    Result<void> flush(sim::Fiber& fiber);
+    Result<wire::Bytes> read(sim::Fiber& fiber, Offset from, std::int32_t bytes_max);
 
     /// Returns the offset to truncate to if the leader's log is equal at most up to `diverging`.
     Offset truncation_point(const LogPosition& diverging) const;
-    Answer<void> truncate_to(sim::Fiber& fiber, Offset end);
+    Result<void> truncate_to(sim::Fiber& fiber, Offset end);
     /// Deletes the whole log if the latest snapshot is beyond its end. Returns true if it did.
-    Answer<bool> truncate_to_latest_snapshot(sim::Fiber& fiber);
+    Result<bool> truncate_to_latest_snapshot(sim::Fiber& fiber);
 
     /// Sets the high watermark of the partition log, which facts and limits use.
     void update_high_watermark(Offset high_watermark);
 
     /// Deletes old snapshots, and the log before the earliest remaining one.
-    Answer<void> apply_retention(sim::Fiber& fiber, const SnapshotRetention& retention);
+    Result<void> apply_retention(sim::Fiber& fiber, const SnapshotRetention& retention);
 
 private:
     MetadataLog(std::shared_ptr<log::PartitionLog> log, SnapshotStore snapshots)
         : log_(std::move(log)), snapshots_(std::move(snapshots)) {}
     /// A power loss can delete segments and restore the snapshot before them.
-    Answer<void> join_start_to_snapshot(sim::Fiber& fiber);
+    Result<void> join_start_to_snapshot(sim::Fiber& fiber);
     /// Moves the log start to that snapshot and deletes older ones. Returns true if possible.
-    Answer<bool> begin_at(sim::Fiber& fiber, const LogPosition& snapshot);
-    Answer<bool> is_expired(sim::Fiber& fiber, const LogPosition& snapshot,
+    Result<bool> begin_at(sim::Fiber& fiber, const LogPosition& snapshot);
+    Result<bool> is_expired(sim::Fiber& fiber, const LogPosition& snapshot,
                             const SnapshotRetention& retention);
 
     std::shared_ptr<log::PartitionLog> log_;

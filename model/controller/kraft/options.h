@@ -40,7 +40,7 @@ struct RaftOptions {
     SnapshotRetention retention = {};
     std::int32_t batch_bytes_max = 8 << 20;
     std::int64_t segment_bytes = 1ll << 30;  // `metadata.log.segment.bytes`.
-    std::optional<Variant> variant = std::nullopt;
+    std::optional<PlantedBug> bug = std::nullopt;
 };
 
 }  // namespace assize::model::kraft

@@ -9,13 +9,13 @@ namespace assize::model::kraft {
 
 namespace {
 
-sim::Result<Answer, TransportError> ask(sim::Fiber& fiber, BrokerId to, const Question& question,
+sim::Result<PeerResponse, TransportError> ask(sim::Fiber& fiber, BrokerId to, const Query& question,
                                         Transport& transport, sim::Deadline deadline) {
     return std::visit(
-        [&](const auto& request) -> sim::Result<Answer, TransportError> {
+        [&](const auto& request) -> sim::Result<PeerResponse, TransportError> {
             auto answer = transport.call(fiber, to, request, deadline);
             if (!answer) return sim::Failure(answer.error());
-            return Answer(std::move(*answer));
+            return PeerResponse(std::move(*answer));
         },
         question);
 }
@@ -52,7 +52,7 @@ std::vector<BrokerId> Peers::all_ready(sim::MonotonicInstant now) const {
     return ready;
 }
 
-void Peers::send(BrokerId to, Question question) {
+void Peers::send(BrokerId to, Query question) {
     Peer& peer = peers_.at(to);
     INVARIANT(!peer.busy, "one request at a time to a peer");
     peer.busy = true;
@@ -82,7 +82,7 @@ void Peers::run(sim::Fiber& fiber, BrokerId to, Transport& transport,
                                    [&] { return peer.question.has_value(); })) {
             return;
         }
-        Question question = *std::exchange(peer.question, std::nullopt);
+        Query question = *std::exchange(peer.question, std::nullopt);
         const std::uint64_t asked_after = resets_;
         auto answer = ask(fiber, to, question, transport, fiber.after(request_timeout_));
         if (resets_ != asked_after) continue;

@@ -21,18 +21,18 @@
 
 namespace assize::model::kraft {
 
-using Question =
+using Query =
     std::variant<wire::VoteRequest, wire::BeginQuorumEpochRequest, wire::EndQuorumEpochRequest,
                  wire::FetchRequest, wire::FetchSnapshotRequest>;
-using Answer =
+using PeerResponse =
     std::variant<wire::VoteResponse, wire::BeginQuorumEpochResponse, wire::EndQuorumEpochResponse,
                  wire::FetchResponse, wire::FetchSnapshotResponse>;
 
 /// A request to another node, and its result.
 struct Exchange {
     BrokerId with;
-    Question question;
-    sim::Result<Answer, TransportError> answer;
+    Query question;
+    sim::Result<PeerResponse, TransportError> answer;
 };
 
 /// Requests to the other voters: one at a time to each, and a backoff after a failed
@@ -50,7 +50,7 @@ public:
     std::vector<BrokerId> all_ready(sim::MonotonicInstant now) const;
 
     /// Requires: is_ready().
-    void send(BrokerId to, Question question);
+    void send(BrokerId to, Query question);
     /// Starts the backoff of a peer after an unusable response.
     void back_off(BrokerId from, sim::MonotonicInstant now);
     /// Called when the node changes its role. Drops pending requests and their responses, and ends
@@ -64,7 +64,7 @@ public:
 private:
     struct Peer {
         bool busy = false;
-        std::optional<Question> question = std::nullopt;
+        std::optional<Query> question = std::nullopt;
         sim::MonotonicInstant pause_until = sim::MonotonicInstant::origin();
         sim::Condition asked = {};
     };

@@ -33,7 +33,7 @@ sim::Result<void, wire::ErrorCode> QuorumStateFile::store(sim::Fiber& fiber,
     if (!written) return sim::Failure(directory_->fail(written.error(), "write " + path_));
     stored_ = state;
     const auto& voted = state.voted;
-    directory_->life().emit(
+    directory_->incarnation().emit(
         KraftElectionStored{
             .node = directory_->broker().value(),
             .epoch = state.epoch.value(),
@@ -43,7 +43,7 @@ sim::Result<void, wire::ErrorCode> QuorumStateFile::store(sim::Fiber& fiber,
                 voted && voted->directory_id ? to_string(*voted->directory_id) : std::string(),
         },
         {.changed = sim::Changed::kYes,
-         .subjects = {epoch_subject(directory_->life(), state.epoch)}});
+         .subjects = {epoch_subject(directory_->incarnation(), state.epoch)}});
     return {};
 }
 

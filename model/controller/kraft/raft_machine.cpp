@@ -36,11 +36,11 @@ Membership membership_of(const RaftOptions& options, const log::LogDirectory& di
 }
 
 sim::Random random_of(const log::LogDirectory& directory) {
-    sim::Process& process = directory.life().process();
+    sim::Process& process = directory.incarnation().process();
     return process.simulation()
         .random("kraft")
         .split("node", static_cast<std::uint64_t>(directory.broker().value()))
-        .split("life", directory.life().id().value());
+        .split("life", directory.incarnation().id().value());
 }
 
 /// Returns the record that begins an epoch, with the leader and the voters that elected it.
@@ -151,7 +151,7 @@ bool RaftMachine::become_leader(sim::Fiber& fiber) {
                                    .epoch_start = log_->end(),
                                    .now = fiber.now(),
                                    .check_quorum_timeout = times.fetch_timeout * 3 / 2,
-                                   .variant = options_.variant});
+                                   .bug = options_.bug});
     if (!become(fiber, to_leader(node_, state_, progress), KraftReason::kElectionWon)) {
         return false;
     }
@@ -205,8 +205,8 @@ Deadlines RaftMachine::fresh_deadlines(sim::Fiber& fiber) {
 
 template <class F>
 void RaftMachine::emit_fact(const F& fact) const {
-    life().emit(
-        fact, {.changed = sim::Changed::kYes, .subjects = {epoch_subject(life(), state_.epoch())}});
+    incarnation().emit(
+        fact, {.changed = sim::Changed::kYes, .subjects = {epoch_subject(incarnation(), state_.epoch())}});
 }
 
 bool RaftMachine::stopped(sim::MonotonicInstant now) const {
@@ -222,8 +222,8 @@ sim::Result<AppendedAt, AppendError> RaftMachine::append(LeaderEpoch epoch,
     if (!leads || is_stopping() || resignation_requested_ == epoch) {
         return sim::Failure(AppendError::kNotLeader);
     }
-    sim::Host& host = life().process().host();
-    const sim::Instant now = life().process().simulation().now();
+    sim::Host& host = incarnation().process().host();
+    const sim::Instant now = incarnation().process().simulation().now();
     return accumulator_->append(
         records, atomicity,
         {.instant = host.clock().monotonic(now),
@@ -235,8 +235,8 @@ void RaftMachine::request_resignation(LeaderEpoch epoch) {
 }
 
 void RaftMachine::request_stop(sim::Duration patience) {
-    const sim::Instant now = life().process().simulation().now();
-    if (!stop_at_) stop_at_ = life().process().host().clock().monotonic(now) + patience;
+    const sim::Instant now = incarnation().process().simulation().now();
+    if (!stop_at_) stop_at_ = incarnation().process().host().clock().monotonic(now) + patience;
 }
 
 LeaderAndEpoch RaftMachine::leader_and_epoch() const {

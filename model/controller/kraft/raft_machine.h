@@ -102,7 +102,7 @@ private:
     bool is_consistent(const LeaderAndEpoch& leader) const;
     Deadlines fresh_deadlines(sim::Fiber& fiber);
     bool is_stopping() const { return stop_at_.has_value(); }
-    sim::Life life() const { return directory_.life(); }
+    sim::Incarnation incarnation() const { return directory_.incarnation(); }
     template <class F>
     void emit_fact(const F& fact) const;
 
@@ -135,7 +135,7 @@ private:
     void learn_high_watermark(Offset told);
 
     // --- Requests (raft_machine_requests.cpp).
-    Standing standing(wire::ErrorCode error) const;
+    QuorumStatus standing(wire::ErrorCode error) const;
     bool is_this_cluster(const std::optional<std::string>& cluster_id) const;
     bool is_this_voter(std::int32_t voter_id, const Uuid& directory_id) const;
     wire::ErrorCode refusal_of_leader_request(std::int32_t epoch) const;
@@ -143,17 +143,17 @@ private:
     bool vote(sim::Fiber& fiber, const wire::VoteRequest::Topic::Partition& partition);
     void emit_vote(const wire::VoteRequest::Topic::Partition& partition, bool granted,
                    wire::ErrorCode error) const;
-    void answer_fetch(sim::Fiber& fiber, const wire::FetchRequest& request,
+    void respond_to_fetch(sim::Fiber& fiber, const wire::FetchRequest& request,
                       const wire::FetchRequest::Topic::Partition& from,
                       wire::FetchResponse::Response::Partition& answer);
-    void answer_fetch_snapshot(sim::Fiber& fiber, const wire::FetchSnapshotRequest& request,
+    void respond_to_fetch_snapshot(sim::Fiber& fiber, const wire::FetchSnapshotRequest& request,
                                const wire::FetchSnapshotRequest::Topic::Partition& from,
                                wire::FetchSnapshotResponse::Topic::Partition& answer);
 
     // --- Responses (raft_machine_answers.cpp).
     /// Handles the epoch and leader in a response. Returns true if the caller should handle the
     /// rest.
-    bool is_of_use(sim::Fiber& fiber, BrokerId from, const Standing& standing);
+    bool is_of_use(sim::Fiber& fiber, BrokerId from, const QuorumStatus& standing);
     void on_answer(sim::Fiber& fiber, BrokerId from, const wire::VoteRequest& question,
                    const wire::VoteResponse& answer);
     void on_answer(sim::Fiber& fiber, BrokerId from, const wire::BeginQuorumEpochRequest& question,
@@ -178,7 +178,7 @@ private:
     log::LogDirectory& directory_;
     const RaftOptions options_;
     const Membership node_;
-    const Asker asker_;
+    const Requester asker_;
     std::unique_ptr<MetadataLog> log_;
     QuorumStateFile file_;
     ListenerFeed feed_;

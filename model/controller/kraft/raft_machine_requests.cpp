@@ -9,7 +9,7 @@ namespace assize::model::kraft {
 
 using wire::ErrorCode;
 
-Standing RaftMachine::standing(ErrorCode error) const {
+QuorumStatus RaftMachine::standing(ErrorCode error) const {
     return {.error = error, .leader = leader_and_epoch()};
 }
 
@@ -80,7 +80,7 @@ bool RaftMachine::vote(sim::Fiber& fiber, const wire::VoteRequest::Topic::Partit
 void RaftMachine::emit_vote(const wire::VoteRequest::Topic::Partition& partition, bool granted,
                             ErrorCode error) const {
     const LogPosition own = log_->end_and_epoch();
-    life().emit(KraftVoteAnswered{.node = node_.self.id.value(),
+    incarnation().emit(KraftVoteAnswered{.node = node_.self.id.value(),
                                   .candidate = partition.replica_id,
                                   .pre_vote = partition.pre_vote,
                                   .granted = granted,
@@ -92,7 +92,7 @@ void RaftMachine::emit_vote(const wire::VoteRequest::Topic::Partition& partition
                                   .own_last_epoch = own.epoch.value(),
                                   .own_log_end = own.offset.value()},
                 {.changed = granted && !partition.pre_vote ? sim::Changed::kYes : sim::Changed::kNo,
-                 .subjects = {epoch_subject(life(), LeaderEpoch(partition.replica_epoch))}});
+                 .subjects = {epoch_subject(incarnation(), LeaderEpoch(partition.replica_epoch))}});
 }
 
 // --- BeginQuorumEpoch and EndQuorumEpoch.
@@ -189,13 +189,13 @@ wire::FetchResponse RaftMachine::handle(sim::Fiber& fiber, const wire::FetchRequ
     if (malformed) error = ErrorCode::kInvalidRequest;
     Response response = fetch_response(standing(error), leader_high_watermark(), log_->start());
     if (error == ErrorCode::kNone) {
-        answer_fetch(fiber, request, *partition, response.responses.front().partitions.front());
+        respond_to_fetch(fiber, request, *partition, response.responses.front().partitions.front());
     }
     if (failed_) return top_level_error<Response>(ErrorCode::kBrokerNotAvailable);
     return response;
 }
 
-void RaftMachine::answer_fetch(sim::Fiber& fiber, const wire::FetchRequest& request,
+void RaftMachine::respond_to_fetch(sim::Fiber& fiber, const wire::FetchRequest& request,
                                const wire::FetchRequest::Topic::Partition& from,
                                wire::FetchResponse::Response::Partition& answer) {
     Leader& leader = std::get<Leader>(state_.role);
@@ -246,14 +246,14 @@ wire::FetchSnapshotResponse RaftMachine::handle(sim::Fiber& fiber,
         check_leadership(state_, partition->current_leader_epoch, is_stopping());
     Response response = fetch_snapshot_response(standing(error), id);
     if (error == ErrorCode::kNone) {
-        answer_fetch_snapshot(fiber, request, *partition,
+        respond_to_fetch_snapshot(fiber, request, *partition,
                               response.topics.front().partitions.front());
     }
     if (failed_) return top_level_error<Response>(ErrorCode::kBrokerNotAvailable);
     return response;
 }
 
-void RaftMachine::answer_fetch_snapshot(sim::Fiber& fiber,
+void RaftMachine::respond_to_fetch_snapshot(sim::Fiber& fiber,
                                         const wire::FetchSnapshotRequest& request,
                                         const wire::FetchSnapshotRequest::Topic::Partition& from,
                                         wire::FetchSnapshotResponse::Topic::Partition& answer) {

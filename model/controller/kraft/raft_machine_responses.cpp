@@ -21,7 +21,7 @@ void RaftMachine::on_exchange(sim::Fiber& fiber, const Exchange& exchange) {
     std::visit(try_pair, exchange.question);
 }
 
-bool RaftMachine::is_of_use(sim::Fiber& fiber, BrokerId from, const Standing& standing) {
+bool RaftMachine::is_of_use(sim::Fiber& fiber, BrokerId from, const QuorumStatus& standing) {
     const bool stale = standing.leader.epoch < state_.epoch();
     if (stale || standing.error == ErrorCode::kUnknownLeaderEpoch ||
         !is_consistent(standing.leader)) {
@@ -67,13 +67,13 @@ void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from, const wire::VoteRe
     }
     if (!tally || answered->error_code != ErrorCode::kNone) return;
     if (!tally->record(from, answered->vote_granted)) return;
-    life().emit(
+    incarnation().emit(
         KraftVoteCounted{.node = node_.self.id.value(),
                          .voter = from.value(),
                          .epoch = state_.epoch().value(),
                          .pre_vote = pre_vote,
                          .granted = answered->vote_granted},
-        {.changed = sim::Changed::kYes, .subjects = {epoch_subject(life(), state_.epoch())}});
+        {.changed = sim::Changed::kYes, .subjects = {epoch_subject(incarnation(), state_.epoch())}});
     // A candidate that has lost waits for the end of its election.
     if (tally->lost() && pre_vote) lose_pre_election(fiber, KraftReason::kElectionLost);
 }

@@ -119,37 +119,37 @@ std::optional<ReplicaKey> fetching_replica(const wire::FetchRequest& request,
     return replica_key(id, directory_id);
 }
 
-wire::VoteRequest vote_request(const Asker& asker, const ReplicaKey& voter, LeaderEpoch epoch,
+wire::VoteRequest vote_request(const Requester& requester, const ReplicaKey& voter, LeaderEpoch epoch,
                                const LogPosition& own_log, VoteKind kind) {
     auto request = about_log<wire::VoteRequest>({.partition_index = 0,
                                                  .replica_epoch = epoch.value(),
-                                                 .replica_id = asker.self.id.value(),
-                                                 .replica_directory_id = directory(asker.self),
+                                                 .replica_id = requester.self.id.value(),
+                                                 .replica_directory_id = directory(requester.self),
                                                  .voter_directory_id = directory(voter),
                                                  .last_offset_epoch = own_log.epoch.value(),
                                                  .last_offset = own_log.offset.value(),
                                                  .pre_vote = kind == VoteKind::kPreVote});
-    request.cluster_id = asker.cluster_id;
+    request.cluster_id = requester.cluster_id;
     request.voter_id = voter.id.value();
     return request;
 }
 
-wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const Asker& asker,
+wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const Requester& requester,
                                                          const ReplicaKey& voter,
                                                          LeaderEpoch epoch) {
     auto request = about_log<wire::BeginQuorumEpochRequest>({.partition_index = 0,
                                                              .voter_directory_id = directory(voter),
-                                                             .leader_id = asker.self.id.value(),
+                                                             .leader_id = requester.self.id.value(),
                                                              .leader_epoch = epoch.value()});
-    request.cluster_id = asker.cluster_id;
+    request.cluster_id = requester.cluster_id;
     request.voter_id = voter.id.value();
     return request;
 }
 
-wire::EndQuorumEpochRequest end_quorum_epoch_request(const Asker& asker, LeaderEpoch epoch,
+wire::EndQuorumEpochRequest end_quorum_epoch_request(const Requester& requester, LeaderEpoch epoch,
                                                      const std::vector<ReplicaKey>& successors) {
     wire::EndQuorumEpochRequest::Topic::Partition partition;
-    partition.leader_id = asker.self.id.value();
+    partition.leader_id = requester.self.id.value();
     partition.leader_epoch = epoch.value();
     for (const ReplicaKey& successor : successors) {
         partition.preferred_successors.push_back(successor.id.value());
@@ -157,23 +157,23 @@ wire::EndQuorumEpochRequest end_quorum_epoch_request(const Asker& asker, LeaderE
             {.candidate_id = successor.id.value(), .candidate_directory_id = directory(successor)});
     }
     auto request = about_log<wire::EndQuorumEpochRequest>(std::move(partition));
-    request.cluster_id = asker.cluster_id;
+    request.cluster_id = requester.cluster_id;
     return request;
 }
 
-wire::FetchRequest fetch_request(const Asker& asker, const FetchFrom& from) {
+wire::FetchRequest fetch_request(const Requester& requester, const FetchFrom& from) {
     wire::FetchRequest::Topic::Partition partition;
     partition.current_leader_epoch = from.current_epoch.value();
     partition.fetch_offset = from.own_log.offset.value();
     partition.last_fetched_epoch = from.own_log.epoch.value();
     partition.partition_max_bytes = from.bytes_max;
-    partition.replica_directory_id = directory(asker.self);
+    partition.replica_directory_id = directory(requester.self);
     partition.high_watermark = from.high_watermark ? from.high_watermark->value() : -1;
 
     wire::FetchRequest request;
-    request.cluster_id = asker.cluster_id;
-    request.replica_id = asker.self.id.value();
-    request.replica_state.replica_id = asker.self.id.value();
+    request.cluster_id = requester.cluster_id;
+    request.replica_id = requester.self.id.value();
+    request.replica_state.replica_id = requester.self.id.value();
     request.max_wait_ms = static_cast<std::int32_t>(from.wait_max / sim::Duration::milliseconds(1));
     request.max_bytes = from.bytes_max;
     request.topics.resize(1);
@@ -183,11 +183,11 @@ wire::FetchRequest fetch_request(const Asker& asker, const FetchFrom& from) {
     return request;
 }
 
-wire::FetchSnapshotRequest fetch_snapshot_request(const Asker& asker,
+wire::FetchSnapshotRequest fetch_snapshot_request(const Requester& requester,
                                                   const FetchSnapshotFrom& from) {
     wire::FetchSnapshotRequest request;
-    request.cluster_id = asker.cluster_id;
-    request.replica_id = asker.self.id.value();
+    request.cluster_id = requester.cluster_id;
+    request.replica_id = requester.self.id.value();
     request.max_bytes = from.bytes_max;
     request.topics.resize(1);
     request.topics.front().name = kMetadataTopic;
@@ -196,11 +196,11 @@ wire::FetchSnapshotRequest fetch_snapshot_request(const Asker& asker,
          .current_leader_epoch = from.current_epoch.value(),
          .snapshot_id = {.end_offset = from.id.offset.value(), .epoch = from.id.epoch.value()},
          .position = from.position,
-         .replica_directory_id = directory(asker.self)});
+         .replica_directory_id = directory(requester.self)});
     return request;
 }
 
-wire::VoteResponse vote_response(const Standing& standing, bool granted) {
+wire::VoteResponse vote_response(const QuorumStatus& standing, bool granted) {
     return about_log<wire::VoteResponse>({.partition_index = 0,
                                           .error_code = standing.error,
                                           .leader_id = id_on_wire(standing.leader.leader),
@@ -208,7 +208,7 @@ wire::VoteResponse vote_response(const Standing& standing, bool granted) {
                                           .vote_granted = granted});
 }
 
-wire::BeginQuorumEpochResponse begin_quorum_epoch_response(const Standing& standing) {
+wire::BeginQuorumEpochResponse begin_quorum_epoch_response(const QuorumStatus& standing) {
     return about_log<wire::BeginQuorumEpochResponse>(
         {.partition_index = 0,
          .error_code = standing.error,
@@ -216,14 +216,14 @@ wire::BeginQuorumEpochResponse begin_quorum_epoch_response(const Standing& stand
          .leader_epoch = standing.leader.epoch.value()});
 }
 
-wire::EndQuorumEpochResponse end_quorum_epoch_response(const Standing& standing) {
+wire::EndQuorumEpochResponse end_quorum_epoch_response(const QuorumStatus& standing) {
     return about_log<wire::EndQuorumEpochResponse>({.partition_index = 0,
                                                     .error_code = standing.error,
                                                     .leader_id = id_on_wire(standing.leader.leader),
                                                     .leader_epoch = standing.leader.epoch.value()});
 }
 
-wire::FetchResponse fetch_response(const Standing& standing,
+wire::FetchResponse fetch_response(const QuorumStatus& standing,
                                    const std::optional<Offset>& high_watermark, Offset log_start) {
     wire::FetchResponse::Response::Partition partition;
     partition.error_code = standing.error;
@@ -241,7 +241,7 @@ wire::FetchResponse fetch_response(const Standing& standing,
     return response;
 }
 
-wire::FetchSnapshotResponse fetch_snapshot_response(const Standing& standing,
+wire::FetchSnapshotResponse fetch_snapshot_response(const QuorumStatus& standing,
                                                     const LogPosition& id) {
     wire::FetchSnapshotResponse::Topic::Partition partition;
     partition.error_code = standing.error;

@@ -52,17 +52,17 @@ std::optional<ReplicaKey> fetching_replica(const wire::FetchRequest& request,
                                            const Uuid& directory_id);
 
 /// The sender of a request.
-struct Asker {
+struct Requester {
     std::string cluster_id;
     ReplicaKey self;
 };
 
-wire::VoteRequest vote_request(const Asker& asker, const ReplicaKey& voter, LeaderEpoch epoch,
+wire::VoteRequest vote_request(const Requester& requester, const ReplicaKey& voter, LeaderEpoch epoch,
                                const LogPosition& own_log, VoteKind kind);
-wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const Asker& asker,
+wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const Requester& requester,
                                                          const ReplicaKey& voter,
                                                          LeaderEpoch epoch);
-wire::EndQuorumEpochRequest end_quorum_epoch_request(const Asker& asker, LeaderEpoch epoch,
+wire::EndQuorumEpochRequest end_quorum_epoch_request(const Requester& requester, LeaderEpoch epoch,
                                                      const std::vector<ReplicaKey>& successors);
 struct FetchFrom {
     LeaderEpoch current_epoch;
@@ -71,29 +71,29 @@ struct FetchFrom {
     sim::Duration wait_max;
     std::int32_t bytes_max;
 };
-wire::FetchRequest fetch_request(const Asker& asker, const FetchFrom& from);
+wire::FetchRequest fetch_request(const Requester& requester, const FetchFrom& from);
 struct FetchSnapshotFrom {
     LeaderEpoch current_epoch;
     LogPosition id;
     std::int64_t position;
     std::int32_t bytes_max;
 };
-wire::FetchSnapshotRequest fetch_snapshot_request(const Asker& asker,
+wire::FetchSnapshotRequest fetch_snapshot_request(const Requester& requester,
                                                   const FetchSnapshotFrom& from);
 
 /// Fields that most responses have: the sender's state.
-struct Standing {
+struct QuorumStatus {
     wire::ErrorCode error;
     LeaderAndEpoch leader;
 };
 
-wire::VoteResponse vote_response(const Standing& standing, bool granted);
-wire::BeginQuorumEpochResponse begin_quorum_epoch_response(const Standing& standing);
-wire::EndQuorumEpochResponse end_quorum_epoch_response(const Standing& standing);
+wire::VoteResponse vote_response(const QuorumStatus& standing, bool granted);
+wire::BeginQuorumEpochResponse begin_quorum_epoch_response(const QuorumStatus& standing);
+wire::EndQuorumEpochResponse end_quorum_epoch_response(const QuorumStatus& standing);
 /// Returns a response without records; the caller adds the other fields.
-wire::FetchResponse fetch_response(const Standing& standing,
+wire::FetchResponse fetch_response(const QuorumStatus& standing,
                                    const std::optional<Offset>& high_watermark, Offset log_start);
-wire::FetchSnapshotResponse fetch_snapshot_response(const Standing& standing,
+wire::FetchSnapshotResponse fetch_snapshot_response(const QuorumStatus& standing,
                                                     const LogPosition& id);
 
 /// Returns a response with only a top-level error.
@@ -106,14 +106,14 @@ Response top_level_error(wire::ErrorCode error) {
 
 /// Returns these fields of a response to Vote, BeginQuorumEpoch or EndQuorumEpoch.
 template <class Partition>
-Standing standing_of(const Partition& partition) {
+QuorumStatus standing_of(const Partition& partition) {
     return {.error = partition.error_code,
             .leader = {.epoch = LeaderEpoch(partition.leader_epoch),
                        .leader = id_or_none(partition.leader_id)}};
 }
 /// Returns these fields of a response to Fetch or FetchSnapshot.
 template <class Partition>
-Standing fetch_standing_of(const Partition& partition) {
+QuorumStatus fetch_standing_of(const Partition& partition) {
     return {.error = partition.error_code,
             .leader = {.epoch = LeaderEpoch(partition.current_leader.leader_epoch),
                        .leader = id_or_none(partition.current_leader.leader_id)}};

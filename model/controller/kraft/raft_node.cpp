@@ -15,7 +15,7 @@ using wire::ErrorCode;
 namespace {
 
 /// Returns true if the response contains nothing new for the sender, so the fetch can wait.
-bool says_nothing(const wire::FetchRequest& request, const wire::FetchResponse& response) {
+bool is_empty_fetch(const wire::FetchRequest& request, const wire::FetchResponse& response) {
     const auto* from = only_partition(request);
     const auto* answer = only_partition(response);
     if (!from || !answer || response.error_code != ErrorCode::kNone) return false;
@@ -134,7 +134,7 @@ sim::Result<bool, ErrorCode> RaftNode::create_snapshot(sim::Fiber& fiber, Offset
 // --- Requests.
 
 template <class Request>
-typename Request::Response RaftNode::hand_in(sim::Fiber& fiber, const Request& request) {
+typename Request::Response RaftNode::submit_request(sim::Fiber& fiber, const Request& request) {
     using Response = typename Request::Response;
     const auto not_available = top_level_error<Response>(ErrorCode::kBrokerNotAvailable);
     if (!running_) return not_available;
@@ -149,41 +149,41 @@ typename Request::Response RaftNode::hand_in(sim::Fiber& fiber, const Request& r
 }
 
 wire::VoteResponse RaftNode::handle(sim::Fiber& fiber, const wire::VoteRequest& request) {
-    return hand_in(fiber, request);
+    return submit_request(fiber, request);
 }
 
 wire::BeginQuorumEpochResponse RaftNode::handle(sim::Fiber& fiber,
                                                 const wire::BeginQuorumEpochRequest& request) {
-    return hand_in(fiber, request);
+    return submit_request(fiber, request);
 }
 
 wire::EndQuorumEpochResponse RaftNode::handle(sim::Fiber& fiber,
                                               const wire::EndQuorumEpochRequest& request) {
-    return hand_in(fiber, request);
+    return submit_request(fiber, request);
 }
 
 wire::FetchSnapshotResponse RaftNode::handle(sim::Fiber& fiber,
                                              const wire::FetchSnapshotRequest& request) {
-    return hand_in(fiber, request);
+    return submit_request(fiber, request);
 }
 
 wire::DescribeQuorumResponse RaftNode::handle(sim::Fiber& fiber,
                                               const wire::DescribeQuorumRequest& request) {
-    return hand_in(fiber, request);
+    return submit_request(fiber, request);
 }
 
 wire::FetchResponse RaftNode::handle(sim::Fiber& fiber, const wire::FetchRequest& request) {
     const sim::Deadline deadline =
         fiber.after(sim::Duration::milliseconds(std::max(request.max_wait_ms, 0)));
     for (;;) {
-        wire::FetchResponse response = hand_in(fiber, request);
-        if (!says_nothing(request, response)) return response;
-        const auto news = [&] { return !running_ || has_news(request); };
+        wire::FetchResponse response = submit_request(fiber, request);
+        if (!is_empty_fetch(request, response)) return response;
+        const auto news = [&] { return !running_ || needs_early_heartbeat(request); };
         if (!machine_->progress().wait_until(fiber, deadline, news)) return response;
     }
 }
 
-bool RaftNode::has_news(const wire::FetchRequest& request) const {
+bool RaftNode::needs_early_heartbeat(const wire::FetchRequest& request) const {
     const auto* from = only_partition(request);
     const auto& state = machine_->state();
     const bool leads = std::holds_alternative<Leader>(state.role) &&

@@ -118,9 +118,9 @@ private:
     /// Passes the request to the fiber of run() and waits for the response: BROKER_NOT_AVAILABLE if
     /// the node does not run, or ends meanwhile.
     template <class Request>
-    typename Request::Response hand_in(sim::Fiber& fiber, const Request& request);
+    typename Request::Response submit_request(sim::Fiber& fiber, const Request& request);
     /// Returns true if a fetch without a result would have one now.
-    bool has_news(const wire::FetchRequest& request) const;
+    bool needs_early_heartbeat(const wire::FetchRequest& request) const;
     void step(sim::Fiber& fiber);
 
     std::unique_ptr<RaftMachine> machine_;

@@ -51,7 +51,7 @@ std::optional<LogPosition> snapshot_of_file_name(std::string_view name) {
     return LogPosition{.epoch = LeaderEpoch(*epoch), .offset = Offset(*offset)};
 }
 
-SnapshotStore::Answer<SnapshotStore> SnapshotStore::open(sim::Fiber& fiber,
+SnapshotStore::Result<SnapshotStore> SnapshotStore::open(sim::Fiber& fiber,
                                                          log::LogDirectory& directory,
                                                          std::string folder) {
     SnapshotStore store(directory, std::move(folder));
@@ -86,7 +86,7 @@ std::int64_t SnapshotStore::total_bytes() const {
     return total;
 }
 
-SnapshotStore::Answer<void> SnapshotStore::store(sim::Fiber& fiber, const LogPosition& id,
+SnapshotStore::Result<void> SnapshotStore::store(sim::Fiber& fiber, const LogPosition& id,
                                                  std::span<const std::byte> file,
                                                  const Context& context) {
     const auto written =
@@ -96,7 +96,7 @@ SnapshotStore::Answer<void> SnapshotStore::store(sim::Fiber& fiber, const LogPos
     return {};
 }
 
-SnapshotStore::Answer<SnapshotDownload> SnapshotStore::begin_download(sim::Fiber& fiber,
+SnapshotStore::Result<SnapshotDownload> SnapshotStore::begin_download(sim::Fiber& fiber,
                                                                       const LogPosition& id) {
     const std::string part = path(id) + ".part";
     sim::Disk& disk = directory_->disk();
@@ -107,7 +107,7 @@ SnapshotStore::Answer<SnapshotDownload> SnapshotStore::begin_download(sim::Fiber
     return SnapshotDownload(id, part, std::move(*file));
 }
 
-SnapshotStore::Answer<void> SnapshotStore::append(sim::Fiber& fiber, SnapshotDownload& download,
+SnapshotStore::Result<void> SnapshotStore::append(sim::Fiber& fiber, SnapshotDownload& download,
                                                   std::span<const std::byte> bytes) {
     const auto appended = download.file_.append(fiber, bytes);
     if (!appended) return fail(appended.error(), "write " + download.path_);
@@ -115,7 +115,7 @@ SnapshotStore::Answer<void> SnapshotStore::append(sim::Fiber& fiber, SnapshotDow
     return {};
 }
 
-SnapshotStore::Answer<wire::Bytes> SnapshotStore::read_back(sim::Fiber& fiber,
+SnapshotStore::Result<wire::Bytes> SnapshotStore::read_back(sim::Fiber& fiber,
                                                             SnapshotDownload& download) const {
     std::vector<std::byte> bytes(static_cast<std::size_t>(download.size_));
     const auto count = download.file_.pread(fiber, 0, bytes);
@@ -124,7 +124,7 @@ SnapshotStore::Answer<wire::Bytes> SnapshotStore::read_back(sim::Fiber& fiber,
     return wire::Bytes(std::move(bytes));
 }
 
-SnapshotStore::Answer<void> SnapshotStore::finish(sim::Fiber& fiber, SnapshotDownload download,
+SnapshotStore::Result<void> SnapshotStore::finish(sim::Fiber& fiber, SnapshotDownload download,
                                                   const Context& context) {
     const std::string whole = path(download.id_);
     sim::Disk& disk = directory_->disk();
@@ -138,12 +138,12 @@ SnapshotStore::Answer<void> SnapshotStore::finish(sim::Fiber& fiber, SnapshotDow
     return {};
 }
 
-SnapshotStore::Answer<wire::Bytes> SnapshotStore::read(sim::Fiber& fiber,
+SnapshotStore::Result<wire::Bytes> SnapshotStore::read(sim::Fiber& fiber,
                                                        const LogPosition& id) const {
     return read_part(fiber, id, 0, sizes_.at(id));
 }
 
-SnapshotStore::Answer<wire::Bytes> SnapshotStore::read_part(sim::Fiber& fiber,
+SnapshotStore::Result<wire::Bytes> SnapshotStore::read_part(sim::Fiber& fiber,
                                                             const LogPosition& id,
                                                             std::int64_t position,
                                                             std::int64_t limit) const {
@@ -158,22 +158,22 @@ SnapshotStore::Answer<wire::Bytes> SnapshotStore::read_part(sim::Fiber& fiber,
     return wire::Bytes(std::move(bytes));
 }
 
-SnapshotStore::Answer<void> SnapshotStore::remove_below(sim::Fiber& fiber, Offset offset) {
+SnapshotStore::Result<void> SnapshotStore::remove_below(sim::Fiber& fiber, Offset offset) {
     while (!sizes_.empty() && sizes_.begin()->first.offset < offset) {
         const LogPosition id = sizes_.begin()->first;
         sizes_.erase(sizes_.begin());
-        directory_->life().emit(KraftSnapshotDeleted{.node = directory_->broker().value(),
+        directory_->incarnation().emit(KraftSnapshotDeleted{.node = directory_->broker().value(),
                                                      .end = id.offset.value(),
                                                      .epoch = id.epoch.value()},
                                 {.changed = sim::Changed::kYes,
-                                 .subjects = {epoch_subject(directory_->life(), id.epoch)}});
+                                 .subjects = {epoch_subject(directory_->incarnation(), id.epoch)}});
         const auto gone = log::unlink_if_there(fiber, directory_->disk(), path(id));
         if (!gone) return fail(gone.error(), "unlink " + path(id));
     }
     return {};
 }
 
-SnapshotStore::Answer<void> SnapshotStore::fail(sim::DiskError error,
+SnapshotStore::Result<void> SnapshotStore::fail(sim::DiskError error,
                                                 const std::string& what) const {
     return sim::Failure(directory_->fail(error, what));
 }
@@ -186,7 +186,7 @@ void SnapshotStore::added(const LogPosition& id, std::int64_t size, bool fetched
                           const Context& context) {
     sizes_[id] = size;
     const auto& high_watermark = context.high_watermark;
-    directory_->life().emit(
+    directory_->incarnation().emit(
         KraftSnapshotCreated{
             .node = directory_->broker().value(),
             .end = id.offset.value(),
@@ -198,8 +198,8 @@ void SnapshotStore::added(const LogPosition& id, std::int64_t size, bool fetched
             .log_end = context.log_end.value(),
         },
         {.changed = sim::Changed::kYes,
-         .subjects = {records_subject(directory_->life(), Offset(0), id.offset),
-                      epoch_subject(directory_->life(), id.epoch)}});
+         .subjects = {records_subject(directory_->incarnation(), Offset(0), id.offset),
+                      epoch_subject(directory_->incarnation(), id.epoch)}});
 }
 
 }  // namespace assize::model::kraft

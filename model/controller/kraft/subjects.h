@@ -17,9 +17,9 @@ inline TopicPartition metadata_partition() {
 
 // Subjects of facts about the quorum.
 
-sim::Subject epoch_subject(const sim::Life& life, LeaderEpoch epoch);
+sim::Subject epoch_subject(const sim::Incarnation& incarnation, LeaderEpoch epoch);
 /// Returns the subject for the records [begin, end).
-sim::Subject records_subject(const sim::Life& life, Offset begin, Offset end);
+sim::Subject records_subject(const sim::Incarnation& incarnation, Offset begin, Offset end);
 
 /// Returns the id of a node for facts, if there is one.
 inline std::optional<std::int32_t> number_of(const std::optional<BrokerId>& id) {

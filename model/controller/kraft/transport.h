@@ -39,23 +39,23 @@ std::string_view to_string(TransportError error);
 class Transport {
 public:
     template <class Response>
-    using Answer = sim::Result<Response, TransportError>;
+    using Result = sim::Result<Response, TransportError>;
 
     virtual ~Transport() = default;
 
-    virtual Answer<wire::VoteResponse> call(sim::Fiber& fiber, BrokerId to,
+    virtual Result<wire::VoteResponse> call(sim::Fiber& fiber, BrokerId to,
                                             const wire::VoteRequest& request,
                                             sim::Deadline deadline) = 0;
-    virtual Answer<wire::BeginQuorumEpochResponse> call(
+    virtual Result<wire::BeginQuorumEpochResponse> call(
         sim::Fiber& fiber, BrokerId to, const wire::BeginQuorumEpochRequest& request,
         sim::Deadline deadline) = 0;
-    virtual Answer<wire::EndQuorumEpochResponse> call(sim::Fiber& fiber, BrokerId to,
+    virtual Result<wire::EndQuorumEpochResponse> call(sim::Fiber& fiber, BrokerId to,
                                                       const wire::EndQuorumEpochRequest& request,
                                                       sim::Deadline deadline) = 0;
-    virtual Answer<wire::FetchResponse> call(sim::Fiber& fiber, BrokerId to,
+    virtual Result<wire::FetchResponse> call(sim::Fiber& fiber, BrokerId to,
                                              const wire::FetchRequest& request,
                                              sim::Deadline deadline) = 0;
-    virtual Answer<wire::FetchSnapshotResponse> call(sim::Fiber& fiber, BrokerId to,
+    virtual Result<wire::FetchSnapshotResponse> call(sim::Fiber& fiber, BrokerId to,
                                                      const wire::FetchSnapshotRequest& request,
                                                      sim::Deadline deadline) = 0;
 };

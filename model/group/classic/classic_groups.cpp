@@ -91,12 +91,12 @@ void ClassicGroups::write_new_group(const ClassicGroup& group, WaiterId waiter) 
     effects_.then = continuation::GroupCreated{group.id(), waiter};
 }
 
-void ClassicGroups::answer_join(ClassicMember& member, wire::JoinGroupResponse response) {
+void ClassicGroups::respond_to_join(ClassicMember& member, wire::JoinGroupResponse response) {
     if (!member.awaiting_join) return;
     effects_.replies.push_back({*std::exchange(member.awaiting_join, {}), std::move(response)});
 }
 
-void ClassicGroups::answer_sync(ClassicMember& member, wire::SyncGroupResponse response) {
+void ClassicGroups::respond_to_sync(ClassicMember& member, wire::SyncGroupResponse response) {
     if (!member.awaiting_sync) return;
     effects_.replies.push_back({*std::exchange(member.awaiting_sync, {}), std::move(response)});
 }
@@ -161,8 +161,8 @@ void ClassicGroups::on_unloaded() {
 void ClassicGroups::answer_all(ClassicGroup& group, ErrorCode error) {
     for (const auto& [id, found] : group.members()) {
         ClassicMember& member = *group.find(id);
-        answer_join(member, join_error(error, id));
-        answer_sync(member, sync_error(error));
+        respond_to_join(member, join_error(error, id));
+        respond_to_sync(member, sync_error(error));
     }
 }
 

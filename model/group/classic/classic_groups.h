@@ -171,8 +171,8 @@ private:
     void write_new_group(const ClassicGroup& group, WaiterId waiter);
     /// Answers all waiting members.
     void answer_all(ClassicGroup& group, wire::ErrorCode error);
-    void answer_join(ClassicMember& member, wire::JoinGroupResponse response);
-    void answer_sync(ClassicMember& member, wire::SyncGroupResponse response);
+    void respond_to_join(ClassicMember& member, wire::JoinGroupResponse response);
+    void respond_to_sync(ClassicMember& member, wire::SyncGroupResponse response);
 
     const config::BrokerConfig& config_;
     sim::Random member_ids_;

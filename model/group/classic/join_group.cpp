@@ -118,7 +118,7 @@ std::string ClassicGroups::draw_member_id(std::string_view prefix) {
     prefix = prefix.substr(0, 32'000);
     const std::uint64_t high = member_ids_.next();
     const std::uint64_t low = member_ids_.next();
-    // A random UUID: version 4, variant 2.
+    // A random UUID: version 4, planted bug 2.
     return fmt::format("{}-{:08x}-{:04x}-4{:03x}-{:04x}-{:012x}", prefix, high >> 32,
                        (high >> 16) & 0xffff, high & 0xfff, 0x8000 | ((low >> 48) & 0x3fff),
                        low & 0xffffffffffff);
@@ -176,7 +176,7 @@ void ClassicGroups::join_as_member(const Join& join, ClassicGroup& group) {
 }
 
 void ClassicGroups::update_member(const Join& join, ClassicGroup& group, ClassicMember& member) {
-    answer_join(member, join_error(ErrorCode::kRebalanceInProgress, member.id));
+    respond_to_join(member, join_error(ErrorCode::kRebalanceInProgress, member.id));
     settle_member(join, group, member);
     rebalance_or_complete(group, "a member joined again", join.now);
 }
@@ -193,8 +193,8 @@ void ClassicGroups::settle_member(const Join& join, ClassicGroup& group, Classic
 void ClassicGroups::replace_static_member(const Join& join, ClassicGroup& group,
                                           const std::string& old_id) {
     ClassicMember& old_member = *group.find(old_id);
-    answer_join(old_member, join_error(ErrorCode::kFencedInstanceId, old_id));
-    answer_sync(old_member, sync_error(ErrorCode::kFencedInstanceId));
+    respond_to_join(old_member, join_error(ErrorCode::kFencedInstanceId, old_id));
+    respond_to_sync(old_member, sync_error(ErrorCode::kFencedInstanceId));
     timers_.cancel({TimerKind::kSession, group.id(), old_id});
     continuation::StaticMemberReplaced replaced{
         .group = group.id(),
@@ -233,7 +233,7 @@ void ClassicGroups::on_static_member_stored(const continuation::StaticMemberRepl
         wire::JoinGroupResponse response = joined_response(*group, {});
         response.error_code = error_of_append(result.error);
         response.leader = stored.old_leader.value_or("");
-        answer_join(*member, std::move(response));
+        respond_to_join(*member, std::move(response));
         group->set_protocols(*member, stored.old_protocols);
         timers_.cancel({TimerKind::kSession, group->id(), stored.new_id});
         return renew_session(*group, replace_member(*group, stored.new_id, stored.old_id), now);
@@ -248,7 +248,7 @@ void ClassicGroups::on_static_member_stored(const continuation::StaticMemberRepl
         response.skip_assignment = true;
         response.members = described_members(*group);
     }
-    answer_join(*member, std::move(response));
+    respond_to_join(*member, std::move(response));
 }
 
 // --- The end of the join phase.
@@ -258,7 +258,7 @@ void ClassicGroups::answer_joined(ClassicGroup& group, coordinator::Now now) {
         ClassicMember& member = *group.find(id);
         wire::JoinGroupResponse response = joined_response(group, id);
         if (group.is_leader(id)) response.members = described_members(group);
-        answer_join(member, std::move(response));
+        respond_to_join(member, std::move(response));
         member.is_new = false;
         renew_session(group, member, now);
         group.pending_sync().insert(id);

@@ -82,8 +82,8 @@ void ClassicGroups::remove_member(ClassicGroup& group, const std::string& member
                                   MemberRemoval reason) {
     timers_.cancel({TimerKind::kSession, group.id(), member});
     if (ClassicMember* leaving = group.find(member)) {
-        answer_join(*leaving, join_error(ErrorCode::kUnknownMemberId, {}));
-        answer_sync(*leaving, sync_error(ErrorCode::kUnknownMemberId));
+        respond_to_join(*leaving, join_error(ErrorCode::kUnknownMemberId, {}));
+        respond_to_sync(*leaving, sync_error(ErrorCode::kUnknownMemberId));
         trace_->member_removed({group.id(), member, group.generation()}, reason);
     }
     group.remove(member);
@@ -97,7 +97,7 @@ void ClassicGroups::expire_session(ClassicGroup& group, const std::string& membe
     if (!silent && !group.is_pending(member)) return;
     if (silent && silent->may_be_silent()) return;
     const bool was_member = silent != nullptr;
-    if (was_member && config_.variant == Variant::kExpiredMemberKeepsPartitions) return;
+    if (was_member && config_.bug == PlantedBug::kExpiredMemberKeepsPartitions) return;
     remove_member(group, member, MemberRemoval::kSessionExpired);
     if (group.state() == ClassicState::kPreparingRebalance) {
         if (group.all_joined()) complete_join(group, now);

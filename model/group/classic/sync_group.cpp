@@ -52,7 +52,7 @@ void ClassicGroups::sync(const wire::SyncGroupRequest& request, WaiterId waiter,
         effects_.replies.push_back({waiter, assignment_response(*group, member)});
         return;
     }
-    answer_sync(member, sync_error(ErrorCode::kRebalanceInProgress));
+    respond_to_sync(member, sync_error(ErrorCode::kRebalanceInProgress));
     member.awaiting_sync = waiter;
     if (group->is_leader(member.id)) store_assignment(request, *group);
 }
@@ -101,7 +101,7 @@ void ClassicGroups::propagate_assignment(ClassicGroup& group, ErrorCode error,
     for (const auto& [id, found] : group.members()) {
         ClassicMember& member = *group.find(id);
         if (!member.awaiting_sync) continue;
-        answer_sync(member, error == ErrorCode::kNone ? assignment_response(group, member)
+        respond_to_sync(member, error == ErrorCode::kNone ? assignment_response(group, member)
                                                       : sync_error(error));
         // The session could not expire while the member waited.
         renew_session(group, member, now);

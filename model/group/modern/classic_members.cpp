@@ -202,7 +202,7 @@ ConsumerGroups::Outcome<wire::LeaveGroupResponse> ConsumerGroups::leave(
                                     .group_instance_id = leaving.group_instance_id,
                                     .error_code = error});
     }
-    if (some_left) close_ranks(draft, now);
+    if (some_left) on_member_left(draft, now);
     return {.records = draft.take_records(), .response = std::move(response)};
 }
 

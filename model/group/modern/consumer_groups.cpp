@@ -123,7 +123,7 @@ bool ConsumerGroups::removes_member(const ConsumerGroup& group, const TimerKey& 
     if (!member) return false;  // It left, but its timer remained.
     switch (expired.kind) {
         case TimerKind::kSession:
-            return settings_.variant != Variant::kExpiredMemberKeepsPartitions;
+            return settings_.bug != PlantedBug::kExpiredMemberKeepsPartitions;
         case TimerKind::kRebalance:
             return member->assignment.state == MemberState::kUnrevokedPartitions;
         case TimerKind::kJoin:
@@ -141,7 +141,7 @@ ConsumerGroups::Outcome<ConsumerGroups::Expiry> ConsumerGroups::expire_next(coor
     if (expired->kind == TimerKind::kExpressions) resolve_expressions(draft, now);
     if (removes_member(draft.group(), *expired)) {
         erase_member(draft, expired->member);
-        close_ranks(draft, now);
+        on_member_left(draft, now);
     }
     const auto try_again = [this, key = *expired](WriteResult result, coordinator::Now when) {
         if (!result.is_in_log) timers_.schedule(key, when.monotonic + kRetryBackoff);

@@ -47,7 +47,7 @@ struct ConsumerGroupSettings {
     // group.consumer.migration.policy: whether a group with members can change its protocol.
     bool may_upgrade = true;
     bool may_downgrade = true;
-    std::optional<Variant> variant = std::nullopt;
+    std::optional<PlantedBug> bug = std::nullopt;
 };
 
 /// The groups of the new protocol (KIP-848) in one partition of __consumer_offsets: handles the
@@ -167,7 +167,7 @@ private:
     Outcome<HeartbeatResponse> leave_group(GroupDraft& draft, const HeartbeatRequest& request,
                                            coordinator::Now now) const;
     /// Updates the group after members were erased; converts it to the classic protocol if needed.
-    void close_ranks(GroupDraft& draft, coordinator::Now now) const;
+    void on_member_left(GroupDraft& draft, coordinator::Now now) const;
     /// Called for each heartbeat: does pending work of the group, and updates the member's
     /// assignment.
     void advance_member(GroupDraft& draft, const std::string& member, SubscriptionChange change,

@@ -91,12 +91,12 @@ ConsumerGroups::Outcome<Response> ConsumerGroups::leave_group(GroupDraft& draft,
     if (const auto error = group::leave(draft, request); error != ErrorCode::kNone) {
         return refuse(error);
     }
-    if (request.member_epoch != kLeaveStaticEpoch) close_ranks(draft, now);
+    if (request.member_epoch != kLeaveStaticEpoch) on_member_left(draft, now);
     return {.records = draft.take_records(),
             .response = {.member_id = request.member_id, .member_epoch = request.member_epoch}};
 }
 
-void ConsumerGroups::close_ranks(GroupDraft& draft, coordinator::Now now) const {
+void ConsumerGroups::on_member_left(GroupDraft& draft, coordinator::Now now) const {
     if (settings_.may_downgrade && has_only_classic_members(draft.group())) {
         become_classic(draft, topics_, now.wall_ms);
     } else {

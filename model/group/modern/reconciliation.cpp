@@ -17,15 +17,15 @@ bool may_own_any(const std::optional<TopicPartitions>& owned, const PartitionEpo
 }
 
 /// The partitions of a member, divided by the target assignment.
-struct Division {
+struct AssignmentSplit {
     PartitionEpochs kept;
     PartitionEpochs revoked;
     TopicPartitions added;
     bool some_unreleased = false;  // Another member still owns other target partitions.
 };
 
-Division divide(const MemberAssignment& member, const Reconciliation& next) {
-    Division division;
+AssignmentSplit divide(const MemberAssignment& member, const Reconciliation& next) {
+    AssignmentSplit division;
     const auto wants = [&](const Uuid& topic, std::int32_t partition) {
         const auto partitions = next.target.find(topic);
         return partitions != next.target.end() && partitions->second.contains(partition) &&
@@ -54,7 +54,7 @@ Division divide(const MemberAssignment& member, const Reconciliation& next) {
 /// `epoch`: the epoch of the member if it must revoke partitions first.
 MemberAssignment take_step(const MemberAssignment& member, std::int32_t epoch,
                            const Reconciliation& next) {
-    Division division = divide(member, next);
+    AssignmentSplit division = divide(member, next);
     if (!division.revoked.empty() && may_own_any(next.owned, division.revoked)) {
         return {.epoch = epoch,
                 .previous_epoch = member.epoch,

@@ -56,7 +56,7 @@ bool BatchCleaner::stays(const wire::RecordBatchView& batch, const wire::RecordV
     if (batch.is_control() || record.offset >= rules_.last_offsets.end()) return true;
     if (!record.key) return false;
     const auto last = rules_.last_offsets.last_offset_of(*record.key);
-    if (rules_.variant == Variant::kCompactAwayLastValue && record.offset == last) return false;
+    if (rules_.bug == PlantedBug::kCompactAwayLastValue && record.offset == last) return false;
     if (last && record.offset < *last) return false;
     return record.value || !is_past_horizon(batch);
 }

@@ -24,7 +24,7 @@ struct CleaningRules {
     Offset round_end;  // The last batch below it stays: it marks where the next segment continues.
     std::int64_t now_ms;
     std::int64_t delete_retention_ms;
-    std::optional<Variant> variant = std::nullopt;
+    std::optional<PlantedBug> bug = std::nullopt;
 };
 
 /// Decides which records of a log are retained, batch by batch: the last one of each key, and

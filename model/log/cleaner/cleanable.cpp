@@ -6,17 +6,17 @@
 namespace assize::model::log {
 namespace {
 
-using Segments = std::vector<LogFigures::Segment>;
+using Segments = std::vector<CleaningStats::Segment>;
 
 /// Returns the segment that contains the offset, or the first one if none does.
 Segments::const_iterator segment_at(const Segments& segments, Offset offset) {
-    const auto above = std::ranges::upper_bound(segments, offset, {}, &LogFigures::Segment::base);
+    const auto above = std::ranges::upper_bound(segments, offset, {}, &CleaningStats::Segment::base);
     return above == segments.begin() ? above : std::prev(above);
 }
 
 /// Returns the first dirty offset. A checkpoint outside the log is invalid: the log was truncated,
 /// or its first records were deleted.
-Offset first_dirty_of(const LogFigures& log) {
+Offset first_dirty_of(const CleaningStats& log) {
     const Offset clean_end = log.clean_end.value_or(log.log_start);
     const bool is_inside = clean_end >= log.log_start && clean_end <= log.log_end;
     return is_inside ? clean_end : log.log_start;
@@ -24,7 +24,7 @@ Offset first_dirty_of(const LogFigures& log) {
 
 /// Returns the first segment that cannot be cleaned: it is active, has records above the last
 /// stable offset, or a record younger than min.compaction.lag.ms.
-Segments::const_iterator first_uncleanable(const LogFigures& log, Offset first_dirty,
+Segments::const_iterator first_uncleanable(const CleaningStats& log, Offset first_dirty,
                                            const LogConfig& config, std::int64_t now_ms) {
     const auto active = std::prev(log.segments.end());
     const auto unstable = std::min(segment_at(log.segments, log.last_stable_offset), active);
@@ -55,12 +55,12 @@ bool Cleanable::is_due(const LogConfig& config) const {
     return is_overdue || dirty_per_million() > config.min_cleanable_dirty_per_million;
 }
 
-Cleanable find_cleanable(const LogFigures& log, const LogConfig& config, std::int64_t now_ms) {
+Cleanable find_cleanable(const CleaningStats& log, const LogConfig& config, std::int64_t now_ms) {
     const Offset first_dirty = first_dirty_of(log);
     const auto dirty = segment_at(log.segments, first_dirty);
     const auto end = first_uncleanable(log, first_dirty, config, now_ms);
     const auto clean_end =
-        std::ranges::lower_bound(log.segments, first_dirty, {}, &LogFigures::Segment::base);
+        std::ranges::lower_bound(log.segments, first_dirty, {}, &CleaningStats::Segment::base);
     Cleanable found{.first_dirty = first_dirty,
                     .end = end->base,
                     .clean_bytes = bytes_of(log.segments.begin(), clean_end)};

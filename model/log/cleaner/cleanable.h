@@ -12,7 +12,7 @@
 namespace assize::model::log {
 
 /// The state of a compacted log that determines whether it is cleaned.
-struct LogFigures {
+struct CleaningStats {
     struct Segment {
         Offset base;
         std::int64_t bytes;
@@ -41,7 +41,7 @@ struct Cleanable {
 };
 
 /// Source: LogCleanerManager.cleanableOffsets, LogToClean; docs/kafka/rules.md#compaction.
-Cleanable find_cleanable(const LogFigures& log, const LogConfig& config, std::int64_t now_ms);
+Cleanable find_cleanable(const CleaningStats& log, const LogConfig& config, std::int64_t now_ms);
 
 /// The size of a segment, which determines whether it can be merged with its neighbours.
 struct SegmentExtent {

@@ -54,7 +54,7 @@ void CleanerCheckpoints::write(sim::Fiber& fiber, LogDirectory& directory) {
         directory.fail(written.error(), "checkpoint");
         return;
     }
-    directory.life().emit(OffsetsCheckpointed{.broker = directory.broker().value(),
+    directory.incarnation().emit(OffsetsCheckpointed{.broker = directory.broker().value(),
                                               .path = path,
                                               .logs = static_cast<std::int64_t>(offsets.size())},
                           {.changed = sim::Changed::kNo});

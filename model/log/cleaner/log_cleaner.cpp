@@ -12,14 +12,14 @@ namespace {
 
 /// Returns the state that determines whether a log is cleaned. Reads the first batch of a segment
 /// if max.compaction.lag.ms requires its timestamp.
-DiskResult<LogFigures> figures_of(sim::Fiber& fiber, const PartitionLog& log) {
+DiskResult<CleaningStats> figures_of(sim::Fiber& fiber, const PartitionLog& log) {
     const bool needs_first = log.config().max_compaction_lag != sim::Duration::max();
-    LogFigures figures;
+    CleaningStats figures;
     const LogSegments segments = log.segments();
     for (const auto& segment : segments) {
         const auto largest = segment->largest_timestamp();
         const bool has_time = largest && largest->timestamp_ms >= 0;
-        LogFigures::Segment& each = figures.segments.emplace_back(LogFigures::Segment{
+        CleaningStats::Segment& each = figures.segments.emplace_back(CleaningStats::Segment{
             .base = segment->base(),
             .bytes = segment->size(),
             .largest_timestamp_ms = has_time ? largest->timestamp_ms : segment->created_ms()});
@@ -138,7 +138,7 @@ bool LogCleaner::clean(sim::Fiber& fiber, const Candidate& dirtiest) {
     LogCleaning cleaning(log, dirtiest.part,
                          {.checkpoint_recovery_point = owner_.checkpoint_recovery_points,
                           .dedupe_buffer_size = options_.dedupe_buffer_size / threads_,
-                          .variant = options_.variant});
+                          .bug = options_.bug});
     const auto clean_end = cleaning.run(fiber);
     if (!clean_end) {
         if (clean_end.error() == wire::ErrorCode::kCorruptMessage) {

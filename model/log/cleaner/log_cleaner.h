@@ -25,7 +25,7 @@ struct LogCleanerOptions {
     std::int32_t threads = 1;
     sim::Duration backoff = sim::Duration::seconds(15);
     std::int64_t dedupe_buffer_size = 128 << 20;  // Bytes, shared by all threads.
-    std::optional<Variant> variant = std::nullopt;
+    std::optional<PlantedBug> bug = std::nullopt;
 };
 
 /// Compacts the logs of a broker with `cleanup.policy=compact`: each thread selects the dirtiest

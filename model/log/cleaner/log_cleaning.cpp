@@ -23,7 +23,7 @@ LogCleaning::LogCleaning(PartitionLog& log, const Cleanable& part, const Options
     last_offsets_.set_end(part.first_dirty);
 }
 
-PartitionLog::Answer<std::optional<Offset>> LogCleaning::run(sim::Fiber& fiber) {
+PartitionLog::Result<std::optional<Offset>> LogCleaning::run(sim::Fiber& fiber) {
     if (auto flushed = log_.flush(fiber, part_.end); !flushed) {
         if (log_.closed()) return std::nullopt;
         return sim::Failure(flushed.error());
@@ -38,7 +38,7 @@ PartitionLog::Answer<std::optional<Offset>> LogCleaning::run(sim::Fiber& fiber) 
         .round_end = part_.end,
         .now_ms = wall_ms(fiber),
         .delete_retention_ms = log_.config().delete_retention / sim::Duration::milliseconds(1),
-        .variant = options_.variant};
+        .bug = options_.bug};
     BatchCleaner cleaner(rules);
     add_aborted_from(Offset(0), cleaner.transactions());
     for (const LogSegments& group : groups()) {

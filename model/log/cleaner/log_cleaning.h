@@ -31,7 +31,7 @@ public:
         /// mistake the gaps below it for lost records.
         std::function<void(sim::Fiber&)> checkpoint_recovery_point;
         std::int64_t dedupe_buffer_size = 128 << 20;  // Bytes, for this round.
-        std::optional<Variant> variant = std::nullopt;
+        std::optional<PlantedBug> bug = std::nullopt;
     };
 
     /// Requires: `log` outlives this object.
@@ -39,11 +39,11 @@ public:
 
     /// Returns the offset up to which the log is clean, or nothing if the log was truncated or
     /// closed meanwhile. Fails: kKafkaStorageError; kCorruptMessage if a batch cannot be read.
-    PartitionLog::Answer<std::optional<Offset>> run(sim::Fiber& fiber);
+    PartitionLog::Result<std::optional<Offset>> run(sim::Fiber& fiber);
 
 private:
     enum class Outcome : std::uint8_t { kDone, kMapIsFull, kLogChanged };
-    using Step = PartitionLog::Answer<Outcome>;
+    using Step = PartitionLog::Result<Outcome>;
 
     void add_aborted_from(Offset offset, CleanedTransactions& transactions) const;
     Step build_map(sim::Fiber& fiber);

@@ -53,7 +53,7 @@ std::optional<std::string> find_smaller(const std::string& folder, const Failing
     const auto corpus = read_corpus(folder);
     const KeptFailure* kept = corpus ? find_open(*corpus, failing.failure) : nullptr;
     const auto size = [](const Plan& plan) { return to_toml(plan, Defaults::kOmitted).size(); };
-    const bool is_same = kept && kept->plan.cluster.variant == failing.plan.cluster.variant &&
+    const bool is_same = kept && kept->plan.cluster.bug == failing.plan.cluster.bug &&
                          kept->failure.unpromised.empty() == failing.failure.unpromised.empty();
     if (!is_same || size(kept->plan) >= size(failing.plan)) return std::nullopt;
     return kept->path;

@@ -115,20 +115,20 @@ Json faults_json() {
     return all;
 }
 
-// --- Variants: historical bugs that can be enabled.
+// --- Planted bugs: historical bugs that can be enabled.
 
-void print_variants() {
-    for (const model::Variant each : model::all_variants()) {
+void print_bugs() {
+    for (const model::PlantedBug each : model::all_planted_bugs()) {
         const std::string_view source = source_of(each);
         fmt::print("{:<38} {}{}\n", to_string(each), describe(each),
                    source.empty() ? "" : fmt::format(" ({})", source));
     }
-    fmt::print("\nEnable one of these bugs with: assize run SCENARIO --variant NAME\n");
+    fmt::print("\nEnable one of these bugs with: assize run SCENARIO --bug NAME\n");
 }
 
-Json variants_json() {
+Json bugs_json() {
     Json all = Json::array();
-    for (const model::Variant each : model::all_variants()) {
+    for (const model::PlantedBug each : model::all_planted_bugs()) {
         all.push_back(
             {{"name", to_string(each)}, {"meaning", describe(each)}, {"source", source_of(each)}});
     }
@@ -157,7 +157,7 @@ Json json_of(const std::string& what) {
     if (what == "faults") return faults_json();
     if (what == "events") return events_json();
     if (what == "probes") return probes_json();
-    return variants_json();
+    return bugs_json();
 }
 
 void print(const std::string& what) {
@@ -166,7 +166,7 @@ void print(const std::string& what) {
     if (what == "faults") return print_faults();
     if (what == "events") return print_events();
     if (what == "probes") return print_probes();
-    print_variants();
+    print_bugs();
 }
 
 ExitCode run_list(const std::string& what, const CommonOptions& common) {

@@ -6,10 +6,10 @@
 
 namespace assize::scenarios {
 
-sim::Result<model::Variant, std::string> parse_variant(const std::string& name) {
-    if (const auto variant = model::variant_of(name)) return *variant;
+sim::Result<model::PlantedBug, std::string> parse_bug(const std::string& name) {
+    if (const auto bug = model::planted_bug_of(name)) return *bug;
     std::vector<std::string> names;
-    for (const model::Variant each : model::all_variants()) names.emplace_back(to_string(each));
+    for (const model::PlantedBug each : model::all_planted_bugs()) names.emplace_back(to_string(each));
     return sim::Failure(unknown_word("variant", name, names));
 }
 

@@ -8,6 +8,6 @@
 namespace assize::scenarios {
 
 /// Returns the planted bug of that name. Fails: with an error message that suggests another name.
-sim::Result<model::Variant, std::string> parse_variant(const std::string& name);
+sim::Result<model::PlantedBug, std::string> parse_bug(const std::string& name);
 
 }  // namespace assize::scenarios

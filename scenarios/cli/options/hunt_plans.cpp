@@ -89,7 +89,7 @@ PlanSource swarm_source(const PlanChoice& swarm) {
 sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
     if (choice.paths.empty()) {
         const PlanChoice swarm{
-            .path = kSwarmPath, .settings = choice.settings, .variant = choice.variant};
+            .path = kSwarmPath, .settings = choice.settings, .bug = choice.bug};
         if (auto drawn = draw_chosen(swarm); !drawn) return sim::Failure(drawn.error());
         return swarm_source(swarm);
     }
@@ -104,16 +104,16 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
     };
     return PlanSource{
         .plan =
-            [files, variant = choice.variant](std::uint64_t seed) {
+            [files, bug = choice.bug](std::uint64_t seed) {
                 Plan plan = plan_with_seed((*files)[seed % files->size()], seed);
-                if (variant) plan.cluster.variant = variant;
+                if (bug) plan.cluster.bug = bug;
                 return plan;
             },
         .reproduce =
-            [files, variant = choice.variant](std::uint64_t seed) {
+            [files, bug = choice.bug](std::uint64_t seed) {
                 const HuntedFile& file = (*files)[seed % files->size()];
                 return command_for(
-                    {.path = file.path, .settings = settings_for(file, seed), .variant = variant},
+                    {.path = file.path, .settings = settings_for(file, seed), .bug = bug},
                     seed);
             },
         .file = file_of};

@@ -15,7 +15,7 @@ namespace assize::scenarios {
 struct HuntChoice {
     std::vector<std::string> paths;          // Scenarios or plans. Empty: the default swarm.
     std::vector<std::string> settings = {};  // "key=value", for each of them.
-    std::optional<model::Variant> variant = std::nullopt;
+    std::optional<model::PlantedBug> bug = std::nullopt;
 };
 
 /// Reads the files. The seed of a run determines the file, too.

@@ -115,7 +115,7 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     for (const std::string& path : settings.paths) command += " " + for_shell(path);
     command += " --seed " + seed_text(seed);
     for (const std::string& each : settings.settings) command += " --set " + for_shell(each);
-    if (!settings.variant.empty()) command += " --variant " + settings.variant;
+    if (!settings.bug.empty()) command += " --bug " + settings.bug;
     if (settings.strict) command += " --strict";
     return command;
 }
@@ -123,12 +123,12 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
 /// Removes the plans that other kinds of hunts have kept: with --strict, or with a planted bug that
 /// this one does not have. Prints the errors of stale plans.
 void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
-    std::set<std::optional<model::Variant>> variants{std::nullopt};
+    std::set<std::optional<model::PlantedBug>> bugs{std::nullopt};
     for (std::uint64_t seed = 0; seed <= settings.paths.size(); ++seed) {
-        variants.insert(options.source.plan(seed).cluster.variant);
+        bugs.insert(options.source.plan(seed).cluster.bug);
     }
     std::erase_if(options.corpus, [&](const KeptFailure& kept) {
-        return !variants.contains(kept.plan.cluster.variant) ||
+        return !bugs.contains(kept.plan.cluster.bug) ||
                (kept.judged() == Judged::kAll && !settings.strict);
     });
     for (const KeptFailure& kept : options.corpus) {
@@ -166,7 +166,7 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
         "Plans that are run first; new failures are kept there; default: OUT/corpus", "DIR");
     add("--new-to", settings.new_to, "Keep new failures there instead", "DIR");
     add("--junit", settings.junit, "Write a JUnit file", "FILE");
-    add("--variant,--bug", settings.variant, "Plant a historical bug: assize list variants",
+    add("--bug,--variant", settings.bug, "Plant a historical bug: assize list variants",
         "NAME");
     add_set(parser, settings.settings);
     parser.add_flag("--no-shrink", settings.no_shrink, "Keep plans as they were found");
@@ -178,10 +178,10 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     HuntOptions options;
     HuntChoice choice{.paths = settings.paths, .settings = settings.settings};
     if (auto wrong = take_limits(settings, options)) return sim::Failure(std::move(*wrong));
-    if (!settings.variant.empty()) {
-        const auto variant = parse_variant(settings.variant);
-        if (!variant) return sim::Failure(invalid_option(variant.error()));
-        choice.variant = *variant;
+    if (!settings.bug.empty()) {
+        const auto bug = parse_bug(settings.bug);
+        if (!bug) return sim::Failure(invalid_option(bug.error()));
+        choice.bug = *bug;
     }
     auto source = plan_source(choice);
     if (!source) return sim::Failure(std::move(source.error()));

@@ -24,7 +24,7 @@ struct HuntSettings {
     std::string corpus;
     std::string new_to;
     std::string junit;
-    std::string variant;
+    std::string bug;
     std::vector<std::string> settings;
     bool strict = false;
     bool all_probes = false;

@@ -89,7 +89,7 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
         }
     }
     Plan plan = draw_plan(choice.seed.value_or(1), swarm);
-    if (choice.variant) plan.cluster.variant = choice.variant;
+    if (choice.bug) plan.cluster.bug = choice.bug;
     return plan;
 }
 
@@ -107,13 +107,13 @@ sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_vie
         auto plan = read_plan(text, choice.path, choice.settings, *broker_file);
         if (!plan) return sim::Failure(bad_input(to_string(plan.error())));
         if (choice.seed) plan->seed = *choice.seed;
-        if (choice.variant) plan->cluster.variant = choice.variant;
+        if (choice.bug) plan->cluster.bug = choice.bug;
         return std::move(*plan);
     }
     const auto scenario = read_scenario(text, choice.path, choice.settings, *broker_file);
     if (!scenario) return sim::Failure(bad_input(to_string(scenario.error())));
     Plan plan = plan_of_single_run(*scenario, choice.seed.value_or(scenario->seed));
-    if (choice.variant) plan.cluster.variant = choice.variant;
+    if (choice.bug) plan.cluster.bug = choice.bug;
     return plan;
 }
 
@@ -124,7 +124,7 @@ std::string command_for(const PlanChoice& choice, std::uint64_t seed) {
         command += " --set " + for_shell(setting);
     }
     if (choice.broker_config) command += " --broker-config " + for_shell(*choice.broker_config);
-    if (choice.variant) command += fmt::format(" --variant {}", to_string(*choice.variant));
+    if (choice.bug) command += fmt::format(" --bug {}", to_string(*choice.bug));
     return command;
 }
 

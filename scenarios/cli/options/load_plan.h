@@ -21,7 +21,7 @@ struct PlanChoice {
     std::string path;  // Of a scenario or a plan; or kSwarmPath.
     std::optional<std::uint64_t> seed = std::nullopt;
     std::vector<std::string> settings = {};  // "key=value"
-    std::optional<model::Variant> variant = std::nullopt;
+    std::optional<model::PlantedBug> bug = std::nullopt;
     std::optional<std::string> broker_config = std::nullopt;  // The path of a server.properties.
 };
 
@@ -40,7 +40,7 @@ sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_o
 /// Draws the plan of a seed of the default swarm. Fails: kUsage for any setting but phases.faults.
 sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice);
 
-/// Reads the file and draws the random parts of a scenario. The seed and variant of a plan are kept
+/// Reads the file and draws the random parts of a scenario. The seed and planted bug of a plan are kept
 /// unless others are given.
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice);
 /// Does the same with the text of the file.

@@ -31,7 +31,7 @@ void add_plan_options(CLI::App& parser, PlanOptions& options) {
     parser.add_option("--out", options.out, "Parent of the folder of the run; default: out")
         ->type_name("DIR");
     parser
-        .add_option("--variant,--bug", options.variant,
+        .add_option("--bug,--variant", options.bug,
                     "Enable a historical bug in the cluster (see assize list variants)")
         ->type_name("NAME");
     add_strict(parser, options.strict);
@@ -49,10 +49,10 @@ sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options) {
                             options.seed));
         }
     }
-    if (options.variant) {
-        const auto variant = parse_variant(*options.variant);
-        if (!variant) return sim::Failure(variant.error());
-        choice.variant = *variant;
+    if (options.bug) {
+        const auto bug = parse_bug(*options.bug);
+        if (!bug) return sim::Failure(bug.error());
+        choice.bug = *bug;
     }
     return choice;
 }

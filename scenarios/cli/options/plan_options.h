@@ -15,7 +15,7 @@ struct PlanOptions {
     std::string seed;
     std::vector<std::string> settings;
     std::string out = "out";
-    std::optional<std::string> variant = std::nullopt;
+    std::optional<std::string> bug = std::nullopt;
     std::optional<std::string> broker_config = std::nullopt;
     bool strict = false;
 };
@@ -26,7 +26,7 @@ void add_set(CLI::App& parser, std::vector<std::string>& settings);
 /// Adds all of them except the path. Requires: `options` outlives the parser.
 void add_plan_options(CLI::App& parser, PlanOptions& options);
 
-/// Fails: with a message, if the seed or the variant is invalid.
+/// Fails: with a message, if the seed or the planted bug is invalid.
 sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options);
 
 }  // namespace assize::scenarios

@@ -30,12 +30,12 @@ void RankPool::give(std::uint64_t job) {
 }
 
 std::optional<JobPool::Done> RankPool::take(const std::function<bool()>& interrupted) {
-    const auto has_news = [&] {
+    const auto needs_early_heartbeat = [&] {
         exchange_messages();
         return !done_.empty() || (interrupted && interrupted());
     };
-    while (open_jobs_ > 0 && !has_news()) {
-        if (auto done = local_.take(has_news)) done_.push_back(std::move(*done));
+    while (open_jobs_ > 0 && !needs_early_heartbeat()) {
+        if (auto done = local_.take(needs_early_heartbeat)) done_.push_back(std::move(*done));
         if (done_.empty()) poll(nullptr, 0, kRankPollMs);
     }
     // With many ranks there is always a result, which must not hide an interruption.

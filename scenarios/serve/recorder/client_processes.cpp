@@ -26,12 +26,12 @@ std::string process_name_of(std::string_view client_id) {
 
 }  // namespace
 
-sim::Life ClientProcesses::add_producer(std::string_view client_id) {
+sim::Incarnation ClientProcesses::add_producer(std::string_view client_id) {
     Client& known = client(client_id);
     return nth(known, known.producers++);
 }
 
-sim::Life ClientProcesses::add_consumer(std::string_view client_id) {
+sim::Incarnation ClientProcesses::add_consumer(std::string_view client_id) {
     Client& known = client(client_id);
     return nth(known, known.consumers++);
 }
@@ -51,13 +51,13 @@ ClientProcesses::Client& ClientProcesses::client(std::string_view client_id) {
     return clients_.try_emplace(name, Client{name}).first->second;
 }
 
-sim::Life ClientProcesses::nth(Client& client, std::size_t index) {
+sim::Incarnation ClientProcesses::nth(Client& client, std::size_t index) {
     if (index < client.lives.size()) return client.lives[index];
     const auto name = index == 0 ? client.name : fmt::format("{}.{}", client.name, index + 1);
     sim::Process& process = host_.start(name, [this](sim::Fiber& fiber) {
         ending_.wait_until(fiber, sim::Deadline::never(), [this] { return ended_; });
     });
-    return client.lives.emplace_back(process.life());
+    return client.lives.emplace_back(process.incarnation());
 }
 
 }  // namespace assize::scenarios::serve

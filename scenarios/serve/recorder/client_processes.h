@@ -19,10 +19,10 @@ public:
     explicit ClientProcesses(sim::Host& host) : host_(host) {}
 
     /// Returns the first process of a client id.
-    sim::Life of(std::string_view client_id) { return nth(client(client_id), 0); }
+    sim::Incarnation of(std::string_view client_id) { return nth(client(client_id), 0); }
     /// Returns a process of a client id that has no producer yet, or no consumer.
-    sim::Life add_producer(std::string_view client_id);
-    sim::Life add_consumer(std::string_view client_id);
+    sim::Incarnation add_producer(std::string_view client_id);
+    sim::Incarnation add_consumer(std::string_view client_id);
 
     /// Returns true if no more producers may be added.
     bool is_full() const;
@@ -32,12 +32,12 @@ public:
 private:
     struct Client {
         std::string name;
-        std::vector<sim::Life> lives = {};
+        std::vector<sim::Incarnation> lives = {};
         std::size_t producers = 0;
         std::size_t consumers = 0;
     };
     Client& client(std::string_view client_id);
-    sim::Life nth(Client& client, std::size_t index);
+    sim::Incarnation nth(Client& client, std::size_t index);
 
     sim::Host& host_;
     std::map<std::string, Client> clients_;  // By name.

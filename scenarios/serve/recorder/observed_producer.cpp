@@ -10,7 +10,7 @@
 
 namespace assize::scenarios::serve {
 
-ObservedProducer::ObservedProducer(sim::Life life, checkers::ProducerSetup setup,
+ObservedProducer::ObservedProducer(sim::Incarnation life, checkers::ProducerSetup setup,
                                    RecordNames& names)
     : life_(life),
       setup_(std::move(setup)),

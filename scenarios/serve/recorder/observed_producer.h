@@ -30,7 +30,7 @@ public:
     };
 
     /// Requires: `names` outlives this object.
-    ObservedProducer(sim::Life life, checkers::ProducerSetup setup, RecordNames& names);
+    ObservedProducer(sim::Incarnation life, checkers::ProducerSetup setup, RecordNames& names);
 
     /// Notes an attempt to send `bytes`, a valid batch with these records.
     /// Checkers tell batches apart by their checksums. So a batch without a producer id that
@@ -46,7 +46,7 @@ public:
     /// Ends the open sends with an unknown outcome.
     void finish();
 
-    const sim::Life& life() const { return life_; }
+    const sim::Incarnation& incarnation() const { return life_; }
     const checkers::ProducerSetup& setup() const { return setup_; }
     const std::vector<Send>& sends() const { return sends_; }
     ObservedTransactions& transactions() { return transactions_; }
@@ -62,7 +62,7 @@ private:
     Send& send_at(std::int64_t number);
     std::int8_t acks() const { return static_cast<std::int8_t>(setup_.acks); }
 
-    sim::Life life_;
+    sim::Incarnation life_;
     checkers::ProducerSetup setup_;
     sim::NameId name_;
     RecordNames& names_;

@@ -15,12 +15,12 @@ ConsumerWorkload::ConsumerWorkload(std::vector<model::TopicPartition> partitions
       config_(std::move(config)),
       bootstrap_(std::move(bootstrap)) {}
 
-void ConsumerWorkload::live(sim::Fiber& fiber) {
+void ConsumerWorkload::run(sim::Fiber& fiber) {
     positions_.clear();
     model::client::Consumer consumer(fiber, bootstrap_, config_);
     consumer.assign(partitions_);
     for (const model::TopicPartition& partition : partitions_) {
-        emit_assigned(fiber.life(), partition, std::nullopt);
+        emit_assigned(fiber.incarnation(), partition, std::nullopt);
     }
     while (true) {
         const auto polled = consumer.poll(fiber, 1_s);
@@ -29,13 +29,13 @@ void ConsumerWorkload::live(sim::Fiber& fiber) {
             continue;
         }
         for (const model::client::PartitionRecords& some : *polled) {
-            hand_over(fiber.life(), some);
+            hand_over(fiber.incarnation(), some);
         }
         note_positions(fiber, consumer);
     }
 }
 
-void ConsumerWorkload::hand_over(const sim::Life& life,
+void ConsumerWorkload::hand_over(const sim::Incarnation& life,
                                  const model::client::PartitionRecords& some) {
     for (const model::wire::Record& record : some.records) {
         emit_delivered(life, some.partition, record);

@@ -22,7 +22,7 @@ public:
     ConsumerWorkload(std::vector<model::TopicPartition> partitions,
                      model::config::ConsumerConfig config, std::vector<sim::Address> bootstrap);
 
-    void live(sim::Fiber& fiber) override;
+    void run(sim::Fiber& fiber) override;
 
     /// Returns true if its position in this incarnation of the process is `end` or later.
     bool has_read_up_to(const model::TopicPartition& partition, model::Offset end) const;
@@ -30,7 +30,7 @@ public:
     std::int64_t delivered() const { return delivered_; }
 
 private:
-    void hand_over(const sim::Life& life, const model::client::PartitionRecords& some);
+    void hand_over(const sim::Incarnation& life, const model::client::PartitionRecords& some);
     void note_positions(sim::Fiber& fiber, model::client::Consumer& consumer);
 
     const std::vector<model::TopicPartition> partitions_;

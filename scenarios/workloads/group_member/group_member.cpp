@@ -35,7 +35,7 @@ GroupMember::GroupMember(sim::Fiber& fiber, const Setup& setup, MemberState& sta
       membership_(*setup.plan.membership),
       state_(state),
       processor_(membership_, state.slowed_by),
-      consumer_(fiber, setup.bootstrap, setup.config, setup.variant) {}
+      consumer_(fiber, setup.bootstrap, setup.config, setup.bug) {}
 
 void GroupMember::run(sim::Fiber& fiber) {
     subscribe();
@@ -62,7 +62,7 @@ void GroupMember::poll(sim::Fiber& fiber) {
         has_failed_ = !polled.error().partition;
         return fiber.sleep(kPauseAfterError);
     }
-    deliver(fiber.life(), *polled);
+    deliver(fiber.incarnation(), *polled);
     const bool commits_first = membership_.commits == Commits::kBefore && !polled->empty();
     if (commits_first && !commit_first(fiber, *polled)) return;
     for (const model::client::PartitionRecords& some : *polled) processor_.add(some);
@@ -71,7 +71,7 @@ void GroupMember::poll(sim::Fiber& fiber) {
     note_progress(fiber);
 }
 
-void GroupMember::deliver(const sim::Life& life, const Records& records) {
+void GroupMember::deliver(const sim::Incarnation& life, const Records& records) {
     for (const model::client::PartitionRecords& some : records) {
         for (const model::wire::Record& record : some.records) {
             emit_delivered(life, some.partition, record);

@@ -28,7 +28,7 @@ public:
         const ConsumerPlan& plan;  // With a membership.
         const model::config::ConsumerConfig& config;
         const std::vector<sim::Address>& bootstrap;
-        std::optional<model::Variant> variant;
+        std::optional<model::PlantedBug> bug;
     };
 
     /// Requires: the arguments and the objects in `setup` outlive this object.
@@ -48,7 +48,7 @@ private:
 
     void subscribe();
     void poll(sim::Fiber& fiber);
-    void deliver(const sim::Life& life, const Records& records);
+    void deliver(const sim::Incarnation& life, const Records& records);
     bool commit_first(sim::Fiber& fiber, const Records& records);
     void read_again(const Records& records);
     bool commits_processed() const;

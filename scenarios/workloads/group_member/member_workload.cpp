@@ -8,15 +8,15 @@ namespace assize::scenarios {
 
 MemberWorkload::MemberWorkload(const ConsumerPlan& plan, model::config::ConsumerConfig config,
                                std::vector<sim::Address> bootstrap,
-                               std::optional<model::Variant> variant)
+                               std::optional<model::PlantedBug> bug)
     : plan_(plan),
       config_(std::move(config)),
       bootstrap_(std::move(bootstrap)),
-      variant_(variant) {}
+      bug_(bug) {}
 
 void MemberWorkload::use_clients(sim::Fiber& fiber) {
     GroupMember life(
-        fiber, {.plan = plan_, .config = config_, .bootstrap = bootstrap_, .variant = variant_},
+        fiber, {.plan = plan_, .config = config_, .bootstrap = bootstrap_, .bug = bug_},
         state_);
     life.run(fiber);
 }

@@ -17,7 +17,7 @@ class MemberWorkload final : public RestartingMember {
 public:
     /// Requires: `plan` outlives this object, and has a membership.
     MemberWorkload(const ConsumerPlan& plan, model::config::ConsumerConfig config,
-                   std::vector<sim::Address> bootstrap, std::optional<model::Variant> variant);
+                   std::vector<sim::Address> bootstrap, std::optional<model::PlantedBug> bug);
 
 private:
     void use_clients(sim::Fiber& fiber) override;
@@ -25,7 +25,7 @@ private:
     const ConsumerPlan& plan_;
     const model::config::ConsumerConfig config_;
     const std::vector<sim::Address> bootstrap_;
-    const std::optional<model::Variant> variant_;
+    const std::optional<model::PlantedBug> bug_;
 };
 
 }  // namespace assize::scenarios

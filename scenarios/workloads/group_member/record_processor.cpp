@@ -42,7 +42,7 @@ void RecordProcessor::process_next(sim::Fiber& fiber) {
     current_ = record.partition;
     const sim::Duration time = plan_.processing + slowed_by_;
     if (time > sim::Duration::zero()) fiber.sleep(time);
-    emit_processed(fiber.life(), plan_.group, record.partition, record.offset, record.value);
+    emit_processed(fiber.incarnation(), plan_.group, record.partition, record.offset, record.value);
     processed_.insert_or_assign(record.partition,
                                 model::client::OffsetAndMetadata{.offset = next(record.offset)});
     current_.reset();

@@ -11,7 +11,7 @@ constexpr sim::Duration kPauseAfterFailure = 1_s;
 
 }  // namespace
 
-void RestartingMember::live(sim::Fiber& fiber) {
+void RestartingMember::run(sim::Fiber& fiber) {
     state_.reached.clear();
     state_.stops = has_left_;
     while (!state_.stops) {

@@ -23,7 +23,7 @@ struct MemberState {
 /// its clients it creates new ones.
 class RestartingMember : public Workload {
 public:
-    void live(sim::Fiber& fiber) final;
+    void run(sim::Fiber& fiber) final;
     bool shut_down() final;
     bool slow_down(sim::Duration by) final;
     /// Requests it to close its clients. Later incarnations of the process end at once.

@@ -28,7 +28,7 @@ PipelineWorker::PipelineWorker(sim::Fiber& fiber, const Setup& setup, Lasting la
       lasting_(lasting),
       restorer_(setup.bootstrap, setup.plan.to),
       writer_(fiber, setup.bootstrap, setup.producer),
-      consumer_(fiber, setup.bootstrap, setup.consumer, setup.variant) {}
+      consumer_(fiber, setup.bootstrap, setup.consumer, setup.bug) {}
 
 void PipelineWorker::run(sim::Fiber& fiber) {
     has_failed_ = !writer_.init(fiber);
@@ -48,7 +48,7 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
         if (!has_failed_) end_transaction(fiber);
         return fiber.sleep(kPauseAfterPollError);
     }
-    deliver(fiber.life(), *polled);
+    deliver(fiber.incarnation(), *polled);
     inputs_.on_polled(*polled);
     const Partitions to_restore = take_partitions_to_restore(fiber);
     const bool ends_transaction = polled->empty() || !to_restore.empty();
@@ -58,7 +58,7 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
     if (committed && transform_all(fiber, *polled)) note_progress(fiber);
 }
 
-void PipelineWorker::deliver(const sim::Life& life, const Records& records) {
+void PipelineWorker::deliver(const sim::Incarnation& life, const Records& records) {
     for (const model::client::PartitionRecords& some : records) {
         for (const model::wire::Record& record : some.records) {
             emit_delivered(life, some.partition, record);
@@ -117,7 +117,7 @@ bool PipelineWorker::send(sim::Fiber& fiber, const model::TopicPartition& partit
                                            .key = key,
                                            .identity = identity(record)});
     const std::int64_t number = lasting_.sends++;
-    emit_transformed(fiber.life(), {.group = plan_.group,
+    emit_transformed(fiber.incarnation(), {.group = plan_.group,
                                     .partition = partition,
                                     .record = record,
                                     .output = output,

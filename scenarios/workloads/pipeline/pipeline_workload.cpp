@@ -13,13 +13,13 @@ PipelineWorkload::PipelineWorkload(const PipelinePlan& plan, Setup setup)
       aborts_(setup_.seed, setup_.name, plan.abort_ratio) {}
 
 void PipelineWorkload::use_clients(sim::Fiber& fiber) {
-    journal_.give_up_open(fiber.life());
+    journal_.give_up_open(fiber.incarnation());
     PipelineWorker life(fiber,
                         {.plan = plan_,
                          .consumer = setup_.consumer,
                          .producer = setup_.producer,
                          .bootstrap = setup_.bootstrap,
-                         .variant = setup_.variant},
+                         .bug = setup_.bug},
                         {.state = state_, .journal = journal_, .aborts = aborts_, .sends = sends_});
     life.run(fiber);
 }

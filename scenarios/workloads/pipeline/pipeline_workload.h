@@ -23,7 +23,7 @@ public:
         model::config::ConsumerConfig consumer;
         model::config::ProducerConfig producer;
         std::vector<sim::Address> bootstrap;
-        std::optional<model::Variant> variant;
+        std::optional<model::PlantedBug> bug;
         std::uint64_t seed;  // Of the run.
     };
 

@@ -30,9 +30,9 @@ sim::Duration ProducerWorkload::longest_send() const {
     return one + (one + plan_.resend->after) * plan_.resend->times;
 }
 
-void ProducerWorkload::live(sim::Fiber& fiber) {
+void ProducerWorkload::run(sim::Fiber& fiber) {
     const sim::Simulation& world = fiber.process().simulation();
-    journal_.give_up_open(fiber.life());
+    journal_.give_up_open(fiber.incarnation());
     resends_.clear();  // They were lost with the process.
     if (std::exchange(lived_before_, true)) {
         while (next_ < plan_.sends.size() && begin_ + plan_.sends[next_].at < world.now()) ++next_;
@@ -78,7 +78,7 @@ void ProducerWorkload::send(sim::Fiber& fiber, model::client::Producer& producer
     send.repeats = attempt.first_send;
     // The value also contains the first send of the same record.
     if (attempt.first_send) send.text = "again " + journal_.identity_of(*attempt.first_send);
-    const sim::Life life = fiber.life();
+    const sim::Incarnation life = fiber.incarnation();
     journal_.send(fiber, producer, std::move(send),
                   [this, life, number, attempt](const model::client::SendResult& result) {
                       if (!plan_.resend) return;
@@ -87,7 +87,7 @@ void ProducerWorkload::send(sim::Fiber& fiber, model::client::Producer& producer
                   });
 }
 
-void ProducerWorkload::resend_later(const sim::Life& life, std::int64_t number, Attempt attempt) {
+void ProducerWorkload::resend_later(const sim::Incarnation& life, std::int64_t number, Attempt attempt) {
     if (attempt.retries == plan_.resend->times) return;
     attempt.retries += 1;
     if (!attempt.first_send) attempt.first_send = number;

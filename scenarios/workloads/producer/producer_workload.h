@@ -33,7 +33,7 @@ public:
                      std::vector<sim::Address> bootstrap, sim::Instant begin);
 
     /// Runs in the process of the application. Returns when no send is left.
-    void live(sim::Fiber& fiber) override;
+    void run(sim::Fiber& fiber) override;
 
     /// Failed sends are still retried.
     void stop() override;
@@ -56,7 +56,7 @@ private:
     std::optional<sim::Instant> next_due() const;
     Attempt take_next();
     void send(sim::Fiber& fiber, model::client::Producer& producer, const Attempt& attempt);
-    void resend_later(const sim::Life& life, std::int64_t number, Attempt attempt);
+    void resend_later(const sim::Incarnation& life, std::int64_t number, Attempt attempt);
 
     const ProducerPlan& plan_;
     const model::config::ProducerConfig config_;

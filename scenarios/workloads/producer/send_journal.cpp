@@ -54,7 +54,7 @@ std::string SendJournal::identity_of(std::int64_t number) const {
 
 bool SendJournal::send(sim::Fiber& fiber, model::client::Producer& producer, JournalSend send,
                        Done done) {
-    const sim::Life life = fiber.life();
+    const sim::Incarnation life = fiber.incarnation();
     emit_invoked(life, send);
     std::string value = identity_of(send.number);
     if (!send.text.empty()) value += " " + send.text;
@@ -77,7 +77,7 @@ bool SendJournal::send(sim::Fiber& fiber, model::client::Producer& producer, Jou
     return taken.has_value();
 }
 
-void SendJournal::emit_invoked(const sim::Life& life, const JournalSend& send) const {
+void SendJournal::emit_invoked(const sim::Incarnation& life, const JournalSend& send) const {
     const std::string value = identity_of(send.number);
     const sim::NameId name = life.process().simulation().trace().intern(process_);
     life.emit(SendInvoked{.send = send.number,
@@ -92,7 +92,7 @@ void SendJournal::emit_invoked(const sim::Life& life, const JournalSend& send) c
                .subjects = {{"send", name, send.number, send.number + 1}}});
 }
 
-void SendJournal::on_result(const sim::Life& life, std::int64_t number,
+void SendJournal::on_result(const sim::Incarnation& life, std::int64_t number,
                             const model::client::SendResult& result) {
     const std::string value = identity_of(number);
     SendEnded fact{.send = number,
@@ -115,7 +115,7 @@ void SendJournal::on_result(const sim::Life& life, std::int64_t number,
     end(life, fact);
 }
 
-void SendJournal::give_up_open(const sim::Life& life) {
+void SendJournal::give_up_open(const sim::Incarnation& life) {
     while (!open_.empty()) {
         const auto [number, partition] = *open_.begin();
         const std::string value = identity_of(number);
@@ -128,7 +128,7 @@ void SendJournal::give_up_open(const sim::Life& life) {
     }
 }
 
-void SendJournal::end(const sim::Life& life, const SendEnded& fact) {
+void SendJournal::end(const sim::Incarnation& life, const SendEnded& fact) {
     sim::Trace& trace = life.process().simulation().trace();
     std::vector<sim::Subject> subjects{{"send", trace.intern(process_), fact.send, fact.send + 1}};
     if (fact.offset) {

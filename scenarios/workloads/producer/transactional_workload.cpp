@@ -41,8 +41,8 @@ sim::Duration TransactionalWorkload::longest_send() const {
     return config_.max_block * 2 + config_.delivery_timeout + config_.request_timeout;
 }
 
-void TransactionalWorkload::live(sim::Fiber& fiber) {
-    journal_.give_up_open(fiber.life());
+void TransactionalWorkload::run(sim::Fiber& fiber) {
+    journal_.give_up_open(fiber.incarnation());
     is_writing_ = false;
     if (std::exchange(lived_before_, true)) skip_missed(fiber.process().simulation().now());
     while (has_work()) {

@@ -31,7 +31,7 @@ public:
                           std::vector<sim::Address> bootstrap, sim::Instant begin,
                           ChosenAborts aborts);
 
-    void live(sim::Fiber& fiber) override;
+    void run(sim::Fiber& fiber) override;
 
     /// The open transaction is still completed.
     void stop() override;

@@ -4,10 +4,10 @@
 
 namespace assize::sim {
 
-Passage Cut::passage(HostId from, HostId to) const {
+Reachability Cut::passage(HostId from, HostId to) const {
     const bool there = from_.contains(from) && to_.contains(to);
     const bool back = ways_ == Ways::kBoth && from_.contains(to) && to_.contains(from);
-    return there || back ? Passage::kCut : Passage::kOpen;
+    return there || back ? Reachability::kCut : Reachability::kOpen;
 }
 
 std::string Cut::describe() const {

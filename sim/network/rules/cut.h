@@ -18,7 +18,7 @@ public:
     Cut(HostSet from, HostSet to, Ways ways)
         : from_(std::move(from)), to_(std::move(to)), ways_(ways) {}
 
-    Passage passage(HostId from, HostId to) const override;
+    Reachability passage(HostId from, HostId to) const override;
     std::string describe() const override;
 
 private:

@@ -7,10 +7,10 @@
 
 namespace assize::sim {
 
-Passage Partition::passage(HostId from, HostId to) const {
+Reachability Partition::passage(HostId from, HostId to) const {
     const HostSet* group = group_of(from);
     const HostSet* other = group_of(to);
-    return group && other && group != other ? Passage::kCut : Passage::kOpen;
+    return group && other && group != other ? Reachability::kCut : Reachability::kOpen;
 }
 
 const HostSet* Partition::group_of(HostId host) const {
@@ -26,13 +26,13 @@ std::string Partition::describe() const {
     return text;
 }
 
-Passage Ring::passage(HostId from, HostId to) const {
+Reachability Ring::passage(HostId from, HostId to) const {
     const auto a = std::find(circle_.begin(), circle_.end(), from);
     const auto b = std::find(circle_.begin(), circle_.end(), to);
-    if (a == circle_.end() || b == circle_.end()) return Passage::kOpen;
+    if (a == circle_.end() || b == circle_.end()) return Reachability::kOpen;
     const auto distance = static_cast<std::size_t>(a < b ? b - a : a - b);
     const bool neighbours = distance <= 1 || distance == circle_.size() - 1;
-    return neighbours ? Passage::kOpen : Passage::kCut;
+    return neighbours ? Reachability::kOpen : Reachability::kCut;
 }
 
 std::string Ring::describe() const {

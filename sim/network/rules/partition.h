@@ -15,7 +15,7 @@ class Partition final : public Rule {
 public:
     explicit Partition(std::vector<HostSet> groups) : groups_(std::move(groups)) {}
 
-    Passage passage(HostId from, HostId to) const override;
+    Reachability passage(HostId from, HostId to) const override;
     std::string describe() const override;
 
 private:
@@ -29,7 +29,7 @@ class Ring final : public Rule {
 public:
     explicit Ring(std::vector<HostId> circle) : circle_(std::move(circle)) {}
 
-    Passage passage(HostId from, HostId to) const override;
+    Reachability passage(HostId from, HostId to) const override;
     std::string describe() const override;
 
 private:

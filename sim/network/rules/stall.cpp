@@ -4,8 +4,8 @@
 
 namespace assize::sim {
 
-Passage Stall::passage(HostId from, HostId to) const {
-    return from_.contains(from) && to_.contains(to) ? Passage::kStalled : Passage::kOpen;
+Reachability Stall::passage(HostId from, HostId to) const {
+    return from_.contains(from) && to_.contains(to) ? Reachability::kStalled : Reachability::kOpen;
 }
 
 std::string Stall::describe() const {

@@ -14,7 +14,7 @@ class Stall final : public Rule {
 public:
     Stall(HostSet from, HostSet to) : from_(std::move(from)), to_(std::move(to)) {}
 
-    Passage passage(HostId from, HostId to) const override;
+    Reachability passage(HostId from, HostId to) const override;
     std::string describe() const override;
 
 private:

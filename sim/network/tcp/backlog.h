@@ -13,13 +13,13 @@ namespace assize::sim::tcp {
 
 /// Connections that wait to be accepted by a listening process, as its host sees them.
 struct Backlog {
-    Backlog(BacklogKey own, Life of, Address at, std::size_t most)
+    Backlog(BacklogKey own, Incarnation of, Address at, std::size_t most)
         : key(own), owner(of), address(at), capacity(most) {}
 
     bool full() const { return waiting.size() >= capacity; }
 
     const BacklogKey key;
-    const Life owner;
+    const Incarnation owner;
     const Address address;
     const std::size_t capacity;
     std::deque<End*> waiting;  // Already assigned to the listening process.

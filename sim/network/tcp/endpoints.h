@@ -30,18 +30,18 @@ namespace assize::sim::tcp {
 /// behind.
 /// Source: RFC 9293, and Linux where the RFC leaves a choice. Departs: no TIME-WAIT,
 /// and a closed end waits without a limit for the end of stream of the other side.
-class Endpoints final : private Arrivals {
+class Endpoints final : private PacketHandler {
 public:
-    Endpoints(Simulation& simulation, Interference& rules, LinkProfile usual);
+    Endpoints(Simulation& simulation, RuleSet& rules, LinkProfile usual);
 
     Links& links() { return links_; }
     /// Called when rules have changed.
-    void look_again() { carrier_.look_again(); }
+    void look_again() { transport_.look_again(); }
 
-    std::size_t connections() const { return circuits_.size(); }
+    std::size_t connections() const { return tcp_states_.size(); }
 
     /// Starts connecting. Wakes the end's receivers when it is open or has an error.
-    End& connect(const Life& life, Address to);
+    End& connect(const Incarnation& incarnation, Address to);
     /// Returns null if it is closed.
     End* find(EndKey key);
     bool has_room(const End& end) const;
@@ -63,7 +63,7 @@ public:
     void abort(End& end);
 
     /// Fails: kPortInUse.
-    Result<BacklogKey, NetworkError> listen(const Life& life, Port port, std::size_t capacity);
+    Result<BacklogKey, NetworkError> listen(const Incarnation& incarnation, Port port, std::size_t capacity);
     Backlog* find(BacklogKey key) { return backlogs_.find(key); }
     /// Requires: a connection waits in it.
     End& accept(Backlog& backlog);
@@ -75,31 +75,31 @@ public:
     std::size_t reset_between(const HostSet& some, const HostSet& others);
 
 private:
-    void on_arrival(Circuit& circuit, Side sender) noexcept override;
-    void on_giving_up(Circuit& circuit, Side sender) noexcept override;
-    void on_connect(Circuit& circuit);
-    void on_connect_answer(Circuit& circuit);
-    void on_connect_confirm(Circuit& circuit);
-    void on_data(Circuit& circuit, Side sender);
-    void on_end(Circuit& circuit, Side sender);
-    void on_reset(Circuit& circuit, Side sender);
-    void answer_with_reset(Circuit& circuit, Side side);
+    void on_arrival(TcpState& tcp_state, Side sender) noexcept override;
+    void on_giving_up(TcpState& tcp_state, Side sender) noexcept override;
+    void on_connect(TcpState& tcp_state);
+    void on_syn_ack(TcpState& tcp_state);
+    void on_handshake_ack(TcpState& tcp_state);
+    void on_data(TcpState& tcp_state, Side sender);
+    void on_end(TcpState& tcp_state, Side sender);
+    void on_reset(TcpState& tcp_state, Side sender);
+    void send_reset_for(TcpState& tcp_state, Side side);
     Backlog* listening_at(Address address);
 
     void wake_senders_to(const End& end);
     void reset(End& end, ResetCause cause);
-    void reset_both(Circuit& circuit);
+    void reset_both(TcpState& tcp_state);
     void abort(End& end, ResetCause cause);
     void become_unknown(End& end, NetworkError error);
     void let_go(End& end);
     void forget_if_finished(End& end);
-    void forget_if_over(Circuit& circuit);
+    void forget_if_over(TcpState& tcp_state);
 
-    Address port_of_its_own(HostId host);
+    Address dedicated_port(HostId host);
     /// Emits a fact, in the name of the process that holds the end if it still runs.
     template <Fact F>
     void state(const End& end, const F& fact) {
-        const Subject subject = end.circuit.subject();
+        const Subject subject = end.tcp_state.subject();
         if (end.owner && end.owner->alive()) {
             end.owner->emit(fact, {.changed = Changed::kYes, .subjects = {subject}});
         } else {
@@ -108,13 +108,13 @@ private:
     }
 
     Simulation& simulation_;
-    Interference& rules_;
+    RuleSet& rules_;
     Links links_;
-    Slab<Circuit> circuits_;
+    Slab<TcpState> tcp_states_;
     Slab<Backlog> backlogs_;
     std::map<Address, BacklogKey> listening_;
-    Holdings holdings_;
-    Carrier carrier_;
+    ProcessSockets sockets_;
+    PacketTransport transport_;
     std::vector<std::uint16_t> ports_used_;  // By HostId: number of ports used, cyclic.
     std::uint64_t last_connection_ = 0;
     std::uint64_t last_message_ = 0;

@@ -5,7 +5,7 @@
 namespace assize::sim::tcp {
 
 struct Backlog;
-struct Circuit;
+struct TcpState;
 struct End;
 
 /// Identifies a T in a Slab; never reused.
@@ -18,7 +18,7 @@ struct Key {
 };
 
 using BacklogKey = Key<Backlog>;
-using CircuitKey = Key<Circuit>;
+using TcpStateKey = Key<TcpState>;
 
 /// Side of a connection.
 enum class Side : std::uint8_t {
@@ -32,7 +32,7 @@ constexpr Side opposite(Side side) {
 
 /// Identifies one end of a connection.
 struct EndKey {
-    CircuitKey circuit;
+    TcpStateKey tcp_state;
     Side side;
 };
 

@@ -38,7 +38,7 @@ Instant Wire::pass(Instant now, std::size_t bytes) {
     return busy_until;
 }
 
-Link::Flight Link::send(Instant now, std::size_t bytes, const Slowdown& slowdown) {
+Link::PacketTimes Link::send(Instant now, std::size_t bytes, const Slowdown& slowdown) {
     const Instant begins = std::max(now, busy_until);
     busy_until = begins + time_to_send(bytes, profile.bytes_per_second, slowdown.bandwidth_divisor);
     Instant departs = busy_until;

@@ -35,11 +35,11 @@ struct Link {
     bool is_loopback() const { return from == to; }
 
     /// Times at which a packet sent now has left, after earlier packets, and arrives.
-    struct Flight {
+    struct PacketTimes {
         Instant departs;
         Instant arrives;
     };
-    Flight send(Instant now, std::size_t bytes, const Slowdown& slowdown);
+    PacketTimes send(Instant now, std::size_t bytes, const Slowdown& slowdown);
 };
 
 /// All links, created on first use. Invariant: the address of a link never changes.

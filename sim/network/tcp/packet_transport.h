@@ -14,15 +14,15 @@ class Simulation;
 namespace assize::sim::tcp {
 
 /// Handler of packets that arrive at hosts.
-class Arrivals {
+class PacketHandler {
 public:
-    virtual ~Arrivals() = default;
+    virtual ~PacketHandler() = default;
 
     /// Called when the first packet in flight from `sender` arrives at a host with power. Removes
     /// it from the packets in flight, or has it retried later.
-    virtual void on_arrival(Circuit& circuit, Side sender) noexcept = 0;
+    virtual void on_arrival(TcpState& tcp_state, Side sender) noexcept = 0;
     /// Called when `sender` gives up retransmitting. Its host then forgets the end.
-    virtual void on_giving_up(Circuit& circuit, Side sender) noexcept = 0;
+    virtual void on_giving_up(TcpState& tcp_state, Side sender) noexcept = 0;
 };
 
 /// Transports packets from host to host: they depart one after another, take the latency of the
@@ -34,43 +34,43 @@ public:
 /// Source: RFC 6298. Departs: there are no acknowledgement packets, so a loss is known at once and
 /// a cut of the reverse path has no effect; the retransmission interval does not follow the
 /// measured latency.
-class Carrier {
+class PacketTransport {
 public:
-    Carrier(Simulation& simulation, Interference& rules, Slab<Circuit>& circuits,
-            Arrivals& arrivals)
-        : simulation_(simulation), rules_(rules), circuits_(circuits), arrivals_(arrivals) {}
+    PacketTransport(Simulation& simulation, RuleSet& rules, Slab<TcpState>& tcp_states,
+            PacketHandler& arrivals)
+        : simulation_(simulation), rules_(rules), tcp_states_(tcp_states), packet_handler_(arrivals) {}
 
     /// Sends a packet. Rules apply to frames, whose `bytes` and `message` must be set.
-    void send(Circuit& circuit, Side sender, Packet packet);
+    void send(TcpState& tcp_state, Side sender, Packet packet);
 
     /// Called in on_arrival if the packet was lost this time. The packet may be gone afterwards.
-    void try_later(Circuit& circuit, Side sender);
+    void try_later(TcpState& tcp_state, Side sender);
     /// Called in on_arrival if a lost packet has now arrived.
-    void got_through(Direction& direction) { direction.loss.reset(); }
+    void on_retransmitted(Direction& direction) { direction.loss.reset(); }
 
-    void drop_in_flight(Circuit& circuit, Side sender);
+    void drop_in_flight(TcpState& tcp_state, Side sender);
     /// Called when the sender is gone: packets in flight still arrive, unless they were lost.
-    void drop_unsent(Circuit& circuit, Side sender);
+    void drop_unsent(TcpState& tcp_state, Side sender);
 
     /// Called when rules have changed: checks the packets that wait for that.
     void look_again();
 
 private:
-    static void on_alarm(void* carrier, std::uint64_t packed) noexcept;
-    bool look_at_first(Circuit& circuit, Side sender);
-    Passage passage(const Link& link, const Packet& packet) const;
+    static void on_alarm(void* transport, std::uint64_t packed) noexcept;
+    bool look_at_first(TcpState& tcp_state, Side sender);
+    Reachability passage(const Link& link, const Packet& packet) const;
     /// Requires: the host knows the sender.
-    void lose_for_now(Circuit& circuit, Side sender);
+    void lose_for_now(TcpState& tcp_state, Side sender);
 
-    Duration judge(Circuit& circuit, Side sender, Packet& packet);
-    void arm(Circuit& circuit, Side sender, Instant at);
+    Duration judge(TcpState& tcp_state, Side sender, Packet& packet);
+    void arm(TcpState& tcp_state, Side sender, Instant at);
     void disarm(Direction& direction);
     void drop_last(Direction& direction);
 
     Simulation& simulation_;
-    Interference& rules_;
-    Slab<Circuit>& circuits_;
-    Arrivals& arrivals_;
+    RuleSet& rules_;
+    Slab<TcpState>& tcp_states_;
+    PacketHandler& packet_handler_;
 };
 
 }  // namespace assize::sim::tcp

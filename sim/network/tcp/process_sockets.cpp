@@ -2,7 +2,7 @@
 
 namespace assize::sim::tcp {
 
-void Holdings::add(ProcessId process, End& end) {
+void ProcessSockets::add(ProcessId process, End& end) {
     Held& held = of(process);
     end.before = held.last;
     end.behind = nullptr;
@@ -10,13 +10,13 @@ void Holdings::add(ProcessId process, End& end) {
     held.last = &end;
 }
 
-void Holdings::remove(ProcessId process, End& end) {
+void ProcessSockets::remove(ProcessId process, End& end) {
     Held& held = of(process);
     (end.before ? end.before->behind : held.first) = end.behind;
     (end.behind ? end.behind->before : held.last) = end.before;
 }
 
-Holdings::Held& Holdings::of(ProcessId process) {
+ProcessSockets::Held& ProcessSockets::of(ProcessId process) {
     if (process.value() >= held_.size()) held_.resize(process.value() + 1);
     return held_[process.value()];
 }

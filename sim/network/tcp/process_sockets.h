@@ -10,7 +10,7 @@ namespace assize::sim::tcp {
 
 /// Network objects that each process holds, so that they are found when it ends. Constant time if
 /// there are none.
-class Holdings {
+class ProcessSockets {
 public:
     void add(ProcessId process, End& end);
     void remove(ProcessId process, End& end);

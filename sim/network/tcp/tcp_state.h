@@ -29,9 +29,9 @@ enum class Phase : std::uint8_t {
 
 /// One end of a connection, as its host sees it.
 struct End {
-    End(Circuit& of, Address at) : circuit(of), address(at) {}
+    End(TcpState& of, Address at) : tcp_state(of), address(at) {}
 
-    Circuit& circuit;
+    TcpState& tcp_state;
     const Address address;
     Phase phase = Phase::kUnknown;
     bool end_sent = false;      // Ended sending.
@@ -39,7 +39,7 @@ struct End {
     bool end_received = false;  // The other side's end of stream has arrived here.
     /// The process that holds the end or will accept it. None before that and after closing; the
     /// host still sends the remaining bytes then.
-    std::optional<Life> owner = std::nullopt;
+    std::optional<Incarnation> owner = std::nullopt;
     std::optional<NetworkError> error = std::nullopt;  // Reason why the host forgot it.
     std::optional<MessageId> last_received = std::nullopt;
     std::size_t wanted = 0;  // Total number of bytes that receivers wait for.
@@ -68,12 +68,12 @@ struct Direction {
 
 /// A connection: two ends and the packets between them.
 /// Invariant: it exists as long as a host knows an end or a process holds one.
-struct Circuit {
+struct TcpState {
     struct Names {
         ConnectionId number;
         NameId name;
     };
-    Circuit(CircuitKey own, Names names, Address client, Address server, Links& links)
+    TcpState(TcpStateKey own, Names names, Address client, Address server, Links& links)
         : key(own),
           number(names.number),
           name(names.name),
@@ -94,7 +94,7 @@ struct Circuit {
         return {"connection", name, begin, begin + 1};
     }
 
-    const CircuitKey key;
+    const TcpStateKey key;
     const ConnectionId number;
     const NameId name;
     std::array<End, 2> ends;  // By Side.

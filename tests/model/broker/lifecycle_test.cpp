@@ -89,7 +89,7 @@ struct World {
     World() {
         sim.add_host({.name = "a"}).start("broker-1", [this](sim::Fiber& fiber) {
             lifecycle = std::make_unique<Lifecycle>(
-                fiber.life(),
+                fiber.incarnation(),
                 LifecycleOptions{.broker = BrokerId(1),
                                  .cluster_id = "c",
                                  .incarnation_id = Uuid(1, 2),

@@ -54,7 +54,7 @@ void answer_each(Response& topics, const Topics& asked, Make make) {
 
 FakeCluster::FakeCluster(std::int32_t brokers, std::uint64_t seed)
     : sim({.seed = seed,
-           .link = {.latency = sim::LatencyLaw::fixed(1_ms),
+           .link = {.latency = sim::LatencyDistribution::fixed(1_ms),
                     .bytes_per_second = 1'000'000'000'000}}),
       client_host(sim.add_host({.name = "clients"})) {
     for (std::int32_t id = 1; id <= brokers; ++id) {
@@ -130,7 +130,7 @@ void FakeCluster::append_batch(Partition& partition, wire::Bytes bytes) {
     partition.end = end;
 }
 
-rpc::Answer FakeCluster::answer(sim::Fiber& fiber, std::int32_t broker,
+rpc::HandlerResult FakeCluster::answer(sim::Fiber& fiber, std::int32_t broker,
                                 const rpc::RequestContext& context, wire::Reader& body) {
     const std::int16_t version = context.header.api_version;
     if (transactions && is_about_transactions(context.header.api_key)) {
@@ -138,27 +138,27 @@ rpc::Answer FakeCluster::answer(sim::Fiber& fiber, std::int32_t broker,
     }
     switch (context.header.api_key) {
         case wire::ApiKey::kInitProducerId:
-            return rpc::Answer::with(context,
+            return rpc::HandlerResult::with(context,
                                      wire::InitProducerIdResponse{.producer_id = ++producer_ids});
         case wire::ApiKey::kMetadata:
             metadata_requests += 1;
             metadata_requested_at.push_back(sim.now());
-            return rpc::Answer::with(
+            return rpc::HandlerResult::with(
                 context, on_metadata(*wire::decode<wire::MetadataRequest>(body, version)));
         case wire::ApiKey::kProduce:
             return on_produce(fiber, broker, context,
                               *wire::decode<wire::ProduceRequest>(body, version));
         case wire::ApiKey::kFetch:
-            return rpc::Answer::with(
+            return rpc::HandlerResult::with(
                 context, on_fetch(fiber, broker, *wire::decode<wire::FetchRequest>(body, version)));
         case wire::ApiKey::kListOffsets:
-            return rpc::Answer::with(
+            return rpc::HandlerResult::with(
                 context, on_list_offsets(*wire::decode<wire::ListOffsetsRequest>(body, version)));
         case wire::ApiKey::kFindCoordinator:
         case wire::ApiKey::kOffsetCommit:
         case wire::ApiKey::kOffsetFetch: return groups(fiber, context, body);
         default:
-            return rpc::Answer::with(
+            return rpc::HandlerResult::with(
                 context,
                 on_epochs(*wire::decode<wire::OffsetForLeaderEpochRequest>(body, version)));
     }
@@ -192,7 +192,7 @@ wire::MetadataResponse FakeCluster::on_metadata(const wire::MetadataRequest& req
     return response;
 }
 
-rpc::Answer FakeCluster::on_produce(sim::Fiber& fiber, std::int32_t broker,
+rpc::HandlerResult FakeCluster::on_produce(sim::Fiber& fiber, std::int32_t broker,
                                     const rpc::RequestContext& context,
                                     const wire::ProduceRequest& request) {
     produce_requests += 1;
@@ -236,9 +236,9 @@ rpc::Answer FakeCluster::on_produce(sim::Fiber& fiber, std::int32_t broker,
         }
     }
     producing_ -= 1;
-    if (script.close) return rpc::Answer::close(RefusalReason::kFailedWithoutAnswer);
-    if (request.acks == 0) return rpc::Answer::none();
-    return rpc::Answer::with(context, response);
+    if (script.close) return rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
+    if (request.acks == 0) return rpc::HandlerResult::none();
+    return rpc::HandlerResult::with(context, response);
 }
 
 sim::Result<Offset, wire::ErrorCode> FakeCluster::produce(std::int32_t broker, Partition& partition,
@@ -246,7 +246,7 @@ sim::Result<Offset, wire::ErrorCode> FakeCluster::produce(std::int32_t broker, P
     if (partition.leader != broker) return sim::Failure(wire::ErrorCode::kNotLeaderOrFollower);
     const auto batch = wire::first_batch(bytes.span());
     if (const auto producer = batch->producer_id()) {
-        const log::TransactionTerms terms;
+        const log::TransactionContext terms;
         const log::LogConfig config;
         const auto original =
             log::check_producer(*batch, {.known = partition.producers.find(*producer),

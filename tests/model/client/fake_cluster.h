@@ -77,7 +77,7 @@ public:
     sim::Simulation sim;
     sim::Host& client_host;
     using Answerer =
-        std::function<rpc::Answer(sim::Fiber&, const rpc::RequestContext&, wire::Reader&)>;
+        std::function<rpc::HandlerResult(sim::Fiber&, const rpc::RequestContext&, wire::Reader&)>;
     /// Handles requests about groups, if a test needs them: see fake_coordinator.h.
     Answerer groups;
     /// Handles requests about transactions, if a test needs them: see fake_transactions.h.
@@ -103,10 +103,10 @@ private:
     const std::string* name_of(const Uuid& id) const;
     template <class Response, class PartitionResponse>
     void name_leader(const Partition& partition, Response& response, PartitionResponse& told) const;
-    rpc::Answer answer(sim::Fiber& fiber, std::int32_t broker, const rpc::RequestContext& context,
+    rpc::HandlerResult answer(sim::Fiber& fiber, std::int32_t broker, const rpc::RequestContext& context,
                        wire::Reader& body);
     wire::MetadataResponse on_metadata(const wire::MetadataRequest& request) const;
-    rpc::Answer on_produce(sim::Fiber& fiber, std::int32_t broker,
+    rpc::HandlerResult on_produce(sim::Fiber& fiber, std::int32_t broker,
                            const rpc::RequestContext& context, const wire::ProduceRequest& request);
     sim::Result<Offset, wire::ErrorCode> produce(std::int32_t broker, Partition& partition,
                                                  const wire::Bytes& bytes);

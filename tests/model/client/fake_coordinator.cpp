@@ -11,7 +11,7 @@ FakeCoordinator::FakeCoordinator(FakeCluster& cluster) : cluster_(cluster) {
                             wire::Reader& body) { return answer(fiber, context, body); };
 }
 
-rpc::Answer FakeCoordinator::answer(sim::Fiber& fiber, const rpc::RequestContext& context,
+rpc::HandlerResult FakeCoordinator::answer(sim::Fiber& fiber, const rpc::RequestContext& context,
                                     wire::Reader& body) {
     if (context.header.api_key == wire::ApiKey::kOffsetCommit) {
         return on_commit(fiber, context, body);
@@ -23,10 +23,10 @@ rpc::Answer FakeCoordinator::answer(sim::Fiber& fiber, const rpc::RequestContext
                                      .node_id = 1,
                                      .host = cluster_.broker(1).host().name(),
                                      .port = rpc::kBrokerPort.value()});
-    return rpc::Answer::with(context, response);
+    return rpc::HandlerResult::with(context, response);
 }
 
-rpc::Answer FakeCoordinator::on_commit(sim::Fiber& fiber, const rpc::RequestContext& context,
+rpc::HandlerResult FakeCoordinator::on_commit(sim::Fiber& fiber, const rpc::RequestContext& context,
                                        wire::Reader& body) {
     const auto request = *wire::decode<wire::OffsetCommitRequest>(body, context.header.api_version);
     Commit script;
@@ -46,11 +46,11 @@ rpc::Answer FakeCoordinator::on_commit(sim::Fiber& fiber, const rpc::RequestCont
             offsets[{topic.name, partition.partition_index}] = partition.committed_offset;
         }
     }
-    if (script.close) return rpc::Answer::close(RefusalReason::kFailedWithoutAnswer);
-    return rpc::Answer::with(context, response);
+    if (script.close) return rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
+    return rpc::HandlerResult::with(context, response);
 }
 
-rpc::Answer FakeCoordinator::on_fetch(const rpc::RequestContext& context,
+rpc::HandlerResult FakeCoordinator::on_fetch(const rpc::RequestContext& context,
                                       wire::Reader& body) const {
     const auto request = *wire::decode<wire::OffsetFetchRequest>(body, context.header.api_version);
     wire::OffsetFetchResponse response;
@@ -66,7 +66,7 @@ rpc::Answer FakeCoordinator::on_fetch(const rpc::RequestContext& context,
                  .committed_offset = known == offsets.end() ? -1 : known->second});
         }
     }
-    return rpc::Answer::with(context, response);
+    return rpc::HandlerResult::with(context, response);
 }
 
 }  // namespace assize::model::client

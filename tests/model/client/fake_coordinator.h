@@ -34,10 +34,10 @@ public:
     std::size_t lookups = 0;              // FindCoordinator requests.
 
 private:
-    rpc::Answer answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body);
-    rpc::Answer on_commit(sim::Fiber& fiber, const rpc::RequestContext& context,
+    rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body);
+    rpc::HandlerResult on_commit(sim::Fiber& fiber, const rpc::RequestContext& context,
                           wire::Reader& body);
-    rpc::Answer on_fetch(const rpc::RequestContext& context, wire::Reader& body) const;
+    rpc::HandlerResult on_fetch(const rpc::RequestContext& context, wire::Reader& body) const;
 
     FakeCluster& cluster_;
 };

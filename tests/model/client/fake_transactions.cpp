@@ -62,7 +62,7 @@ FakeTransactions::FakeTransactions(FakeCluster& cluster) : cluster_(cluster) {
 
 // Records the request, and responds as the script specifies: `make` completes the response.
 template <class Request, class Make>
-rpc::Answer FakeTransactions::reply(sim::Fiber& fiber, const rpc::RequestContext& context,
+rpc::HandlerResult FakeTransactions::reply(sim::Fiber& fiber, const rpc::RequestContext& context,
                                     wire::Reader& body, Make make) {
     const auto request = *wire::decode<Request>(body, context.header.api_version);
     const std::string_view name = Request::kName.substr(0, Request::kName.size() - 7);
@@ -77,11 +77,11 @@ rpc::Answer FakeTransactions::reply(sim::Fiber& fiber, const rpc::RequestContext
     fiber.sleep(script.delay);
     typename Request::Response response;
     make(request, response, script.error);
-    if (script.lose) return rpc::Answer::close(RefusalReason::kFailedWithoutAnswer);
-    return rpc::Answer::with(context, response);
+    if (script.lose) return rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
+    return rpc::HandlerResult::with(context, response);
 }
 
-rpc::Answer FakeTransactions::answer(sim::Fiber& fiber, const rpc::RequestContext& context,
+rpc::HandlerResult FakeTransactions::answer(sim::Fiber& fiber, const rpc::RequestContext& context,
                                      wire::Reader& body) {
     using wire::ErrorCode;
     switch (context.header.api_key) {
@@ -134,7 +134,7 @@ rpc::Answer FakeTransactions::answer(sim::Fiber& fiber, const rpc::RequestContex
     }
 }
 
-rpc::Answer FakeTransactions::on_find_coordinator(const rpc::RequestContext& context,
+rpc::HandlerResult FakeTransactions::on_find_coordinator(const rpc::RequestContext& context,
                                                   wire::Reader& body) const {
     const auto request =
         *wire::decode<wire::FindCoordinatorRequest>(body, context.header.api_version);
@@ -143,16 +143,16 @@ rpc::Answer FakeTransactions::on_find_coordinator(const rpc::RequestContext& con
                                      .node_id = 1,
                                      .host = cluster_.broker(1).host().name(),
                                      .port = rpc::kBrokerPort.value()});
-    return rpc::Answer::with(context, response);
+    return rpc::HandlerResult::with(context, response);
 }
 
-rpc::Answer FakeTransactions::on_api_versions(const rpc::RequestContext& context) const {
+rpc::HandlerResult FakeTransactions::on_api_versions(const rpc::RequestContext& context) const {
     wire::ApiVersionsResponse response;
     response.finalized_features_epoch = features_epoch;
     response.finalized_features.push_back({.name = "transaction.version",
                                            .max_version_level = transaction_version,
                                            .min_version_level = transaction_version});
-    return rpc::Answer::with(context, response);
+    return rpc::HandlerResult::with(context, response);
 }
 
 }  // namespace assize::model::client

@@ -35,12 +35,12 @@ public:
     std::vector<std::string> requests;
 
 private:
-    rpc::Answer answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body);
+    rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body);
     template <class Request, class Make>
-    rpc::Answer reply(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body,
+    rpc::HandlerResult reply(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body,
                       Make make);
-    rpc::Answer on_find_coordinator(const rpc::RequestContext& context, wire::Reader& body) const;
-    rpc::Answer on_api_versions(const rpc::RequestContext& context) const;
+    rpc::HandlerResult on_find_coordinator(const rpc::RequestContext& context, wire::Reader& body) const;
+    rpc::HandlerResult on_api_versions(const rpc::RequestContext& context) const;
 
     FakeCluster& cluster_;
     std::int16_t epoch_ = -1;  // The last one given out.

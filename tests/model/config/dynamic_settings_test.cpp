@@ -8,7 +8,7 @@ namespace {
 const Settings kNothing;
 
 std::string obstacle(const Settings& after, Brokers whose = Brokers::kOne) {
-    return find_obstacle(after, whose, BrokerConfig(), {kNothing, kNothing, kNothing})
+    return find_config_error(after, whose, BrokerConfig(), {kNothing, kNothing, kNothing})
         .value_or("none");
 }
 

@@ -100,7 +100,7 @@ public:
     void play(std::function<void(sim::Fiber&, sim::TaskGroup&)> story) {
         host.start("controller", [this, &story](sim::Fiber& fiber) {
             ScriptedLog its_log;
-            QuorumController its_controller(fiber.life(), options);
+            QuorumController its_controller(fiber.incarnation(), options);
             its_controller.write_to(its_log);
             log = &its_log;
             controller = &its_controller;

@@ -91,7 +91,7 @@ TEST(ElectionTest, the_first_in_sync_by_order_of_replicas_takes_over_and_the_las
 
 TEST(ElectionTest, the_variant_that_elects_outside_the_isr_takes_the_first_who_is_up) {
     PartitionStory story;
-    story.config.variant = Variant::kElectOutsideIsr;
+    story.config.bug = PlantedBug::kElectOutsideIsr;
     story.leave(1);
     story.leave(3);
     EXPECT_EQ(story.leave(2), "replicas 1,2,3 isr 2 leader none epochs 2/3");

@@ -103,11 +103,11 @@ private:
     void run(sim::Fiber& fiber, int id) {
         const BrokerId node(id);
         log::LogDirectory directory(
-            fiber.life(),
+            fiber.incarnation(),
             {.path = "/data", .broker = node, .id = Uuid(static_cast<std::uint64_t>(id) + 1, 1)});
         ControllerOptions options{.cluster_id = "test", .config = {.node_id = node}};
         options.config.metadata_log_max_record_bytes_between_snapshots = 2000;
-        QuorumController controller(fiber.life(), options);
+        QuorumController controller(fiber.incarnation(), options);
         auto raft = kraft::RaftNode::open(fiber, directory,
                                           {.node = node,
                                            .cluster_id = "test",

@@ -53,12 +53,12 @@ std::string heard(const WordShard& shard) {
 }
 
 /// Loads a shard on that broker, calls the body with it, and closes it.
-void with_shard(ReplicationWorld& world, std::int32_t broker, std::optional<Variant> variant,
+void with_shard(ReplicationWorld& world, std::int32_t broker, std::optional<PlantedBug> bug,
                 const std::function<void(sim::Fiber&, WordShard&)>& body) {
     world.on(broker, [&](sim::Fiber& fiber, replication::ReplicaManager&) {
         sim::TaskGroup tasks(fiber);
         const auto shard = std::make_shared<WordShard>(
-            ShardLog(world.orders(broker).shared_from_this(), variant), LastWord(), 1_s, tasks);
+            ShardLog(world.orders(broker).shared_from_this(), bug), LastWord(), 1_s, tasks);
         EXPECT_EQ(shard->refusal(), ErrorCode::kCoordinatorLoadInProgress);
         EXPECT_EQ(heard(*shard), "?");
         tasks.spawn([shard](sim::Fiber& task) { shard->run(task); });
@@ -86,7 +86,7 @@ TEST(ShardTest, a_write_is_answered_and_read_when_it_is_replicated) {
 TEST(ShardTest, the_variant_offsets_before_replicated_answers_at_once) {
     ReplicationWorld world(2);
     world.create_orders({1, 2});
-    with_shard(world, 1, Variant::kOffsetsBeforeReplicated,
+    with_shard(world, 1, PlantedBug::kOffsetsBeforeReplicated,
                [&](sim::Fiber& fiber, WordShard& shard) {
                    const auto cut_off = world.isolate(2);
                    EXPECT_EQ(say(fiber, shard, "a"), ErrorCode::kNone);
@@ -119,10 +119,10 @@ TEST(ShardTest, what_follows_an_operation_is_told_what_became_of_its_records) {
 
 /// Returns the words of a new leader: before its follower fetches, after that, and after a write.
 /// The previous leader had "a", and then "b", which the new one does not know to be committed.
-std::string heard_after_a_move(std::optional<Variant> variant) {
+std::string heard_after_a_move(std::optional<PlantedBug> bug) {
     ReplicationWorld world(2);
     world.create_orders({1, 2});
-    with_shard(world, 1, variant, [](sim::Fiber& fiber, WordShard& shard) {
+    with_shard(world, 1, bug, [](sim::Fiber& fiber, WordShard& shard) {
         EXPECT_EQ(say(fiber, shard, "a"), ErrorCode::kNone);
         fiber.sleep(2_s);
         EXPECT_EQ(say(fiber, shard, "b"), ErrorCode::kNone);
@@ -131,7 +131,7 @@ std::string heard_after_a_move(std::optional<Variant> variant) {
     world.elect(2);
     world.sim.run_for(100_ms);
     std::string all;
-    with_shard(world, 2, variant, [&](sim::Fiber& fiber, WordShard& shard) {
+    with_shard(world, 2, bug, [&](sim::Fiber& fiber, WordShard& shard) {
         all += heard(shard);
         cut_off.reset();
         fiber.sleep(10_s);
@@ -147,7 +147,7 @@ TEST(ShardTest, a_new_leader_returns_old_values_until_its_followers_fetch) {
 }
 
 TEST(ShardTest, the_variant_missed_high_watermark_returns_old_values_until_the_next_write) {
-    EXPECT_EQ(heard_after_a_move(Variant::kMissedHighWatermark), "aac");
+    EXPECT_EQ(heard_after_a_move(PlantedBug::kMissedHighWatermark), "aac");
 }
 
 }  // namespace

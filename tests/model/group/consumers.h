@@ -87,7 +87,7 @@ private:
     }
 
     template <class Response>
-    void take(ShardWorld& world, GroupShard::MemberAnswer<Response> answer) {
+    void take(ShardWorld& world, GroupShard::MemberResult<Response> answer) {
         waiting_ = std::move(answer.later);
         const Response response = world.apply(std::move(answer.outcome));
         if (!waiting_) on_answer(world, response);

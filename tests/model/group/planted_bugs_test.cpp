@@ -6,16 +6,16 @@
 #include "model/planted_bug.h"
 #include "tests/model/group/consumers.h"
 
-// Each variant has its described effect; the same steps without it have Kafka's result.
+// Each planted bug has its described effect; the same steps without it have Kafka's result.
 
 namespace assize::model::group {
 namespace {
 
 using wire::ErrorCode;
 
-config::BrokerConfig with(std::optional<Variant> variant) {
+config::BrokerConfig with(std::optional<PlantedBug> bug) {
     config::BrokerConfig config;
-    config.variant = variant;
+    config.bug = bug;
     config.group_consumer_assignment_interval = 0_s;
     return config;
 }
@@ -24,7 +24,7 @@ enum class MemberKind : std::uint8_t { kClassic, kModern };
 
 /// A group with one member that has all partitions.
 struct GroupOfOne {
-    GroupOfOne(MemberKind kind, std::optional<Variant> variant) : world(with(variant)) {
+    GroupOfOne(MemberKind kind, std::optional<PlantedBug> bug) : world(with(bug)) {
         world.create_topic(kTopic, kPartitions);
         if (kind == MemberKind::kClassic) {
             member = std::make_unique<ClassicConsumer>();
@@ -47,8 +47,8 @@ struct GroupOfOne {
     std::unique_ptr<Consumer> member;
 };
 
-ErrorCode late_commit(MemberKind kind, std::optional<Variant> variant) {
-    GroupOfOne group(kind, variant);
+ErrorCode late_commit(MemberKind kind, std::optional<PlantedBug> bug) {
+    GroupOfOne group(kind, bug);
     group.world.pass(60_s);
     // A second member takes over, in a later generation.
     ClassicConsumer second;
@@ -60,22 +60,22 @@ ErrorCode late_commit(MemberKind kind, std::optional<Variant> variant) {
     return group.member->commit(group.world, 0, 5);
 }
 
-TEST(GroupVariantsTest, commit_from_old_generation_lets_a_removed_member_commit) {
+TEST(GroupPlantedBugsTest, commit_from_old_generation_lets_a_removed_member_commit) {
     EXPECT_EQ(late_commit(MemberKind::kClassic, std::nullopt), ErrorCode::kUnknownMemberId);
-    EXPECT_EQ(late_commit(MemberKind::kClassic, Variant::kCommitFromOldGeneration),
+    EXPECT_EQ(late_commit(MemberKind::kClassic, PlantedBug::kCommitFromOldGeneration),
               ErrorCode::kNone);
 }
 
-std::size_t members_after_silence(MemberKind kind, std::optional<Variant> variant) {
-    GroupOfOne group(kind, variant);
+std::size_t members_after_silence(MemberKind kind, std::optional<PlantedBug> bug) {
+    GroupOfOne group(kind, bug);
     group.world.pass(60_s);
     return group.members();
 }
 
-TEST(GroupVariantsTest, expired_member_keeps_partitions_in_groups_of_both_protocols) {
+TEST(GroupPlantedBugsTest, expired_member_keeps_partitions_in_groups_of_both_protocols) {
     for (const MemberKind kind : {MemberKind::kClassic, MemberKind::kModern}) {
         EXPECT_EQ(members_after_silence(kind, std::nullopt), 0u);
-        EXPECT_EQ(members_after_silence(kind, Variant::kExpiredMemberKeepsPartitions), 1u);
+        EXPECT_EQ(members_after_silence(kind, PlantedBug::kExpiredMemberKeepsPartitions), 1u);
     }
 }
 

@@ -144,7 +144,7 @@ TEST(TransactionalOffsetsTest, of_unknown_groups_are_refused_as_the_client_knows
 
 TEST(TransactionalOffsetsTest, count_at_once_in_the_variant_offsets_outside_transaction) {
     config::BrokerConfig config;
-    config.variant = Variant::kOffsetsOutsideTransaction;
+    config.bug = PlantedBug::kOffsetsOutsideTransaction;
     Payments payments(config);
     payments.commit_in(7, 0, 5);
     EXPECT_EQ(payments.fetch(0, RequireStable::kYes), 5);

@@ -91,7 +91,7 @@ private:
     }
 
     /// One life of the process. Returns what ends it.
-    Step live(sim::Fiber& fiber, LogDirectory& directory, const std::vector<Action>& actions,
+    Step run(sim::Fiber& fiber, LogDirectory& directory, const std::vector<Action>& actions,
               std::size_t& next) {
         open(fiber, directory, clean_);
         while (next < actions.size()) {

@@ -27,14 +27,14 @@ public:
         run_unstarted([=, body = std::move(body)](sim::Fiber& fiber, LogManager& manager) {
             ASSERT_TRUE(manager.start(fiber, start));
             sim::TaskGroup tasks(fiber);
-            manager.spawn_upkeep(tasks);
+            manager.spawn_periodic_tasks(tasks);
             body(fiber, manager);
         });
     }
     void run_unstarted(Body body) {
         world_.host().start("broker", [body = std::move(body)](sim::Fiber& fiber) {
             LogManager manager(
-                fiber.life(),
+                fiber.incarnation(),
                 {.broker = BrokerId(1), .cluster_id = "c", .directories = {"/a", "/b"}});
             ASSERT_TRUE(manager.open_directories(fiber));
             body(fiber, manager);

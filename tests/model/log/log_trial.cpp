@@ -73,7 +73,7 @@ std::string LogTrial::run(const std::vector<Command>& commands) {
 }
 
 /// One life of the process. A power cut that comes by surprise leaves by an exception.
-LogTrial::Ending LogTrial::live(sim::Fiber& fiber, LogDirectory& directory) {
+LogTrial::Ending LogTrial::run(sim::Fiber& fiber, LogDirectory& directory) {
     open(fiber, directory);
     while (wrong_.empty() && next_ < commands_.size()) {
         const Command command = commands_[next_++];
@@ -256,7 +256,7 @@ void LogTrial::append(sim::Fiber& fiber, const std::vector<ModelBatch>& batches,
         intended_->log_end = batch.end;
         intended_->batches.push_back(batch);
     }
-    const auto append = [&]() -> PartitionLog::Answer<AppendInfo> {
+    const auto append = [&]() -> PartitionLog::Result<AppendInfo> {
         if (origin == AppendOrigin::kReplication) return log_->append_as_follower(fiber, bytes);
         const auto led = log_->append_as_leader(fiber, bytes, LeaderEpoch(epoch_), origin);
         if (!led) return sim::Failure(led.error().code);

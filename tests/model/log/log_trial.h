@@ -52,7 +52,7 @@ public:
 private:
     enum class Ending : std::uint8_t { kDone, kClean, kCrash, kPowerCut };
 
-    Ending live(sim::Fiber& fiber, LogDirectory& directory);
+    Ending run(sim::Fiber& fiber, LogDirectory& directory);
     void open(sim::Fiber& fiber, LogDirectory& directory);
     void check_survival(const std::vector<ModelBatch>& found);
     void perform(sim::Fiber& fiber, const Command& command);

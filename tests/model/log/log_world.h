@@ -40,7 +40,7 @@ public:
     }
     sim::Process& start(Body body) {
         return host_.start("broker", [body = std::move(body)](sim::Fiber& fiber) {
-            LogDirectory directory(fiber.life(), {.path = "/data", .broker = BrokerId(1)});
+            LogDirectory directory(fiber.incarnation(), {.path = "/data", .broker = BrokerId(1)});
             const auto background =
                 fiber.spawn([&](sim::Fiber& worker) { directory.run_background(worker); });
             body(fiber, directory);

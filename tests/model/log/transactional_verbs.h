@@ -69,7 +69,7 @@ private:
             Sequence(static_cast<std::int32_t>(numeral(words, 2)));
         what.options.transactional = is_transactional;
         what.values.assign(words.begin() + (is_transactional ? 4 : 3), words.end());
-        TransactionTerms terms;
+        TransactionContext terms;
         const std::int64_t guard = is_transactional ? numeral(words, 3) : 0;
         if (guard != 0) terms.guard = VerificationGuard(static_cast<std::uint64_t>(guard));
         return told(

@@ -192,7 +192,7 @@ private:
     }
 
     template <class T>
-    static std::string told(const PartitionLog::Answer<T>& answer) {
+    static std::string told(const PartitionLog::Result<T>& answer) {
         return answer ? "" : text_of(answer.error());
     }
     static LeaderEpoch epoch(const Words& words, std::size_t at) {

@@ -38,7 +38,7 @@ public:
     sim::Process& process = simulation.add_host({.name = "h"}).start("node", [](sim::Fiber& fiber) {
         fiber.sleep_until(sim::MonotonicInstant::never());
     });
-    sim::Life life = process.life();
+    sim::Incarnation incarnation = process.incarnation();
     std::vector<MetadataApplied> facts;
     std::int64_t end = 0;
 };
@@ -52,7 +52,7 @@ TEST(MetadataLoaderTest, batches_make_one_step_and_a_fact_says_what_is_in_it) {
     ASSERT_TRUE(world.add(loader, {log.next(), log.next()}, 1));
     ASSERT_TRUE(world.add(loader, {log.next()}, 4));
     ASSERT_TRUE(loader.has_step());
-    const MetadataDelta step = loader.take_step(world.life);
+    const MetadataDelta step = loader.take_step(world.incarnation);
     EXPECT_FALSE(loader.has_step());
     EXPECT_EQ(step.image(), loader.image());
     EXPECT_EQ(loader.image().applied, (LogPosition{LeaderEpoch(4), Offset(3)}));
@@ -81,12 +81,12 @@ TEST(MetadataLoaderTest, a_metadata_transaction_is_one_step_or_none) {
     EXPECT_FALSE(loader.has_step());
     ASSERT_TRUE(world.add(loader, {wire::EndTransactionRecord()}));
     ASSERT_TRUE(loader.has_step());
-    EXPECT_TRUE(loader.take_step(world.life).image().topics.find("a"));
+    EXPECT_TRUE(loader.take_step(world.incarnation).image().topics.find("a"));
 
     ASSERT_TRUE(world.add(loader, {wire::BeginTransactionRecord(), b}));
     ASSERT_TRUE(world.add(loader, {wire::AbortTransactionRecord()}));
     ASSERT_TRUE(loader.has_step());
-    const MetadataDelta aborted = loader.take_step(world.life);
+    const MetadataDelta aborted = loader.take_step(world.incarnation);
     EXPECT_TRUE(aborted.is_empty());
     EXPECT_FALSE(aborted.image().topics.find("b"));
     EXPECT_EQ(aborted.image().end_offset(), Offset(6));
@@ -115,13 +115,13 @@ RC_GTEST_PROP(MetadataLoaderTest, snapshots_and_records_lead_to_the_same_image,
     MetadataLoader by_records(BrokerId(1));
     RandomLog log(seed);
     for (int i = 0; i < 20; ++i) RC_ASSERT(world.add(by_records, {log.next(), log.next()}));
-    by_records.take_step(world.life);
+    by_records.take_step(world.incarnation);
 
     MetadataLoader by_snapshot(BrokerId(2));
     std::vector<wire::Bytes> records;
     for (const auto& record : to_records(by_records.image())) records.push_back(encode(record));
     RC_ASSERT(by_snapshot.load(*by_records.image().applied, records).has_value());
-    by_snapshot.take_step(world.life);
+    by_snapshot.take_step(world.incarnation);
     RC_ASSERT(by_snapshot.image() == by_records.image());
     RC_ASSERT(world.facts[0].digest == world.facts[1].digest);
     RC_ASSERT(world.facts[0].end == world.facts[1].end);

@@ -249,7 +249,7 @@ wire::AlterPartitionResponse ReplicationWorld::alter_partition(
 ReplicationWorld::ReplicationWorld(std::int32_t brokers, config::BrokerConfig config,
                                    std::uint64_t seed)
     : sim({.seed = seed,
-           .link = {.latency = sim::LatencyLaw::fixed(1_ms),
+           .link = {.latency = sim::LatencyDistribution::fixed(1_ms),
                     .bytes_per_second = 1'000'000'000'000}}),
       config_(std::move(config)) {
     sim.trace().subscribe(facts);
@@ -275,12 +275,12 @@ void ReplicationWorld::start(std::int32_t broker) {
 
 namespace {
 
-rpc::Answer answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body,
+rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body,
                    ReplicaManager& replicas, FetchSessionCache& sessions) {
     const std::int16_t version = context.header.api_version;
     if (context.header.api_key == wire::ApiKey::kFetch) {
         const auto request = wire::decode<wire::FetchRequest>(body, version);
-        return rpc::Answer::with(
+        return rpc::HandlerResult::with(
             context, broker::handle_fetch(fiber, replicas, sessions, request.value(), version));
     }
     const auto request = wire::decode<wire::ListOffsetsRequest>(body, version);
@@ -296,13 +296,13 @@ rpc::Answer answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::
     auto& result = topic.partitions.emplace_back();
     result.error_code = found ? wire::ErrorCode::kNone : found.error();
     if (found && *found) result.offset = (*found)->offset.value();
-    return rpc::Answer::with(context, response);
+    return rpc::HandlerResult::with(context, response);
 }
 
 }  // namespace
 
 void ReplicationWorld::run_broker(sim::Fiber& fiber, Node& node) {
-    log::LogManager logs(fiber.life(), {.broker = node.id, .directories = {"/data"}});
+    log::LogManager logs(fiber.incarnation(), {.broker = node.id, .directories = {"/data"}});
     INVARIANT(logs.open_directories(fiber) && logs.start(fiber), "a test's disk works");
 
     node.epoch = BrokerEpoch(next_offset_);
@@ -316,7 +316,7 @@ void ReplicationWorld::run_broker(sim::Fiber& fiber, Node& node) {
     apply(registration);
 
     FakeControlPlane controls(*this, node);
-    ReplicaManager replicas({.life = fiber.life(),
+    ReplicaManager replicas({.incarnation = fiber.incarnation(),
                              .broker = node.id,
                              .config = config_,
                              .logs = logs,
@@ -333,7 +333,7 @@ void ReplicationWorld::run_broker(sim::Fiber& fiber, Node& node) {
     node.replicas = &replicas;
 
     sim::TaskGroup tasks(fiber);
-    logs.spawn_upkeep(tasks);
+    logs.spawn_periodic_tasks(tasks);
     replicas.start(tasks, node.epoch);
     rpc::Server server(
         {.port = rpc::kBrokerPort,

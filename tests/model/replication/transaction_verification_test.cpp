@@ -55,14 +55,14 @@ public:
                     return sim::Address{coordinator_.id(), kCoordinatorPort};
                 },
                 .tasks = tasks});
-            TransactionVerification verification(fiber.life(), config, replicas, *coordinators);
+            TransactionVerification verification(fiber.incarnation(), config, replicas, *coordinators);
             body(fiber, verification, tasks);
         });
     }
     log::PartitionLog& log() { return world_.log(1); }
 
 private:
-    rpc::Answer answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body) {
+    rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body) {
         const auto request =
             wire::decode<wire::AddPartitionsToTxnRequest>(body, context.header.api_version);
         fiber.sleep(10_ms);
@@ -83,7 +83,7 @@ private:
             }
         }
         asked.push_back(ids);
-        return rpc::Answer::with(context, response);
+        return rpc::HandlerResult::with(context, response);
     }
 
     ReplicationWorld world_{1};

@@ -25,16 +25,16 @@ Texts asked_under(sim::FrameRule::Predicate predicate, sim::Occurrence occurrenc
 }
 
 TEST(FramesThat, request_an_api_are_picked_by_its_key) {
-    EXPECT_EQ(asked_under(frames_that_request(wire::ApiKey::kMetadata), sim::Occurrence::nth(2)),
+    EXPECT_EQ(asked_under(is_request_of(wire::ApiKey::kMetadata), sim::Occurrence::nth(2)),
               (Texts{"one", "<disconnected>", "three"}));
-    EXPECT_EQ(asked_under(frames_that_request(wire::ApiKey::kProduce), sim::Occurrence::every()),
+    EXPECT_EQ(asked_under(is_request_of(wire::ApiKey::kProduce), sim::Occurrence::every()),
               (Texts{"one", "two", "three"}));
 }
 
 TEST(FramesThat, answer_an_api_are_picked_by_the_requests_before_them) {
-    EXPECT_EQ(asked_under(frames_that_answer(wire::ApiKey::kMetadata), sim::Occurrence::nth(3)),
+    EXPECT_EQ(asked_under(is_response_of(wire::ApiKey::kMetadata), sim::Occurrence::nth(3)),
               (Texts{"one", "two", "<disconnected>"}));
-    EXPECT_EQ(asked_under(frames_that_answer(wire::ApiKey::kProduce), sim::Occurrence::every()),
+    EXPECT_EQ(asked_under(is_response_of(wire::ApiKey::kProduce), sim::Occurrence::every()),
               (Texts{"one", "two", "three"}));
 }
 

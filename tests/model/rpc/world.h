@@ -46,23 +46,23 @@ inline wire::MetadataRequest ask(std::string_view what) {
 /// A server that supports ApiVersions 0-3 and Metadata 0-12. The requested topic determines the
 /// response: "slow" is answered after a second, "silence" never, "close" closes the connection,
 /// "unknown" has an error, and all others are answered at once with that topic.
-inline Answer answer_to(sim::Fiber& fiber, const RequestContext& context, wire::Reader& body) {
+inline HandlerResult answer_to(sim::Fiber& fiber, const RequestContext& context, wire::Reader& body) {
     const auto request = wire::decode<wire::MetadataRequest>(body, context.header.api_version);
     if (!request || !request->topics || request->topics->empty()) {
-        return Answer::close(RefusalReason::kBadBody);
+        return HandlerResult::close(RefusalReason::kBadBody);
     }
     const std::string what = request->topics->front().name.value_or("");
     if (what == "slow") fiber.sleep(1_s);
     if (what == "silence") fiber.sleep_until(sim::MonotonicInstant::never());
-    if (what == "none") return Answer::none();
-    if (what == "close") return Answer::close(RefusalReason::kFailedWithoutAnswer);
+    if (what == "none") return HandlerResult::none();
+    if (what == "close") return HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
     wire::MetadataResponse response;
     response.topics.emplace_back();
     response.topics.back().name = what;
     if (what == "unknown") {
         response.topics.back().error_code = wire::ErrorCode::kUnknownTopicOrPartition;
     }
-    return Answer::with(context, response);
+    return HandlerResult::with(context, response);
 }
 
 /// A host with a client and one with a server, with a latency of a millisecond.
@@ -70,7 +70,7 @@ struct World {
     FactNames facts;  // Outlives the trace.
     sim::Simulation sim{
         {.seed = 1,
-         .link = {.latency = sim::LatencyLaw::fixed(1_ms), .bytes_per_second = 1'000'000'000'000}}};
+         .link = {.latency = sim::LatencyDistribution::fixed(1_ms), .bytes_per_second = 1'000'000'000'000}}};
     sim::Host& a = sim.add_host({.name = "a"});
     sim::Host& b = sim.add_host({.name = "b"});
     sim::Address server{b.id(), kBrokerPort};

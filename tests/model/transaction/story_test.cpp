@@ -176,7 +176,7 @@ INSTANTIATE_TEST_SUITE_P(All, CoordinatorTranscript,
                                          "forgotten_ids"),
                          [](const auto& story) { return std::string(story.param); });
 
-TEST(CoordinatorVariants, markers_before_decision_does_not_wait_for_the_record) {
+TEST(CoordinatorPlantedBugs, markers_before_decision_does_not_wait_for_the_record) {
     const auto sent_before_commit = [](const config::BrokerConfig& config) {
         CoordinatorWorld world(config);
         const ProducerIdentity producer{ProducerId(1), ProducerEpoch(0)};
@@ -189,7 +189,7 @@ TEST(CoordinatorVariants, markers_before_decision_does_not_wait_for_the_record) 
         return world.markers.size();
     };
     EXPECT_EQ(sent_before_commit({}), 0u);
-    EXPECT_EQ(sent_before_commit({.variant = Variant::kMarkersBeforeDecision}), 1u);
+    EXPECT_EQ(sent_before_commit({.bug = PlantedBug::kMarkersBeforeDecision}), 1u);
 }
 
 }  // namespace

@@ -60,7 +60,7 @@ wrote      out/rolling_crash-41/   reproduce  assize run scenarios/rolling_crash
 
 TEST(Terminal, ABugThatWasPlantedIsNamedAtTheTop) {
     RunSummary run = quiet_run();
-    run.variant = "elect_outside_isr";
+    run.bug = "elect_outside_isr";
     const std::string text = report(run);
     EXPECT_EQ(text.substr(0, text.find("HELD")),
               R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  faults: cut, crash

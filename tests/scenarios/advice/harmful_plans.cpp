@@ -87,7 +87,7 @@ Plan large_records() {
 
 Plan short_timeouts() {
     Plan plan = small_plan();
-    plan.link.latency = sim::LatencyLaw::uniform(40_ms, 50_ms);
+    plan.link.latency = sim::LatencyDistribution::uniform(40_ms, 50_ms);
     for (ProducerPlan& producer : plan.producers) {
         producer.config = {
             {"linger.ms", "0"}, {"request.timeout.ms", "60"}, {"delivery.timeout.ms", "70"}};

@@ -60,7 +60,7 @@ at = "1s"
 crash = "leader(orders-0)"
 for = "2s"
 """
-BUG = ["--variant", "acknowledge_before_isr", "--no-shrink"]
+BUG = ["--bug", "acknowledge_before_isr", "--no-shrink"]
 # A CI or a batch system around this test must not change it.
 FOREIGN = re.compile("GTEST_|OMPI_|SLURM_|CI_NODE_|JOB_COMPLETION|GITHUB_")
 
@@ -360,7 +360,7 @@ class Refused(Hunts):
                 (["--runs", "many"], USAGE, "--runs is 'many'"),
                 (["--budget", "5"], USAGE, "--budget is '5'; it is a duration such as"),
                 (["--shard", "5/4"], USAGE, "--shard is '5/4'; it is a part such as 2/4"),
-                (["--variant", "acknowledge_before_irs"], USAGE, "did you mean"),
+                (["--bug", "acknowledge_before_irs"], USAGE, "did you mean"),
                 (["--set", "cluster.brokrs=5"], BAD_INPUT, "did you mean brokers?"),
                 (["-j", "4294967296"], USAGE, "it is at most 1024"),
                 (["--corpus", "small.toml"], BAD_INPUT, "a corpus is a folder"),

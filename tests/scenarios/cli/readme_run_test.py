@@ -85,7 +85,7 @@ class ReadmeRun(unittest.TestCase):
                     self.assize(*shortened(command[1:]))
 
     def test_the_planted_bug_of_the_examples_is_found(self):
-        [command] = [command for command in commands_of(EXAMPLES) if "--variant" in command]
+        [command] = [command for command in commands_of(EXAMPLES) if "--bug" in command]
         with self.assertRaises(subprocess.CalledProcessError) as failure:
             self.assize(*command[1:])
         self.assertEqual(failure.exception.returncode, 1)

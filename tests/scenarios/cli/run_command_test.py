@@ -262,7 +262,7 @@ class Run(Runs):
 
 
 class Variant(Runs):
-    """A bug that is planted in the cluster, by --variant."""
+    """A bug that is planted in the cluster, by --bug."""
 
     NAME = "skip_record_on_fetch"
 
@@ -271,15 +271,15 @@ class Variant(Runs):
         self.assertEqual(sound.returncode, HELD, sound.stdout)
         self.assertEqual(json.loads(sound.stdout)["variant"], "")
 
-        answer = self.run_it("--variant", self.NAME)
+        answer = self.run_it("--bug", self.NAME)
         self.assertEqual((answer.returncode, answer.stderr), (VIOLATED, ""), answer.stdout)
         self.assertIn(f"planted bug: {self.NAME}", answer.stdout)
         self.assertTrue(answer.stdout.rstrip().endswith(
-            f"assize run {self.folder}/small.toml --seed 0x1 --variant {self.NAME}"))
+            f"assize run {self.folder}/small.toml --seed 0x1 --bug {self.NAME}"))
         run = self.out / "small-1"
         verdict = json.loads((run / "verdict.json").read_text())
         self.assertEqual(verdict["variant"], self.NAME)
-        self.assertTrue(verdict["reproduce"].endswith(f"--variant {self.NAME}"))
+        self.assertTrue(verdict["reproduce"].endswith(f"--bug {self.NAME}"))
         self.assertIn(f'variant = "{self.NAME}"\n', (run / "plan.toml").read_text())
 
         again = assize("replay", str(run))
@@ -292,11 +292,11 @@ class Variant(Runs):
     def test_an_unknown_one_is_refused_and_the_right_one_named(self):
         names = [each["name"] for each in
                  json.loads(assize("list", "variants", "--json").stdout)["variants"]]
-        self.assertEqual(self.run_it("--variant", "skip_record_on_fetsh").stderr,
+        self.assertEqual(self.run_it("--bug", "skip_record_on_fetsh").stderr,
                          "assize: unknown variant 'skip_record_on_fetsh' (did you mean "
                          f"{self.NAME}?); the variants are {', '.join(names)}\n")
-        self.assert_refused(self.run_it("--variant", "x"), USAGE, "unknown variant 'x'; ")
-        self.assert_refused(self.run_it("--variant", ""), USAGE, "unknown variant ''; ")
+        self.assert_refused(self.run_it("--bug", "x"), USAGE, "unknown variant 'x'; ")
+        self.assert_refused(self.run_it("--bug", ""), USAGE, "unknown variant ''; ")
         self.assertFalse(self.out.exists())
 
     def test_a_scenario_can_name_it_too(self):
@@ -384,7 +384,7 @@ class BadInput(Runs):
         self.assertEqual(assize("replay", str(run)).returncode, BAD_INPUT)
 
     def test_a_fault_that_never_fired_does_not_hide_a_broken_promise(self):
-        answer = self.run_it("--variant", Variant.NAME, text=NEVER_FIRES)
+        answer = self.run_it("--bug", Variant.NAME, text=NEVER_FIRES)
         self.assertEqual(answer.returncode, VIOLATED)
         self.assertIn("VIOLATED ", answer.stdout)
         self.assertIn("never fired", answer.stderr)

@@ -67,7 +67,7 @@ class Shrinking(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = Path(tempfile.mkdtemp())
         (cls.folder / "x.toml").write_text(SCENARIO)
-        ran = cls.assize("run", "x.toml", "--variant", "acknowledge_before_isr")
+        ran = cls.assize("run", "x.toml", "--bug", "acknowledge_before_isr")
         assert ran.returncode == VIOLATED, ran.stdout + ran.stderr
         cls.shrunk = cls.assize("shrink", "out/latest", "--json")
 

@@ -10,7 +10,7 @@ namespace assize::scenarios {
 namespace {
 
 using sim::Duration;
-using sim::LatencyLaw;
+using sim::LatencyDistribution;
 
 template <class T>
 T pick(std::vector<T> all) {
@@ -33,14 +33,14 @@ std::string text() {
                               "'single'", "#not a comment", "\x01\x7F"});
 }
 
-LatencyLaw latency() {
+LatencyDistribution latency() {
     const Duration least = duration(Duration::seconds(1));
     switch (number(0, 3)) {
-        case 0: return LatencyLaw::fixed(least);
-        case 1: return LatencyLaw::uniform(least, least + duration(Duration::seconds(1)));
-        case 2: return LatencyLaw::exponential(least, duration(Duration::seconds(1)));
+        case 0: return LatencyDistribution::fixed(least);
+        case 1: return LatencyDistribution::uniform(least, least + duration(Duration::seconds(1)));
+        case 2: return LatencyDistribution::exponential(least, duration(Duration::seconds(1)));
         default:
-            return LatencyLaw::quantiles(
+            return LatencyDistribution::quantiles(
                 {{.per_mille = 500, .latency = least}, {.per_mille = 1000, .latency = least * 3}});
     }
 }
@@ -294,7 +294,7 @@ Plan plan() {
                                  .seed = *rc::gen::arbitrary<std::uint64_t>()};
     }
     plan.cluster = cluster();
-    if (flag()) plan.cluster.variant = model::Variant::kElectOutsideIsr;
+    if (flag()) plan.cluster.bug = model::PlantedBug::kElectOutsideIsr;
     plan.link = link();
     plan.topics = {{.name = "orders", .partitions = 2, .replication_factor = 3},
                    {.name = "other.topic",

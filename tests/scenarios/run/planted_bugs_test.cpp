@@ -1,7 +1,7 @@
 // A model that is wrong on purpose is caught by the property that is about what it does wrong, and
 // the same plans without the fault keep every promise.
 //
-// With $ASSIZE_SEEDS=30 it tries so many seeds, and prints those that catch each variant.
+// With $ASSIZE_SEEDS=30 it tries so many seeds, and prints those that catch each planted bug.
 
 #include "model/planted_bug.h"
 
@@ -32,7 +32,7 @@ namespace {
 
 using namespace sim::literals;
 using checkers::Status;
-using model::Variant;
+using model::PlantedBug;
 namespace property = checkers::property;
 
 constexpr std::uint64_t kSeeds = 100;
@@ -101,19 +101,19 @@ void retention_runs_often(Plan& plan) {
 }
 
 struct Case {
-    Variant variant;
+    PlantedBug bug;
     std::string_view property;
     void (*befall)(Plan& plan);
     std::string_view scenario = {};  // A file of the library; empty: small_plan().
 };
 void PrintTo(const Case& one, std::ostream* out) {
-    *out << to_string(one.variant);
+    *out << to_string(one.bug);
 }
 
-Plan plan_for(const Case& one, std::uint64_t seed, std::optional<Variant> variant) {
+Plan plan_for(const Case& one, std::uint64_t seed, std::optional<PlantedBug> bug) {
     Plan plan = one.scenario.empty() ? small_plan(seed)
                                      : plan_of(read_library_file(std::string(one.scenario)), seed);
-    plan.cluster.variant = variant;
+    plan.cluster.bug = bug;
     one.befall(plan);
     return plan;
 }
@@ -136,15 +136,15 @@ bool breaks(const checkers::Verdict& verdict, std::string_view property) {
            found->promise == checkers::Promise::kPromised;
 }
 
-class VariantsTest : public testing::TestWithParam<Case> {};
+class PlantedBugsTest : public testing::TestWithParam<Case> {};
 
-TEST_P(VariantsTest, is_caught_within_a_hundred_seeds) {
+TEST_P(PlantedBugsTest, is_caught_within_a_hundred_seeds) {
     const char* all = std::getenv("ASSIZE_SEEDS");
     const std::uint64_t seeds = all ? std::stoull(all) : kSeeds;
     std::vector<std::uint64_t> caught;
     std::string broken;
     for (std::uint64_t seed = 1; seed <= seeds && (all || caught.empty()); ++seed) {
-        const RunResult result = run(plan_for(GetParam(), seed, GetParam().variant));
+        const RunResult result = run(plan_for(GetParam(), seed, GetParam().bug));
         broken = broken_promises(result.verdict);
         if (breaks(result.verdict, GetParam().property)) caught.push_back(seed);
     }
@@ -154,7 +154,7 @@ TEST_P(VariantsTest, is_caught_within_a_hundred_seeds) {
     if (all) fmt::print("caught by {} of {} seeds: {}\n", caught.size(), seeds, caught);
 }
 
-TEST_P(VariantsTest, the_same_plans_keep_their_promises_without_it) {
+TEST_P(PlantedBugsTest, the_same_plans_keep_their_promises_without_it) {
     const auto seeds = GetParam().scenario.empty() ? kSeedsOfTheSound : kSeedsOfTheLibrary;
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
         const RunResult result = run(plan_for(GetParam(), seed, std::nullopt));
@@ -164,11 +164,11 @@ TEST_P(VariantsTest, the_same_plans_keep_their_promises_without_it) {
     }
 }
 
-TEST_P(VariantsTest, is_in_the_table_of_the_documentation) {
-    const Variant variant = GetParam().variant;
-    const std::string_view source = source_of(variant);
+TEST_P(PlantedBugsTest, is_in_the_table_of_the_documentation) {
+    const PlantedBug bug = GetParam().bug;
+    const std::string_view source = source_of(bug);
     const std::string row =
-        fmt::format("| `{}` | {} | {} | `{}` |\n", to_string(variant), describe(variant),
+        fmt::format("| `{}` | {} | {} | `{}` |\n", to_string(bug), describe(bug),
                     source.empty() ? "invented" : source, GetParam().property);
     std::ifstream file(ASSIZE_SCENARIO_FOLDER "/../../docs/planted-bugs.md");
     const std::string table(std::istreambuf_iterator<char>(file), {});
@@ -176,58 +176,58 @@ TEST_P(VariantsTest, is_in_the_table_of_the_documentation) {
 }
 
 INSTANTIATE_TEST_SUITE_P(
-    All, VariantsTest,
+    All, PlantedBugsTest,
     testing::Values(
-        Case{Variant::kAcknowledgeBeforeIsr, property::kAckedSurvives,
+        Case{PlantedBug::kAcknowledgeBeforeIsr, property::kAckedSurvives,
              leader_is_cut_off_and_crashes},
-        Case{Variant::kTruncateToHighWatermark, property::kLeaderCompleteness, leader_crashes},
-        Case{Variant::kHighWatermarkRunsAhead, property::kHighWatermark, nothing_happens},
-        Case{Variant::kSkipRecordOnFetch, property::kAtLeastOnce, nothing_happens},
-        Case{Variant::kElectOutsideIsr, property::kLeaderCompleteness, only_who_is_behind_stays},
-        Case{Variant::kCommitMetadataWithMinority, property::kMetadataDurable, nothing_happens},
-        Case{Variant::kCompactAwayLastValue, property::kAckedSurvives, topics_are_compacted},
-        Case{Variant::kRetentionBeforeDue, property::kAckedSurvives, retention_runs_often},
-        Case{Variant::kRecoveryDropsHalf, property::kLogIntegrity, leader_crashes},
-        Case{Variant::kCommitFromOldGeneration, property::kCommitMonotonic, nothing_happens,
+        Case{PlantedBug::kTruncateToHighWatermark, property::kLeaderCompleteness, leader_crashes},
+        Case{PlantedBug::kHighWatermarkRunsAhead, property::kHighWatermark, nothing_happens},
+        Case{PlantedBug::kSkipRecordOnFetch, property::kAtLeastOnce, nothing_happens},
+        Case{PlantedBug::kElectOutsideIsr, property::kLeaderCompleteness, only_who_is_behind_stays},
+        Case{PlantedBug::kCommitMetadataWithMinority, property::kMetadataDurable, nothing_happens},
+        Case{PlantedBug::kCompactAwayLastValue, property::kAckedSurvives, topics_are_compacted},
+        Case{PlantedBug::kRetentionBeforeDue, property::kAckedSurvives, retention_runs_often},
+        Case{PlantedBug::kRecoveryDropsHalf, property::kLogIntegrity, leader_crashes},
+        Case{PlantedBug::kCommitFromOldGeneration, property::kCommitMonotonic, nothing_happens,
              "late_commit"},
-        Case{Variant::kOffsetsBeforeReplicated, property::kOffsetsSurvive, nothing_happens,
+        Case{PlantedBug::kOffsetsBeforeReplicated, property::kOffsetsSurvive, nothing_happens,
              "unreplicated_commit"},
-        Case{Variant::kExpiredMemberKeepsPartitions, property::kGroupStabilises, nothing_happens,
+        Case{PlantedBug::kExpiredMemberKeepsPartitions, property::kGroupStabilises, nothing_happens,
              "at_least_once"},
-        Case{Variant::kOwnedPartitionsWithoutGeneration, property::kSingleOwner, nothing_happens,
+        Case{PlantedBug::kOwnedPartitionsWithoutGeneration, property::kSingleOwner, nothing_happens,
              "sticky_old_claims"},
-        Case{Variant::kAutoCommitAhead, property::kAtLeastOnce, nothing_happens,
+        Case{PlantedBug::kAutoCommitAhead, property::kAtLeastOnce, nothing_happens,
              "auto_commit_behind"},
-        Case{Variant::kNoEpochCheckOnAppend, property::kProducerSequence, nothing_happens,
+        Case{PlantedBug::kNoEpochCheckOnAppend, property::kProducerSequence, nothing_happens,
              "zombie_producer_fenced"},
-        Case{Variant::kDuplicateWindowOfOne, property::kAtMostOnce, nothing_happens,
+        Case{PlantedBug::kDuplicateWindowOfOne, property::kAtMostOnce, nothing_happens,
              "idempotent_retries"},
-        Case{Variant::kMarkerAppliedTwice, property::kTransactionProtocol, nothing_happens,
+        Case{PlantedBug::kMarkerAppliedTwice, property::kTransactionProtocol, nothing_happens,
              "late_marker"},
-        Case{Variant::kLastStableOffsetTooHigh, property::kReadCommitted, nothing_happens,
+        Case{PlantedBug::kLastStableOffsetTooHigh, property::kReadCommitted, nothing_happens,
              "read_committed_never_sees_aborted"},
-        Case{Variant::kAbortedListMissesLast, property::kReadCommitted, nothing_happens,
+        Case{PlantedBug::kAbortedListMissesLast, property::kReadCommitted, nothing_happens,
              "read_committed_never_sees_aborted"},
-        Case{Variant::kProducerStateNotReloaded, property::kProducerSequence, nothing_happens,
+        Case{PlantedBug::kProducerStateNotReloaded, property::kProducerSequence, nothing_happens,
              "power_loss_one"},
-        Case{Variant::kOffsetsOutsideTransaction, property::kTransactionProtocol, nothing_happens,
+        Case{PlantedBug::kOffsetsOutsideTransaction, property::kTransactionProtocol, nothing_happens,
              "exactly_once_pipeline"},
-        Case{Variant::kMarkersBeforeDecision, property::kTransactionProtocol, nothing_happens,
+        Case{PlantedBug::kMarkersBeforeDecision, property::kTransactionProtocol, nothing_happens,
              "coordinator_crash_mid_commit"},
-        Case{Variant::kLaggingFollowerJoinsIsr, property::kInSyncReplicas, follower_catches_up},
-        Case{Variant::kServesFailedDirectory, property::kInSyncReplicas, directory_fails},
-        Case{Variant::kEpochEndWithoutEpoch, property::kLogMatching, leadership_returns_at_once},
-        Case{Variant::kFetchNotFenced, property::kLogMatching, follower_misses_two_elections},
-        Case{Variant::kAlterPartitionWithoutBrokerEpoch, property::kAckedSurvives,
+        Case{PlantedBug::kLaggingFollowerJoinsIsr, property::kInSyncReplicas, follower_catches_up},
+        Case{PlantedBug::kServesFailedDirectory, property::kInSyncReplicas, directory_fails},
+        Case{PlantedBug::kEpochEndWithoutEpoch, property::kLogMatching, leadership_returns_at_once},
+        Case{PlantedBug::kFetchNotFenced, property::kLogMatching, follower_misses_two_elections},
+        Case{PlantedBug::kAlterPartitionWithoutBrokerEpoch, property::kAckedSurvives,
              replica_is_added_too_late},
-        Case{Variant::kShrinkBeforeConfirmed, property::kAckedSurvives, shrink_is_never_confirmed},
-        Case{Variant::kNoEligibleLeaderReplicas, property::kAckedSurvives, nothing_happens,
+        Case{PlantedBug::kShrinkBeforeConfirmed, property::kAckedSurvives, shrink_is_never_confirmed},
+        Case{PlantedBug::kNoEligibleLeaderReplicas, property::kAckedSurvives, nothing_happens,
              "elr_saves"},
-        Case{Variant::kProduceNotVerified, property::kTransactionsClose, nothing_happens,
+        Case{PlantedBug::kProduceNotVerified, property::kTransactionsClose, nothing_happens,
              "hanging_transaction_verified"},
-        Case{Variant::kEndTxnNotFenced, property::kAtomicity, nothing_happens, "late_end_txn_v2"},
-        Case{Variant::kMetadataNotFlushed, property::kMetadataDurable, controllers_lose_power}),
-    [](const auto& one) { return std::string(to_string(one.param.variant)); });
+        Case{PlantedBug::kEndTxnNotFenced, property::kAtomicity, nothing_happens, "late_end_txn_v2"},
+        Case{PlantedBug::kMetadataNotFlushed, property::kMetadataDurable, controllers_lose_power}),
+    [](const auto& one) { return std::string(to_string(one.param.bug)); });
 
 }  // namespace
 }  // namespace assize::scenarios

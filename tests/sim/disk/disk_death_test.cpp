@@ -63,7 +63,7 @@ TEST(DiskOfTheDead, IsOutOfReachForAFiberThatUnwinds) {
     world.run_until_idle();
     EXPECT_EQ(errors, std::vector<DiskError>(9, DiskError::kDead));
     EXPECT_EQ(world.text("/f"), "x");
-    EXPECT_EQ(stuck.strikes(), 1u);
+    EXPECT_EQ(stuck.hits(), 1u);
 }
 
 TEST(DiskOfTheDead, LetsAFiberUnwindThatIsKilledAlone) {

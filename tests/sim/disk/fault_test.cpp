@@ -25,7 +25,7 @@ TEST(DiskFault, StrikesTheNthOperationOnPathsThatMatch) {
         must(log.sync(fiber));
     });
     EXPECT_EQ(world.text("/data/sub/0.log"), "13");
-    EXPECT_EQ(fault.strikes(), 1u);
+    EXPECT_EQ(fault.hits(), 1u);
 }
 
 TEST(DiskFault, FailsEachOperationWithTheErrorThatItSays) {
@@ -39,7 +39,7 @@ TEST(DiskFault, FailsEachOperationWithTheErrorThatItSays) {
             const auto fault = disk.install(
                 {.path = "/d*", .operation = operation, .effect = Fails{DiskError::kNoSpace}});
             EXPECT_EQ(act().error(), DiskError::kNoSpace) << to_string(operation);
-            EXPECT_EQ(fault.strikes(), 1u);
+            EXPECT_EQ(fault.hits(), 1u);
         };
         failing(DiskOperation::kOpen, [&] { return disk.open(fiber, "/d/g", {}); });
         failing(DiskOperation::kRead, [&] { return file.pread(fiber, 0, one); });
@@ -68,7 +68,7 @@ TEST(DiskFault, StrikesByChanceAndEndsWithItsGuard) {
             for (int i = 0; i < 200; ++i) {
                 if (!disk.open(fiber, "/f", OpenMode::kCreateIfMissing)) failed += 1;
             }
-            EXPECT_EQ(fault.strikes(), static_cast<std::uint64_t>(failed));
+            EXPECT_EQ(fault.hits(), static_cast<std::uint64_t>(failed));
         }
         EXPECT_GT(failed, 60);
         EXPECT_LT(failed, 140);
@@ -85,7 +85,7 @@ TEST(DiskFault, LeavesPagesCleanButLostAfterAFailedSync) {
         const auto fault =
             disk.install({.path = "/f", .operation = DiskOperation::kSync, .effect = LosesPages{}});
         EXPECT_EQ(file.sync(fiber).error(), DiskError::kIo);
-        EXPECT_EQ(fault.strikes(), 1u);
+        EXPECT_EQ(fault.hits(), 1u);
     });
     EXPECT_EQ(world.text("/f"), std::string(8192, 'n')) << "the cache still has it";
     world.run([&](Fiber& fiber, Disk& disk) {

@@ -190,7 +190,7 @@ TEST(PowerLoss, BringsBackAFileThatWasUnlinkedAndStillOpen) {
 
 // The sync takes 1 ms, and the power fails at `at`; "b" was written at 500 us.
 std::string after_power_loss_during_a_sync(Duration at, DiskProfile profile) {
-    profile.sync_latency = LatencyLaw::fixed(1_ms);
+    profile.sync_latency = LatencyDistribution::fixed(1_ms);
     profile.bytes_per_second = 9'000'000'000;
     DiskWorld world(profile);
     world.run([](Fiber& fiber, Disk& disk) { put_durably(fiber, disk, "/f", bytes_of("old")); });
@@ -220,7 +220,7 @@ TEST(PowerLoss, FindsDurableExactlyWhatWasDirtyWhenTheSyncStarted) {
 
 TEST(PowerLoss, FindsDurableWhatACrashedProcessBeganToSync) {
     DiskProfile profile = nothing_survives();
-    profile.sync_latency = LatencyLaw::fixed(1_ms);
+    profile.sync_latency = LatencyDistribution::fixed(1_ms);
     DiskWorld world(profile);
     world.run([](Fiber& fiber, Disk& disk) { put_durably(fiber, disk, "/f", {}); });
     Process& process = world.start([](Fiber& fiber, Disk& disk) {

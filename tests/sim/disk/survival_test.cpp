@@ -117,7 +117,7 @@ public:
 
 private:
     static DiskProfile with_fixed_latency(DiskProfile profile) {
-        profile.sync_latency = LatencyLaw::fixed(1_ms);
+        profile.sync_latency = LatencyDistribution::fixed(1_ms);
         profile.bytes_per_second = 9'000'000'000;
         return profile;
     }

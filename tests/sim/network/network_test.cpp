@@ -95,7 +95,7 @@ TEST(Network, a_host_talks_to_itself_quickly_and_through_any_cut) {
 TEST(Network, a_link_can_be_set_for_one_direction) {
     World world;
     LinkProfile slow = millisecond_link();
-    slow.latency = LatencyLaw::fixed(100_ms);
+    slow.latency = LatencyDistribution::fixed(100_ms);
     world.network.set_link(world.a.id(), world.b.id(), slow);
     std::optional<Duration> connected;
     world.serve_one(world.b, [](Fiber&, Connection&) {});
@@ -159,7 +159,7 @@ TEST(Network, what_arrives_at_a_host_from_all_others_shares_its_bandwidth) {
 
 TEST(Network, frames_never_overtake_one_another_whatever_the_latency) {
     LinkProfile link = millisecond_link();
-    link.latency = LatencyLaw::uniform(0_ms, 100_ms);
+    link.latency = LatencyDistribution::uniform(0_ms, 100_ms);
     World world(link);
     std::string received, sent;
     world.serve_one(world.b, [&](Fiber& fiber, Connection& connection) {

@@ -12,7 +12,7 @@ namespace assize::sim {
 namespace {
 
 LinkProfile link() {
-    return {.latency = LatencyLaw::uniform(100_us, 3_ms),
+    return {.latency = LatencyDistribution::uniform(100_us, 3_ms),
             .bytes_per_second = 1'000'000,
             .buffer_bytes = 300};
 }

@@ -97,7 +97,7 @@ RC_GTEST_PROP(Storm, the_same_seed_gives_the_same_trace, (std::uint64_t seed)) {
 
 /// Data that arrives on a connection from a to b during one-way cuts.
 struct CutLine {
-    World world{{.latency = LatencyLaw::uniform(100_us, 3_ms)}};
+    World world{{.latency = LatencyDistribution::uniform(100_us, 3_ms)}};
     struct Arrival {
         Duration sent;
         Duration arrived;

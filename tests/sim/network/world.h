@@ -50,7 +50,7 @@ public:
 };
 
 inline LinkProfile millisecond_link() {
-    return {.latency = LatencyLaw::fixed(1_ms), .bytes_per_second = 1'000'000'000'000};
+    return {.latency = LatencyDistribution::fixed(1_ms), .bytes_per_second = 1'000'000'000'000};
 }
 
 constexpr Port kPort(9092);

@@ -75,7 +75,7 @@ TEST(ModernMember, acknowledges_an_assignment_once_it_is_in_effect) {
 
     member.on_reconciliation_begun();
     member.on_reconciled(member.target());
-    EXPECT_TRUE(member.has_news());
+    EXPECT_TRUE(member.needs_early_heartbeat());
     EXPECT_EQ(member.heartbeat(kTopics).topic_partitions->front().partitions,
               (std::vector<std::int32_t>{0, 1}));
     EXPECT_EQ(member.state(), ModernState::kStable);
@@ -123,9 +123,9 @@ TEST(ModernMember, is_refused_for_good_by_errors_that_do_not_pass) {
 }
 
 TEST(ModernMember, leaves_for_good_unless_it_is_static) {
-    EXPECT_EQ(new_member().farewell().member_epoch, -1);
+    EXPECT_EQ(new_member().leave_request().member_epoch, -1);
     ModernMember member({.group_id = "readers", .member_id = "alice", .instance_id = "a"});
-    EXPECT_EQ(member.farewell().member_epoch, -2);
+    EXPECT_EQ(member.leave_request().member_epoch, -2);
 }
 
 }  // namespace

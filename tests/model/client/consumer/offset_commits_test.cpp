@@ -38,7 +38,7 @@ struct CommitWorld {
     config::ConsumerConfig config{.group_id = "readers",
                                   .auto_offset_reset = config::AutoOffsetReset::kEarliest,
                                   .enable_auto_commit = false};
-    std::optional<Variant> variant;
+    std::optional<PlantedBug> bug;
 
     CommitWorld() {
         cluster.sim.trace().subscribe(outcomes);
@@ -48,7 +48,7 @@ struct CommitWorld {
     void run(std::function<void(sim::Fiber&, Consumer&)> body) {
         bool done = false;
         cluster.run_client([&, this](sim::Fiber& fiber) {
-            Consumer consumer(fiber, cluster.bootstrap(), config, variant);
+            Consumer consumer(fiber, cluster.bootstrap(), config, bug);
             consumer.assign({kPartition});
             body(fiber, consumer);
             done = true;
@@ -126,11 +126,11 @@ TEST(OffsetCommits, without_an_answer_nobody_knows) {
 }
 
 /// Polls one record of five, processes it for longer than the interval, and polls again.
-std::vector<std::int64_t> committed_automatically(std::optional<Variant> variant) {
+std::vector<std::int64_t> committed_automatically(std::optional<PlantedBug> bug) {
     CommitWorld world;
     world.config.enable_auto_commit = true;
     world.config.max_poll_records = 1;
-    world.variant = variant;
+    world.bug = bug;
     for (int i = 0; i < 5; ++i) world.cluster.append("orders", 0, "a");
     world.run([](sim::Fiber& fiber, Consumer& consumer) {
         EXPECT_TRUE(consumer.poll(fiber, 1_s));
@@ -143,7 +143,7 @@ std::vector<std::int64_t> committed_automatically(std::optional<Variant> variant
 
 TEST(OffsetCommits, automatic_ones_hold_only_what_an_earlier_poll_has_returned) {
     EXPECT_EQ(committed_automatically(std::nullopt), std::vector<std::int64_t>{1});
-    EXPECT_EQ(committed_automatically(Variant::kAutoCommitAhead), std::vector<std::int64_t>{5});
+    EXPECT_EQ(committed_automatically(PlantedBug::kAutoCommitAhead), std::vector<std::int64_t>{5});
 }
 
 TEST(OffsetCommits, a_consumer_begins_at_the_offset_that_its_group_has_committed) {

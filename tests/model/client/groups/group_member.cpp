@@ -6,9 +6,9 @@
 
 namespace assize::model::client {
 
-void GroupMember::live(sim::Fiber& fiber) {
+void GroupMember::run(sim::Fiber& fiber) {
     stops_ = false;
-    Consumer consumer(fiber, bootstrap_, config_, options_.variant);
+    Consumer consumer(fiber, bootstrap_, config_, options_.bug);
     consumer_ = &consumer;
     if (options_.pattern) {
         consumer.subscribe_pattern(*options_.pattern, this);

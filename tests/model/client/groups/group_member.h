@@ -30,7 +30,7 @@ public:
         std::vector<std::string> topics = {"orders"};
         std::optional<std::string> pattern = std::nullopt;  // In place of topics.
         std::string commit = "none";                        // Or sync, async: after each poll().
-        std::optional<Variant> variant = std::nullopt;
+        std::optional<PlantedBug> bug = std::nullopt;
     };
     using Say = std::function<void(const std::string&)>;
 
@@ -43,7 +43,7 @@ public:
           say_(std::move(say)) {}
 
     /// Runs its process until stop().
-    void live(sim::Fiber& fiber);
+    void run(sim::Fiber& fiber);
     /// Closes the consumer.
     void stop() { stops_ = true; }
     /// Does not call poll() for this time.

@@ -125,7 +125,7 @@ private:
             &sim()
                  .add_host({.name = words.at(1)})
                  .start(words.at(1), [application = member.application.get()](sim::Fiber& fiber) {
-                     application->live(fiber);
+                     application->run(fiber);
                  });
     }
 

@@ -15,7 +15,7 @@ constexpr MonotonicInstant second(std::int64_t seconds) {
 }
 
 LeaderProgress leader_of(int voters, std::int64_t epoch_start = 10,
-                         std::optional<Variant> variant = std::nullopt) {
+                         std::optional<PlantedBug> bug = std::nullopt) {
     std::vector<BrokerId> ids;
     for (int id = 1; id <= voters; ++id) ids.emplace_back(id);
     return LeaderProgress({.self = {.id = BrokerId(1)},
@@ -23,7 +23,7 @@ LeaderProgress leader_of(int voters, std::int64_t epoch_start = 10,
                            .epoch_start = Offset(epoch_start),
                            .now = second(0),
                            .check_quorum_timeout = sim::Duration::seconds(3),
-                           .variant = variant});
+                           .bug = bug});
 }
 
 ReplicaKey node(int id) {
@@ -41,7 +41,7 @@ TEST(LeaderProgressTest, a_majority_commits_once_a_record_of_the_own_epoch_is_on
 }
 
 TEST(LeaderProgressTest, the_variant_that_commits_with_a_minority_asks_nobody_else) {
-    LeaderProgress leader = leader_of(3, 10, Variant::kCommitMetadataWithMinority);
+    LeaderProgress leader = leader_of(3, 10, PlantedBug::kCommitMetadataWithMinority);
     EXPECT_TRUE(leader.update_local_end(Offset(11)));
     EXPECT_EQ(leader.high_watermark(), Offset(11));
 }

@@ -37,7 +37,7 @@ public:
         return response.value();
     }
 
-    Asker asker(int id) const {
+    Requester requester(int id) const {
         return {.cluster_id = "test", .self = {.id = BrokerId(id), .directory_id = kSomeDirectory}};
     }
     /// Returns a response such as "NONE epoch=3 leader=1 granted".
@@ -64,10 +64,10 @@ public:
     }
 
     wire::VoteRequest vote_of(int candidate, int epoch, VoteKind kind, LogPosition log = {}) {
-        return vote_request(asker(candidate), {.id = BrokerId(0)}, LeaderEpoch(epoch), log, kind);
+        return vote_request(requester(candidate), {.id = BrokerId(0)}, LeaderEpoch(epoch), log, kind);
     }
     wire::BeginQuorumEpochRequest begin_of(int leader, int epoch) {
-        return begin_quorum_epoch_request(asker(leader), {.id = BrokerId(0)}, LeaderEpoch(epoch));
+        return begin_quorum_epoch_request(requester(leader), {.id = BrokerId(0)}, LeaderEpoch(epoch));
     }
 
     static std::string show(ErrorCode error) { return std::string(to_string(error)); }
@@ -185,16 +185,16 @@ TEST(RaftRequestsTest, the_end_of_an_epoch_lets_the_first_successor_run_at_once)
     Lonely node;
     EXPECT_EQ(node.begin(node.begin_of(1, 3)), "NONE epoch=3 leader=1");
     const auto end = [&](const std::vector<ReplicaKey>& successors) {
-        return node.end(end_quorum_epoch_request(node.asker(1), LeaderEpoch(3), successors));
+        return node.end(end_quorum_epoch_request(node.requester(1), LeaderEpoch(3), successors));
     };
     const auto times_run = [&] { return node.world().count(KraftReason::kFetchTimedOut); };
     EXPECT_EQ(end({{.id = BrokerId(2)}}), "NONE epoch=3 leader=1");  // It waits for a second.
     EXPECT_EQ(times_run(), 0);
     EXPECT_EQ(end({{.id = BrokerId(0)}, {.id = BrokerId(2)}}), "NONE epoch=3 leader=1");
     EXPECT_EQ(times_run(), 1);
-    EXPECT_EQ(node.end(end_quorum_epoch_request(node.asker(1), LeaderEpoch(2), {})),
+    EXPECT_EQ(node.end(end_quorum_epoch_request(node.requester(1), LeaderEpoch(2), {})),
               "FENCED_LEADER_EPOCH epoch=3 leader=1");
-    EXPECT_EQ(node.end(end_quorum_epoch_request(node.asker(2), LeaderEpoch(3), {})),
+    EXPECT_EQ(node.end(end_quorum_epoch_request(node.requester(2), LeaderEpoch(3), {})),
               "INVALID_REQUEST epoch=3 leader=1");
 }
 
@@ -202,7 +202,7 @@ TEST(RaftRequestsTest, only_the_leader_of_the_epoch_serves_a_fetch) {
     Lonely node;
     EXPECT_EQ(node.begin(node.begin_of(1, 3)), "NONE epoch=3 leader=1");
     const auto fetch = [&](int epoch) {
-        return node.fetch(fetch_request(node.asker(2), {.current_epoch = LeaderEpoch(epoch),
+        return node.fetch(fetch_request(node.requester(2), {.current_epoch = LeaderEpoch(epoch),
                                                         .own_log = {},
                                                         .high_watermark = {},
                                                         .wait_max = 100_ms,
@@ -235,10 +235,10 @@ public:
         world_.run_until([&] { return response.has_value(); }, 2_s);
         return response.value();
     }
-    Asker asker() const { return {.cluster_id = "test", .self = {.id = BrokerId(8)}}; }
+    Requester requester() const { return {.cluster_id = "test", .self = {.id = BrokerId(8)}}; }
     wire::FetchRequest fetch_from(std::int64_t offset, std::int32_t last_epoch) {
         return fetch_request(
-            asker(), {.current_epoch = epoch_,
+            requester(), {.current_epoch = epoch_,
                       .own_log = {.epoch = LeaderEpoch(last_epoch), .offset = Offset(offset)},
                       .high_watermark = Offset(1'000'000),
                       .wait_max = 100_ms,
@@ -250,7 +250,7 @@ public:
     std::string snapshot_error(const LogPosition& id, std::int64_t position,
                                std::int32_t epoch_difference = 0) {
         const auto response = ask(fetch_snapshot_request(
-            asker(), {.current_epoch = LeaderEpoch(epoch_.value() + epoch_difference),
+            requester(), {.current_epoch = LeaderEpoch(epoch_.value() + epoch_difference),
                       .id = id,
                       .position = position,
                       .bytes_max = 1'000}));

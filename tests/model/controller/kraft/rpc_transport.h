@@ -34,27 +34,27 @@ public:
         }
     }
 
-    Answer<wire::VoteResponse> call(sim::Fiber& fiber, BrokerId to,
+    Result<wire::VoteResponse> call(sim::Fiber& fiber, BrokerId to,
                                     const wire::VoteRequest& request,
                                     sim::Deadline deadline) override {
         return ask(fiber, to, request, deadline);
     }
-    Answer<wire::BeginQuorumEpochResponse> call(sim::Fiber& fiber, BrokerId to,
+    Result<wire::BeginQuorumEpochResponse> call(sim::Fiber& fiber, BrokerId to,
                                                 const wire::BeginQuorumEpochRequest& request,
                                                 sim::Deadline deadline) override {
         return ask(fiber, to, request, deadline);
     }
-    Answer<wire::EndQuorumEpochResponse> call(sim::Fiber& fiber, BrokerId to,
+    Result<wire::EndQuorumEpochResponse> call(sim::Fiber& fiber, BrokerId to,
                                               const wire::EndQuorumEpochRequest& request,
                                               sim::Deadline deadline) override {
         return ask(fiber, to, request, deadline);
     }
-    Answer<wire::FetchResponse> call(sim::Fiber& fiber, BrokerId to,
+    Result<wire::FetchResponse> call(sim::Fiber& fiber, BrokerId to,
                                      const wire::FetchRequest& request,
                                      sim::Deadline deadline) override {
         return ask(fiber, to, request, deadline);
     }
-    Answer<wire::FetchSnapshotResponse> call(sim::Fiber& fiber, BrokerId to,
+    Result<wire::FetchSnapshotResponse> call(sim::Fiber& fiber, BrokerId to,
                                              const wire::FetchSnapshotRequest& request,
                                              sim::Deadline deadline) override {
         return ask(fiber, to, request, deadline);
@@ -62,7 +62,7 @@ public:
 
 private:
     template <class Request>
-    Answer<typename Request::Response> ask(sim::Fiber& fiber, BrokerId to, const Request& request,
+    Result<typename Request::Response> ask(sim::Fiber& fiber, BrokerId to, const Request& request,
                                            sim::Deadline deadline) {
         auto response = clients_.at(to).call(fiber, request, Request::kVersionMax, deadline);
         if (response) return std::move(*response);
@@ -82,8 +82,8 @@ inline rpc::Handler handler_of(RaftNode& node) {
                                                const rpc::RequestContext& context,
                                                wire::Reader& body, std::type_identity<Request>) {
         const auto request = wire::decode<Request>(body, context.header.api_version);
-        if (!request) return rpc::Answer::close(RefusalReason::kBadBody);
-        return rpc::Answer::with(context, node.handle(fiber, *request));
+        if (!request) return rpc::HandlerResult::close(RefusalReason::kBadBody);
+        return rpc::HandlerResult::with(context, node.handle(fiber, *request));
     };
     return [handle](sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body) {
         switch (context.header.api_key) {
@@ -100,7 +100,7 @@ inline rpc::Handler handler_of(RaftNode& node) {
             case wire::ApiKey::kFetchSnapshot:
                 return handle(fiber, context, body,
                               std::type_identity<wire::FetchSnapshotRequest>());
-            default: return rpc::Answer::close(RefusalReason::kFailedWithoutAnswer);
+            default: return rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
         }
     };
 }

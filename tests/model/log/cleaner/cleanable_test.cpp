@@ -8,7 +8,7 @@ namespace {
 constexpr std::int64_t kNowMs = 100'000;
 
 /// Segments of 100 bytes at 0, 10, 20 and 30, whose records are 40, 30, 20 and 10 seconds old.
-LogFigures four_segments() {
+CleaningStats four_segments() {
     return {.segments = {{.base = Offset(0), .bytes = 100, .largest_timestamp_ms = 60'000},
                          {.base = Offset(10), .bytes = 100, .largest_timestamp_ms = 70'000},
                          {.base = Offset(20), .bytes = 100, .largest_timestamp_ms = 80'000},
@@ -26,7 +26,7 @@ TEST(CleanableTest, all_but_the_active_segment_can_be_cleaned) {
 }
 
 TEST(CleanableTest, a_log_is_due_when_its_dirty_ratio_is_above_the_minimum) {
-    LogFigures log = four_segments();
+    CleaningStats log = four_segments();
     log.clean_end = Offset(20);
     const Cleanable third = find_cleanable(log, {}, kNowMs);
     EXPECT_EQ(third.clean_bytes, 200);
@@ -38,7 +38,7 @@ TEST(CleanableTest, a_log_is_due_when_its_dirty_ratio_is_above_the_minimum) {
 }
 
 TEST(CleanableTest, segments_with_unstable_records_stay) {
-    LogFigures log = four_segments();
+    CleaningStats log = four_segments();
     log.last_stable_offset = Offset(25);
     EXPECT_EQ(find_cleanable(log, {}, kNowMs).end, Offset(20));
     log.last_stable_offset = Offset(20);
@@ -54,7 +54,7 @@ TEST(CleanableTest, records_stay_for_the_minimum_lag) {
 }
 
 TEST(CleanableTest, a_log_with_a_record_above_the_maximum_lag_is_due) {
-    LogFigures log = four_segments();
+    CleaningStats log = four_segments();
     log.clean_end = Offset(20);
     log.segments[2].first_timestamp_ms = 75'000;
     EXPECT_FALSE(
@@ -64,7 +64,7 @@ TEST(CleanableTest, a_log_with_a_record_above_the_maximum_lag_is_due) {
 }
 
 TEST(CleanableTest, a_checkpoint_outside_the_log_counts_for_nothing) {
-    LogFigures log = four_segments();
+    CleaningStats log = four_segments();
     log.log_start = Offset(12);
     log.clean_end = Offset(10);
     EXPECT_EQ(find_cleanable(log, {}, kNowMs).first_dirty, Offset(12));

@@ -30,8 +30,8 @@ std::ostream& operator<<(std::ostream& out, const LogStep& step) {
 class CompactedLog {
 public:
     CompactedLog(std::uint64_t seed, sim::DiskProfile profile,
-                 std::optional<Variant> variant = std::nullopt)
-        : world_(std::move(profile), seed), variant_(variant) {
+                 std::optional<PlantedBug> bug = std::nullopt)
+        : world_(std::move(profile), seed), bug_(bug) {
         config_.cleanup_compact = true;
         config_.cleanup_delete = false;
         config_.segment_bytes = 2000;
@@ -104,7 +104,7 @@ private:
 
     void clean(sim::Fiber& fiber, PartitionLog& log) {
         const auto cleaned = clean_all(
-            fiber, log, clean_end_, [&] { recovery_point_ = log.recovery_point(); }, variant_);
+            fiber, log, clean_end_, [&] { recovery_point_ = log.recovery_point(); }, bug_);
         expect(cleaned && *cleaned, "a cleaning fails");
         if (!cleaned || !*cleaned) return;
         clean_end_ = **cleaned;
@@ -177,7 +177,7 @@ private:
     }
 
     LogWorld world_;
-    const std::optional<Variant> variant_;
+    const std::optional<PlantedBug> bug_;
     LogConfig config_;
     std::vector<Keyed> written_;  // By offset.
     std::int64_t serial_ = 0;
@@ -310,7 +310,7 @@ TEST(CompactedLog, a_reader_waits_when_the_next_record_is_not_committed_again_ye
 TEST(CompactedLog, the_planted_bug_is_found) {
     const std::vector<LogStep> steps{{Deed::kPut, 1, 0}, {Deed::kRoll, 0, 0}, {Deed::kClean, 0, 0}};
     EXPECT_EQ(CompactedLog(1, {}).run(steps), "");
-    EXPECT_EQ(CompactedLog(1, {}, Variant::kCompactAwayLastValue).run(steps),
+    EXPECT_EQ(CompactedLog(1, {}, PlantedBug::kCompactAwayLastValue).run(steps),
               "the last value of k1, at 0, is gone");
 }
 

@@ -17,7 +17,7 @@ using namespace sim::literals;
 /// cut off, loses some; the other faults are harmless.
 Plan losing_plan() {
     Plan plan = small_plan();
-    plan.cluster.variant = model::Variant::kAcknowledgeBeforeIsr;
+    plan.cluster.bug = model::PlantedBug::kAcknowledgeBeforeIsr;
     plan.faults = {
         fault_at(200_ms, fault::Pause{"consumer-1"}, 300_ms),
         fault_at(700_ms, fault::Cut{.from = {"leader(orders-0)"}, .to = {"followers(orders-0)"}}),

@@ -6,10 +6,10 @@
 
 namespace assize::scenarios {
 
-std::optional<FoundBug> find_planted(model::Variant bug, std::uint64_t first_seed) {
+std::optional<FoundBug> find_planted(model::PlantedBug bug, std::uint64_t first_seed) {
     const auto with_bug = [bug](std::uint64_t seed) {
         Plan plan = draw_plan(seed);
-        plan.cluster.variant = bug;
+        plan.cluster.bug = bug;
         return plan;
     };
     Workers worker({}, with_bug);

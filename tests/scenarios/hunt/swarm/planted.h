@@ -11,16 +11,16 @@
 namespace assize::scenarios {
 
 /// The ten historical bugs of docs/planted-bugs.md.
-inline constexpr std::array kHistoricalBugs{model::Variant::kTruncateToHighWatermark,
-                                            model::Variant::kEpochEndWithoutEpoch,
-                                            model::Variant::kFetchNotFenced,
-                                            model::Variant::kAlterPartitionWithoutBrokerEpoch,
-                                            model::Variant::kShrinkBeforeConfirmed,
-                                            model::Variant::kNoEligibleLeaderReplicas,
-                                            model::Variant::kProduceNotVerified,
-                                            model::Variant::kEndTxnNotFenced,
-                                            model::Variant::kOwnedPartitionsWithoutGeneration,
-                                            model::Variant::kMetadataNotFlushed};
+inline constexpr std::array kHistoricalBugs{model::PlantedBug::kTruncateToHighWatermark,
+                                            model::PlantedBug::kEpochEndWithoutEpoch,
+                                            model::PlantedBug::kFetchNotFenced,
+                                            model::PlantedBug::kAlterPartitionWithoutBrokerEpoch,
+                                            model::PlantedBug::kShrinkBeforeConfirmed,
+                                            model::PlantedBug::kNoEligibleLeaderReplicas,
+                                            model::PlantedBug::kProduceNotVerified,
+                                            model::PlantedBug::kEndTxnNotFenced,
+                                            model::PlantedBug::kOwnedPartitionsWithoutGeneration,
+                                            model::PlantedBug::kMetadataNotFlushed};
 
 /// The number of runs within which the default swarm has to find each of them.
 inline constexpr std::uint64_t kRunsToFindMost = 5'000;
@@ -33,6 +33,6 @@ struct FoundBug {
 
 /// Returns the first plan of the default swarm, from that seed on, that breaks a promise with the
 /// bug and holds without it. Returns none after kRunsToFindMost runs.
-std::optional<FoundBug> find_planted(model::Variant bug, std::uint64_t first_seed);
+std::optional<FoundBug> find_planted(model::PlantedBug bug, std::uint64_t first_seed);
 
 }  // namespace assize::scenarios

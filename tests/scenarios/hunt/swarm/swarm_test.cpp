@@ -134,27 +134,27 @@ TEST(Swarm, TheUnmodifiedModelKeepsItsPromises) {
     const std::uint64_t first = setting("ASSIZE_SEED", 1);
     const std::uint64_t count = setting("ASSIZE_SEEDS", kPlansToRun);
     const bool verbose = std::getenv("ASSIZE_SEEDS") != nullptr;
-    const char* variant = std::getenv("ASSIZE_VARIANT");
+    const char* bug = std::getenv("ASSIZE_VARIANT");
     std::map<std::string_view, int> endings;
     for (std::uint64_t seed = first; seed < first + count; ++seed) {
         Plan plan = draw_plan(seed);
-        if (variant) plan.cluster.variant = model::variant_of(variant);
+        if (bug) plan.cluster.bug = model::planted_bug_of(bug);
         const Outcome outcome = attempt(plan);
         const std::string text = describe(seed, plan, outcome);
         if (verbose) fmt::print("{}", text);
         endings[to_string(outcome.ending)] += 1;
         EXPECT_NE(outcome.ending, Outcome::Ending::kNoVerdict) << text;
         EXPECT_TRUE(outcome.failures.empty()) << text;
-        if (variant && !outcome.failures.empty()) break;
+        if (bug && !outcome.failures.empty()) break;
     }
     for (const auto& [ending, number] : endings) fmt::print("{}: {}\n", ending, number);
 }
 
-class HistoricalBug : public ::testing::TestWithParam<model::Variant> {};
+class HistoricalBug : public ::testing::TestWithParam<model::PlantedBug> {};
 
 /// Returns words of the witness step that shows the bug. Some bugs are the violation itself.
-std::string_view cause_of(model::Variant bug) {
-    using enum model::Variant;
+std::string_view cause_of(model::PlantedBug bug) {
+    using enum model::PlantedBug;
     switch (bug) {
         case kTruncateToHighWatermark: return "truncates to its own high watermark";
         case kEpochEndWithoutEpoch: return "the logs differ";

@@ -13,7 +13,7 @@ Texts reach(const Rule& rule, std::uint32_t count) {
     for (std::uint32_t from = 0; from < count; ++from) {
         std::string line;
         for (std::uint32_t to = 0; to < count; ++to) {
-            const bool open = rule.passage(HostId(from), HostId(to)) == Passage::kOpen;
+            const bool open = rule.passage(HostId(from), HostId(to)) == Reachability::kOpen;
             line.push_back(open ? '1' : '0');
         }
         lines.push_back(line);

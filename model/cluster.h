@@ -13,8 +13,8 @@
 #include "model/metadata/features.h"
 #include "model/metadata/image.h"
 #include "model/node/node.h"
-#include "model/types.h"
 #include "model/planted_bug.h"
+#include "model/types.h"
 #include "model/wire/error_code.h"
 #include "sim/clock.h"
 #include "sim/disk/profile.h"
@@ -52,8 +52,8 @@ struct NodeConfig {
 struct ClusterConfig {
     std::string cluster_id = "assize-cluster-0000001";
     std::vector<NodeConfig> nodes;
-    config::Settings settings = {};                 // Kafka's keys for all nodes.
-    metadata::FeatureLevels features = {};          // Different from the defaults of Kafka 4.4.
+    config::Settings settings = {};                // Kafka's keys for all nodes.
+    metadata::FeatureLevels features = {};         // Different from the defaults of Kafka 4.4.
     std::optional<PlantedBug> bug = std::nullopt;  // A planted bug, for tests of checkers.
 
     /// Returns brokers 1, 2, ... and controllers 101, 102, ..., each on its own host.

@@ -11,8 +11,8 @@ namespace assize::model {
 /// `assize run --bug`. It is not part of Kafka's configuration: `ClusterConfig::variant`
 /// selects it.
 ///
-/// Each changes a single rule that is correct in Kafka. docs/planted-bugs.md has the version of Kafka
-/// that had the bug, if any, and the promise that it breaks.
+/// Each changes a single rule that is correct in Kafka. docs/planted-bugs.md has the version of
+/// Kafka that had the bug, if any, and the promise that it breaks.
 enum class PlantedBug : std::uint8_t {
     /// A leader acknowledges records with acks=all as soon as it has appended them, without waiting
     /// for the rest of the ISR. Then only the leader has them.

@@ -42,7 +42,7 @@ void Process::start() {
     incarnation_ += 1;
     kernel::Scheduler& scheduler = simulation_.scheduler();
     fiber_group_ = &scheduler.open_group(*this, incarnation_id(),
-                                 [](Process& process) { process.die(Death::kReturned); });
+                                         [](Process& process) { process.die(Death::kReturned); });
     incarnation().emit(ProcessStarted{host_.id()}, {.changed = Changed::kYes});
     scheduler.spawn_first(*fiber_group_, body_);
 }

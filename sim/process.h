@@ -28,8 +28,7 @@ std::string_view to_string(Death death);
 /// refer to it; once it has ended, their operations have no effect.
 class Incarnation {
 public:
-    Incarnation(Process& process, IncarnationId id)
-        : process_(&process), id_(id) {}
+    Incarnation(Process& process, IncarnationId id) : process_(&process), id_(id) {}
 
     Process& process() const { return *process_; }
     IncarnationId id() const { return id_; }
@@ -104,14 +103,13 @@ private:
 };
 
 inline bool Incarnation::alive() const {
-    return process_->alive() && process_->incarnation_id() == incarnation_;
+    return process_->alive() && process_->incarnation_id() == id_;
 }
 
 template <Fact F>
 std::optional<EventId> Incarnation::emit(const F& fact, const About& about) const {
     if (!alive()) return std::nullopt;
-    return process_->trace().emit(process_->now(), Emitter{process_->id(), incarnation_}, fact,
-                                  about);
+    return process_->trace().emit(process_->now(), Emitter{process_->id(), id_}, fact, about);
 }
 
 }  // namespace assize::sim

@@ -12,20 +12,20 @@ void StuckNodes::on_event(const Events& event) {
         return node_tracker_[std::string(trace_.name(event.emitter->process))];
     };
     if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
-        incarnation().failed_directory = failed->path;
+        life().failed_directory = failed->path;
         had_failed_directory_.emplace(trace_.name(event.emitter->process));
     } else if (const auto* node = event.as<model::NodeFailed>()) {
-        incarnation().has_log_twice = node->why.find("another log directory") != std::string::npos;
+        life().has_log_twice = node->why.find("another log directory") != std::string::npos;
     } else if (event.as<model::BrokerFencingLearned>()) {
-        incarnation().is_loading_again = false;
+        life().is_loading_again = false;
     } else if (event.as<model::KraftFailed>()) {
-        incarnation().has_metadata_failed = true;
+        life().has_metadata_failed = true;
     } else if (const auto* registered = event.as<model::BrokerRegistered>()) {
-        incarnation().registered = *registered;
+        life().registered = *registered;
     } else if (const auto* accepted = event.as<model::BrokerRegistrationAccepted>()) {
         accepted_.push_back(*accepted);
     } else if (event.name() == "process_started") {
-        incarnation() = {.is_loading_again = incarnation().has_log_twice};
+        life() = {.is_loading_again = life().has_log_twice};
     }
 }
 

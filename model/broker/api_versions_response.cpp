@@ -90,9 +90,9 @@ void list_finalized_features(const metadata::MetadataImage& image,
 }  // namespace
 
 wire::ApiVersionsResponse api_versions_response_to(const wire::ApiVersionsRequest& request,
-                                              std::int16_t version, const NodeIdentity& self,
-                                              const rpc::ApiVersionTable& offered,
-                                              const metadata::MetadataImage& image) {
+                                                   std::int16_t version, const NodeIdentity& self,
+                                                   const rpc::ApiVersionTable& offered,
+                                                   const metadata::MetadataImage& image) {
     wire::ApiVersionsResponse response;
     response.error_code = check(request, version, self);
     if (response.error_code != wire::ErrorCode::kNone) return response;

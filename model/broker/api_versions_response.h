@@ -19,8 +19,8 @@ struct NodeIdentity {
 /// Answers ApiVersions for a broker or a controller: its APIs, and the features of the cluster.
 /// Codes: kInvalidRequest; kRebootstrapRequired when the client expects another node (KIP-1242).
 wire::ApiVersionsResponse api_versions_response_to(const wire::ApiVersionsRequest& request,
-                                              std::int16_t version, const NodeIdentity& self,
-                                              const rpc::ApiVersionTable& offered,
-                                              const metadata::MetadataImage& image);
+                                                   std::int16_t version, const NodeIdentity& self,
+                                                   const rpc::ApiVersionTable& offered,
+                                                   const metadata::MetadataImage& image);
 
 }  // namespace assize::model::broker

@@ -23,7 +23,7 @@ constexpr sim::Duration kControlledShutdownMax = sim::Duration::seconds(300);
 
 sim::Random random_of(const sim::Incarnation& incarnation, std::string_view purpose) {
     return incarnation.process().simulation().random(purpose).split(incarnation.process().name(),
-                                                             incarnation.id().value());
+                                                                    incarnation.id().value());
 }
 
 Uuid draw_uuid(sim::Random random) {
@@ -36,7 +36,8 @@ Uuid draw_uuid(sim::Random random) {
 Broker::Broker(sim::Fiber& owner, const BrokerContext& context)
     : context_(context),
       incarnation_(owner.incarnation()),
-      lifecycle_(incarnation_, lifecycle_options(), [this] { return context_.controllers.applied(); }),
+      lifecycle_(incarnation_, lifecycle_options(),
+                 [this] { return context_.controllers.applied(); }),
       replicas_({.incarnation = incarnation_,
                  .broker = context_.setup.config.node_id,
                  .config = context_.setup.config,
@@ -241,10 +242,11 @@ void Broker::watch_directories(sim::Fiber& fiber) {
 void Broker::end_if_unreported(sim::Fiber& fiber, const log::LogDirectory& failed) {
     fiber.sleep(context_.setup.config.log_dir_failure_timeout);
     if (lifecycle_.is_offline_acknowledged(failed.id())) return;
-    incarnation_.emit(NodeFailed{.node = context_.setup.config.node_id.value(),
-                          .why = "no controller acknowledged in time that the log directory " +
-                                 failed.path() + " failed"},
-               {.changed = sim::Changed::kYes});
+    incarnation_.emit(
+        NodeFailed{.node = context_.setup.config.node_id.value(),
+                   .why = "no controller acknowledged in time that the log directory " +
+                          failed.path() + " failed"},
+        {.changed = sim::Changed::kYes});
     lifecycle_.shut_down();
 }
 

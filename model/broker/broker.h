@@ -4,10 +4,10 @@
 #include <optional>
 #include <string>
 
+#include "model/broker/broker_control_plane.h"
 #include "model/broker/broker_requests.h"
 #include "model/broker/cpu.h"
 #include "model/broker/directory_assignments.h"
-#include "model/broker/broker_control_plane.h"
 #include "model/broker/lifecycle.h"
 #include "model/broker/node_setup.h"
 #include "model/broker/services.h"

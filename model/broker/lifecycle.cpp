@@ -21,8 +21,8 @@ Lifecycle::Lifecycle(sim::Incarnation incarnation, LifecycleOptions options,
     : incarnation_(incarnation),
       options_(std::move(options)),
       applied_(std::move(applied)),
-      name_(incarnation.process().simulation().trace().intern("broker-" +
-                                                       std::to_string(options_.broker.value()))) {}
+      name_(incarnation.process().simulation().trace().intern(
+          "broker-" + std::to_string(options_.broker.value()))) {}
 
 void Lifecycle::run(sim::Fiber& fiber, metadata::ControlPlane& controllers) {
     enter(BrokerState::kStarting);
@@ -46,9 +46,10 @@ bool Lifecycle::register_once(sim::Fiber& fiber, metadata::ControlPlane& control
     const bool registered = response && response->error_code == wire::ErrorCode::kNone;
     if (!registered) {
         const auto error = response ? to_string(response->error_code) : to_string(response.error());
-        incarnation_.emit(BrokerRegistrationFailed{options_.broker.value(),
-                                            to_string(options_.incarnation_id), std::string(error)},
-                   {.changed = sim::Changed::kNo});
+        incarnation_.emit(
+            BrokerRegistrationFailed{options_.broker.value(), to_string(options_.incarnation_id),
+                                     std::string(error)},
+            {.changed = sim::Changed::kNo});
         return false;
     }
     const std::int64_t epoch = response->broker_epoch;
@@ -77,8 +78,8 @@ void Lifecycle::learn(const wire::BrokerHeartbeatResponse& response) {
     if (response.is_fenced != fenced_) {
         const std::int64_t epoch = epoch_->value();
         incarnation_.emit(BrokerFencingLearned{options_.broker.value(), epoch, response.is_fenced},
-                   {.changed = sim::Changed::kYes,
-                    .subjects = {{"broker_epoch", name_, epoch, epoch + 1}}});
+                          {.changed = sim::Changed::kYes,
+                           .subjects = {{"broker_epoch", name_, epoch, epoch + 1}}});
         fenced_ = response.is_fenced;
     }
     pause_ = options_.heartbeat_interval;
@@ -168,7 +169,7 @@ wire::BrokerHeartbeatRequest Lifecycle::heartbeat() const {
 
 void Lifecycle::enter(BrokerState state) {
     incarnation_.emit(BrokerStateChanged{options_.broker.value(), state_, state},
-               {.changed = sim::Changed::kYes});
+                      {.changed = sim::Changed::kYes});
     state_ = state;
     changed_.notify_all();
 }

@@ -24,7 +24,7 @@ public:
     }
 
     rpc::HandlerResult operator()(sim::Fiber& fiber, const rpc::RequestContext& context,
-                           wire::Reader& body) const {
+                                  wire::Reader& body) const {
         cpu_.spend(fiber, context.size_bytes);
         const auto handle = handles_[static_cast<std::size_t>(context.header.api_key)];
         return handle(fiber, services_, context, body);

@@ -17,7 +17,7 @@ namespace assize::model::broker {
 template <class Services>
 struct RequestRow {
     using Handle = rpc::HandlerResult (*)(sim::Fiber&, Services&, const rpc::RequestContext&,
-                                   wire::Reader&);
+                                          wire::Reader&);
 
     rpc::ApiVersionRange range;
     Handle handle;
@@ -57,7 +57,8 @@ RequestRow<Services> row(std::int16_t min, std::int16_t max) {
                wire::Reader& body) {
                 const auto request = read_request<Request>(context, body);
                 if (!request) return rpc::HandlerResult::close(request.error());
-                return rpc::HandlerResult::with(context, handle(fiber, services, context, *request));
+                return rpc::HandlerResult::with(context,
+                                                handle(fiber, services, context, *request));
             }};
 }
 

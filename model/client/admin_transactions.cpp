@@ -101,7 +101,8 @@ AdminResult<DescribedTransaction> Admin::describe_transaction(sim::Fiber& fiber,
                                const auto answer = coordinator.call(
                                    fiber, request, versions::kDescribeTransactions);
                                if (!answer) return admin_failure(answer.error());
-                               if (answer->transaction_states.empty()) return empty_metadata_error();
+                               if (answer->transaction_states.empty())
+                                   return empty_metadata_error();
                                const auto& told = answer->transaction_states.front();
                                if (told.error_code != wire::ErrorCode::kNone)
                                    return admin_failure(told.error_code);

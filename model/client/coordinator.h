@@ -79,9 +79,8 @@ public:
     }
     /// Like call(), with the longest request timeout.
     template <class Request>
-    sim::Result<typename Request::Response, wire::ErrorCode> call_with_retries(sim::Fiber& fiber,
-                                                                            const Request& request,
-                                                                            std::int16_t version) {
+    sim::Result<typename Request::Response, wire::ErrorCode> call_with_retries(
+        sim::Fiber& fiber, const Request& request, std::int16_t version) {
         return call_within(fiber, request, version, options_.request_timeout_max,
                            sim::Deadline::never());
     }

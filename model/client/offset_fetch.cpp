@@ -12,8 +12,7 @@ namespace {
 
 using FetchedGroup = wire::OffsetFetchResponse::Group;
 
-wire::OffsetFetchRequest request_for(const std::string& group,
-                                     const OffsetFetchQuery& question) {
+wire::OffsetFetchRequest request_for(const std::string& group, const OffsetFetchQuery& question) {
     using Topic = wire::OffsetFetchRequest::Group::Topic;
     wire::OffsetFetchRequest request{.require_stable =
                                          question.require_stable == RequireStable::kYes};

@@ -28,7 +28,8 @@ template <class F>
 void Producer::emit_transaction(sim::Fiber& fiber, const F& fact) const {
     const sim::Subject subject =
         transaction_subject(fiber, *config_.transactional_id, *transaction_identity_);
-    fiber.incarnation().emit(fact, sim::About{.changed = sim::Changed::kYes, .subjects = {subject}});
+    fiber.incarnation().emit(fact,
+                             sim::About{.changed = sim::Changed::kYes, .subjects = {subject}});
 }
 
 TransactionResult Producer::init_transactions(sim::Fiber& fiber) {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "model/config/values.h"
-#include "model/types.h"
 #include "model/planted_bug.h"
+#include "model/types.h"
 #include "sim/time.h"
 
 namespace assize::model::config {

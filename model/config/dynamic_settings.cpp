@@ -81,7 +81,8 @@ bool apply(Scope scope, Operation operation, const std::string& key, const std::
 }
 
 std::optional<std::string> find_config_error(const Settings& after, Brokers whose,
-                                         const BrokerConfig& config, const BrokerSettings& now) {
+                                             const BrokerConfig& config,
+                                             const BrokerSettings& now) {
     for (const auto& [name, value] : after) {
         const KeyFacts* key = find_key(Scope::kBroker, name);
         if (!key) continue;

@@ -29,6 +29,6 @@ enum class Brokers : std::uint8_t { kOne, kAll };
 /// broker's file, and `now` has its current settings.
 /// Source: DynamicBrokerConfig.validate.
 std::optional<std::string> find_config_error(const Settings& after, Brokers whose,
-                                         const BrokerConfig& config, const BrokerSettings& now);
+                                             const BrokerConfig& config, const BrokerSettings& now);
 
 }  // namespace assize::model::config

@@ -34,7 +34,8 @@ struct Statement {
     }
     template <class F>
     void emit(const F& fact, sim::Subject subject) const {
-        incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = {own_record(), subject}});
+        incarnation.emit(fact,
+                         {.changed = sim::Changed::kYes, .subjects = {own_record(), subject}});
     }
 
     sim::Subject broker_epoch(std::int32_t broker, std::int64_t number) const {
@@ -216,8 +217,8 @@ struct Statement {
 
 }  // namespace
 
-void emit_decision(const sim::Incarnation& incarnation, const DecisionSource& decider, Offset offset,
-                   const ClusterView& before, const ClusterView& after,
+void emit_decision(const sim::Incarnation& incarnation, const DecisionSource& decider,
+                   Offset offset, const ClusterView& before, const ClusterView& after,
                    const MetadataRecord& record) {
     std::visit(Statement{incarnation, decider, offset, before, after}, record);
 }

@@ -20,8 +20,8 @@ struct DecisionSource {
 /// Emits the fact about a record that the controller has just decided on: one fact for each record,
 /// except NoOp and registrations of controllers.
 /// `before` and `after`: the cluster without and with the record.
-void emit_decision(const sim::Incarnation& incarnation, const DecisionSource& decider, Offset offset,
-                   const ClusterView& before, const ClusterView& after,
+void emit_decision(const sim::Incarnation& incarnation, const DecisionSource& decider,
+                   Offset offset, const ClusterView& before, const ClusterView& after,
                    const MetadataRecord& record);
 
 }  // namespace assize::model::controller

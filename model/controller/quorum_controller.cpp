@@ -143,7 +143,8 @@ void QuorumController::activate(LeaderEpoch epoch) {
                             .end = committed_end_.value(),
                             .digest = digest(loader_.image())},
         {.changed = sim::Changed::kYes,
-         .subjects = {{"leader_epoch", records_of_log(incarnation_, committed_end_, committed_end_).name,
+         .subjects = {{"leader_epoch",
+                       records_of_log(incarnation_, committed_end_, committed_end_).name,
                        epoch.value(), epoch.value() + 1}}});
     active_epoch_ = epoch;
     const sim::MonotonicInstant start = now();
@@ -181,13 +182,13 @@ std::vector<MetadataRecord> QuorumController::activation_records() const {
 
 void QuorumController::deactivate() {
     const Offset decided = next_offset();
-    incarnation_.emit(
-        ControllerResigned{.controller = node().value(),
-                           .epoch = active_epoch_->value(),
-                           .committed_end = committed_end_.value(),
-                           .decided_end = decided.value()},
-        {.changed = sim::Changed::kYes,
-         .subjects = {records_of_log(incarnation_, committed_end_, std::max(decided, committed_end_))}});
+    incarnation_.emit(ControllerResigned{.controller = node().value(),
+                                         .epoch = active_epoch_->value(),
+                                         .committed_end = committed_end_.value(),
+                                         .decided_end = decided.value()},
+                      {.changed = sim::Changed::kYes,
+                       .subjects = {records_of_log(incarnation_, committed_end_,
+                                                   std::max(decided, committed_end_))}});
     active_epoch_.reset();
     uncommitted_.clear();
     committed_.notify_all();
@@ -232,10 +233,11 @@ sim::Result<Offset, ErrorCode> QuorumController::append(
 void QuorumController::emit_decisions(const Operation& operation,
                                       const std::vector<MetadataRecord>& records,
                                       metadata::MetadataDelta& delta) {
-    const DecisionSource decider{.controller = node(),
-                          .epoch = *active_epoch_,
-                          .reason = operation.reason.empty() ? operation.name : operation.reason,
-                          .broker_metadata_offset = operation.broker_metadata_offset};
+    const DecisionSource decider{
+        .controller = node(),
+        .epoch = *active_epoch_,
+        .reason = operation.reason.empty() ? operation.name : operation.reason,
+        .broker_metadata_offset = operation.broker_metadata_offset};
     Offset offset = next_offset();
     for (const MetadataRecord& record : records) {
         const metadata::MetadataImage before = delta.image();
@@ -262,11 +264,11 @@ void QuorumController::emit_outcome(const Operation& operation, std::size_t reco
                                     ErrorCode error) {
     if (error == ErrorCode::kNone) {
         incarnation_.emit(WriteOperationCompleted{.controller = node().value(),
-                                           .epoch = active_epoch_->value(),
-                                           .operation = operation.name,
-                                           .end = end.value(),
-                                           .records = static_cast<std::int64_t>(records)},
-                   {.changed = sim::Changed::kNo});
+                                                  .epoch = active_epoch_->value(),
+                                                  .operation = operation.name,
+                                                  .end = end.value(),
+                                                  .records = static_cast<std::int64_t>(records)},
+                          {.changed = sim::Changed::kNo});
         return;
     }
     WriteOperationFailed failed{.controller = node().value(),

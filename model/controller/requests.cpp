@@ -11,9 +11,9 @@
 #include "model/controller/partition_admin.h"
 #include "model/controller/producer_id_control.h"
 #include "model/controller/quorum_controller.h"
-#include "model/metadata/refused_responses.h"
 #include "model/controller/topic_control.h"
 #include "model/facts/controller.h"
+#include "model/metadata/refused_responses.h"
 
 namespace assize::model::controller {
 
@@ -225,8 +225,8 @@ wire::AlterPartitionReassignmentsResponse QuorumController::handle(
 wire::ListPartitionReassignmentsResponse QuorumController::handle(
     sim::Fiber&, const wire::ListPartitionReassignmentsRequest& request, sim::Deadline) {
     if (!is_active()) {
-        return metadata::refused(request,
-                       Refusal{ErrorCode::kNotController, "This is not the correct controller."});
+        return metadata::refused(
+            request, Refusal{ErrorCode::kNotController, "This is not the correct controller."});
     }
     return list_partition_reassignments(committed_image(), request);
 }

@@ -10,9 +10,9 @@
 
 #include "model/coordinator/outcome.h"
 #include "model/coordinator/record.h"
+#include "model/planted_bug.h"
 #include "model/replication/partition.h"
 #include "model/types.h"
-#include "model/planted_bug.h"
 #include "model/wire/control_batch.h"
 #include "sim/fiber.h"
 #include "sim/time.h"

@@ -36,8 +36,8 @@ void GroupCoordinator::on_elected(const std::shared_ptr<replication::Partition>&
     }
     const auto stream =
         static_cast<std::uint64_t>(index) << 32 | static_cast<std::uint32_t>(epoch.value());
-    const auto trace =
-        std::make_shared<GroupTrace>(options_.incarnation, to_string(partition->partition()), epoch);
+    const auto trace = std::make_shared<GroupTrace>(options_.incarnation,
+                                                    to_string(partition->partition()), epoch);
     const auto shard = std::make_shared<Shard>(
         coordinator::ShardLog(partition, options_.config.bug),
         GroupShard(options_.config, options_.random.split("member ids", stream), trace),

@@ -38,7 +38,7 @@ public:
     struct Options {
         const config::BrokerConfig& config;
         const metadata::ControlPlane& controllers;  // For the metadata.
-        sim::Incarnation incarnation;                             // Of the broker.
+        sim::Incarnation incarnation;               // Of the broker.
         sim::Random random;                         // For member ids: differs in each incarnation.
         replication::TransactionVerification& verification;
         sim::TaskGroup& tasks;

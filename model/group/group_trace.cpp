@@ -58,18 +58,19 @@ void GroupTrace::loaded(Offset end, const Generations& groups, std::size_t offse
     if (!incarnation_) return;
     const auto subjects = subjects_of(groups);
     incarnation_->emit(CoordinatorLoaded{.partition = partition_,
-                                  .coordinator_epoch = epoch_.value(),
-                                  .end = end.value(),
-                                  .groups = static_cast<std::int64_t>(groups.size()),
-                                  .offsets = static_cast<std::int64_t>(offsets)},
-                {.changed = sim::Changed::kYes, .subjects = subjects});
+                                         .coordinator_epoch = epoch_.value(),
+                                         .end = end.value(),
+                                         .groups = static_cast<std::int64_t>(groups.size()),
+                                         .offsets = static_cast<std::int64_t>(offsets)},
+                       {.changed = sim::Changed::kYes, .subjects = subjects});
 }
 
 void GroupTrace::unloaded(const Generations& groups) {
     if (!std::exchange(is_loaded_, false) || !incarnation_) return;
     const auto subjects = subjects_of(groups);
-    incarnation_->emit(CoordinatorUnloaded{.partition = partition_, .coordinator_epoch = epoch_.value()},
-                {.changed = sim::Changed::kYes, .subjects = subjects});
+    incarnation_->emit(
+        CoordinatorUnloaded{.partition = partition_, .coordinator_epoch = epoch_.value()},
+        {.changed = sim::Changed::kYes, .subjects = subjects});
 }
 
 // --- Groups.

@@ -37,8 +37,8 @@ enum class PartialTail : std::uint8_t { kRefuse, kDrop };
 
 /// Splits the bytes into batches, and checks the structure and checksum of each.
 /// Fails: kCorruptMessage; kInvalidRecord when it is of an older format.
-sim::Result<void, wire::ErrorCode> split_batches(std::span<const std::byte> records, PartialTail tail,
-                                              IncomingBatches& into);
+sim::Result<void, wire::ErrorCode> split_batches(std::span<const std::byte> records,
+                                                 PartialTail tail, IncomingBatches& into);
 
 struct StampingRules {
     const LogConfig& config;

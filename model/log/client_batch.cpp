@@ -117,7 +117,7 @@ void refresh(IncomingBatches& batches, std::span<const std::byte> records) {
 
 /// Replaces the batch by one with the same records, compressed with the codec of the topic.
 ValidationResult recompress(std::vector<std::byte>& records, wire::RecordReader& reader,
-                         const StampingRules& rules, IncomingBatches& batches) {
+                            const StampingRules& rules, IncomingBatches& batches) {
     constexpr std::int64_t kTimestampMin = -1;          // Kafka's builder fails below.
     constexpr std::size_t kRoomForLongerDeltas = 1024;  // An estimate.
     const RecordBatchView& batch = batches.views.front();
@@ -157,7 +157,7 @@ bool is_consistent(const RecordBatchView& batch) {
 }  // namespace
 
 ValidationResult take_client_batch(std::vector<std::byte>& records, const LogConfig& config,
-                                IncomingBatches& into) {
+                                   IncomingBatches& into) {
     into.clear();
     const auto entry = wire::first_entry(records);
     if (!entry) return refuse(ErrorCode::kCorruptMessage);
@@ -184,7 +184,8 @@ ValidationResult take_client_batch(std::vector<std::byte>& records, const LogCon
 }
 
 ValidationResult check_and_stamp_client_batch(std::vector<std::byte>& records,
-                                           const StampingRules& rules, IncomingBatches& batches) {
+                                              const StampingRules& rules,
+                                              IncomingBatches& batches) {
     const RecordBatchView& batch = batches.views.front();
     auto reader = wire::RecordReader::open(batch);
     if (!reader) return refuse(refusal_to_unpack(reader.error()));

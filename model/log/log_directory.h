@@ -34,7 +34,10 @@ public:
     };
 
     LogDirectory(sim::Incarnation incarnation, Options options)
-        : incarnation_(incarnation), path_(std::move(options.path)), broker_(options.broker), id_(options.id) {}
+        : incarnation_(incarnation),
+          path_(std::move(options.path)),
+          broker_(options.broker),
+          id_(options.id) {}
     LogDirectory(const LogDirectory&) = delete;
     LogDirectory& operator=(const LogDirectory&) = delete;
 

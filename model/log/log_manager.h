@@ -145,10 +145,10 @@ private:
     struct Checkpoints;
 
     // log_manager_load.cpp
-    DiskResult<void> open_directory(sim::Fiber& fiber, LogDirectory& directory, DirectoryState& ledger,
-                                    std::vector<CleanShutdown>& marks);
-    DiskResult<void> load_directory(sim::Fiber& fiber, LogDirectory& directory, DirectoryState& ledger,
-                                    const LogManagerStart& start);
+    DiskResult<void> open_directory(sim::Fiber& fiber, LogDirectory& directory,
+                                    DirectoryState& ledger, std::vector<CleanShutdown>& marks);
+    DiskResult<void> load_directory(sim::Fiber& fiber, LogDirectory& directory,
+                                    DirectoryState& ledger, const LogManagerStart& start);
     DiskResult<Checkpoints> read_checkpoints(sim::Fiber& fiber, const LogDirectory& directory);
     DiskResult<void> load_log(sim::Fiber& fiber, LogDirectory& directory,
                               const PartitionLogOptions& options, const LogManagerStart& start);

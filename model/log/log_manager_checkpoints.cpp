@@ -108,9 +108,9 @@ void LogManager::checkpoint(sim::Fiber& fiber, std::size_t index, std::string_vi
     }
     last = text;
     incarnation_.emit(OffsetsCheckpointed{.broker = options_.broker.value(),
-                                   .path = path,
-                                   .logs = static_cast<std::int64_t>(offsets.size())},
-               {.changed = sim::Changed::kNo});
+                                          .path = path,
+                                          .logs = static_cast<std::int64_t>(offsets.size())},
+                      {.changed = sim::Changed::kNo});
 }
 
 // --- The end -------------------------------------------------------------------------------
@@ -131,8 +131,9 @@ void LogManager::shut_down(sim::Fiber& fiber, std::optional<BrokerEpoch> broker_
             directory.fail(marked.error(), "mark a clean shutdown");
             continue;
         }
-        incarnation_.emit(CleanShutdownMarked{.broker = options_.broker.value(), .path = directory.path()},
-                   {.changed = sim::Changed::kYes});
+        incarnation_.emit(
+            CleanShutdownMarked{.broker = options_.broker.value(), .path = directory.path()},
+            {.changed = sim::Changed::kYes});
     }
 }
 

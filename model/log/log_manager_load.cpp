@@ -68,7 +68,8 @@ LogManager::Result<void> LogManager::open_directories(sim::Fiber& fiber) {
 }
 
 DiskResult<void> LogManager::open_directory(sim::Fiber& fiber, LogDirectory& directory,
-                                            DirectoryState& ledger, std::vector<CleanShutdown>& marks) {
+                                            DirectoryState& ledger,
+                                            std::vector<CleanShutdown>& marks) {
     sim::Disk& disk = directory.disk();
     if (auto made = disk.create_directory(fiber, directory.path()); !made) return made;
     const auto text = text_or_nothing(fiber, directory, kMetaPropertiesFile);
@@ -201,10 +202,10 @@ DiskResult<void> LogManager::load_log(sim::Fiber& fiber, LogDirectory& directory
 /// Reports partitions with logs in two directories. Only the operator can decide which one to keep.
 void LogManager::report_conflicts() const {
     incarnation_.emit(NodeFailed{.node = options_.broker.value(),
-                          .why = fmt::format("{}: another log directory has a log of this "
-                                             "partition, too; delete one of them",
-                                             fmt::join(conflicts_, ", "))},
-               {.changed = sim::Changed::kYes});
+                                 .why = fmt::format("{}: another log directory has a log of this "
+                                                    "partition, too; delete one of them",
+                                                    fmt::join(conflicts_, ", "))},
+                      {.changed = sim::Changed::kYes});
 }
 
 }  // namespace assize::model::log

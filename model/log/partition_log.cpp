@@ -21,7 +21,8 @@ PartitionLog::PartitionLog(LogDirectory& directory, std::string path,
       topic_id_(options.topic_id),
       topic_id_text_(options.topic_id.is_zero() ? "" : to_string(options.topic_id)),
       config_(options.config),
-      name_(directory.incarnation().process().simulation().trace().intern(to_string(options.partition))),
+      name_(directory.incarnation().process().simulation().trace().intern(
+          to_string(options.partition))),
       incoming_(std::make_unique<IncomingBatches>()) {}
 
 PartitionLog::~PartitionLog() = default;
@@ -103,12 +104,13 @@ std::optional<Offset> PartitionLog::maybe_increment_high_watermark(Offset high_w
 void PartitionLog::set_high_watermark(Offset high_watermark, HighWatermarkReason reason) {
     if (high_watermark == high_watermark_) return;
     const auto [low, high] = std::minmax(high_watermark_, high_watermark);
-    directory_.incarnation().emit(HighWatermarkMoved{.broker = directory_.broker().value(),
-                                              .topic_id = topic_id_text_,
-                                              .from = high_watermark_.value(),
-                                              .to = high_watermark.value(),
-                                              .reason = reason},
-                           {.changed = sim::Changed::kYes, .subjects = {records(low, high)}});
+    directory_.incarnation().emit(
+        HighWatermarkMoved{.broker = directory_.broker().value(),
+                           .topic_id = topic_id_text_,
+                           .from = high_watermark_.value(),
+                           .to = high_watermark.value(),
+                           .reason = reason},
+        {.changed = sim::Changed::kYes, .subjects = {records(low, high)}});
     high_watermark_ = high_watermark;
     producers_.on_high_watermark(high_watermark);
     // During a truncation the producer state is still that of the longer log.
@@ -118,11 +120,12 @@ void PartitionLog::set_high_watermark(Offset high_watermark, HighWatermarkReason
 void PartitionLog::set_recovery_point(Offset offset) {
     if (offset == recovery_point_) return;
     const auto [low, high] = std::minmax(recovery_point_, offset);
-    directory_.incarnation().emit(RecoveryPointMoved{.broker = directory_.broker().value(),
-                                              .topic_id = topic_id_text_,
-                                              .from = recovery_point_.value(),
-                                              .to = offset.value()},
-                           {.changed = sim::Changed::kYes, .subjects = {records(low, high)}});
+    directory_.incarnation().emit(
+        RecoveryPointMoved{.broker = directory_.broker().value(),
+                           .topic_id = topic_id_text_,
+                           .from = recovery_point_.value(),
+                           .to = offset.value()},
+        {.changed = sim::Changed::kYes, .subjects = {records(low, high)}});
     recovery_point_ = offset;
 }
 
@@ -207,8 +210,9 @@ PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fi
     ProducersExpired fact{
         .broker = directory_.broker().value(), .topic_id = topic_id_text_, .producer_ids = {}};
     for (const ProducerId id : expired) fact.producer_ids.push_back(id.value());
-    directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
-                                  .subjects = {records(log_start_offset_, log_end_offset_)}});
+    directory_.incarnation().emit(
+        fact,
+        {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, log_end_offset_)}});
     return expired.size();
 }
 

@@ -277,13 +277,14 @@ DiskResult<void> PartitionLog::note_epoch(sim::Fiber& fiber, LeaderEpoch epoch, 
     if (!changed && epochs_durable_) return {};
     if (auto written = write_epochs(fiber); !written) return written;
     if (!changed) return {};
-    directory_.incarnation().emit(LeaderEpochAssigned{.broker = directory_.broker().value(),
-                                               .topic_id = topic_id_text_,
-                                               .leader_epoch = epoch.value(),
-                                               .start = start.value()},
-                           {.changed = sim::Changed::kYes,
-                            .subjects = {{"leader_epoch", name_, epoch.value(), epoch.value() + 1},
-                                         records(start, next(start))}});
+    directory_.incarnation().emit(
+        LeaderEpochAssigned{.broker = directory_.broker().value(),
+                            .topic_id = topic_id_text_,
+                            .leader_epoch = epoch.value(),
+                            .start = start.value()},
+        {.changed = sim::Changed::kYes,
+         .subjects = {{"leader_epoch", name_, epoch.value(), epoch.value() + 1},
+                      records(start, next(start))}});
     return {};
 }
 

@@ -76,15 +76,16 @@ void PartitionLog::emit_cleaned(const Replacement& replacement) {
     const auto next = std::ranges::upper_bound(segments_, replacement.replaced.back()->base(), {},
                                                &LogSegment::base);
     const Offset end = (*next)->base();
-    directory_.incarnation().emit(LogCleaned{.broker = directory_.broker().value(),
-                                      .topic_id = topic_id_text_,
-                                      .base = base.value(),
-                                      .end = end.value(),
-                                      .records_before = replacement.records_before,
-                                      .records_after = replacement.records_after,
-                                      .bytes_before = bytes_before,
-                                      .bytes_after = replacement.cleaned->size()},
-                           {.changed = sim::Changed::kYes, .subjects = {records(base, end)}});
+    directory_.incarnation().emit(
+        LogCleaned{.broker = directory_.broker().value(),
+                   .topic_id = topic_id_text_,
+                   .base = base.value(),
+                   .end = end.value(),
+                   .records_before = replacement.records_before,
+                   .records_after = replacement.records_after,
+                   .bytes_before = bytes_before,
+                   .bytes_after = replacement.cleaned->size()},
+        {.changed = sim::Changed::kYes, .subjects = {records(base, end)}});
 }
 
 }  // namespace assize::model::log

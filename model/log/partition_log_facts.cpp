@@ -70,8 +70,9 @@ void PartitionLog::emit_producer(const wire::RecordBatchView& batch) {
                               .txn_first_offset = std::nullopt};
     if (!state.batches.empty()) fact.last_sequence = state.batches.back().last_sequence.value();
     if (state.txn_first_offset) fact.txn_first_offset = state.txn_first_offset->value();
-    directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
-                                  .subjects = {records(batch.base_offset(), batch.next_offset())}});
+    directory_.incarnation().emit(
+        fact, {.changed = sim::Changed::kYes,
+               .subjects = {records(batch.base_offset(), batch.next_offset())}});
 }
 
 /// Emits the state of all producers after it was rebuilt.
@@ -93,8 +94,9 @@ void PartitionLog::emit_producers() {
         fact.coordinator_epochs.push_back(state.coordinator_epoch.value_or(-1));
         fact.txn_first_offsets.push_back(state.txn_first_offset.value_or(Offset(-1)).value());
     }
-    directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
-                                  .subjects = {records(log_start_offset_, log_end_offset_)}});
+    directory_.incarnation().emit(
+        fact,
+        {.changed = sim::Changed::kYes, .subjects = {records(log_start_offset_, log_end_offset_)}});
 }
 
 /// Emits the last stable offset if it has changed and is below the high watermark, or if it is
@@ -141,7 +143,7 @@ void PartitionLog::emit_index_added(const LogSegment& segment, IndexSizes before
         fact.timestamp_offset = base + entry.relative_offset;
     }
     directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
-                                  .subjects = {records(segment.base(), log_end_offset_)}});
+                                         .subjects = {records(segment.base(), log_end_offset_)}});
 }
 
 /// Emits all entries of the indexes of a segment.
@@ -163,7 +165,7 @@ void PartitionLog::emit_indexed(const LogSegment& segment) {
         fact.timestamp_offsets.push_back(base + entry.relative_offset);
     }
     directory_.incarnation().emit(fact, {.changed = sim::Changed::kYes,
-                                  .subjects = {records(segment.base(), log_end_offset_)}});
+                                         .subjects = {records(segment.base(), log_end_offset_)}});
 }
 
 void PartitionLog::emit_looked_up(std::int64_t timestamp_ms, std::optional<Offset> found,

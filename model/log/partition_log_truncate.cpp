@@ -121,11 +121,11 @@ DiskResult<void> PartitionLog::restart_at(sim::Fiber& fiber, Offset start) {
     const Offset log_end_before = log_end_offset_;
     const auto [low, high] = std::minmax(log_start_offset_, start);
     directory_.incarnation().emit(LogRestarted{.broker = directory_.broker().value(),
-                                        .topic_id = topic_id_text_,
-                                        .from = log_end_before.value(),
-                                        .at = start.value()},
-                           {.changed = sim::Changed::kYes,
-                            .subjects = {records(low, std::max(high, log_end_before))}});
+                                               .topic_id = topic_id_text_,
+                                               .from = log_end_before.value(),
+                                               .at = start.value()},
+                                  {.changed = sim::Changed::kYes,
+                                   .subjects = {records(low, std::max(high, log_end_before))}});
     log_start_offset_ = start;
     log_end_offset_ = start;
     set_high_watermark(start, HighWatermarkReason::kTruncation);

@@ -14,8 +14,8 @@ namespace assize::model::broker {
 class ControllerNode {
 public:
     /// Requires: the arguments outlive this object.
-    ControllerNode(const sim::Incarnation& incarnation, const NodeSetup& setup, kraft::RaftNode& quorum,
-                   Cpu& cpu);
+    ControllerNode(const sim::Incarnation& incarnation, const NodeSetup& setup,
+                   kraft::RaftNode& quorum, Cpu& cpu);
 
     controller::QuorumController& controller() { return controller_; }
     /// Serves until the fiber is killed, the port is in use, or the controller has failed.

@@ -152,7 +152,7 @@ wire::EnvelopeResponse answer(const rpc::RequestContext& context,
 
 template <class Request, auto handle>
 wire::EnvelopeResponse respond_to_embedded(sim::Fiber& fiber, ControllerServices& node,
-                                       EmbeddedRequest& enclosed) {
+                                           EmbeddedRequest& enclosed) {
     const auto request = read_request<Request>(enclosed.context, enclosed.body);
     if (!request) return refused(ErrorCode::kInvalidRequest);
     return answer<Request>(enclosed.context, handle(fiber, node, enclosed.context, *request));
@@ -203,10 +203,10 @@ wire::EnvelopeResponse on_envelope(sim::Fiber& fiber, ControllerServices& node,
     const auto row = std::ranges::find(kEnclosed, header->api_key, &EmbeddedRequestRow::key);
     if (row == std::end(kEnclosed)) return refused(ErrorCode::kInvalidRequest);
     EmbeddedRequest enclosed{{.header = std::move(*header),
-                       .peer = context.peer,
-                       .message = context.message,
-                       .size_bytes = envelope.request_data.size()},
-                      std::move(reader)};
+                              .peer = context.peer,
+                              .message = context.message,
+                              .size_bytes = envelope.request_data.size()},
+                             std::move(reader)};
     return row->open(fiber, node, enclosed);
 }
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <string_view>
 
-#include "model/node/metadata_feed.h"
-#include "model/broker/node_setup.h"
 #include "model/broker/broker_control_plane.h"
+#include "model/broker/node_setup.h"
+#include "model/node/metadata_feed.h"
 #include "model/rpc/client.h"
 #include "model/types.h"
 #include "sim/fiber.h"

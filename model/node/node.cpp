@@ -8,13 +8,13 @@
 
 #include "model/broker/broker.h"
 #include "model/broker/cpu.h"
-#include "model/node/kraft_control_plane.h"
-#include "model/node/metadata_feed.h"
-#include "model/node/raft_transport.h"
 #include "model/controller/kraft/raft_node.h"
 #include "model/log/log_manager.h"
 #include "model/node/controller_node.h"
+#include "model/node/kraft_control_plane.h"
+#include "model/node/metadata_feed.h"
 #include "model/node/quorum_listeners.h"
+#include "model/node/raft_transport.h"
 #include "model/replication/topic_log_config.h"
 #include "sim/process.h"
 #include "sim/sync/task_group.h"
@@ -168,9 +168,7 @@ void Node::run_in_quorum(sim::Fiber& fiber, log::LogManager& logs) {
 
 void Node::run_broker(sim::Fiber& fiber, log::LogManager& logs) {
     KraftControlPlane controllers(*quorum_, feed_, setup_.voters, setup_.name());
-    Broker broker(
-        fiber,
-        {.setup = setup_, .logs = logs, .controllers = controllers, .cpu = cpu_});
+    Broker broker(fiber, {.setup = setup_, .logs = logs, .controllers = controllers, .cpu = cpu_});
     sim::TaskGroup tasks(fiber);
     tasks.spawn([this](sim::Fiber& task) { drive_feed(task); });
     tasks.spawn([&](sim::Fiber& task) {
@@ -201,7 +199,7 @@ void Node::drive_feed(sim::Fiber& fiber) {
 void Node::end_because(sim::Fiber& fiber, std::string_view why) {
     if (std::exchange(ended_, true)) return;
     fiber.incarnation().emit(NodeFailed{setup_.config.node_id.value(), std::string(why)},
-                      {.changed = sim::Changed::kYes});
+                             {.changed = sim::Changed::kYes});
     controls_.changed_.notify_all();
 }
 

@@ -64,11 +64,11 @@ void AlterPartitionManager::take_answers(sim::Fiber& fiber,
             if (found == asked.end()) continue;
             const IsrProposal& proposal = found->second;
             const IsrResponse answer{.error = partition.error_code,
-                                   .proposed_in = proposal.leader_epoch,
-                                   .proposed_upon = proposal.partition_epoch,
-                                   .leader_epoch = LeaderEpoch(partition.leader_epoch),
-                                   .partition_epoch = PartitionEpoch(partition.partition_epoch),
-                                   .isr = metadata::to_broker_ids(partition.isr)};
+                                     .proposed_in = proposal.leader_epoch,
+                                     .proposed_upon = proposal.partition_epoch,
+                                     .leader_epoch = LeaderEpoch(partition.leader_epoch),
+                                     .partition_epoch = PartitionEpoch(partition.partition_epoch),
+                                     .isr = metadata::to_broker_ids(partition.isr)};
             const Resend again = proposal.requester->on_isr_response(answer, fiber.wall_time());
             if (again == Resend::kNo) asked.erase(found);
         }

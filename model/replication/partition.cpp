@@ -89,7 +89,7 @@ Partition::Result<void> Partition::begin_to_lead(
 }
 
 void Partition::continue_leading(const metadata::PartitionRegistration& registration,
-                              sim::WallInstant now) {
+                                 sim::WallInstant now) {
     learn(registration);
     auto& leader = std::get<LeaderState>(role_);
     const std::int32_t min_isr_before = leader.effective_min_isr(min_insync_replicas_);

@@ -110,11 +110,11 @@ public:
     };
     /// Fails: kKafkaStorageError.
     Result<RoleChange> become_leader(sim::Fiber& fiber,
-                                 const metadata::PartitionRegistration& registration,
-                                 std::shared_ptr<log::PartitionLog> log);
+                                     const metadata::PartitionRegistration& registration,
+                                     std::shared_ptr<log::PartitionLog> log);
     Result<RoleChange> become_follower(sim::Fiber& fiber,
-                                   const metadata::PartitionRegistration& registration,
-                                   std::shared_ptr<log::PartitionLog> log);
+                                       const metadata::PartitionRegistration& registration,
+                                       std::shared_ptr<log::PartitionLog> log);
     /// Stops the replica because it is deleted or its directory failed. Waiting requests fail.
     void stop(wire::ErrorCode answer_from_now_on);
 
@@ -210,7 +210,8 @@ private:
     void learn(const metadata::PartitionRegistration& registration);
     Result<void> begin_to_lead(sim::Fiber& fiber,
                                const metadata::PartitionRegistration& registration);
-    void continue_leading(const metadata::PartitionRegistration& registration, sim::WallInstant now);
+    void continue_leading(const metadata::PartitionRegistration& registration,
+                          sim::WallInstant now);
 
     // Producing.
     std::optional<wire::ErrorCode> refusal_to_append(Acks acks) const;

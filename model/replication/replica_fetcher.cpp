@@ -43,13 +43,14 @@ ReplicaFetcher::Key ReplicaFetcher::key_of(const Partition& partition) {
 
 void ReplicaFetcher::add(std::shared_ptr<Partition> partition, LeaderEpoch epoch) {
     const Offset end = partition->log()->log_end_offset();
-    options_.incarnation.emit(FetcherStarted{.broker = options_.broker,
-                                      .topic_id = partition->topic_id_text(),
-                                      .leader = options_.leader,
-                                      .leader_epoch = epoch,
-                                      .fetch_offset = end},
-                       {.changed = sim::Changed::kYes,
-                        .subjects = {records_from(*partition, end), epoch_of(*partition, epoch)}});
+    options_.incarnation.emit(
+        FetcherStarted{.broker = options_.broker,
+                       .topic_id = partition->topic_id_text(),
+                       .leader = options_.leader,
+                       .leader_epoch = epoch,
+                       .fetch_offset = end},
+        {.changed = sim::Changed::kYes,
+         .subjects = {records_from(*partition, end), epoch_of(*partition, epoch)}});
     const Key key = key_of(*partition);
     const bool is_new =
         following_.try_emplace(key, Following{.partition = std::move(partition), .epoch = epoch})
@@ -63,13 +64,14 @@ void ReplicaFetcher::remove(const Partition& partition, std::string_view reason)
     if (found == following_.end()) return;
     const LeaderEpoch epoch = found->second.epoch;
     const Offset end = partition.log()->log_end_offset();
-    options_.incarnation.emit(FetcherStopped{.broker = options_.broker,
-                                      .topic_id = partition.topic_id_text(),
-                                      .leader = options_.leader,
-                                      .leader_epoch = epoch,
-                                      .reason = reason},
-                       {.changed = sim::Changed::kYes,
-                        .subjects = {records_from(partition, end), epoch_of(partition, epoch)}});
+    options_.incarnation.emit(
+        FetcherStopped{.broker = options_.broker,
+                       .topic_id = partition.topic_id_text(),
+                       .leader = options_.leader,
+                       .leader_epoch = epoch,
+                       .reason = reason},
+        {.changed = sim::Changed::kYes,
+         .subjects = {records_from(partition, end), epoch_of(partition, epoch)}});
     following_.erase(found);
 }
 
@@ -170,7 +172,8 @@ void ReplicaFetcher::take(sim::Fiber& fiber, const Asked& asked, ResponsePartiti
     }
 }
 
-void ReplicaFetcher::take_records(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer) {
+void ReplicaFetcher::take_records(sim::Fiber& fiber, const Asked& asked,
+                                  ResponsePartition& answer) {
     const auto bytes = static_cast<std::int64_t>(answer.records ? answer.records->size() : 0);
     const auto taken = asked.partition->append_as_follower(
         fiber, {.epoch = asked.epoch,

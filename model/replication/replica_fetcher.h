@@ -78,7 +78,8 @@ private:
 
     void take(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer);
     void take_records(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer);
-    void truncate_to_divergence(sim::Fiber& fiber, const Asked& asked, const ResponsePartition& answer);
+    void truncate_to_divergence(sim::Fiber& fiber, const Asked& asked,
+                                const ResponsePartition& answer);
     void handle_out_of_range(sim::Fiber& fiber, const Asked& asked);
     std::optional<Offset> ask_offset(sim::Fiber& fiber, const Asked& asked,
                                      std::int64_t timestamp_ms);

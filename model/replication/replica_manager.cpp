@@ -57,7 +57,7 @@ ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
     }
     const metadata::TopicImage* known = image_.topics.find(topic);
     return sim::Failure(missing_partition_error(known ? known->partition(partition) : nullptr,
-                                     ErrorCode::kUnknownTopicOrPartition));
+                                                ErrorCode::kUnknownTopicOrPartition));
 }
 
 ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
@@ -73,8 +73,8 @@ ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
         missing_partition_error(known->partition(partition), ErrorCode::kUnknownTopicOrPartition));
 }
 
-ErrorCode ReplicaManager::missing_partition_error(const metadata::PartitionRegistration* registration,
-                                       ErrorCode unknown) const {
+ErrorCode ReplicaManager::missing_partition_error(
+    const metadata::PartitionRegistration* registration, ErrorCode unknown) const {
     return registration ? ErrorCode::kNotLeaderOrFollower : unknown;
 }
 

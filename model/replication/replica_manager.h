@@ -203,8 +203,7 @@ private:
     bool fetch_all(sim::Fiber& fiber, PendingFetch& fetch);
     void wait_for_more(sim::Fiber& fiber, PendingFetch& fetch);
     FetchedPartition read_again(sim::Fiber& fiber, const PendingFetch& fetch, std::size_t index);
-    bool fetch_again(sim::Fiber& fiber, PendingFetch& fetch,
-                     const std::vector<std::size_t>& woken);
+    bool fetch_again(sim::Fiber& fiber, PendingFetch& fetch, const std::vector<std::size_t>& woken);
     void fetch_final_read(sim::Fiber& fiber, PendingFetch& fetch);
     std::vector<std::size_t> wait_for_progress(sim::Fiber& fiber, PendingFetch& fetch,
                                                WaitingFiber& waiting,
@@ -220,7 +219,7 @@ private:
     /// created again.
     Result<std::shared_ptr<Partition>> find(const PartitionToFetch& asked, TopicsNamed named) const;
     wire::ErrorCode missing_partition_error(const metadata::PartitionRegistration* registration,
-                                 wire::ErrorCode unknown) const;
+                                            wire::ErrorCode unknown) const;
 
     const ReplicaManagerOptions options_;
     AlterPartitionManager isr_proposals_;

@@ -38,8 +38,9 @@ void ReplicaManager::remove(sim::Fiber& fiber, const metadata::LocalChanges::Rem
         topics_.erase(topic);
     }
     stop_fetching(*partition, "metadata");
-    partition->stop(missing_partition_error(image_.topics.find(removed.topic_id, removed.partition.partition),
-                                 ErrorCode::kUnknownTopicOrPartition));
+    partition->stop(
+        missing_partition_error(image_.topics.find(removed.topic_id, removed.partition.partition),
+                                ErrorCode::kUnknownTopicOrPartition));
     leaderships_.report(partition);
     // If the directory has failed meanwhile, there is nothing left to remove.
     static_cast<void>(options_.logs.remove(fiber, removed.partition));
@@ -83,13 +84,14 @@ Partition& ReplicaManager::partition_for(const metadata::LocalPartition& local) 
     ids_by_name_.insert_or_assign(local.partition.topic, local.topic_id);
     std::shared_ptr<Partition>& partition = topic.partitions[local.partition.partition];
     if (!partition) {
-        partition = std::make_shared<Partition>(local.partition, local.topic_id,
-                                                PartitionContext{.incarnation = options_.incarnation,
-                                                                 .broker = options_.broker,
-                                                                 .config = options_.config,
-                                                                 .logs = options_.logs,
-                                                                 .eligibility = *this,
-                                                                 .isr_proposals = isr_proposals_});
+        partition =
+            std::make_shared<Partition>(local.partition, local.topic_id,
+                                        PartitionContext{.incarnation = options_.incarnation,
+                                                         .broker = options_.broker,
+                                                         .config = options_.config,
+                                                         .logs = options_.logs,
+                                                         .eligibility = *this,
+                                                         .isr_proposals = isr_proposals_});
         const config::TopicConfig config =
             metadata::topic_config(image_, local.partition.topic, options_.config);
         partition->set_min_insync_replicas(config.min_insync_replicas);
@@ -121,14 +123,14 @@ ReplicaFetcher* ReplicaManager::fetcher_for(BrokerId leader, std::int32_t partit
     const metadata::BrokerRegistration* registration = image_.broker(leader);
     const auto address = registration ? options_.address_of(*registration) : std::nullopt;
     if (!address) return nullptr;
-    fetcher =
-        std::make_unique<ReplicaFetcher>(ReplicaFetcher::Options{.incarnation = options_.incarnation,
-                                                                 .broker = options_.broker,
-                                                                 .leader = leader,
-                                                                 .address = *address,
-                                                                 .config = options_.config,
-                                                                 .throttle = throttles_.follower},
-                                         broker_epoch_);
+    fetcher = std::make_unique<ReplicaFetcher>(
+        ReplicaFetcher::Options{.incarnation = options_.incarnation,
+                                .broker = options_.broker,
+                                .leader = leader,
+                                .address = *address,
+                                .config = options_.config,
+                                .throttle = throttles_.follower},
+        broker_epoch_);
     tasks_->spawn([it = fetcher.get()](sim::Fiber& fiber) { it->run(fiber); });
     return fetcher.get();
 }

@@ -58,15 +58,16 @@ void TransactionVerification::emit_verified(const TransactionalProducer& produce
                                             ErrorCode error) const {
     const std::string name = to_string(partition);
     const std::int64_t epoch = producer.epoch.value();
-    const sim::NameId id = incarnation_.process().simulation().trace().intern(producer.transactional_id);
+    const sim::NameId id =
+        incarnation_.process().simulation().trace().intern(producer.transactional_id);
     incarnation_.emit(TransactionVerified{.transactional_id = producer.transactional_id,
-                                   .producer_id = producer.id.value(),
-                                   .producer_epoch = epoch,
-                                   .partition = name,
-                                   .error = error == ErrorCode::kNone ? std::string_view()
-                                                                      : to_string(error)},
-               {.changed = sim::Changed::kNo,
-                .subjects = {sim::Subject{"transaction", id, epoch, epoch + 1}}});
+                                          .producer_id = producer.id.value(),
+                                          .producer_epoch = epoch,
+                                          .partition = name,
+                                          .error = error == ErrorCode::kNone ? std::string_view()
+                                                                             : to_string(error)},
+                      {.changed = sim::Changed::kNo,
+                       .subjects = {sim::Subject{"transaction", id, epoch, epoch + 1}}});
 }
 
 }  // namespace assize::model::replication

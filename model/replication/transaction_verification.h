@@ -24,7 +24,10 @@ public:
     /// Requires: the arguments outlive this object.
     TransactionVerification(const sim::Incarnation& incarnation, const config::BrokerConfig& config,
                             const ReplicaManager& replicas, AddPartitionsToTxnManager& coordinators)
-        : incarnation_(incarnation), config_(config), replicas_(replicas), coordinators_(coordinators) {}
+        : incarnation_(incarnation),
+          config_(config),
+          replicas_(replicas),
+          coordinators_(coordinators) {}
 
     /// A write of the producer to a partition that this broker leads.
     struct Write {

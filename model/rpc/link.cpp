@@ -166,14 +166,14 @@ void Link::fail(RpcError error, std::optional<sim::MonotonicInstant> at) {
 void Link::time_out(sim::Fiber& fiber, Ticket ticket) {
     const sim::Address peer = connection_.remote();
     fiber.incarnation().emit(RequestTimedOut{peer.host, peer.port, slot(ticket).correlation_id},
-                      {.changed = sim::Changed::kYes});
+                             {.changed = sim::Changed::kYes});
     fail(RpcError::kTimedOut, fiber.now());
 }
 
 void Link::refuse(sim::Fiber& fiber, std::string first_bytes) {
     const sim::Address peer = connection_.remote();
     fiber.incarnation().emit(ResponseRefused{peer.host, peer.port, std::move(first_bytes)},
-                      {.changed = sim::Changed::kYes});
+                             {.changed = sim::Changed::kYes});
     fail(RpcError::kBadResponse, fiber.now());
 }
 

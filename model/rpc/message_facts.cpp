@@ -37,22 +37,22 @@ void emit_sent(const sim::Incarnation& incarnation, const Message& message, sim:
     std::optional<std::string_view> error;
     if (wire::is_error(message.error)) error = to_string(message.error);
     incarnation.emit(MessageSent{.api = to_string(message.api),
-                          .side = message.side,
-                          .peer = message.peer,
-                          .correlation_id = message.correlation_id,
-                          .bytes = message.bytes,
-                          .error = error},
-              about(message, frame));
+                                 .side = message.side,
+                                 .peer = message.peer,
+                                 .correlation_id = message.correlation_id,
+                                 .bytes = message.bytes,
+                                 .error = error},
+                     about(message, frame));
 }
 
 void emit_received(const sim::Incarnation& incarnation, const Message& message,
                    std::optional<sim::MessageId> frame) {
     incarnation.emit(MessageReceived{.api = to_string(message.api),
-                              .side = message.side,
-                              .peer = message.peer,
-                              .correlation_id = message.correlation_id,
-                              .bytes = message.bytes},
-              about(message, frame));
+                                     .side = message.side,
+                                     .peer = message.peer,
+                                     .correlation_id = message.correlation_id,
+                                     .bytes = message.bytes},
+                     about(message, frame));
 }
 
 }  // namespace assize::model::rpc

@@ -85,11 +85,13 @@ bool Server::send(sim::Fiber& fiber, sim::Connection& connection, const RequestC
     const std::size_t bytes = response.size();
     const auto sent = connection.send(fiber, std::move(response));
     if (!sent) return false;
-    emit_sent(fiber.incarnation(), message(context, MessageSide::kResponse, bytes, answer.error()), *sent);
+    emit_sent(fiber.incarnation(), message(context, MessageSide::kResponse, bytes, answer.error()),
+              *sent);
     return true;
 }
 
-HandlerResult Server::answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader) const {
+HandlerResult Server::answer_to(sim::Fiber& fiber, RequestContext& context,
+                                wire::Reader& reader) const {
     auto header = wire::decode_request_header(reader);
     if (!header) {
         context.header = kNoHeader;
@@ -119,18 +121,19 @@ HandlerResult Server::unsupported_version_response(const RequestContext& context
                                  .min_version = own.min,
                                  .max_version = own.max});
     return HandlerResult(wire::encode_response(context.header.correlation_id, 0, response),
-                  response.error_code);
+                         response.error_code);
 }
 
 void Server::refuse(sim::Fiber& fiber, const RequestContext& context, RefusalReason reason,
                     std::string first_bytes) const {
-    fiber.incarnation().emit(RequestRefused{.peer = context.peer.host,
-                                     .peer_port = context.peer.port,
-                                     .reason = reason,
-                                     .api_key = static_cast<std::int16_t>(context.header.api_key),
-                                     .api_version = context.header.api_version,
-                                     .first_bytes = std::move(first_bytes)},
-                      {.changed = sim::Changed::kYes, .message = context.message});
+    fiber.incarnation().emit(
+        RequestRefused{.peer = context.peer.host,
+                       .peer_port = context.peer.port,
+                       .reason = reason,
+                       .api_key = static_cast<std::int16_t>(context.header.api_key),
+                       .api_version = context.header.api_version,
+                       .first_bytes = std::move(first_bytes)},
+        {.changed = sim::Changed::kYes, .message = context.message});
 }
 
 }  // namespace assize::model::rpc

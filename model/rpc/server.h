@@ -51,8 +51,8 @@ public:
     template <class Response>
     static HandlerResult with(const RequestContext& request, const Response& response) {
         return HandlerResult(wire::encode_response(request.header.correlation_id,
-                                            request.header.api_version, response),
-                      first_error(response));
+                                                   request.header.api_version, response),
+                             first_error(response));
     }
 
     const std::optional<RefusalReason>& refusal() const { return refusal_; }
@@ -68,7 +68,8 @@ private:
 };
 
 /// Handles a request in a supported version. `body` begins after the header.
-using Handler = std::function<HandlerResult(sim::Fiber&, const RequestContext&, wire::Reader& body)>;
+using Handler =
+    std::function<HandlerResult(sim::Fiber&, const RequestContext&, wire::Reader& body)>;
 
 struct ServerOptions {
     sim::Port port;

@@ -44,7 +44,7 @@ class MarkerSender {
 public:
     struct Options {
         const metadata::ControlPlane& controllers;  // For the leaders of partitions.
-        sim::Incarnation incarnation;                             // Of the broker.
+        sim::Incarnation incarnation;               // Of the broker.
         std::string client_id;
         std::function<std::optional<sim::Address>(const metadata::BrokerRegistration&)> address_of;
         sim::TaskGroup& tasks;

@@ -64,15 +64,15 @@ void TransactionCoordinator::on_elected(const std::shared_ptr<replication::Parti
     if (before) before->close();
     const auto shard = std::make_shared<Shard>(
         coordinator::ShardLog(partition, options_.config.bug),
-        TransactionShard(
-            {.config = options_.config,
-             .version = [this] { return version(); },
-             .new_producer_id = [this] { return producer_ids_.take(); },
-             .send_markers =
-                 [this, index](const TransactionMarkers& markers) {
-                     markers_.send(shards_.at(index), markers);
-                 },
-             .trace = TransactionTrace(options_.incarnation, to_string(partition->partition()), epoch)}),
+        TransactionShard({.config = options_.config,
+                          .version = [this] { return version(); },
+                          .new_producer_id = [this] { return producer_ids_.take(); },
+                          .send_markers =
+                              [this, index](const TransactionMarkers& markers) {
+                                  markers_.send(shards_.at(index), markers);
+                              },
+                          .trace = TransactionTrace(options_.incarnation,
+                                                    to_string(partition->partition()), epoch)}),
         kTombstoneTimeout, options_.tasks);
     shards_.insert_or_assign(index, CoordinatorShard{shard, epoch});
     options_.tasks.spawn([before, shard](sim::Fiber& fiber) {

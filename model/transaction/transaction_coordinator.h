@@ -41,7 +41,7 @@ public:
     struct Options {
         const config::BrokerConfig& config;
         metadata::ControlPlane& controllers;  // For metadata, and blocks of producer ids.
-        sim::Incarnation incarnation;                       // Of the broker.
+        sim::Incarnation incarnation;         // Of the broker.
         /// Returns none while the broker is not registered.
         std::function<std::optional<BrokerEpoch>()> broker_epoch;
         std::function<std::optional<sim::Address>(const metadata::BrokerRegistration&)> address_of;

@@ -53,18 +53,18 @@ void TransactionTrace::state_changed(const Transition& transition) const {
     const std::string partitions = text_of(to.partitions);
     sim::Trace& trace = incarnation_->process().simulation().trace();
     incarnation_->emit(TransactionStateChanged{.transactional_id = transition.transactional_id,
-                                        .producer_id = to.producer_id.value(),
-                                        .producer_epoch = epoch.value(),
-                                        .coordinator_epoch = epoch_.value(),
-                                        .from = transition.from ? to_string(*transition.from)
-                                                                : std::string_view(),
-                                        .to = to_string(to.state),
-                                        .partitions = partitions,
-                                        .timeout_ms = to.timeout_ms,
-                                        .reason = transition.reason,
-                                        .written_at = transition.written_at.value()},
-                {.changed = sim::Changed::kYes,
-                 .subjects = {subject_of(trace, transition.transactional_id, epoch)}});
+                                               .producer_id = to.producer_id.value(),
+                                               .producer_epoch = epoch.value(),
+                                               .coordinator_epoch = epoch_.value(),
+                                               .from = transition.from ? to_string(*transition.from)
+                                                                       : std::string_view(),
+                                               .to = to_string(to.state),
+                                               .partitions = partitions,
+                                               .timeout_ms = to.timeout_ms,
+                                               .reason = transition.reason,
+                                               .written_at = transition.written_at.value()},
+                       {.changed = sim::Changed::kYes,
+                        .subjects = {subject_of(trace, transition.transactional_id, epoch)}});
 }
 
 }  // namespace assize::model::transaction

@@ -62,8 +62,8 @@ private:
     const EventLog& log_;
     std::vector<Period> periods_;
     std::vector<Holding> sockets_;
-    std::map<std::string_view, std::size_t> open_periods_;   // By group: which of `periods_`.
-    std::map<std::string_view, std::size_t> open_holdings_;  // By process: which of `sockets_`.
+    std::map<std::string_view, std::size_t> open_periods_;       // By group: which of `periods_`.
+    std::map<std::string_view, std::size_t> open_holdings_;      // By process: which of `sockets_`.
     std::map<std::string_view, std::string_view> coordinators_;  // Processes, by group.
     std::map<std::string_view, std::string_view> members_;       // Groups, by process.
 };

@@ -256,7 +256,7 @@ std::vector<Field<FaultTable>> actions_in(std::type_identity<std::variant<A...>>
     return {action<A>()...};
 }
 
-// In the order of the planted bug.
+// In the order of the variant.
 const std::vector<Field<FaultTable>>& actions() {
     static const auto kActions = actions_in(std::type_identity<FaultAction>());
     return kActions;

@@ -67,7 +67,8 @@ bool rise(const std::vector<LatencyDistribution::Quantile>& points) {
     return !points.empty() && points.back().per_mille == 1000;
 }
 
-std::optional<LatencyDistribution> read_uniform(Reading& reading, const Value& value, const Array& array) {
+std::optional<LatencyDistribution> read_uniform(Reading& reading, const Value& value,
+                                                const Array& array) {
     if (array.size() != 2) {
         reading.refuse(value.place, fmt::format("expected [minimum, maximum], found an array of {}",
                                                 array.size()));

@@ -381,7 +381,7 @@ using FaultAction =
                  fault::AddPartitions, fault::AlterTopic, fault::AlterBrokers, fault::DeleteRecords,
                  fault::SlowProcessing, fault::ReadOffsets>;
 
-/// Returns the kinds in the order of the planted bug.
+/// Returns the kinds in the order of the variant.
 std::span<const FaultKind> fault_kinds();
 const FaultKind& kind_of(const FaultAction& action);
 /// Returns the name in scenario files: "crash", "power_loss" ...

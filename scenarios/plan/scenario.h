@@ -166,8 +166,8 @@ struct HuntScenario {
 struct Scenario {
     std::string name;  // Name of the file without folder and extension; plans contain it.
     std::string title = {};
-    std::uint64_t seed = 1;                                // Default; the user can override it.
-    std::optional<ReseedPlan> reseed = std::nullopt;       // Only in plans.
+    std::uint64_t seed = 1;                               // Default; the user can override it.
+    std::optional<ReseedPlan> reseed = std::nullopt;      // Only in plans.
     std::optional<model::PlantedBug> bug = std::nullopt;  // Default; the user can override it.
     ClusterScenario cluster = {};
     std::vector<TopicPlan> topics = {};

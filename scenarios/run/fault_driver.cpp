@@ -159,11 +159,12 @@ void FaultDriver::ask(Course& course) {
 
 void FaultDriver::state_answer(sim::Fiber& fiber, const Course& course, const std::string& what,
                                const Effect::Answer& answer) {
-    fiber.incarnation().emit(model::OperatorAnswered{.fault = course.number,
-                                              .action = std::string(name_of(course.plan->action)),
-                                              .error = answer.error,
-                                              .message = answer.message},
-                      {.changed = sim::Changed::kYes});
+    fiber.incarnation().emit(
+        model::OperatorAnswered{.fault = course.number,
+                                .action = std::string(name_of(course.plan->action)),
+                                .error = answer.error,
+                                .message = answer.message},
+        {.changed = sim::Changed::kYes});
     if (answer.error.empty()) return;
     refusals_.push_back(fmt::format("operator request failed ({}): {}{}{}", what, answer.error,
                                     answer.message.empty() ? "" : ": ", answer.message));

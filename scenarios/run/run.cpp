@@ -246,10 +246,10 @@ bool Run::heal() {
     });
     // A wait that was cut short says nothing about the cluster or its clients.
     if (has_to_stop()) return false;
-    const std::string lacks = whole ? wholeness.stuck_moves() : wholeness.missing();
-    if (whole && !lacks.empty()) result_.notes.push_back(lacks);
+    const std::string missing = whole ? wholeness.stuck_moves() : wholeness.missing();
+    if (whole && !missing.empty()) result_.notes.push_back(missing);
     state(model::HealingEnded{
-        .whole = whole, .excused = !whole && wholeness.is_excused(), .lacks = lacks});
+        .whole = whole, .excused = !whole && wholeness.is_excused(), .missing = missing});
     await(kOperatorLimit, [&] { return operator_->jobs() == 0; });
     const bool ended =
         await(workload_->longest_send(), [&] { return workload_->sends_have_ended(); });

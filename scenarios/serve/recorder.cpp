@@ -78,7 +78,8 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
         on_lost(exchange);
         return sim::Failure(taken.error());
     }
-    if (!exchange.attempts.empty()) exchange.client = exchange.attempts.front().producer->incarnation();
+    if (!exchange.attempts.empty())
+        exchange.client = exchange.attempts.front().producer->incarnation();
     exchange.has_response = request->acks != 0;
     if (exchange.has_response) return exchange;
     for (const auto& [producer, batch] : exchange.attempts) {
@@ -145,7 +146,8 @@ void Recorder::on_fetch(Exchange& exchange, model::wire::Reader& body) {
     const bool reads_committed = request->isolation_level == 1;
     ObservedConsumer*& known = consumer_of_[{exchange.client.process().name(), reads_committed}];
     if (!known) {
-        const sim::Incarnation life = processes_.add_consumer(exchange.header->client_id.value_or(""));
+        const sim::Incarnation life =
+            processes_.add_consumer(exchange.header->client_id.value_or(""));
         setup_.consumers.push_back(
             {.name = life.process().name(), .reads_committed = reads_committed});
         known = &consumers_.emplace_back(life, setup_.consumers.back(), names_, topics_);

@@ -10,7 +10,8 @@ namespace assize::scenarios {
 
 namespace {
 
-sim::Subject subject_of(const sim::Incarnation& life, const std::string& partition, model::Offset offset) {
+sim::Subject subject_of(const sim::Incarnation& life, const std::string& partition,
+                        model::Offset offset) {
     sim::Trace& trace = life.process().simulation().trace();
     return {"records", trace.intern(partition), offset.value(), offset.value() + 1};
 }

@@ -11,7 +11,7 @@
 namespace assize::sim {
 
 Result<DataFault, DiskError> Disk::admit(Fiber& fiber, DiskOperation operation,
-                                          std::string_view path) {
+                                         std::string_view path) {
     INVARIANT(&fiber.host() == &parts_.host, "a process uses the disk of another host");
     if (!is_normal_path(path)) return Failure(DiskError::kBadPath);
     return parts_.admit(fiber, operation, std::string(path));
@@ -35,8 +35,9 @@ Result<std::shared_ptr<CachedFile>, DiskError> Disk::create_file(Fiber& fiber,
                                                                  std::string_view path) {
     const auto parent = parts_.directories.parent_of(path);
     if (!parent) return Failure(parent.error());
-    fiber.incarnation().emit(FileCreated{parts_.host.id(), std::string(path)},
-                      {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
+    fiber.incarnation().emit(
+        FileCreated{parts_.host.id(), std::string(path)},
+        {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
     auto file = std::make_shared<CachedFile>(parts_.space, std::string(path));
     parts_.directories.create_file(path, file);
     return file;
@@ -76,9 +77,10 @@ Result<void, DiskError> Disk::rename(Fiber& fiber, std::string_view from, std::s
     const auto checked = check_rename(from, to);
     if (!checked || from == to) return checked;
 
-    fiber.incarnation().emit(PathRenamed{parts_.host.id(), std::string(from), std::string(to)},
-                      {.changed = Changed::kYes,
-                       .subjects = {whole_file(parts_.host, from), whole_file(parts_.host, to)}});
+    fiber.incarnation().emit(
+        PathRenamed{parts_.host.id(), std::string(from), std::string(to)},
+        {.changed = Changed::kYes,
+         .subjects = {whole_file(parts_.host, from), whole_file(parts_.host, to)}});
     if (const auto replaced = file_in(parts_.directories.tree().find(to))) replaced->unlink();
     parts_.directories.rename(from, to);
     notify_files_below(to);
@@ -110,8 +112,9 @@ Result<void, DiskError> Disk::unlink(Fiber& fiber, std::string_view path) {
     const auto checked = check_unlink(path);
     if (!checked) return checked;
 
-    fiber.incarnation().emit(PathUnlinked{parts_.host.id(), std::string(path)},
-                      {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
+    fiber.incarnation().emit(
+        PathUnlinked{parts_.host.id(), std::string(path)},
+        {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
     const auto file = file_in(parts_.directories.tree().find(path));
     parts_.directories.unlink(path);
     if (file) file->unlink();
@@ -183,8 +186,9 @@ Result<void, DiskError> Disk::sync_directory(Fiber& fiber, std::string_view path
     if (effect_in<disk_fault::Lies>(*admitted)) return {};
     const std::size_t changes = parts_.directories.pending_through(*last);
     if (changes == 0) return {};  // A sync of another directory has committed them.
-    fiber.incarnation().emit(DirectorySynced{parts_.host.id(), std::string(path), changes},
-                      {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
+    fiber.incarnation().emit(
+        DirectorySynced{parts_.host.id(), std::string(path), changes},
+        {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
     parts_.directories.commit_through(*last);
     return {};
 }

@@ -102,7 +102,7 @@ public:
 
 private:
     Result<DataFault, DiskError> admit(Fiber& fiber, DiskOperation operation,
-                                        std::string_view path);
+                                       std::string_view path);
     Result<std::shared_ptr<CachedFile>, DiskError> file_at(std::string_view path) const;
     Result<std::shared_ptr<CachedFile>, DiskError> create_file(Fiber& fiber, std::string_view path);
     Result<void, DiskError> check_rename(std::string_view from, std::string_view to) const;

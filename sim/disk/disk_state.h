@@ -28,7 +28,7 @@ struct DiskState {
     /// Admits an operation of a process. Returns the fault that distorts it, if any. May wait.
     /// Fails: kDead; the error of a fault.
     Result<DataFault, DiskError> admit(Fiber& fiber, DiskOperation operation,
-                                        const std::string& path) {
+                                       const std::string& path) {
         if (!fiber.incarnation().alive()) return Failure(DiskError::kDead);
         if (faults.empty()) [[likely]]
             return DataFault();

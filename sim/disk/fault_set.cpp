@@ -43,7 +43,7 @@ std::uint64_t DiskFaultSet::hits(DiskFaultId id) const {
 
 // All faults count the operation first, each exactly once; then their effects apply.
 Result<DataFault, DiskError> DiskFaultSet::let_through(Fiber& fiber, DiskOperation operation,
-                                                        std::string path) {
+                                                       std::string path) {
     std::vector<std::pair<DiskFaultId, DataFault>> striking;
     for (auto& [id, installed] : faults_) {
         const DiskFault& fault = *installed.fault;

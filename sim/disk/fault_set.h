@@ -41,7 +41,7 @@ public:
     /// it.
     /// Fails: the error of a fault; kDead if the process has ended meanwhile.
     Result<DataFault, DiskError> let_through(Fiber& fiber, DiskOperation operation,
-                                              std::string path);
+                                             std::string path);
 
     Random& random() { return random_; }
 

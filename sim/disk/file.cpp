@@ -131,10 +131,10 @@ Result<void, DiskError> File::write_back(Fiber& fiber, SyncOutcome fate) {
     const Subject synced = bytes_of_file(disk_->host, *file, {0, size});
     if (fate == SyncOutcome::kLost) {
         incarnation_.emit(FileSyncFailed{disk_->host.id(), bytes, size},
-                   {.changed = Changed::kYes, .subjects = {synced}});
+                          {.changed = Changed::kYes, .subjects = {synced}});
     } else {
         incarnation_.emit(FileSynced{disk_->host.id(), bytes, size},
-                   {.changed = Changed::kYes, .subjects = {synced}});
+                          {.changed = Changed::kYes, .subjects = {synced}});
     }
     file->finish_writeback(done);
     if (fate == SyncOutcome::kLost) return Failure(DiskError::kIo);

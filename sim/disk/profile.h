@@ -11,7 +11,8 @@ namespace assize::sim {
 /// Properties of a disk without faults, and its behaviour when power is lost.
 struct DiskProfile {
     std::int64_t capacity_bytes = 64ll << 30;
-    LatencyDistribution read_latency = LatencyDistribution::uniform(80_us, 150_us);  // For uncached pages.
+    LatencyDistribution read_latency =
+        LatencyDistribution::uniform(80_us, 150_us);  // For uncached pages.
     LatencyDistribution sync_latency = LatencyDistribution::uniform(300_us, 1_ms);
     std::int64_t bytes_per_second = 500'000'000;  // At most 9 000 000 000.
     /// Power loss: the chance that no unsynced data on the whole disk survives, and that all does.

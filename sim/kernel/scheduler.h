@@ -79,7 +79,7 @@ public:
     void fail(Process* process, std::exception_ptr exception);
 
     FiberGroup& open_group(Process& process, IncarnationId incarnation,
-                    void (*when_first_is_done)(Process&));
+                           void (*when_first_is_done)(Process&));
     /// Kills the fibers of a fiber group, and removes the fiber group when they have unwound.
     void close_group(FiberGroup& fiber_group);
     void pause(FiberGroup& fiber_group);

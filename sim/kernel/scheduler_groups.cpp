@@ -6,7 +6,7 @@
 namespace assize::sim::kernel {
 
 FiberGroup& Scheduler::open_group(Process& process, IncarnationId incarnation,
-                           void (*when_first_is_done)(Process&)) {
+                                  void (*when_first_is_done)(Process&)) {
     if (free_fiber_groups_.empty()) free_fiber_groups_.push_back(&fiber_groups_.emplace_back());
     FiberGroup& fiber_group = *free_fiber_groups_.back();
     free_fiber_groups_.pop_back();

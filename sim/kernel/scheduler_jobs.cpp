@@ -96,7 +96,8 @@ void Scheduler::run_job(Fiber& self) {
         try {
             (*self.body_)(self);
             const bool first = self.body_ != &self.own_body_;
-            if (first && !self.killed_) self.fiber_group_->when_first_is_done(*self.fiber_group_->process);
+            if (first && !self.killed_)
+                self.fiber_group_->when_first_is_done(*self.fiber_group_->process);
         } catch (const Killed&) {
         } catch (...) {
             fail(self.fiber_group_->process, std::current_exception());

@@ -15,7 +15,8 @@ NetworkError error_of(Wake wake) {
 
 }  // namespace
 
-Connection::Connection(tcp::Endpoints& endpoints, const tcp::End& end, const Incarnation& incarnation)
+Connection::Connection(tcp::Endpoints& endpoints, const tcp::End& end,
+                       const Incarnation& incarnation)
     : endpoints_(&endpoints),
       key_(end.tcp_state.key_of(end)),
       incarnation_(incarnation),

@@ -8,7 +8,10 @@
 namespace assize::sim {
 
 Listener::Listener(tcp::Endpoints& endpoints, const tcp::Backlog& backlog)
-    : endpoints_(&endpoints), key_(backlog.key), incarnation_(backlog.owner), address_(backlog.address) {}
+    : endpoints_(&endpoints),
+      key_(backlog.key),
+      incarnation_(backlog.owner),
+      address_(backlog.address) {}
 
 Listener::Listener(Listener&& other) noexcept
     : endpoints_(std::exchange(other.endpoints_, nullptr)),

@@ -25,7 +25,8 @@ struct LinkProfile {
 
     /// The link from a host to itself, unless set otherwise.
     static LinkProfile loopback() {
-        return {.latency = LatencyDistribution::uniform(10_us, 30_us), .bytes_per_second = 10'000'000'000};
+        return {.latency = LatencyDistribution::uniform(10_us, 30_us),
+                .bytes_per_second = 10'000'000'000};
     }
 };
 

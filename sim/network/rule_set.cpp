@@ -74,7 +74,7 @@ FrameDecision RuleSet::judge(const FrameInTransit& frame, const Subject& subject
 }
 
 void RuleSet::apply(Installed& by, const Verdict& verdict, const FrameInTransit& frame,
-                         const Subject& subject, FrameDecision& so_far) {
+                    const Subject& subject, FrameDecision& so_far) {
     const auto state = [&](const auto& fact) {
         simulation_.emit(
             fact, {.changed = Changed::kYes, .subjects = {subject}, .message = frame.message});

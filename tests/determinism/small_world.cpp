@@ -109,9 +109,10 @@ private:
         while (const auto bytes = connection.receive(fiber, 4'096, fiber.after(500_ms))) {
             if (!file->append(fiber, *bytes)) return;
             if (bytes->size() % 3 == 0 && !file->sync(fiber)) return;
-            fiber.incarnation().emit(Written{static_cast<std::int64_t>(bytes->size()),
-                                      file->size().value_or(-1), fiber.wall_time()},
-                              {.changed = Changed::kYes, .message = connection.last_received()});
+            fiber.incarnation().emit(
+                Written{static_cast<std::int64_t>(bytes->size()), file->size().value_or(-1),
+                        fiber.wall_time()},
+                {.changed = Changed::kYes, .message = connection.last_received()});
             if (!connection.send(fiber, std::vector<std::byte>(8))) return;
         }
     }
@@ -134,7 +135,8 @@ private:
             std::vector<std::byte> bytes(1 + random.below(3'000));
             if (!connection.send(fiber, std::move(bytes), fiber.after(200_ms))) return;
             if (!connection.receive_exactly(fiber, 8, fiber.after(200_ms))) return;
-            fiber.incarnation().emit(Answered{frame, fiber.now() - asked}, {.changed = Changed::kNo});
+            fiber.incarnation().emit(Answered{frame, fiber.now() - asked},
+                                     {.changed = Changed::kNo});
         }
     }
 

@@ -55,13 +55,17 @@ private:
     class Frame {
     public:
         Frame(KillStorm& storm, Fiber& fiber)
-            : storm_(storm), fiber_(fiber), incarnation_(fiber.incarnation()), owned_(std::make_unique<int>(1)) {
+            : storm_(storm),
+              fiber_(fiber),
+              incarnation_(fiber.incarnation()),
+              owned_(std::make_unique<int>(1)) {
             storm_.frames_alive_ += 1;
         }
         ~Frame() {
             storm_.frames_alive_ -= *owned_;
             const bool alive = incarnation_.alive();
-            const bool heard = incarnation_.emit(ProcessPaused{}, {.changed = Changed::kNo}).has_value();
+            const bool heard =
+                incarnation_.emit(ProcessPaused{}, {.changed = Changed::kNo}).has_value();
             if (heard != alive) storm_.acts_of_the_dead_ += 1;
             if (!alive && fiber_.wait(nullptr, fiber_.after(1_s)) != Wake::kKilled) {
                 storm_.acts_of_the_dead_ += 1;

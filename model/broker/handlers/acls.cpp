@@ -38,8 +38,8 @@ bool all_known(const Acls& acls) {
 
 }  // namespace
 
-rpc::HandlerResult on_describe_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
-                             wire::Reader& body) {
+rpc::HandlerResult on_describe_acls(sim::Fiber&, BrokerServices&,
+                                    const rpc::RequestContext& context, wire::Reader& body) {
     const auto request = read_request<wire::DescribeAclsRequest>(context, body);
     if (!request) return rpc::HandlerResult::close(request.error());
     if (!is_known(*request)) return rpc::HandlerResult::close(RefusalReason::kBadBody);
@@ -49,7 +49,7 @@ rpc::HandlerResult on_describe_acls(sim::Fiber&, BrokerServices&, const rpc::Req
 }
 
 rpc::HandlerResult on_create_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
-                           wire::Reader& body) {
+                                  wire::Reader& body) {
     const auto request = read_request<wire::CreateAclsRequest>(context, body);
     if (!request) return rpc::HandlerResult::close(request.error());
     if (!all_known(request->creations)) return rpc::HandlerResult::close(RefusalReason::kBadBody);
@@ -60,7 +60,7 @@ rpc::HandlerResult on_create_acls(sim::Fiber&, BrokerServices&, const rpc::Reque
 }
 
 rpc::HandlerResult on_delete_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
-                           wire::Reader& body) {
+                                  wire::Reader& body) {
     const auto request = read_request<wire::DeleteAclsRequest>(context, body);
     if (!request) return rpc::HandlerResult::close(request.error());
     if (!all_known(request->filters)) return rpc::HandlerResult::close(RefusalReason::kBadBody);

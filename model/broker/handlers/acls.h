@@ -12,10 +12,10 @@ namespace assize::model::broker {
 // permission closes the connection.
 
 rpc::HandlerResult on_describe_acls(sim::Fiber& fiber, BrokerServices& broker,
-                             const rpc::RequestContext& context, wire::Reader& body);
+                                    const rpc::RequestContext& context, wire::Reader& body);
 rpc::HandlerResult on_create_acls(sim::Fiber& fiber, BrokerServices& broker,
-                           const rpc::RequestContext& context, wire::Reader& body);
+                                  const rpc::RequestContext& context, wire::Reader& body);
 rpc::HandlerResult on_delete_acls(sim::Fiber& fiber, BrokerServices& broker,
-                           const rpc::RequestContext& context, wire::Reader& body);
+                                  const rpc::RequestContext& context, wire::Reader& body);
 
 }  // namespace assize::model::broker

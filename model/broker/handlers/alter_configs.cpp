@@ -99,7 +99,7 @@ private:
         }
         const auto whose = name.empty() ? config::Brokers::kAll : config::Brokers::kOne;
         const auto obstacle = find_config_error(after, whose, broker_.config,
-                                            broker_settings(broker_.image(), broker_.config));
+                                                broker_settings(broker_.image(), broker_.config));
         return obstacle ? std::optional(invalid_request(*obstacle)) : std::nullopt;
     }
 

@@ -9,8 +9,8 @@ wire::ApiVersionsResponse on_api_versions(sim::Fiber&, BrokerServices& broker,
                                           const rpc::RequestContext& context,
                                           const wire::ApiVersionsRequest& request) {
     return api_versions_response_to(request, context.header.api_version,
-                               {.cluster_id = broker.cluster_id, .node = broker.broker},
-                               offered_versions(broker.config), broker.image());
+                                    {.cluster_id = broker.cluster_id, .node = broker.broker},
+                                    offered_versions(broker.config), broker.image());
 }
 
 }  // namespace assize::model::broker

@@ -78,7 +78,8 @@ void update(SessionPartition& known, const FetchedPartition& found) {
 
 /// Lists the aborted transactions for read_committed consumers. The list is empty for an unknown
 /// partition, and null in all other cases.
-void put_aborted(const FetchedPartition& found, log::FetchIsolation isolation, ResponsePartition& answer) {
+void put_aborted(const FetchedPartition& found, log::FetchIsolation isolation,
+                 ResponsePartition& answer) {
     if (!found.is_known) return;
     const bool was_read =
         found.error == ErrorCode::kNone && !found.diverging_epoch && !found.preferred_read_replica;
@@ -92,12 +93,13 @@ void put_aborted(const FetchedPartition& found, log::FetchIsolation isolation, R
     }
 }
 
-ResponsePartition to_wire(std::int32_t partition, FetchedPartition found, log::FetchIsolation isolation) {
+ResponsePartition to_wire(std::int32_t partition, FetchedPartition found,
+                          log::FetchIsolation isolation) {
     ResponsePartition answer{.partition_index = partition,
-                  .error_code = found.error,
-                  .high_watermark = or_minus_one(found.high_watermark),
-                  .last_stable_offset = or_minus_one(found.last_stable_offset),
-                  .log_start_offset = or_minus_one(found.log_start)};
+                             .error_code = found.error,
+                             .high_watermark = or_minus_one(found.high_watermark),
+                             .last_stable_offset = or_minus_one(found.last_stable_offset),
+                             .log_start_offset = or_minus_one(found.log_start)};
     if (found.diverging_epoch) {
         answer.diverging_epoch = {.epoch = found.diverging_epoch->epoch.value(),
                                   .end_offset = found.diverging_epoch->end.value()};

@@ -35,8 +35,8 @@ std::vector<std::byte> response_frame(const rpc::RequestContext& context, const 
 }
 
 template <class Request>
-rpc::HandlerResult forward(sim::Fiber& fiber, BrokerServices& broker, const rpc::RequestContext& context,
-                    wire::Reader& reader) {
+rpc::HandlerResult forward(sim::Fiber& fiber, BrokerServices& broker,
+                           const rpc::RequestContext& context, wire::Reader& reader) {
     const wire::Bytes body = reader.rest();
     const auto request = read_request<Request>(context, reader);
     if (!request) return rpc::HandlerResult::close(request.error());
@@ -47,7 +47,7 @@ rpc::HandlerResult forward(sim::Fiber& fiber, BrokerServices& broker, const rpc:
     const auto response =
         wire::decode_whole<typename Request::Response>(*answer, context.header.api_version);
     return rpc::HandlerResult(response_frame(context, *answer),
-                       response ? first_error(*response) : wire::ErrorCode::kNone);
+                              response ? first_error(*response) : wire::ErrorCode::kNone);
 }
 
 template <class Request>

@@ -53,7 +53,7 @@ wire::SyncGroupResponse on_sync_group(sim::Fiber& fiber, BrokerServices& broker,
                                       const rpc::RequestContext& context,
                                       const wire::SyncGroupRequest& request) {
     const bool missing_protocol = context.header.api_version >= kSyncWithProtocol &&
-                                (!request.protocol_type || !request.protocol_name);
+                                  (!request.protocol_type || !request.protocol_name);
     if (missing_protocol) return group::sync_error(ErrorCode::kInconsistentGroupProtocol);
     if (request.group_id.empty()) return group::sync_error(ErrorCode::kInvalidGroupId);
     return broker.groups.sync(fiber, request);

@@ -73,7 +73,7 @@ ErrorCode refusal_of_records(std::span<const std::byte> records, std::int16_t ve
 class ProduceOperation {
 public:
     ProduceOperation(BrokerServices& broker, const rpc::RequestContext& context,
-               const wire::ProduceRequest& request)
+                     const wire::ProduceRequest& request)
         : broker_(broker),
           request_(request),
           version_(context.header.api_version),
@@ -243,7 +243,7 @@ private:
 }  // namespace
 
 rpc::HandlerResult on_produce(sim::Fiber& fiber, BrokerServices& broker,
-                       const rpc::RequestContext& context, wire::Reader& body) {
+                              const rpc::RequestContext& context, wire::Reader& body) {
     if (context.header.api_version < kFirstVersion) {
         return rpc::HandlerResult::close(RefusalReason::kUnsupportedVersion);
     }
@@ -252,7 +252,8 @@ rpc::HandlerResult on_produce(sim::Fiber& fiber, BrokerServices& broker,
     const wire::ProduceResponse response = ProduceOperation(broker, context, *request).run(fiber);
     if (request->acks != 0) return rpc::HandlerResult::with(context, response);
     const bool failed = first_error(response) != ErrorCode::kNone;
-    return failed ? rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer) : rpc::HandlerResult::none();
+    return failed ? rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer)
+                  : rpc::HandlerResult::none();
 }
 
 }  // namespace assize::model::broker

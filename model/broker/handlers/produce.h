@@ -13,6 +13,6 @@ namespace assize::model::broker {
 /// records are rejected like empty ones; Kafka fails without a
 /// response.
 rpc::HandlerResult on_produce(sim::Fiber& fiber, BrokerServices& broker,
-                       const rpc::RequestContext& context, wire::Reader& body);
+                              const rpc::RequestContext& context, wire::Reader& body);
 
 }  // namespace assize::model::broker

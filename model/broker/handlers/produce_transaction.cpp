@@ -85,9 +85,9 @@ void join_transaction(sim::Fiber& fiber, BrokerServices& broker,
     }
     if (!producer) return;
     const auto operation = replication::operation_of_produce(version);
-    const auto permissions =
-        verify_with_retries(fiber, broker, {*request.transactional_id, producer->id, producer->epoch},
-                         writes, operation);
+    const auto permissions = verify_with_retries(
+        fiber, broker, {*request.transactional_id, producer->id, producer->epoch}, writes,
+        operation);
     for (std::size_t i = 0; i < writes.size(); ++i) {
         PartitionAppend& append = appends[places[i]];
         append.terms.guard = permissions[i].guard;

@@ -146,7 +146,8 @@ AddResponse add_by_brokers(sim::Fiber& fiber, BrokerServices& broker, const AddR
 }  // namespace
 
 rpc::HandlerResult on_add_partitions_to_txn(sim::Fiber& fiber, BrokerServices& broker,
-                                     const rpc::RequestContext& context, wire::Reader& body) {
+                                            const rpc::RequestContext& context,
+                                            wire::Reader& body) {
     const std::int16_t version = context.header.api_version;
     const auto request = read_request<AddRequest>(context, body);
     if (!request) return rpc::HandlerResult::close(request.error());

@@ -24,7 +24,7 @@ wire::InitProducerIdResponse on_init_producer_id(sim::Fiber& fiber, BrokerServic
 /// several transactions, and can also just verify partitions. Without a transaction there is no
 /// response.
 rpc::HandlerResult on_add_partitions_to_txn(sim::Fiber& fiber, BrokerServices& broker,
-                                     const rpc::RequestContext& context, wire::Reader& body);
+                                            const rpc::RequestContext& context, wire::Reader& body);
 /// Adds the partition of __consumer_offsets with the group's offsets.
 wire::AddOffsetsToTxnResponse on_add_offsets_to_txn(sim::Fiber& fiber, BrokerServices& broker,
                                                     const rpc::RequestContext& context,

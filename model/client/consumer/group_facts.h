@@ -13,7 +13,8 @@
 namespace assize::model::client {
 
 /// Returns the subject of facts about a generation of a group: see model/facts/group.h.
-sim::Subject group_subject(const sim::Incarnation& incarnation, std::string_view group, std::int32_t generation);
+sim::Subject group_subject(const sim::Incarnation& incarnation, std::string_view group,
+                           std::int32_t generation);
 
 /// Emit the facts consumer_rebalance_began and consumer_rebalance_ended.
 void emit_rebalance_began(sim::Fiber& fiber, const std::string& group, const MemberIdentity& member,

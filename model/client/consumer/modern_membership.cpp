@@ -172,7 +172,8 @@ void ModernMembership::send_heartbeats(sim::Fiber& fiber) {
             }
         } else if (poll_due_at_ <= now) {
             on_poll_timeout(fiber);
-        } else if (heartbeat_at_ <= now || (member_.needs_early_heartbeat() && failed_heartbeats_ == 0)) {
+        } else if (heartbeat_at_ <= now ||
+                   (member_.needs_early_heartbeat() && failed_heartbeats_ == 0)) {
             send_heartbeat(fiber);
         } else {
             membership_changed_.wait(fiber,

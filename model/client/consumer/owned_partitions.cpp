@@ -17,12 +17,13 @@ void OwnedPartitions::assign(sim::Fiber& fiber, const MemberIdentity& member,
     const std::int32_t generation = member.generation.value_or(-1);
     for (const TopicPartition& partition : partitions) {
         const std::string name = to_string(partition);
-        fiber.incarnation().emit(PartitionAssigned{.group = group_,
-                                            .partition = name,
-                                            .member = member.member_id,
-                                            .generation = generation},
-                          {.changed = sim::Changed::kYes,
-                           .subjects = {group_subject(fiber.incarnation(), group_, generation)}});
+        fiber.incarnation().emit(
+            PartitionAssigned{.group = group_,
+                              .partition = name,
+                              .member = member.member_id,
+                              .generation = generation},
+            {.changed = sim::Changed::kYes,
+             .subjects = {group_subject(fiber.incarnation(), group_, generation)}});
         assignment_.add(partition, metadata_);
     }
     if (listener_) listener_->on_partitions_assigned(fiber, partitions);
@@ -53,13 +54,14 @@ void OwnedPartitions::remove(sim::Fiber& fiber, const MemberIdentity& member,
     const std::int32_t generation = member.generation.value_or(-1);
     for (const TopicPartition& partition : partitions) {
         const std::string name = to_string(partition);
-        fiber.incarnation().emit(PartitionRevoked{.group = group_,
-                                           .partition = name,
-                                           .member = member.member_id,
-                                           .generation = generation,
-                                           .lost = lost == Lost::kYes},
-                          {.changed = sim::Changed::kYes,
-                           .subjects = {group_subject(fiber.incarnation(), group_, generation)}});
+        fiber.incarnation().emit(
+            PartitionRevoked{.group = group_,
+                             .partition = name,
+                             .member = member.member_id,
+                             .generation = generation,
+                             .lost = lost == Lost::kYes},
+            {.changed = sim::Changed::kYes,
+             .subjects = {group_subject(fiber.incarnation(), group_, generation)}});
         assignment_.partitions.erase(partition);
     }
 }

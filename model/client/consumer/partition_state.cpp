@@ -16,10 +16,10 @@ std::optional<config::AutoOffsetReset> reset_policy(const config::ConsumerConfig
 void PartitionState::set_position(const sim::Incarnation& incarnation, Offset position,
                                   std::optional<LeaderEpoch> epoch, PositionReason reason) {
     incarnation.emit(ConsumerPositionSet{.partition = name_,
-                                  .position_before = position_,
-                                  .position_after = position,
-                                  .reason = reason},
-              sim::About{.changed = sim::Changed::kYes});
+                                         .position_before = position_,
+                                         .position_after = position,
+                                         .reason = reason},
+                     sim::About{.changed = sim::Changed::kYes});
     position_ = position;
     position_epoch_ = epoch;
     state_ = FetchState::kFetching;
@@ -75,8 +75,8 @@ std::optional<OffsetAndMetadata> PartitionState::consumed() const {
     return OffsetAndMetadata{.offset = *position_, .leader_epoch = position_epoch_};
 }
 
-sim::Result<std::vector<wire::Record>, wire::ErrorCode> PartitionState::take(const sim::Incarnation& incarnation,
-                                                                             std::size_t at_most) {
+sim::Result<std::vector<wire::Record>, wire::ErrorCode> PartitionState::take(
+    const sim::Incarnation& incarnation, std::size_t at_most) {
     const Offset before = *position_;
     auto records = fetched_->take(at_most);
     if (!records) {
@@ -88,10 +88,10 @@ sim::Result<std::vector<wire::Record>, wire::ErrorCode> PartitionState::take(con
         sim::Trace& trace = incarnation.process().simulation().trace();
         const sim::Subject read{"records", trace.intern(name_), before.value(), after.value()};
         incarnation.emit(RecordsConsumed{.partition = name_,
-                                  .records = static_cast<std::int32_t>(records->size()),
-                                  .position_before = before,
-                                  .position_after = after},
-                  sim::About{.changed = sim::Changed::kYes, .subjects = {read}});
+                                         .records = static_cast<std::int32_t>(records->size()),
+                                         .position_before = before,
+                                         .position_after = after},
+                         sim::About{.changed = sim::Changed::kYes, .subjects = {read}});
     }
     position_ = after;
     position_epoch_ = fetched_->position_epoch();

@@ -55,8 +55,8 @@ public:
     /// requests with an older version are ignored.
     std::uint64_t version() const { return version_; }
 
-    void set_position(const sim::Incarnation& incarnation, Offset position, std::optional<LeaderEpoch> epoch,
-                      PositionReason reason);
+    void set_position(const sim::Incarnation& incarnation, Offset position,
+                      std::optional<LeaderEpoch> epoch, PositionReason reason);
     /// Requires: `to` is not kNone.
     void request_reset(const config::AutoOffsetReset& to);
     /// Sets the leader from the metadata. If it changed, the position has to be validated, provided
@@ -93,8 +93,8 @@ public:
     void add_fetched(CompletedFetch fetched) { fetched_ = std::move(fetched); }
     /// Returns at most `at_most` records, and advances the position.
     /// Requires: has_fetched(). Fails: CORRUPT_MESSAGE.
-    sim::Result<std::vector<wire::Record>, wire::ErrorCode> take(const sim::Incarnation& incarnation,
-                                                                 std::size_t at_most);
+    sim::Result<std::vector<wire::Record>, wire::ErrorCode> take(
+        const sim::Incarnation& incarnation, std::size_t at_most);
 
 private:
     struct Preferred {

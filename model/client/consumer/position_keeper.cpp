@@ -69,7 +69,7 @@ sim::Deadline PositionKeeper::next_retry(sim::Fiber& fiber) const {
 }
 
 PartitionState* PositionKeeper::state_if_pending(const Queries& questions,
-                                           const TopicPartition& partition) const {
+                                                 const TopicPartition& partition) const {
     const auto question = std::ranges::find(questions, partition, &Query::partition);
     PartitionState* state = assignment_.find(partition);
     const bool asks = question != questions.end() && state && state->version() == question->version;
@@ -116,8 +116,8 @@ void PositionKeeper::on_offset(sim::Fiber& fiber, PartitionState& state,
         state.back_off(fiber.now() + config_.request_timeout);
         return;
     }
-    state.set_position(fiber.incarnation(), Offset(answer.offset), from_the_wire(answer.leader_epoch),
-                       PositionReason::kReset);
+    state.set_position(fiber.incarnation(), Offset(answer.offset),
+                       from_the_wire(answer.leader_epoch), PositionReason::kReset);
     assignment_.arrived.notify_all();
     assignment_.work.notify_all();
 }

@@ -47,7 +47,8 @@ private:
     Queries in_doubt(sim::Fiber& fiber, FetchState state) const;
     sim::Deadline next_retry(sim::Fiber& fiber) const;
     bool is_mine(const PartitionState& state, FetchState wanted) const;
-    PartitionState* state_if_pending(const Queries& questions, const TopicPartition& partition) const;
+    PartitionState* state_if_pending(const Queries& questions,
+                                     const TopicPartition& partition) const;
 
     void reset(sim::Fiber& fiber, const Queries& questions);
     wire::ListOffsetsRequest list_offsets(const Queries& questions, sim::WallInstant now) const;

@@ -103,7 +103,7 @@ void Completion::fail_batches(sim::Fiber& fiber, Which which, wire::ErrorCode er
 }
 
 void Completion::on_partition_response(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
-                                     const PartitionResponse* answer) {
+                                       const PartitionResponse* answer) {
     if (!answer) {
         on_failed_attempt(fiber, std::move(batch), wire::ErrorCode::kUnknownServerError);
         return;

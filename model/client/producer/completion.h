@@ -57,7 +57,7 @@ private:
     using PartitionResponse = wire::ProduceResponse::Response::PartitionResponse;
 
     void on_partition_response(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
-                             const PartitionResponse* answer);
+                               const PartitionResponse* answer);
     void acknowledge(sim::Fiber& fiber, ProducerBatch& batch, const BatchPlace& place);
     void on_failed_attempt(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
                            wire::ErrorCode error);

@@ -131,17 +131,18 @@ void NodeSender::emit_sending(sim::Fiber& fiber, const Batches& batches) const {
             producer_epoch = stamp->epoch.value();
             base_sequence = stamp->base_sequence->value();
         }
-        incarnation.emit(ProducerBatchSent{.partition = batch->name(),
-                                    .batch = batch->number(),
-                                    .broker = broker_,
-                                    .records = static_cast<std::int32_t>(batch->record_count()),
-                                    .crc = batch->checksum(),
-                                    .attempt = batch->attempts() + 1,
-                                    .acks = static_cast<std::int8_t>(config_.acks),
-                                    .producer_id = producer_id,
-                                    .producer_epoch = producer_epoch,
-                                    .base_sequence = base_sequence},
-                  sim::About{.changed = sim::Changed::kYes, .subjects = subjects});
+        incarnation.emit(
+            ProducerBatchSent{.partition = batch->name(),
+                              .batch = batch->number(),
+                              .broker = broker_,
+                              .records = static_cast<std::int32_t>(batch->record_count()),
+                              .crc = batch->checksum(),
+                              .attempt = batch->attempts() + 1,
+                              .acks = static_cast<std::int8_t>(config_.acks),
+                              .producer_id = producer_id,
+                              .producer_epoch = producer_epoch,
+                              .base_sequence = base_sequence},
+            sim::About{.changed = sim::Changed::kYes, .subjects = subjects});
     }
 }
 

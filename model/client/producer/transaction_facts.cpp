@@ -19,10 +19,11 @@ void emit_change(sim::Fiber& fiber, std::string_view transactional_id,
                  const ProducerChange& change) {
     sim::About about{.changed = sim::Changed::kYes};
     if (const auto* failure = std::get_if<TransactionError>(&change)) {
-        fiber.incarnation().emit(ProducerFailed{.transactional_id = transactional_id,
-                                         .fatal = failure->kind == TransactionError::Kind::kFatal,
-                                         .error = to_string(failure->code)},
-                          about);
+        fiber.incarnation().emit(
+            ProducerFailed{.transactional_id = transactional_id,
+                           .fatal = failure->kind == TransactionError::Kind::kFatal,
+                           .error = to_string(failure->code)},
+            about);
         return;
     }
     const auto& obtained = std::get<IdentityObtained>(change);

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "model/controller/kraft/voter_set.h"
-#include "model/types.h"
 #include "model/planted_bug.h"
+#include "model/types.h"
 #include "sim/time.h"
 
 namespace assize::model::kraft {

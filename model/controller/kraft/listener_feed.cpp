@@ -59,13 +59,14 @@ sim::Result<void, wire::ErrorCode> ListenerFeed::load_snapshot(sim::Fiber& fiber
     if (!file) return sim::Failure(file.error());
     const auto contents = decode_snapshot(id, file->span());
     if (!contents) return sim::Failure(wire::ErrorCode::kCorruptMessage);
-    context.incarnation.emit(KraftSnapshotLoaded{.node = context.node.value(),
-                                          .end = id.offset.value(),
-                                          .epoch = id.epoch.value(),
-                                          .role = context.role,
-                                          .writable = writable_},
-                      {.changed = sim::Changed::kYes,
-                       .subjects = {records_subject(context.incarnation, Offset(0), id.offset)}});
+    context.incarnation.emit(
+        KraftSnapshotLoaded{.node = context.node.value(),
+                            .end = id.offset.value(),
+                            .epoch = id.epoch.value(),
+                            .role = context.role,
+                            .writable = writable_},
+        {.changed = sim::Changed::kYes,
+         .subjects = {records_subject(context.incarnation, Offset(0), id.offset)}});
     next_ = id.offset;
     listener_.on_load_snapshot(*contents);
     return {};
@@ -79,11 +80,11 @@ void ListenerFeed::notify_leader(const LeaderAndEpoch& leader,
         if (next_ <= *epoch_start) return;  // Earlier committed records are missing.
         writable_ = true;
         context.incarnation.emit(KraftLeadershipClaimed{.node = context.node.value(),
-                                                 .epoch = leader.epoch.value(),
-                                                 .epoch_start = epoch_start->value(),
-                                                 .applied = next_.value()},
-                          {.changed = sim::Changed::kYes,
-                           .subjects = {epoch_subject(context.incarnation, leader.epoch)}});
+                                                        .epoch = leader.epoch.value(),
+                                                        .epoch_start = epoch_start->value(),
+                                                        .applied = next_.value()},
+                                 {.changed = sim::Changed::kYes,
+                                  .subjects = {epoch_subject(context.incarnation, leader.epoch)}});
     }
     told_ = leader;
     listener_.on_leader_change(leader);

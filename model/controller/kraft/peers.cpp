@@ -10,7 +10,7 @@ namespace assize::model::kraft {
 namespace {
 
 sim::Result<PeerResponse, TransportError> ask(sim::Fiber& fiber, BrokerId to, const Query& question,
-                                        Transport& transport, sim::Deadline deadline) {
+                                              Transport& transport, sim::Deadline deadline) {
     return std::visit(
         [&](const auto& request) -> sim::Result<PeerResponse, TransportError> {
             auto answer = transport.call(fiber, to, request, deadline);

@@ -205,8 +205,8 @@ Deadlines RaftMachine::fresh_deadlines(sim::Fiber& fiber) {
 
 template <class F>
 void RaftMachine::emit_fact(const F& fact) const {
-    incarnation().emit(
-        fact, {.changed = sim::Changed::kYes, .subjects = {epoch_subject(incarnation(), state_.epoch())}});
+    incarnation().emit(fact, {.changed = sim::Changed::kYes,
+                              .subjects = {epoch_subject(incarnation(), state_.epoch())}});
 }
 
 bool RaftMachine::stopped(sim::MonotonicInstant now) const {

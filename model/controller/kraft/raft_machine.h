@@ -144,11 +144,11 @@ private:
     void emit_vote(const wire::VoteRequest::Topic::Partition& partition, bool granted,
                    wire::ErrorCode error) const;
     void respond_to_fetch(sim::Fiber& fiber, const wire::FetchRequest& request,
-                      const wire::FetchRequest::Topic::Partition& from,
-                      wire::FetchResponse::Response::Partition& answer);
+                          const wire::FetchRequest::Topic::Partition& from,
+                          wire::FetchResponse::Response::Partition& answer);
     void respond_to_fetch_snapshot(sim::Fiber& fiber, const wire::FetchSnapshotRequest& request,
-                               const wire::FetchSnapshotRequest::Topic::Partition& from,
-                               wire::FetchSnapshotResponse::Topic::Partition& answer);
+                                   const wire::FetchSnapshotRequest::Topic::Partition& from,
+                                   wire::FetchSnapshotResponse::Topic::Partition& answer);
 
     // --- Responses (raft_machine_answers.cpp).
     /// Handles the epoch and leader in a response. Returns true if the caller should handle the

@@ -37,13 +37,13 @@ MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const Prospective& pros
     if (prospective.tally.won()) {
         std::vector<std::int32_t> granted;
         for (const BrokerId id : prospective.tally.granted()) granted.push_back(id.value());
-        incarnation().emit(
-            KraftElectionWon{.node = node_.self.id.value(),
-                             .epoch = state_.epoch().value(),
-                             .pre_vote = true,
-                             .granted = std::move(granted),
-                             .log_end = log_->end().value()},
-            {.changed = sim::Changed::kNo, .subjects = {epoch_subject(incarnation(), state_.epoch())}});
+        incarnation().emit(KraftElectionWon{.node = node_.self.id.value(),
+                                            .epoch = state_.epoch().value(),
+                                            .pre_vote = true,
+                                            .granted = std::move(granted),
+                                            .log_end = log_->end().value()},
+                           {.changed = sim::Changed::kNo,
+                            .subjects = {epoch_subject(incarnation(), state_.epoch())}});
         become(fiber, to_candidate(node_, state_, fresh_deadlines(fiber)),
                KraftReason::kPreVoteWon);
         return fiber.now();
@@ -71,13 +71,13 @@ MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const Candidate& candid
     if (candidate.tally.won()) {
         std::vector<std::int32_t> granted;
         for (const BrokerId id : candidate.tally.granted()) granted.push_back(id.value());
-        incarnation().emit(
-            KraftElectionWon{.node = node_.self.id.value(),
-                             .epoch = state_.epoch().value(),
-                             .pre_vote = false,
-                             .granted = std::move(granted),
-                             .log_end = log_->end().value()},
-            {.changed = sim::Changed::kNo, .subjects = {epoch_subject(incarnation(), state_.epoch())}});
+        incarnation().emit(KraftElectionWon{.node = node_.self.id.value(),
+                                            .epoch = state_.epoch().value(),
+                                            .pre_vote = false,
+                                            .granted = std::move(granted),
+                                            .log_end = log_->end().value()},
+                           {.changed = sim::Changed::kNo,
+                            .subjects = {epoch_subject(incarnation(), state_.epoch())}});
         become_leader(fiber);
         return fiber.now();
     }
@@ -245,8 +245,10 @@ MonotonicInstant RaftMachine::append_batches(sim::Fiber& fiber) {
 void RaftMachine::feed_listener(sim::Fiber& fiber) {
     if (failed_) return;
     const auto* leader = std::get_if<Leader>(&state_.role);
-    const ListenerFeed::Context context{
-        .incarnation = incarnation(), .node = node_.self.id, .role = state_.role_name(), .epoch = state_.epoch()};
+    const ListenerFeed::Context context{.incarnation = incarnation(),
+                                        .node = node_.self.id,
+                                        .role = state_.role_name(),
+                                        .epoch = state_.epoch()};
     // A resigned node is not the leader any more, and its listener must know.
     LeaderAndEpoch known = leader_and_epoch();
     if (std::holds_alternative<Resigned>(state_.role)) known.leader = std::nullopt;
@@ -273,13 +275,13 @@ MonotonicInstant RaftMachine::apply_retention(sim::Fiber& fiber) {
 }
 
 void RaftMachine::note_progress(const ReplicaKey& replica, Offset end) {
-    incarnation().emit(
-        KraftReplicaProgressed{.node = node_.self.id.value(),
-                               .epoch = state_.epoch().value(),
-                               .replica = replica.id.value(),
-                               .voter = node_.voters.contains(replica.id),
-                               .end = end.value()},
-        {.changed = sim::Changed::kYes, .subjects = {records_subject(incarnation(), Offset(0), end)}});
+    incarnation().emit(KraftReplicaProgressed{.node = node_.self.id.value(),
+                                              .epoch = state_.epoch().value(),
+                                              .replica = replica.id.value(),
+                                              .voter = node_.voters.contains(replica.id),
+                                              .end = end.value()},
+                       {.changed = sim::Changed::kYes,
+                        .subjects = {records_subject(incarnation(), Offset(0), end)}});
 }
 
 void RaftMachine::leader_advanced(Leader& leader) {

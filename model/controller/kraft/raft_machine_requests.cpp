@@ -80,19 +80,20 @@ bool RaftMachine::vote(sim::Fiber& fiber, const wire::VoteRequest::Topic::Partit
 void RaftMachine::emit_vote(const wire::VoteRequest::Topic::Partition& partition, bool granted,
                             ErrorCode error) const {
     const LogPosition own = log_->end_and_epoch();
-    incarnation().emit(KraftVoteAnswered{.node = node_.self.id.value(),
-                                  .candidate = partition.replica_id,
-                                  .pre_vote = partition.pre_vote,
-                                  .granted = granted,
-                                  .error = static_cast<std::int32_t>(error),
-                                  .epoch = partition.replica_epoch,
-                                  .own_epoch = state_.epoch().value(),
-                                  .candidate_last_epoch = partition.last_offset_epoch,
-                                  .candidate_log_end = partition.last_offset,
-                                  .own_last_epoch = own.epoch.value(),
-                                  .own_log_end = own.offset.value()},
-                {.changed = granted && !partition.pre_vote ? sim::Changed::kYes : sim::Changed::kNo,
-                 .subjects = {epoch_subject(incarnation(), LeaderEpoch(partition.replica_epoch))}});
+    incarnation().emit(
+        KraftVoteAnswered{.node = node_.self.id.value(),
+                          .candidate = partition.replica_id,
+                          .pre_vote = partition.pre_vote,
+                          .granted = granted,
+                          .error = static_cast<std::int32_t>(error),
+                          .epoch = partition.replica_epoch,
+                          .own_epoch = state_.epoch().value(),
+                          .candidate_last_epoch = partition.last_offset_epoch,
+                          .candidate_log_end = partition.last_offset,
+                          .own_last_epoch = own.epoch.value(),
+                          .own_log_end = own.offset.value()},
+        {.changed = granted && !partition.pre_vote ? sim::Changed::kYes : sim::Changed::kNo,
+         .subjects = {epoch_subject(incarnation(), LeaderEpoch(partition.replica_epoch))}});
 }
 
 // --- BeginQuorumEpoch and EndQuorumEpoch.
@@ -196,8 +197,8 @@ wire::FetchResponse RaftMachine::handle(sim::Fiber& fiber, const wire::FetchRequ
 }
 
 void RaftMachine::respond_to_fetch(sim::Fiber& fiber, const wire::FetchRequest& request,
-                               const wire::FetchRequest::Topic::Partition& from,
-                               wire::FetchResponse::Response::Partition& answer) {
+                                   const wire::FetchRequest::Topic::Partition& from,
+                                   wire::FetchResponse::Response::Partition& answer) {
     Leader& leader = std::get<Leader>(state_.role);
     const auto replica = fetching_replica(request, from.replica_directory_id);
     const Offset offset(from.fetch_offset);
@@ -247,16 +248,16 @@ wire::FetchSnapshotResponse RaftMachine::handle(sim::Fiber& fiber,
     Response response = fetch_snapshot_response(standing(error), id);
     if (error == ErrorCode::kNone) {
         respond_to_fetch_snapshot(fiber, request, *partition,
-                              response.topics.front().partitions.front());
+                                  response.topics.front().partitions.front());
     }
     if (failed_) return top_level_error<Response>(ErrorCode::kBrokerNotAvailable);
     return response;
 }
 
-void RaftMachine::respond_to_fetch_snapshot(sim::Fiber& fiber,
-                                        const wire::FetchSnapshotRequest& request,
-                                        const wire::FetchSnapshotRequest::Topic::Partition& from,
-                                        wire::FetchSnapshotResponse::Topic::Partition& answer) {
+void RaftMachine::respond_to_fetch_snapshot(
+    sim::Fiber& fiber, const wire::FetchSnapshotRequest& request,
+    const wire::FetchSnapshotRequest::Topic::Partition& from,
+    wire::FetchSnapshotResponse::Topic::Partition& answer) {
     const LogPosition id{.epoch = LeaderEpoch(from.snapshot_id.epoch),
                          .offset = Offset(from.snapshot_id.end_offset)};
     const auto found = log_->snapshots().sizes().find(id);

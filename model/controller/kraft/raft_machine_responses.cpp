@@ -67,13 +67,13 @@ void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from, const wire::VoteRe
     }
     if (!tally || answered->error_code != ErrorCode::kNone) return;
     if (!tally->record(from, answered->vote_granted)) return;
-    incarnation().emit(
-        KraftVoteCounted{.node = node_.self.id.value(),
-                         .voter = from.value(),
-                         .epoch = state_.epoch().value(),
-                         .pre_vote = pre_vote,
-                         .granted = answered->vote_granted},
-        {.changed = sim::Changed::kYes, .subjects = {epoch_subject(incarnation(), state_.epoch())}});
+    incarnation().emit(KraftVoteCounted{.node = node_.self.id.value(),
+                                        .voter = from.value(),
+                                        .epoch = state_.epoch().value(),
+                                        .pre_vote = pre_vote,
+                                        .granted = answered->vote_granted},
+                       {.changed = sim::Changed::kYes,
+                        .subjects = {epoch_subject(incarnation(), state_.epoch())}});
     // A candidate that has lost waits for the end of its election.
     if (tally->lost() && pre_vote) lose_pre_election(fiber, KraftReason::kElectionLost);
 }

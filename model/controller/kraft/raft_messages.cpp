@@ -119,8 +119,8 @@ std::optional<ReplicaKey> fetching_replica(const wire::FetchRequest& request,
     return replica_key(id, directory_id);
 }
 
-wire::VoteRequest vote_request(const Requester& requester, const ReplicaKey& voter, LeaderEpoch epoch,
-                               const LogPosition& own_log, VoteKind kind) {
+wire::VoteRequest vote_request(const Requester& requester, const ReplicaKey& voter,
+                               LeaderEpoch epoch, const LogPosition& own_log, VoteKind kind) {
     auto request = about_log<wire::VoteRequest>({.partition_index = 0,
                                                  .replica_epoch = epoch.value(),
                                                  .replica_id = requester.self.id.value(),

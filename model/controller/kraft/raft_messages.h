@@ -57,8 +57,8 @@ struct Requester {
     ReplicaKey self;
 };
 
-wire::VoteRequest vote_request(const Requester& requester, const ReplicaKey& voter, LeaderEpoch epoch,
-                               const LogPosition& own_log, VoteKind kind);
+wire::VoteRequest vote_request(const Requester& requester, const ReplicaKey& voter,
+                               LeaderEpoch epoch, const LogPosition& own_log, VoteKind kind);
 wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const Requester& requester,
                                                          const ReplicaKey& voter,
                                                          LeaderEpoch epoch);

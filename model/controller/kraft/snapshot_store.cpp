@@ -162,11 +162,12 @@ SnapshotStore::Result<void> SnapshotStore::remove_below(sim::Fiber& fiber, Offse
     while (!sizes_.empty() && sizes_.begin()->first.offset < offset) {
         const LogPosition id = sizes_.begin()->first;
         sizes_.erase(sizes_.begin());
-        directory_->incarnation().emit(KraftSnapshotDeleted{.node = directory_->broker().value(),
-                                                     .end = id.offset.value(),
-                                                     .epoch = id.epoch.value()},
-                                {.changed = sim::Changed::kYes,
-                                 .subjects = {epoch_subject(directory_->incarnation(), id.epoch)}});
+        directory_->incarnation().emit(
+            KraftSnapshotDeleted{.node = directory_->broker().value(),
+                                 .end = id.offset.value(),
+                                 .epoch = id.epoch.value()},
+            {.changed = sim::Changed::kYes,
+             .subjects = {epoch_subject(directory_->incarnation(), id.epoch)}});
         const auto gone = log::unlink_if_there(fiber, directory_->disk(), path(id));
         if (!gone) return fail(gone.error(), "unlink " + path(id));
     }

@@ -22,8 +22,10 @@ sim::Subject epoch_subject(const sim::Incarnation& incarnation, LeaderEpoch epoc
 }
 
 sim::Subject records_subject(const sim::Incarnation& incarnation, Offset begin, Offset end) {
-    return {
-        .kind = "records", .name = name_of_log(incarnation), .begin = begin.value(), .end = end.value()};
+    return {.kind = "records",
+            .name = name_of_log(incarnation),
+            .begin = begin.value(),
+            .end = end.value()};
 }
 
 }  // namespace assize::model::kraft

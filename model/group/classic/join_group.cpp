@@ -118,7 +118,7 @@ std::string ClassicGroups::draw_member_id(std::string_view prefix) {
     prefix = prefix.substr(0, 32'000);
     const std::uint64_t high = member_ids_.next();
     const std::uint64_t low = member_ids_.next();
-    // A random UUID: version 4, planted bug 2.
+    // A random UUID: version 4, variant 2.
     return fmt::format("{}-{:08x}-{:04x}-4{:03x}-{:04x}-{:012x}", prefix, high >> 32,
                        (high >> 16) & 0xffff, high & 0xfff, 0x8000 | ((low >> 48) & 0x3fff),
                        low & 0xffffffffffff);

@@ -102,7 +102,7 @@ void ClassicGroups::propagate_assignment(ClassicGroup& group, ErrorCode error,
         ClassicMember& member = *group.find(id);
         if (!member.awaiting_sync) continue;
         respond_to_sync(member, error == ErrorCode::kNone ? assignment_response(group, member)
-                                                      : sync_error(error));
+                                                          : sync_error(error));
         // The session could not expire while the member waited.
         renew_session(group, member, now);
     }

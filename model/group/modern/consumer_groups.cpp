@@ -122,8 +122,7 @@ bool ConsumerGroups::removes_member(const ConsumerGroup& group, const TimerKey& 
     const ConsumerMember* member = group.find(expired.member);
     if (!member) return false;  // It left, but its timer remained.
     switch (expired.kind) {
-        case TimerKind::kSession:
-            return settings_.bug != PlantedBug::kExpiredMemberKeepsPartitions;
+        case TimerKind::kSession: return settings_.bug != PlantedBug::kExpiredMemberKeepsPartitions;
         case TimerKind::kRebalance:
             return member->assignment.state == MemberState::kUnrevokedPartitions;
         case TimerKind::kJoin:

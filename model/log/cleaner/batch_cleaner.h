@@ -10,8 +10,8 @@
 #include "model/log/cleaner/cleaned_transactions.h"
 #include "model/log/cleaner/offset_map.h"
 #include "model/log/producer_states.h"
-#include "model/types.h"
 #include "model/planted_bug.h"
+#include "model/types.h"
 #include "model/wire/record_batch.h"
 #include "sim/result.h"
 

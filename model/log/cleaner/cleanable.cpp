@@ -10,7 +10,8 @@ using Segments = std::vector<CleaningStats::Segment>;
 
 /// Returns the segment that contains the offset, or the first one if none does.
 Segments::const_iterator segment_at(const Segments& segments, Offset offset) {
-    const auto above = std::ranges::upper_bound(segments, offset, {}, &CleaningStats::Segment::base);
+    const auto above =
+        std::ranges::upper_bound(segments, offset, {}, &CleaningStats::Segment::base);
     return above == segments.begin() ? above : std::prev(above);
 }
 

@@ -54,10 +54,11 @@ void CleanerCheckpoints::write(sim::Fiber& fiber, LogDirectory& directory) {
         directory.fail(written.error(), "checkpoint");
         return;
     }
-    directory.incarnation().emit(OffsetsCheckpointed{.broker = directory.broker().value(),
-                                              .path = path,
-                                              .logs = static_cast<std::int64_t>(offsets.size())},
-                          {.changed = sim::Changed::kNo});
+    directory.incarnation().emit(
+        OffsetsCheckpointed{.broker = directory.broker().value(),
+                            .path = path,
+                            .logs = static_cast<std::int64_t>(offsets.size())},
+        {.changed = sim::Changed::kNo});
 }
 
 }  // namespace assize::model::log

@@ -9,7 +9,8 @@ namespace assize::scenarios {
 sim::Result<model::PlantedBug, std::string> parse_bug(const std::string& name) {
     if (const auto bug = model::planted_bug_of(name)) return *bug;
     std::vector<std::string> names;
-    for (const model::PlantedBug each : model::all_planted_bugs()) names.emplace_back(to_string(each));
+    for (const model::PlantedBug each : model::all_planted_bugs())
+        names.emplace_back(to_string(each));
     return sim::Failure(unknown_word("variant", name, names));
 }
 

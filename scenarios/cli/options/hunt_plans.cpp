@@ -88,8 +88,7 @@ PlanSource swarm_source(const PlanChoice& swarm) {
 
 sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
     if (choice.paths.empty()) {
-        const PlanChoice swarm{
-            .path = kSwarmPath, .settings = choice.settings, .bug = choice.bug};
+        const PlanChoice swarm{.path = kSwarmPath, .settings = choice.settings, .bug = choice.bug};
         if (auto drawn = draw_chosen(swarm); !drawn) return sim::Failure(drawn.error());
         return swarm_source(swarm);
     }
@@ -113,8 +112,7 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
             [files, bug = choice.bug](std::uint64_t seed) {
                 const HuntedFile& file = (*files)[seed % files->size()];
                 return command_for(
-                    {.path = file.path, .settings = settings_for(file, seed), .bug = bug},
-                    seed);
+                    {.path = file.path, .settings = settings_for(file, seed), .bug = bug}, seed);
             },
         .file = file_of};
 }

@@ -166,8 +166,7 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
         "Plans that are run first; new failures are kept there; default: OUT/corpus", "DIR");
     add("--new-to", settings.new_to, "Keep new failures there instead", "DIR");
     add("--junit", settings.junit, "Write a JUnit file", "FILE");
-    add("--bug,--variant", settings.bug, "Plant a historical bug: assize list variants",
-        "NAME");
+    add("--bug,--variant", settings.bug, "Plant a historical bug: assize list variants", "NAME");
     add_set(parser, settings.settings);
     parser.add_flag("--no-shrink", settings.no_shrink, "Keep plans as they were found");
     add_strict(parser, settings.strict);

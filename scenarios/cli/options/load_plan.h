@@ -40,8 +40,8 @@ sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_o
 /// Draws the plan of a seed of the default swarm. Fails: kUsage for any setting but phases.faults.
 sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice);
 
-/// Reads the file and draws the random parts of a scenario. The seed and planted bug of a plan are kept
-/// unless others are given.
+/// Reads the file and draws the random parts of a scenario. The seed and planted bug of a plan are
+/// kept unless others are given.
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice);
 /// Does the same with the text of the file.
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text);

@@ -9,15 +9,11 @@ namespace assize::scenarios {
 MemberWorkload::MemberWorkload(const ConsumerPlan& plan, model::config::ConsumerConfig config,
                                std::vector<sim::Address> bootstrap,
                                std::optional<model::PlantedBug> bug)
-    : plan_(plan),
-      config_(std::move(config)),
-      bootstrap_(std::move(bootstrap)),
-      bug_(bug) {}
+    : plan_(plan), config_(std::move(config)), bootstrap_(std::move(bootstrap)), bug_(bug) {}
 
 void MemberWorkload::use_clients(sim::Fiber& fiber) {
     GroupMember life(
-        fiber, {.plan = plan_, .config = config_, .bootstrap = bootstrap_, .bug = bug_},
-        state_);
+        fiber, {.plan = plan_, .config = config_, .bootstrap = bootstrap_, .bug = bug_}, state_);
     life.run(fiber);
 }
 

@@ -118,11 +118,11 @@ bool PipelineWorker::send(sim::Fiber& fiber, const model::TopicPartition& partit
                                            .identity = identity(record)});
     const std::int64_t number = lasting_.sends++;
     emit_transformed(fiber.incarnation(), {.group = plan_.group,
-                                    .partition = partition,
-                                    .record = record,
-                                    .output = output,
-                                    .send = number,
-                                    .transaction = writer_.transaction()});
+                                           .partition = partition,
+                                           .record = record,
+                                           .output = output,
+                                           .send = number,
+                                           .transaction = writer_.transaction()});
     JournalSend send{
         .number = number,
         .topic = plan_.to,

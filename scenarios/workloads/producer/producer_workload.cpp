@@ -87,7 +87,8 @@ void ProducerWorkload::send(sim::Fiber& fiber, model::client::Producer& producer
                   });
 }
 
-void ProducerWorkload::resend_later(const sim::Incarnation& life, std::int64_t number, Attempt attempt) {
+void ProducerWorkload::resend_later(const sim::Incarnation& life, std::int64_t number,
+                                    Attempt attempt) {
     if (attempt.retries == plan_.resend->times) return;
     attempt.retries += 1;
     if (!attempt.first_send) attempt.first_send = number;

@@ -5,8 +5,8 @@
 
 #include "sim/kernel/wait_queue.h"
 #include "sim/network/address.h"
-#include "sim/network/tcp/tcp_state.h"
 #include "sim/network/tcp/key.h"
+#include "sim/network/tcp/tcp_state.h"
 #include "sim/process.h"
 
 namespace assize::sim::tcp {

@@ -69,7 +69,7 @@ MessageId Endpoints::send(End& end, std::vector<std::byte> frame) {
     last_message_ += 1;
     const MessageId message(last_message_);
     transport_.send(end.tcp_state, end.tcp_state.side_of(end),
-                  Packet{.bytes = std::move(frame), .message = message});
+                    Packet{.bytes = std::move(frame), .message = message});
     return message;
 }
 

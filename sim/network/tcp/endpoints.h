@@ -12,10 +12,10 @@
 #include "sim/network/host_set.h"
 #include "sim/network/rule_set.h"
 #include "sim/network/tcp/backlog.h"
-#include "sim/network/tcp/packet_transport.h"
-#include "sim/network/tcp/tcp_state.h"
-#include "sim/network/tcp/process_sockets.h"
 #include "sim/network/tcp/link.h"
+#include "sim/network/tcp/packet_transport.h"
+#include "sim/network/tcp/process_sockets.h"
+#include "sim/network/tcp/tcp_state.h"
 #include "sim/process.h"
 #include "sim/result.h"
 #include "sim/simulation.h"
@@ -63,7 +63,8 @@ public:
     void abort(End& end);
 
     /// Fails: kPortInUse.
-    Result<BacklogKey, NetworkError> listen(const Incarnation& incarnation, Port port, std::size_t capacity);
+    Result<BacklogKey, NetworkError> listen(const Incarnation& incarnation, Port port,
+                                            std::size_t capacity);
     Backlog* find(BacklogKey key) { return backlogs_.find(key); }
     /// Requires: a connection waits in it.
     End& accept(Backlog& backlog);

@@ -79,7 +79,8 @@ void PacketTransport::on_alarm(void* transport, std::uint64_t packed) noexcept {
     TcpState* tcp_state = self.tcp_states_.find(key);
     if (!tcp_state) return;
     tcp_state->from(sender).alarm.reset();
-    while (tcp_state && self.look_at_first(*tcp_state, sender)) tcp_state = self.tcp_states_.find(key);
+    while (tcp_state && self.look_at_first(*tcp_state, sender))
+        tcp_state = self.tcp_states_.find(key);
 }
 
 // Returns true if another packet may be due now. The TCP state may be destroyed by then.

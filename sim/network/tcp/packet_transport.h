@@ -37,8 +37,11 @@ public:
 class PacketTransport {
 public:
     PacketTransport(Simulation& simulation, RuleSet& rules, Slab<TcpState>& tcp_states,
-            PacketHandler& arrivals)
-        : simulation_(simulation), rules_(rules), tcp_states_(tcp_states), packet_handler_(arrivals) {}
+                    PacketHandler& arrivals)
+        : simulation_(simulation),
+          rules_(rules),
+          tcp_states_(tcp_states),
+          packet_handler_(arrivals) {}
 
     /// Sends a packet. Rules apply to frames, whose `bytes` and `message` must be set.
     void send(TcpState& tcp_state, Side sender, Packet packet);

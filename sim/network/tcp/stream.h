@@ -13,7 +13,7 @@ namespace assize::sim::tcp {
 /// Type of a packet.
 enum class Segment : std::uint8_t {
     kConnect,         // Requests a connection (SYN).
-    kSynAck,   // Accepts the request (SYN-ACK).
+    kSynAck,          // Accepts the request (SYN-ACK).
     kConnectConfirm,  // Confirms it; only now does the listening host keep state.
     kData,            // A frame.
     kEnd,             // End of stream (FIN).

@@ -131,15 +131,15 @@ void FakeCluster::append_batch(Partition& partition, wire::Bytes bytes) {
 }
 
 rpc::HandlerResult FakeCluster::answer(sim::Fiber& fiber, std::int32_t broker,
-                                const rpc::RequestContext& context, wire::Reader& body) {
+                                       const rpc::RequestContext& context, wire::Reader& body) {
     const std::int16_t version = context.header.api_version;
     if (transactions && is_about_transactions(context.header.api_key)) {
         return transactions(fiber, context, body);
     }
     switch (context.header.api_key) {
         case wire::ApiKey::kInitProducerId:
-            return rpc::HandlerResult::with(context,
-                                     wire::InitProducerIdResponse{.producer_id = ++producer_ids});
+            return rpc::HandlerResult::with(
+                context, wire::InitProducerIdResponse{.producer_id = ++producer_ids});
         case wire::ApiKey::kMetadata:
             metadata_requests += 1;
             metadata_requested_at.push_back(sim.now());
@@ -193,8 +193,8 @@ wire::MetadataResponse FakeCluster::on_metadata(const wire::MetadataRequest& req
 }
 
 rpc::HandlerResult FakeCluster::on_produce(sim::Fiber& fiber, std::int32_t broker,
-                                    const rpc::RequestContext& context,
-                                    const wire::ProduceRequest& request) {
+                                           const rpc::RequestContext& context,
+                                           const wire::ProduceRequest& request) {
     produce_requests += 1;
     producing_ += 1;
     produce_requests_at_once = std::max(produce_requests_at_once, producing_);

@@ -103,11 +103,12 @@ private:
     const std::string* name_of(const Uuid& id) const;
     template <class Response, class PartitionResponse>
     void name_leader(const Partition& partition, Response& response, PartitionResponse& told) const;
-    rpc::HandlerResult answer(sim::Fiber& fiber, std::int32_t broker, const rpc::RequestContext& context,
-                       wire::Reader& body);
+    rpc::HandlerResult answer(sim::Fiber& fiber, std::int32_t broker,
+                              const rpc::RequestContext& context, wire::Reader& body);
     wire::MetadataResponse on_metadata(const wire::MetadataRequest& request) const;
     rpc::HandlerResult on_produce(sim::Fiber& fiber, std::int32_t broker,
-                           const rpc::RequestContext& context, const wire::ProduceRequest& request);
+                                  const rpc::RequestContext& context,
+                                  const wire::ProduceRequest& request);
     sim::Result<Offset, wire::ErrorCode> produce(std::int32_t broker, Partition& partition,
                                                  const wire::Bytes& bytes);
     wire::FetchResponse on_fetch(sim::Fiber& fiber, std::int32_t broker,

@@ -12,7 +12,7 @@ FakeCoordinator::FakeCoordinator(FakeCluster& cluster) : cluster_(cluster) {
 }
 
 rpc::HandlerResult FakeCoordinator::answer(sim::Fiber& fiber, const rpc::RequestContext& context,
-                                    wire::Reader& body) {
+                                           wire::Reader& body) {
     if (context.header.api_key == wire::ApiKey::kOffsetCommit) {
         return on_commit(fiber, context, body);
     }
@@ -27,7 +27,7 @@ rpc::HandlerResult FakeCoordinator::answer(sim::Fiber& fiber, const rpc::Request
 }
 
 rpc::HandlerResult FakeCoordinator::on_commit(sim::Fiber& fiber, const rpc::RequestContext& context,
-                                       wire::Reader& body) {
+                                              wire::Reader& body) {
     const auto request = *wire::decode<wire::OffsetCommitRequest>(body, context.header.api_version);
     Commit script;
     if (!commit_script.empty()) {
@@ -51,7 +51,7 @@ rpc::HandlerResult FakeCoordinator::on_commit(sim::Fiber& fiber, const rpc::Requ
 }
 
 rpc::HandlerResult FakeCoordinator::on_fetch(const rpc::RequestContext& context,
-                                      wire::Reader& body) const {
+                                             wire::Reader& body) const {
     const auto request = *wire::decode<wire::OffsetFetchRequest>(body, context.header.api_version);
     wire::OffsetFetchResponse response;
     auto& group = response.groups.emplace_back();

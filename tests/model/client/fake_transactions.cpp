@@ -63,7 +63,7 @@ FakeTransactions::FakeTransactions(FakeCluster& cluster) : cluster_(cluster) {
 // Records the request, and responds as the script specifies: `make` completes the response.
 template <class Request, class Make>
 rpc::HandlerResult FakeTransactions::reply(sim::Fiber& fiber, const rpc::RequestContext& context,
-                                    wire::Reader& body, Make make) {
+                                           wire::Reader& body, Make make) {
     const auto request = *wire::decode<Request>(body, context.header.api_version);
     const std::string_view name = Request::kName.substr(0, Request::kName.size() - 7);
     requests.push_back(
@@ -82,7 +82,7 @@ rpc::HandlerResult FakeTransactions::reply(sim::Fiber& fiber, const rpc::Request
 }
 
 rpc::HandlerResult FakeTransactions::answer(sim::Fiber& fiber, const rpc::RequestContext& context,
-                                     wire::Reader& body) {
+                                            wire::Reader& body) {
     using wire::ErrorCode;
     switch (context.header.api_key) {
         case wire::ApiKey::kFindCoordinator: return on_find_coordinator(context, body);
@@ -135,7 +135,7 @@ rpc::HandlerResult FakeTransactions::answer(sim::Fiber& fiber, const rpc::Reques
 }
 
 rpc::HandlerResult FakeTransactions::on_find_coordinator(const rpc::RequestContext& context,
-                                                  wire::Reader& body) const {
+                                                         wire::Reader& body) const {
     const auto request =
         *wire::decode<wire::FindCoordinatorRequest>(body, context.header.api_version);
     wire::FindCoordinatorResponse response;

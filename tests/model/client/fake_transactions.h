@@ -35,11 +35,13 @@ public:
     std::vector<std::string> requests;
 
 private:
-    rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body);
+    rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context,
+                              wire::Reader& body);
     template <class Request, class Make>
-    rpc::HandlerResult reply(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body,
-                      Make make);
-    rpc::HandlerResult on_find_coordinator(const rpc::RequestContext& context, wire::Reader& body) const;
+    rpc::HandlerResult reply(sim::Fiber& fiber, const rpc::RequestContext& context,
+                             wire::Reader& body, Make make);
+    rpc::HandlerResult on_find_coordinator(const rpc::RequestContext& context,
+                                           wire::Reader& body) const;
     rpc::HandlerResult on_api_versions(const rpc::RequestContext& context) const;
 
     FakeCluster& cluster_;

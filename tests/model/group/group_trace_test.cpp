@@ -81,7 +81,8 @@ public:
         simulation_.trace().subscribe(facts_);
         world_ = std::make_unique<ShardWorld>(
             config::BrokerConfig(),
-            std::make_shared<GroupTrace>(broker_.incarnation(), "__consumer_offsets-0", LeaderEpoch(0)));
+            std::make_shared<GroupTrace>(broker_.incarnation(), "__consumer_offsets-0",
+                                         LeaderEpoch(0)));
     }
     ~TracedGroup() { simulation_.trace().unsubscribe(facts_); }
 

@@ -92,7 +92,7 @@ private:
 
     /// One life of the process. Returns what ends it.
     Step run(sim::Fiber& fiber, LogDirectory& directory, const std::vector<Action>& actions,
-              std::size_t& next) {
+             std::size_t& next) {
         open(fiber, directory, clean_);
         while (next < actions.size()) {
             const Action action = actions[next++];

@@ -82,7 +82,8 @@ std::vector<std::int64_t> base_offsets_fetched(std::optional<PlantedBug> bug) {
 
 TEST(PlantedBugsTest, skip_record_on_fetch_leaves_out_the_first_unless_it_is_the_last) {
     EXPECT_EQ(base_offsets_fetched(std::nullopt), (std::vector<std::int64_t>{0, 2}));
-    EXPECT_EQ(base_offsets_fetched(PlantedBug::kSkipRecordOnFetch), (std::vector<std::int64_t>{1, 2}));
+    EXPECT_EQ(base_offsets_fetched(PlantedBug::kSkipRecordOnFetch),
+              (std::vector<std::int64_t>{1, 2}));
 }
 
 }  // namespace

@@ -276,7 +276,7 @@ void ReplicationWorld::start(std::int32_t broker) {
 namespace {
 
 rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body,
-                   ReplicaManager& replicas, FetchSessionCache& sessions) {
+                          ReplicaManager& replicas, FetchSessionCache& sessions) {
     const std::int16_t version = context.header.api_version;
     if (context.header.api_key == wire::ApiKey::kFetch) {
         const auto request = wire::decode<wire::FetchRequest>(body, version);

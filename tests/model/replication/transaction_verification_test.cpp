@@ -55,14 +55,16 @@ public:
                     return sim::Address{coordinator_.id(), kCoordinatorPort};
                 },
                 .tasks = tasks});
-            TransactionVerification verification(fiber.incarnation(), config, replicas, *coordinators);
+            TransactionVerification verification(fiber.incarnation(), config, replicas,
+                                                 *coordinators);
             body(fiber, verification, tasks);
         });
     }
     log::PartitionLog& log() { return world_.log(1); }
 
 private:
-    rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body) {
+    rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context,
+                              wire::Reader& body) {
         const auto request =
             wire::decode<wire::AddPartitionsToTxnRequest>(body, context.header.api_version);
         fiber.sleep(10_ms);

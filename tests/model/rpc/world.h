@@ -46,7 +46,8 @@ inline wire::MetadataRequest ask(std::string_view what) {
 /// A server that supports ApiVersions 0-3 and Metadata 0-12. The requested topic determines the
 /// response: "slow" is answered after a second, "silence" never, "close" closes the connection,
 /// "unknown" has an error, and all others are answered at once with that topic.
-inline HandlerResult answer_to(sim::Fiber& fiber, const RequestContext& context, wire::Reader& body) {
+inline HandlerResult answer_to(sim::Fiber& fiber, const RequestContext& context,
+                               wire::Reader& body) {
     const auto request = wire::decode<wire::MetadataRequest>(body, context.header.api_version);
     if (!request || !request->topics || request->topics->empty()) {
         return HandlerResult::close(RefusalReason::kBadBody);
@@ -68,9 +69,9 @@ inline HandlerResult answer_to(sim::Fiber& fiber, const RequestContext& context,
 /// A host with a client and one with a server, with a latency of a millisecond.
 struct World {
     FactNames facts;  // Outlives the trace.
-    sim::Simulation sim{
-        {.seed = 1,
-         .link = {.latency = sim::LatencyDistribution::fixed(1_ms), .bytes_per_second = 1'000'000'000'000}}};
+    sim::Simulation sim{{.seed = 1,
+                         .link = {.latency = sim::LatencyDistribution::fixed(1_ms),
+                                  .bytes_per_second = 1'000'000'000'000}}};
     sim::Host& a = sim.add_host({.name = "a"});
     sim::Host& b = sim.add_host({.name = "b"});
     sim::Address server{b.id(), kBrokerPort};

@@ -19,7 +19,7 @@ assize_test(
   assize::scenarios)
 
 assize_test(
-  scenarios_variants_test
+  scenarios_planted_bugs_test
   LABEL scenarios
   SOURCES
   ../library/library_file.cpp
@@ -28,5 +28,5 @@ assize_test(
   planted_bugs_test.cpp
   DEPENDS
   assize::scenarios)
-target_compile_definitions(scenarios_variants_test
+target_compile_definitions(scenarios_planted_bugs_test
                            PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}")

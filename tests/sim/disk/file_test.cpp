@@ -88,7 +88,8 @@ TEST(File, RefusesEverythingOnceClosedOrMovedFrom) {
 }
 
 TEST(File, ComesFromTheDeviceAfterAPowerLoss) {
-    DiskWorld world({.read_latency = LatencyDistribution::fixed(100_us), .bytes_per_second = 4'096'000});
+    DiskWorld world(
+        {.read_latency = LatencyDistribution::fixed(100_us), .bytes_per_second = 4'096'000});
     world.run([](Fiber& fiber, Disk& disk) { put_durably(fiber, disk, "/f", filled(9000, 'x')); });
     world.cut_power();
     world.run([&](Fiber& fiber, Disk& disk) {
@@ -106,7 +107,8 @@ TEST(File, ComesFromTheDeviceAfterAPowerLoss) {
 }
 
 TEST(File, IsSyncedInTheTimeThatLatencyAndBandwidthTake) {
-    DiskWorld world({.sync_latency = LatencyDistribution::fixed(1_ms), .bytes_per_second = 4'096'000});
+    DiskWorld world(
+        {.sync_latency = LatencyDistribution::fixed(1_ms), .bytes_per_second = 4'096'000});
     world.run([&](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
         must(file.append(fiber, filled(8193, 'x')));
@@ -118,7 +120,8 @@ TEST(File, IsSyncedInTheTimeThatLatencyAndBandwidthTake) {
 }
 
 TEST(File, QueuesForTheDeviceWithAllOthers) {
-    DiskWorld world({.sync_latency = LatencyDistribution::fixed(1_ms), .bytes_per_second = 4'096'000'000});
+    DiskWorld world(
+        {.sync_latency = LatencyDistribution::fixed(1_ms), .bytes_per_second = 4'096'000'000});
     std::vector<std::pair<std::string, Duration>> done;
     const auto sync_one = [&](std::string path) {
         return [&, path](Fiber& fiber, Disk& disk) {

@@ -22,7 +22,8 @@ public:
 
     void run(const Body& body) {
         host_.start("node", [&](sim::Fiber& fiber) {
-            log::LogDirectory directory(fiber.incarnation(), {.path = "/data", .broker = BrokerId(1)});
+            log::LogDirectory directory(fiber.incarnation(),
+                                        {.path = "/data", .broker = BrokerId(1)});
             auto log = MetadataLog::open(fiber, directory,
                                          {.node = BrokerId(1), .cluster_id = "test", .voters = {}});
             ASSERT_TRUE(log);

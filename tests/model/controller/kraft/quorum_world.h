@@ -202,9 +202,10 @@ private:
     void run(sim::Fiber& fiber, int id) {
         const BrokerId node_id(id);
         log::LogDirectory directory(
-            fiber.incarnation(), {.path = "/data",
-                           .broker = node_id,
-                           .id = Uuid(static_cast<std::uint64_t>(id) + 1, at(id).wipes + 1)});
+            fiber.incarnation(),
+            {.path = "/data",
+             .broker = node_id,
+             .id = Uuid(static_cast<std::uint64_t>(id) + 1, at(id).wipes + 1)});
         Counter counter(node_id, data_, [this, id](const std::string& what) {
             complaints_.push_back("node " + std::to_string(id) + ": " + what);
         });

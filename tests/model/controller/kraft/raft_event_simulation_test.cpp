@@ -68,8 +68,8 @@ private:
         options.seed = seed;
         options.voters = static_cast<int>(dice.between(sizes.voters_min, sizes.voters_max));
         options.observers = static_cast<int>(dice.between(0, sizes.observers_max));
-        options.link.latency =
-            sim::LatencyDistribution::uniform(100_us, sim::Duration::milliseconds(dice.between(1, 20)));
+        options.link.latency = sim::LatencyDistribution::uniform(
+            100_us, sim::Duration::milliseconds(dice.between(1, 20)));
         return options;
     }
 

@@ -64,10 +64,12 @@ public:
     }
 
     wire::VoteRequest vote_of(int candidate, int epoch, VoteKind kind, LogPosition log = {}) {
-        return vote_request(requester(candidate), {.id = BrokerId(0)}, LeaderEpoch(epoch), log, kind);
+        return vote_request(requester(candidate), {.id = BrokerId(0)}, LeaderEpoch(epoch), log,
+                            kind);
     }
     wire::BeginQuorumEpochRequest begin_of(int leader, int epoch) {
-        return begin_quorum_epoch_request(requester(leader), {.id = BrokerId(0)}, LeaderEpoch(epoch));
+        return begin_quorum_epoch_request(requester(leader), {.id = BrokerId(0)},
+                                          LeaderEpoch(epoch));
     }
 
     static std::string show(ErrorCode error) { return std::string(to_string(error)); }
@@ -203,10 +205,10 @@ TEST(RaftRequestsTest, only_the_leader_of_the_epoch_serves_a_fetch) {
     EXPECT_EQ(node.begin(node.begin_of(1, 3)), "NONE epoch=3 leader=1");
     const auto fetch = [&](int epoch) {
         return node.fetch(fetch_request(node.requester(2), {.current_epoch = LeaderEpoch(epoch),
-                                                        .own_log = {},
-                                                        .high_watermark = {},
-                                                        .wait_max = 100_ms,
-                                                        .bytes_max = 1'000}));
+                                                            .own_log = {},
+                                                            .high_watermark = {},
+                                                            .wait_max = 100_ms,
+                                                            .bytes_max = 1'000}));
     };
     EXPECT_EQ(fetch(2), "FENCED_LEADER_EPOCH epoch=3 leader=1");
     EXPECT_EQ(fetch(3), "NOT_LEADER_OR_FOLLOWER epoch=3 leader=1");
@@ -239,10 +241,10 @@ public:
     wire::FetchRequest fetch_from(std::int64_t offset, std::int32_t last_epoch) {
         return fetch_request(
             requester(), {.current_epoch = epoch_,
-                      .own_log = {.epoch = LeaderEpoch(last_epoch), .offset = Offset(offset)},
-                      .high_watermark = Offset(1'000'000),
-                      .wait_max = 100_ms,
-                      .bytes_max = 1 << 20});
+                          .own_log = {.epoch = LeaderEpoch(last_epoch), .offset = Offset(offset)},
+                          .high_watermark = Offset(1'000'000),
+                          .wait_max = 100_ms,
+                          .bytes_max = 1 << 20});
     }
     wire::FetchResponse::Response::Partition fetched(const wire::FetchRequest& request) {
         return *only_partition(ask(request));
@@ -251,9 +253,9 @@ public:
                                std::int32_t epoch_difference = 0) {
         const auto response = ask(fetch_snapshot_request(
             requester(), {.current_epoch = LeaderEpoch(epoch_.value() + epoch_difference),
-                      .id = id,
-                      .position = position,
-                      .bytes_max = 1'000}));
+                          .id = id,
+                          .position = position,
+                          .bytes_max = 1'000}));
         return std::string(to_string(only_partition(response)->error_code));
     }
 

@@ -15,8 +15,7 @@ inline PartitionLog::Result<std::optional<Offset>> clean_all(
     const std::optional<PlantedBug>& bug = std::nullopt) {
     const Cleanable part{.first_dirty = first_dirty, .end = log.segments().back()->base()};
     const auto checkpoint = [&](sim::Fiber&) { checkpoint_recovery_point(); };
-    return LogCleaning(log, part, {.checkpoint_recovery_point = checkpoint, .bug = bug})
-        .run(fiber);
+    return LogCleaning(log, part, {.checkpoint_recovery_point = checkpoint, .bug = bug}).run(fiber);
 }
 
 }  // namespace assize::model::log

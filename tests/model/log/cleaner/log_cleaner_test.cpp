@@ -22,10 +22,11 @@ protected:
 
     void run(Body body) {
         world_.host().start("broker", [this, body = std::move(body)](sim::Fiber& fiber) {
-            LogManager manager(fiber.incarnation(), {.broker = BrokerId(1),
-                                              .cluster_id = "c",
-                                              .directories = {"/data"},
-                                              .cleaner = {.backoff = sim::Duration::seconds(1)}});
+            LogManager manager(fiber.incarnation(),
+                               {.broker = BrokerId(1),
+                                .cluster_id = "c",
+                                .directories = {"/data"},
+                                .cleaner = {.backoff = sim::Duration::seconds(1)}});
             ASSERT_TRUE(manager.open_directories(fiber));
             ASSERT_TRUE(manager.start(fiber, {.config_of = [&](const auto&) { return config_; }}));
             sim::TaskGroup tasks(fiber);

@@ -1,7 +1,7 @@
 // Random plans are possible and readable, and the unmodified model keeps its promises in them.
 //
 // Longer searches: $ASSIZE_SEEDS and $ASSIZE_SEED are the number of plans and the first seed,
-// $ASSIZE_VARIANT plants a bug (assize list variants) and stops at the first plan that finds it.
+// $ASSIZE_BUG plants a bug (assize list variants) and stops at the first plan that finds it.
 
 #include "scenarios/generate/swarm/swarm.h"
 
@@ -134,7 +134,7 @@ TEST(Swarm, TheUnmodifiedModelKeepsItsPromises) {
     const std::uint64_t first = setting("ASSIZE_SEED", 1);
     const std::uint64_t count = setting("ASSIZE_SEEDS", kPlansToRun);
     const bool verbose = std::getenv("ASSIZE_SEEDS") != nullptr;
-    const char* bug = std::getenv("ASSIZE_VARIANT");
+    const char* bug = std::getenv("ASSIZE_BUG");
     std::map<std::string_view, int> endings;
     for (std::uint64_t seed = first; seed < first + count; ++seed) {
         Plan plan = draw_plan(seed);

@@ -249,7 +249,7 @@ bool Run::heal() {
     const std::string missing = whole ? wholeness.stuck_moves() : wholeness.missing();
     if (whole && !missing.empty()) result_.notes.push_back(missing);
     state(model::HealingEnded{
-        .whole = whole, .excused = !whole && wholeness.is_excused(), .missing = missing});
+        .whole = whole, .excused = !whole && wholeness.is_excused(), .lacks = missing});
     await(kOperatorLimit, [&] { return operator_->jobs() == 0; });
     const bool ended =
         await(workload_->longest_send(), [&] { return workload_->sends_have_ended(); });

@@ -38,8 +38,6 @@ struct ClusterView {
     }
 };
 
-};
-
 template <class T>
 using Decision = sim::Result<T, Refusal>;
 

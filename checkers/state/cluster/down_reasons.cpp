@@ -31,14 +31,14 @@ void DownReasons::on_event(const Events& event) {
         return node_tracker_[std::string(trace_.name(event.emitter->process))];
     };
     if (name == "process_started") {
-        incarnation() = {.alive = true};
+        life() = {.alive = true};
     } else if (name == "process_died") {
-        incarnation().alive = false;
-        incarnation().death = death_in_words(text_in(event, "death").value_or(""));
+        life().alive = false;
+        life().death = death_in_words(text_in(event, "death").value_or(""));
     } else if (const auto* directory = event.as<model::LogDirectoryFailed>()) {
-        if (incarnation().failure.empty()) incarnation().failure = disk_failure(directory->error);
+        if (life().failure.empty()) life().failure = disk_failure(directory->error);
     } else if (const auto* node = event.as<model::NodeFailed>()) {
-        if (incarnation().failure.empty()) incarnation().failure = node->why;
+        if (life().failure.empty()) life().failure = node->why;
     }
 }
 

@@ -34,7 +34,7 @@ namespace assize::checkers::ledger {
 /// which neither is known remains an open question.
 ///
 /// Memory and time are linear in the records: about 350 bytes for each, with three readers.
-/// Source: docs/kafka/inplanted-bugs.md#histories-of-clients, C1 to C7.
+/// Source: docs/kafka/invariants.md#histories-of-clients, C1 to C7.
 class Ledger {
 public:
     using FactsOfLogs =

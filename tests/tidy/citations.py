@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-INVARIANTS = "docs/kafka/inplanted-bugs.md"
+INVARIANTS = "docs/kafka/invariants.md"
 
 _PAGE = re.compile(r"(?<![\w./-])([\w./-]+\.md)\b(?:#([\w-]+))?")
 _OLD_NUMBER = re.compile(r"\b(?:semantics|interface|protocol)\b[^\n]{0,12}\b\d+\.\d+")

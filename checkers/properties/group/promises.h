@@ -23,7 +23,7 @@ std::vector<std::string> groups_of(const RunConfig& setup);
 /// Returns what delivery.at-least-once or delivery.at-most-once promises a group about the records
 /// that its application processes: that follows from when its members commit. It is promised if it
 /// is promised to each member.
-/// Source: docs/kafka/inplanted-bugs.md, C7.
+/// Source: docs/kafka/invariants.md, C7.
 Clause promise_to_group(const RunConfig& setup, std::string_view property, std::string_view group);
 
 /// Returns the cause of a reset by auto.offset.reset: a deletion that was due, or an allowed

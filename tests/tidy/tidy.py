@@ -28,7 +28,7 @@ MAY_INCLUDE = {
     "tests": ["sim/", "model/", "checkers/", "reports/", "scenarios/", "tests/"],
 }
 
-# Within model/: the subfolders that each subfolder may include, besides its own, types.h, variant.h
+# Within model/: the subfolders that each subfolder may include, besides its own, types.h, planted_bug.h
 # and facts/. Files in model/ itself (cluster.h) may include all of them.
 MODEL_ROOMS = {
     "wire": [],
@@ -202,7 +202,7 @@ def check_rooms(path: str, source: CppSource) -> Iterator[Finding]:
     if room not in MODEL_ROOMS:
         yield Finding(path, 1, f"unknown room model/{room}; say in MODEL_ROOMS what it may include")
         return
-    allowed = [room, "types.h", "variant.h", "facts", "facts.h", *MODEL_ROOMS[room]]
+    allowed = [room, "types.h", "planted_bug.h", "facts", "facts.h", *MODEL_ROOMS[room]]
     for include in source.includes():
         parts = include.path.split("/")
         if parts[0] == "model" and parts[1] not in allowed:

@@ -4,10 +4,10 @@
 #include <optional>
 #include <string>
 
+#include "model/broker/broker_control_plane.h"
 #include "model/broker/broker_requests.h"
 #include "model/broker/cpu.h"
 #include "model/broker/directory_assignments.h"
-#include "model/broker/broker_control_plane.h"
 #include "model/broker/lifecycle.h"
 #include "model/broker/node_setup.h"
 #include "model/broker/services.h"
@@ -72,12 +72,12 @@ private:
     bool has_replica(const metadata::MetadataImage& image, const TopicPartition& partition,
                      const Uuid& topic_id) const;
     void serve(sim::Fiber& fiber, const BrokerListener& listener);
-    void mind_directories(sim::Fiber& fiber);
+    void watch_directories(sim::Fiber& fiber);
     void end_if_unreported(sim::Fiber& fiber, const log::LogDirectory& failed);
     void end_in_order(sim::Fiber& fiber);
 
     const BrokerContext context_;
-    const sim::Life life_;
+    const sim::Incarnation incarnation_;
     Lifecycle lifecycle_;
     replication::ReplicaManager replicas_;
     replication::FetchSessionCache fetch_sessions_;

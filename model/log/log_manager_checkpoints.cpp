@@ -9,7 +9,7 @@ namespace assize::model::log {
 
 // --- Upkeep --------------------------------------------------------------------------------
 
-void LogManager::spawn_upkeep(sim::TaskGroup& tasks) {
+void LogManager::spawn_periodic_tasks(sim::TaskGroup& tasks) {
     for (const auto& directory : directories_) {
         tasks.spawn(
             [&directory = *directory](sim::Fiber& fiber) { directory.run_background(fiber); });
@@ -109,10 +109,10 @@ void LogManager::checkpoint(sim::Fiber& fiber, std::size_t index, std::string_vi
         return;
     }
     last = text;
-    life_.emit(OffsetsCheckpointed{.broker = options_.broker.value(),
-                                   .path = path,
-                                   .logs = static_cast<std::int64_t>(offsets.size())},
-               {.changed = sim::Changed::kNo});
+    incarnation_.emit(OffsetsCheckpointed{.broker = options_.broker.value(),
+                                          .path = path,
+                                          .logs = static_cast<std::int64_t>(offsets.size())},
+                      {.changed = sim::Changed::kNo});
 }
 
 // --- The end -------------------------------------------------------------------------------
@@ -133,8 +133,9 @@ void LogManager::shut_down(sim::Fiber& fiber, std::optional<BrokerEpoch> broker_
             directory.fail(marked.error(), "mark a clean shutdown");
             continue;
         }
-        life_.emit(CleanShutdownMarked{.broker = options_.broker.value(), .path = directory.path()},
-                   {.changed = sim::Changed::kYes});
+        incarnation_.emit(
+            CleanShutdownMarked{.broker = options_.broker.value(), .path = directory.path()},
+            {.changed = sim::Changed::kYes});
     }
 }
 

@@ -33,26 +33,26 @@ bool changes_something(wire::ApiKey api) {
     }
 }
 
-void emit_sent(const sim::Life& life, const Message& message, sim::MessageId frame) {
+void emit_sent(const sim::Incarnation& incarnation, const Message& message, sim::MessageId frame) {
     std::optional<std::string_view> error;
     if (wire::is_error(message.error)) error = to_string(message.error);
-    life.emit(MessageSent{.api = to_string(message.api),
-                          .side = message.side,
-                          .peer = message.peer,
-                          .correlation_id = message.correlation_id,
-                          .bytes = message.bytes,
-                          .error = error},
-              about(message, frame));
+    incarnation.emit(MessageSent{.api = to_string(message.api),
+                                 .side = message.side,
+                                 .peer = message.peer,
+                                 .correlation_id = message.correlation_id,
+                                 .bytes = message.bytes,
+                                 .error = error},
+                     about(message, frame));
 }
 
-void emit_received(const sim::Life& life, const Message& message,
+void emit_received(const sim::Incarnation& incarnation, const Message& message,
                    std::optional<sim::MessageId> frame) {
-    life.emit(MessageReceived{.api = to_string(message.api),
-                              .side = message.side,
-                              .peer = message.peer,
-                              .correlation_id = message.correlation_id,
-                              .bytes = message.bytes},
-              about(message, frame));
+    incarnation.emit(MessageReceived{.api = to_string(message.api),
+                                     .side = message.side,
+                                     .peer = message.peer,
+                                     .correlation_id = message.correlation_id,
+                                     .bytes = message.bytes},
+                     about(message, frame));
 }
 
 }  // namespace assize::model::rpc

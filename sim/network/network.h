@@ -10,11 +10,11 @@
 #include "sim/network/connection.h"
 #include "sim/network/error.h"
 #include "sim/network/host_set.h"
-#include "sim/network/rule_set.h"
 #include "sim/network/listener.h"
 #include "sim/network/profile.h"
 #include "sim/network/rule.h"
 #include "sim/network/rule_guard.h"
+#include "sim/network/rule_set.h"
 #include "sim/process.h"
 #include "sim/result.h"
 #include "sim/time.h"
@@ -70,7 +70,7 @@ public:
     void on_power_restored(Host& host);
 
 private:
-    Interference rules_;
+    RuleSet rules_;
     std::unique_ptr<tcp::Endpoints> endpoints_;
 };
 

@@ -11,8 +11,8 @@
 #include "model/log/cleaner/cleaner_checkpoints.h"
 #include "model/log/log_directory.h"
 #include "model/log/partition_log.h"
-#include "model/types.h"
 #include "model/planted_bug.h"
+#include "model/types.h"
 #include "sim/fiber.h"
 #include "sim/sync/condition.h"
 #include "sim/sync/task_group.h"
@@ -25,7 +25,7 @@ struct LogCleanerOptions {
     std::int32_t threads = 1;
     sim::Duration backoff = sim::Duration::seconds(15);
     std::int64_t dedupe_buffer_size = 128 << 20;  // Bytes, shared by all threads.
-    std::optional<Variant> variant = std::nullopt;
+    std::optional<PlantedBug> bug = std::nullopt;
 };
 
 /// Compacts the logs of a broker with `cleanup.policy=compact`: each thread selects the dirtiest

@@ -111,7 +111,7 @@ public:
                                                         const LogConfig& config);
     /// Renames the log's directory to "...-delete"; its files go after file.delete.delay.ms.
     /// No log: nothing to do.
-    Answer<void> remove(sim::Fiber& fiber, const TopicPartition& partition);
+    Result<void> remove(sim::Fiber& fiber, const TopicPartition& partition);
     /// Truncates, and checkpoints the recovery point. Fails: as PartitionLog::truncate_to.
     Result<RecordCount> truncate_to(sim::Fiber& fiber, PartitionLog& log, Offset end);
     Result<void> truncate_fully_and_start_at(sim::Fiber& fiber, PartitionLog& log, Offset start);

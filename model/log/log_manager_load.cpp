@@ -201,12 +201,12 @@ DiskResult<void> LogManager::load_log(sim::Fiber& fiber, LogDirectory& directory
 
 /// Reports partitions with logs in two directories. Only the operator can decide which one to keep.
 void LogManager::report_conflicts() const {
-    life_.emit(NodeFailed{.node = options_.broker.value(),
-                          .why = fmt::format("{}: another log directory has a log of this "
-                                             "partition, too; delete one of them",
-                                             fmt::join(conflicts_, ", ")),
-                          .has_duplicate_logs = true},
-               {.changed = sim::Changed::kYes});
+    incarnation_.emit(NodeFailed{.node = options_.broker.value(),
+                                 .why = fmt::format("{}: another log directory has a log of this "
+                                                    "partition, too; delete one of them",
+                                                    fmt::join(conflicts_, ", ")),
+                                 .has_duplicate_logs = true},
+                      {.changed = sim::Changed::kYes});
 }
 
 }  // namespace assize::model::log

@@ -223,7 +223,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("version", run.version);
     json.optional("cluster", run.cluster);
     json.optional("faults", run.faults);
-    json.optional("variant", run.variant);
+    json.optional("variant", run.bug);
     bool is_checked = run.determinism == Determinism::kChecked;
     json.optional("determinism_checked", is_checked);
     run.determinism = is_checked ? Determinism::kChecked : Determinism::kNotChecked;

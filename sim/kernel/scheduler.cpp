@@ -101,7 +101,7 @@ void Scheduler::set_limit(Instant limit) {
 [[gnu::noinline]] void Scheduler::check_progress(Fiber& self) {
     waits_until_check_ = kLivelockWaits;
     if (std::exchange(checked_at_, now_) == now_ && stops_at_livelock_)
-        fail(self.crew_->process, nullptr);
+        fail(self.fiber_group_->process, nullptr);
 }
 
 // Called when a killed fiber is about to wait. In its destructors the call returns; otherwise the

@@ -82,12 +82,12 @@ public:
     /// Makes run() fail if fibers wait kLivelockWaits times, or at most twice that, at one instant.
     void stop_at_livelock() { stops_at_livelock_ = true; }
 
-    Crew& open_crew(Process& process, IncarnationId incarnation,
-                    void (*when_first_is_done)(Process&));
-    /// Kills the fibers of a crew, and removes the crew when they have unwound.
-    void close_crew(Crew& crew);
-    void pause(Crew& crew);
-    void resume(Crew& crew);
+    FiberGroup& open_group(Process& process, IncarnationId incarnation,
+                           void (*when_first_is_done)(Process&));
+    /// Kills the fibers of a fiber group, and removes the fiber group when they have unwound.
+    void close_group(FiberGroup& fiber_group);
+    void pause(FiberGroup& fiber_group);
+    void resume(FiberGroup& fiber_group);
 
     /// Starts a fiber. In a dying fiber group, starts nothing and returns a finished handle.
     FiberHandle spawn(FiberGroup& fiber_group, FiberBody body);

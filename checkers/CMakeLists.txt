@@ -26,3 +26,5 @@ add_subdirectory(contract)
 add_subdirectory(caveats)
 add_subdirectory(properties)
 add_subdirectory(explain)
+
+assize_unit(assize_checkers events -O2)

@@ -4,8 +4,7 @@
 # and exported with its headers. Includes are relative to the repository root ("sim/time.h"), so
 # they contain the name of the folder. Subfolders add their files with assize_sources().
 #
-# DEPENDS takes the arguments of target_link_libraries, with the scopes PUBLIC and PRIVATE. The
-# target all_verify_interface_header_sets compiles each header alone.
+# DEPENDS takes the arguments of target_link_libraries, with the scopes PUBLIC and PRIVATE.
 function(assize_library name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "HEADERS;SOURCES;DEPENDS")
   if(arg_UNPARSED_ARGUMENTS)
@@ -21,7 +20,7 @@ function(assize_library name)
                                   FILES ${arg_HEADERS})
   target_compile_features(${target} PUBLIC cxx_std_20)
   target_link_libraries(${target} ${arg_DEPENDS})
-  set_target_properties(${target} PROPERTIES EXPORT_NAME ${name} VERIFY_INTERFACE_HEADER_SETS ON)
+  set_target_properties(${target} PROPERTIES EXPORT_NAME ${name})
 
   install(
     TARGETS ${target}
@@ -41,6 +40,28 @@ function(assize_sources name)
   list(TRANSFORM arg_HEADERS PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
   list(TRANSFORM arg_SOURCES PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
   target_sources(assize_${name} PRIVATE ${arg_SOURCES} PUBLIC FILE_SET HEADERS FILES ${arg_HEADERS})
+endfunction()
+
+# assize_unit(TARGET NAME <optimisation option> [MATCHING <regular expression>])
+#
+# In the preset `release`, compiles the sources of TARGET whose paths match, or else all, as one
+# file. A later call takes sources from an earlier one. The optimiser takes two thirds of a build,
+# so code that runs once for each run or command gets less of it (docs/adr/0014).
+function(assize_unit target name optimisation)
+  cmake_parse_arguments(PARSE_ARGV 3 arg "" "MATCHING" "")
+  if(NOT CMAKE_UNITY_BUILD_BATCH_SIZE STREQUAL "0")
+    return()
+  endif()
+  get_target_property(sources ${target} SOURCES)
+  if(arg_MATCHING)
+    list(FILTER sources INCLUDE REGEX "${arg_MATCHING}")
+  endif()
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})
+  # An option of a source would take it out of its group: only the group's own file can have one.
+  set_source_files_properties(
+    "${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/Unity/unity_${name}_cxx.cxx"
+    PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:${optimisation}>")
 endfunction()
 
 # Adds warnings and determinism flags to a target of this project. BUILD_INTERFACE keeps both out of

@@ -16,9 +16,6 @@ target_link_libraries(assize_test_headers PRIVATE rapidcheck rapidcheck_gtest GT
 target_precompile_headers(assize_test_headers PRIVATE <gtest/gtest.h> <rapidcheck.h>
                           <rapidcheck/gtest.h>)
 
-# -O1: tests take longer to compile than to run, and the libraries are fully optimised.
-target_compile_options(assize_test_headers PRIVATE "$<$<CONFIG:Release>:-O1>")
-
 function(assize_test name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "LABEL" "SOURCES;DEPENDS")
   if(arg_UNPARSED_ARGUMENTS OR NOT arg_SOURCES OR NOT arg_LABEL)
@@ -32,7 +29,6 @@ function(assize_test name)
                                         GTest::gtest_main)
 
   target_precompile_headers(${name} REUSE_FROM assize_test_headers)
-  target_compile_options(${name} PRIVATE "$<$<CONFIG:Release>:-O1>")
 
   gtest_discover_tests(
     ${name}

@@ -44,20 +44,18 @@ add_subdirectory(broker)
 add_subdirectory(node)
 add_subdirectory(client)
 
-# The preset `release` compiles most folders as one file, but this one as three, in parallel. The
-# folders on the path of a record are in the same file, so that the compiler can inline calls
-# between them (docs/adr/0012).
-if(CMAKE_UNITY_BUILD_BATCH_SIZE STREQUAL "0")
-  set_target_properties(assize_model PROPERTIES UNITY_BUILD_MODE GROUP)
-  get_target_property(sources assize_model SOURCES)
-  foreach(source IN LISTS sources)
-    if(source MATCHES "/messages/" AND NOT source MATCHES "/data.cpp$")
-      set(group messages)
-    elseif(source MATCHES "/model/(wire|rpc|log|replication|broker|node|client)/")
-      set(group records)
-    else()
-      set(group control)
-    endif()
-    set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${group})
-  endforeach()
-endif()
+# The folders on the path of a record are one file, so that the compiler can inline calls between
+# them (docs/adr/0012).
+assize_unit(assize_model control -O2)
+assize_unit(assize_model records -O3 MATCHING "/model/(wire|rpc|log|replication|broker|node|client)/")
+assize_unit(assize_model messages -O1 MATCHING "/model/wire/messages/")
+assize_unit(assize_model records -O3 MATCHING "/model/wire/messages/data.cpp$")
+set(admin
+    "/model/(config|metadata|group/assignors|log/cleaner)/"
+    "/model/controller/[a-z_]+.cpp$"
+    "/model/client/admin"
+    "/handlers/(acls|alter_configs|client_quotas|config_resources|delegation_tokens)"
+    "/handlers/(delete_records|describe_|group_admin|list_config_resources|log_dirs|sasl|scram)"
+    "^(cluster|legend).cpp$")
+list(JOIN admin "|" admin)
+assize_unit(assize_model admin -O1 MATCHING "${admin}")

@@ -22,3 +22,6 @@ add_subdirectory(terminal)
 add_subdirectory(json)
 include(html/page.cmake)
 add_subdirectory(html)
+
+assize_unit(assize_reports events -O2)
+assize_unit(assize_reports output -Og MATCHING "/reports/(terminal|json)/|/cause_graph")

@@ -26,3 +26,7 @@ add_subdirectory(hunt)
 add_subdirectory(serve)
 add_subdirectory(testing)
 add_subdirectory(cli)
+
+assize_unit(assize_scenarios plans -Og)
+assize_unit(assize_scenarios events -O2 MATCHING
+            "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]|/event_trigger|_socket")

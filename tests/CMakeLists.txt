@@ -1,3 +1,8 @@
+# Tests take longer to compile than to run, and the libraries are optimised. -Og compiles faster
+# than -O0. Benchmarks are added first, since they must not get it.
+add_subdirectory(bench)
+add_compile_options("$<$<CONFIG:Release>:-Og>")
+
 include(AssizeTest)
 
 set(scenario_library "${PROJECT_SOURCE_DIR}/scenarios/library")
@@ -16,7 +21,6 @@ add_subdirectory(scenarios/random)
 add_subdirectory(scenarios/run)
 add_subdirectory(scenarios/serve)
 add_subdirectory(serve)
-add_subdirectory(bench)
 add_subdirectory(determinism)
 add_subdirectory(fuzz)
 

@@ -59,6 +59,7 @@ target_include_directories(assize_model PUBLIC "$<BUILD_INTERFACE:${generated}>"
 
 add_library(assize_unused_messages STATIC EXCLUDE_FROM_ALL ${unused})
 assize_hold_to_house_rules(assize_unused_messages)
+assize_unit(assize_unused_messages messages -Og)
 target_link_libraries(assize_unused_messages PUBLIC assize::model)
 
 # Only headers whose functions are in the installed library.

@@ -83,6 +83,7 @@ target_include_directories(assize_cli PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 target_link_libraries(assize_cli PUBLIC assize::checkers assize::sim assize::scenarios CLI11::CLI11
                                         nlohmann_json::nlohmann_json)
 target_link_libraries(assize_cli PRIVATE tomlplusplus::tomlplusplus)
+assize_unit(assize_cli commands -Og)
 add_subdirectory(mpi)
 target_compile_definitions(
   assize_cli

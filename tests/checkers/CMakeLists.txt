@@ -64,6 +64,7 @@ assize_test(
 # What a correct run is in facts: for the tests, and for assize-bench.
 add_library(assize_legal_run STATIC state/legal_pipeline.cpp state/legal_run.cpp)
 assize_hold_to_house_rules(assize_legal_run)
+target_compile_options(assize_legal_run PRIVATE "$<$<CONFIG:Release>:-O3>") # Benchmarks use it.
 target_include_directories(assize_legal_run PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(assize_legal_run PUBLIC assize::checkers)
 

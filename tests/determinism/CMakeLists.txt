@@ -5,13 +5,12 @@ add_executable(determinism_probe cluster_world.cpp probe.cpp small_world.cpp)
 assize_hold_to_house_rules(determinism_probe)
 target_link_libraries(determinism_probe PRIVATE assize::model)
 
-# A separate build tree, because a developer may use build/clang. It also uses a unity build for
-# speed, but with other groups of sources than the preset `release`.
+# A separate build tree, because a developer may use build/clang. It uses a unity build for speed.
 set(tree "${CMAKE_CURRENT_BINARY_DIR}/clang")
 add_test(NAME determinism_configures
          COMMAND "${CMAKE_COMMAND}" --preset clang -B "${tree}" -D CMAKE_BUILD_TYPE=Debug -D
                  CMAKE_CXX_FLAGS_DEBUG=-O0 -D CMAKE_UNITY_BUILD=ON -D
-                 CMAKE_UNITY_BUILD_BATCH_SIZE=16
+                 CMAKE_UNITY_BUILD_BATCH_SIZE=0
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 add_test(NAME determinism_builds COMMAND "${CMAKE_COMMAND}" --build "${tree}" --parallel 2 --target
                                          determinism_probe)

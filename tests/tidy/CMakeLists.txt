@@ -8,3 +8,16 @@ if(CMAKE_UNITY_BUILD AND CMAKE_EXPORT_COMPILE_COMMANDS AND CMAKE_CXX_COMPILER_ID
                      "${PROJECT_BINARY_DIR}")
   set_tests_properties(clang_accepts_the_program PROPERTIES TIMEOUT 900)
 endif()
+
+# All headers of the libraries. Also the sources of sim/, which is the base of all others.
+set(alone "$<FILTER:$<TARGET_PROPERTY:assize_sim,SOURCES>,INCLUDE,^[a-z_/]+.cpp$>")
+set(alone "${PROJECT_SOURCE_DIR}/sim/$<JOIN:${alone},\n${PROJECT_SOURCE_DIR}/sim/>\n")
+foreach(library sim model checkers reports scenarios)
+  string(APPEND alone "$<JOIN:$<TARGET_PROPERTY:assize_${library},HEADER_SET>,\n>\n")
+endforeach()
+file(GENERATE OUTPUT alone.txt CONTENT "${alone}")
+assize_script_test(
+  headers_compile_alone SCRIPT headers.py LABEL house ARGUMENTS
+  "${CMAKE_CURRENT_BINARY_DIR}/alone.txt" "${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
+set_tests_properties(headers_compile_alone PROPERTIES TIMEOUT 900 PROCESSORS 2)
+assize_script_test(headers_check_finds_missing_includes SCRIPT headers_test.py LABEL house)

@@ -12,8 +12,6 @@ add_library(assize_all_messages STATIC any_message.cpp hex.cpp "${all_messages}"
 assize_hold_to_house_rules(assize_all_messages)
 target_include_directories(assize_all_messages PUBLIC "${PROJECT_SOURCE_DIR}")
 target_link_libraries(assize_all_messages PUBLIC assize_unused_messages assize::model)
-# Large generated code without loops: optimisation takes a minute and does not help.
-target_compile_options(assize_all_messages PRIVATE $<$<CONFIG:Release>:-O1>)
 
 assize_test(
   model_wire_test

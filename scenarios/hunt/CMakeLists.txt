@@ -18,6 +18,7 @@ assize_sources(
   results/junit.h
   results/plan_comment.h
   shard.h
+  shrink/candidates.h
   shrink/choices.h
   shrink/dangling.h
   shrink/needed_faults.h
@@ -60,6 +61,7 @@ assize_sources(
   results/junit.cpp
   results/plan_comment.cpp
   shard.cpp
+  shrink/candidates.cpp
   shrink/choices.cpp
   shrink/dangling.cpp
   shrink/needed_faults.cpp

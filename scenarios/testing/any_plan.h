@@ -1,33 +1,130 @@
 #pragma once
 
+// RapidCheck generators of clusters, workloads and plans: see docs/library.md.
+
 #include <rapidcheck.h>
 
 #include <cstdint>
 #include <ostream>
+#include <string>
+#include <utility>
+#include <vector>
 
+#include "scenarios/format/plan_file.h"
+#include "scenarios/format/read_scenario.h"
+#include "scenarios/generate/plan_of.h"
 #include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/plan/plan.h"
+#include "scenarios/hunt/shrink/candidates.h"
+#include "scenarios/os/input_file.h"
 
 namespace assize::scenarios {
 
-/// Shown for a counterexample. `assize run swarm --seed` draws the same plan.
+/// State that a generator shares with ASSIZE_RC_ASSERT_HOLDS, which shrinks plans itself.
+struct PropertyCase {
+    Fixed fixed = Fixed::kNothing;  // Of the plan that was generated last.
+    bool is_reported = false;       // True if Assize has shrunk and reported its failure.
+};
+inline PropertyCase current_case;
+
+/// Shown for a counterexample.
 inline void showValue(const Plan& plan, std::ostream& out) {
-    out << "the plan of seed " << plan.seed << ": " << plan.title;
+    if (current_case.is_reported) {
+        out << "See the shrunk plan above.";
+        return;
+    }
+    out << "# Save this as plan.toml, then: assize run plan.toml\n"
+        << to_toml(plan, Defaults::kOmitted);
 }
+
+/// Returns the valid candidates of a plan (candidates.h). Lazy, and never runs a plan.
+inline rc::Seq<Plan> shrinks(const Plan& plan, Fixed fixed = Fixed::kNothing) {
+    return rc::Seq<Plan>([all = Candidates(plan, {.fixed = fixed})]() mutable -> rc::Maybe<Plan> {
+        while (!current_case.is_reported) {
+            std::vector<Plan> next = all.next(1);
+            if (next.empty()) break;
+            if (read_plan(to_toml(next.front()), "")) return std::move(next.front());
+        }
+        return rc::Nothing;
+    });
+}
+
+/// Reads a scenario file for the generators. Fails the property if the file is not valid.
+inline Scenario scenario_file(const std::string& path) {
+    const auto text = read_whole_file(path);
+    if (!text) RC_FAIL(text.error());
+    const auto scenario = read_scenario(*text, path);
+    if (!scenario) RC_FAIL(to_string(scenario.error()));
+    return *scenario;
+}
+
+namespace gen {
+
+/// Picks from RapidCheck, uniformly at all sizes: the first cases would otherwise be the same.
+inline std::uint64_t pick_below(std::uint64_t bound) {
+    return *rc::gen::resize(rc::kNominalSize, rc::gen::inRange<std::uint64_t>(0, bound));
+}
+inline std::uint64_t pick_seed() {
+    return pick_below(std::uint64_t{1} << 32);
+}
+
+/// Replaces the shrinking of a generator by shrinks().
+inline rc::Gen<Plan> shrinkable(rc::Gen<Plan> plans, Fixed fixed = Fixed::kNothing) {
+    return [plans = std::move(plans), fixed](const rc::Random& random, int size) {
+        current_case = {.fixed = fixed};
+        return rc::shrinkable::shrinkRecur(plans(random, size).value(), [fixed](const Plan& plan) {
+            return shrinks(plan, fixed);
+        });
+    };
+}
+
+/// Picks a plan of a scenario, with faults of processes and links unless [hunt] names others.
+inline Plan pick_faults(Scenario scenario) {
+    if (!scenario.hunt) scenario.hunt = HuntScenario{};
+    if (scenario.hunt->faults.empty()) {
+        scenario.hunt->faults = {"crash",   "pause",     "cut",       "partition", "reset",
+                                 "message", "shut_down", "slow_link", "power_loss"};
+    }
+    return draw_plan(scenario, pick_seed(), Draws(pick_below));
+}
+
+/// Generates the clusters of the default hunt.
+inline rc::Gen<ClusterScenario> cluster() {
+    return rc::gen::exec([] {
+        ClusterScenario drawn;
+        draw_cluster(draw_features({}, Draws(pick_below)), Draws(pick_below), drawn);
+        return drawn;
+    });
+}
+
+/// Generates scenarios with this cluster, random topics and clients, and no faults.
+inline rc::Gen<Scenario> workload(const ClusterScenario& on) {
+    return rc::gen::exec([on] { return draw_workload_for(on, Draws(pick_below)); });
+}
+
+/// Generates plans of a scenario with random faults. Shrinking keeps its cluster and its clients.
+inline rc::Gen<Plan> faults(const Scenario& scenario) {
+    return shrinkable(rc::gen::exec([scenario] { return pick_faults(scenario); }),
+                      Fixed::kClusterAndClients);
+}
+
+/// Generates plans with a random workload and random faults. Shrinking keeps the cluster.
+inline rc::Gen<Plan> plan(const ClusterScenario& on) {
+    return shrinkable(rc::gen::exec([on] { return pick_faults(*workload(on)); }), Fixed::kCluster);
+}
+
+/// Generates plans with the distribution of the default hunt.
+inline rc::Gen<Plan> plan(const SwarmSettings& settings = {}) {
+    return shrinkable(rc::gen::exec([settings] {
+        const std::uint64_t seed = pick_seed();
+        return plan_of(draw_swarm(seed, settings, Draws(pick_below)), seed);
+    }));
+}
+
+}  // namespace gen
 
 }  // namespace assize::scenarios
 
-namespace rc {
-
-/// Generates the plans of the default hunt. RapidCheck does not shrink them, because the plan of a
-/// smaller seed is not simpler: see scenarios/hunt/shrink/shrink.h.
 template <>
-struct Arbitrary<assize::scenarios::Plan> {
-    static Gen<assize::scenarios::Plan> arbitrary() {
-        // At the small sizes of the first cases, RapidCheck would draw the same few seeds.
-        return gen::map(gen::noShrink(gen::resize(kNominalSize, gen::arbitrary<std::uint64_t>())),
-                        [](std::uint64_t seed) { return assize::scenarios::draw_plan(seed); });
-    }
+struct rc::Arbitrary<assize::scenarios::Plan> {
+    static Gen<assize::scenarios::Plan> arbitrary() { return assize::scenarios::gen::plan(); }
 };
-
-}  // namespace rc

@@ -21,6 +21,7 @@
 namespace assize {
 
 using scenarios::Plan;
+namespace gen = scenarios::gen;
 
 namespace scenarios::gtest {
 
@@ -56,13 +57,17 @@ inline bool has_reported_failure() {
 inline void assert_in_property(const char* file, int line, const Plan& plan,
                                std::string property = {}) {
     // RapidCheck repeats a failed case and shrinks its arguments. Each try would shrink a plan.
-    if (has_reported_failure()) RC_DISCARD("See the failure above.");
+    current_case.is_reported = has_reported_failure();
+    if (current_case.is_reported) RC_DISCARD("See the failure above.");
     if (::testing::Test::HasFailure()) {
         RC_FAIL("An EXPECT or ASSERT failed. RapidCheck does not see those: use RC_ASSERT.");
     }
-    const PlanCheck check = check_plan(plan, options_for(std::move(property)));
+    PlanCheckOptions options = options_for(std::move(property));
+    options.fixed = current_case.fixed;
+    const PlanCheck check = check_plan(plan, options);
     if (check.result == PlanCheck::Result::kUndecided) RC_DISCARD(check.message);
     expect_held(check, file, line);
+    current_case.is_reported = !check.reproduce.empty();
     if (check.result == PlanCheck::Result::kFailed) RC_FAIL("See the failure above.");
 }
 

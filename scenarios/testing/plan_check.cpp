@@ -79,7 +79,7 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
     if (failure->signature.ends_with(kNotAsExpected)) {
         return keep_for_test({.plan = plan, .failure = *failure}, "", options);
     }
-    const Shrunk shrunk = shrink(plan, *failure, {.judged = judged});
+    const Shrunk shrunk = shrink(plan, *failure, {.judged = judged, .fixed = options.fixed});
     return keep_for_test(shrunk, note_of(shrunk, plan), options);
 }
 

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string>
 
+#include "scenarios/hunt/shrink/candidates.h"
 #include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
@@ -13,6 +14,7 @@ struct PlanCheckOptions {
     std::string property = {};
     std::string folder;   // For the plan and the report of a failure.
     std::string program;  // The path of `assize`, which writes the report.
+    Fixed fixed = Fixed::kNothing;
 };
 
 /// The result of a plan in a test.

@@ -43,6 +43,13 @@ class OutsideTests(unittest.TestCase):
         self.assertEqual(replay.returncode, 1, replay.stdout + replay.stderr)
         self.assertIn("LOST", replay.stdout)
 
+    def test_a_plain_assertion_prints_a_minimal_plan_with_the_given_cluster(self):
+        (self.folder / "ours.toml").write_text("[cluster]\nbrokers = 5\n")
+        output = self.output_of("*.NeverHasTwoFaults", 1)
+        self.assertIn("assize run plan.toml", output)
+        self.assertEqual(output.count("[[fault]]"), 2)
+        self.assertIn("broker-5", output)
+
     def test_what_holds_passes_and_writes_nothing(self):
         (self.folder / "ours.toml").write_text(SCENARIO)
         self.output_of("*.KeepsItsPromises", 0, cases=3)

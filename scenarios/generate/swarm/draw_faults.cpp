@@ -155,30 +155,30 @@ void draw_phases(const Features& features, sim::Duration length, Draws draws, Sc
     if (draws.percent(10)) scenario.phases.heal.what = HealingScenario::What::kRandomCore;
 }
 
-void add_streams(const Features& features, const sim::Random& random, Scenario& scenario) {
-    Draws draws(random.split("streams"));
+void add_streams(const Features& features, const Draws& source, Scenario& scenario) {
+    Draws draws = source.split("streams");
     if (draws.percent(85)) {
-        scenario.random_faults.push_back(disturbances(features, Draws(random.split("node"))));
+        scenario.random_faults.push_back(disturbances(features, source.split("node")));
     }
     if (scenario.random_faults.empty() || draws.percent(70)) {
-        scenario.random_faults.push_back(interruptions(features, Draws(random.split("moment"))));
+        scenario.random_faults.push_back(interruptions(features, source.split("moment")));
     }
     if (draws.percent(35)) {
-        scenario.random_faults.push_back(operations(features, Draws(random.split("operator"))));
+        scenario.random_faults.push_back(operations(features, source.split("operator")));
     }
     if (features.bad_disks) {
-        scenario.random_faults.push_back(disk_trouble(features, Draws(random.split("disk"))));
+        scenario.random_faults.push_back(disk_trouble(features, source.split("disk")));
     }
     if (features.groups && draws.percent(20)) slow_member(draws, scenario);
 }
 
 }  // namespace
 
-void draw_faults(const Features& features, sim::Duration length, const sim::Random& random,
+void draw_faults(const Features& features, sim::Duration length, const Draws& source,
                  Scenario& scenario) {
-    draw_phases(features, length, Draws(random.split("phases")), scenario);
-    Draws draws(random.split("shape"));
-    const Draws of_episode(random.split("episode"));
+    draw_phases(features, length, source.split("phases"), scenario);
+    Draws draws = source.split("shape");
+    const Draws of_episode = source.split("episode");
     // Rare and without other faults, because it takes more than a minute.
     if (features.groups && draws.percent(1)) {
         return add_episodes(episodes::absence_is_long, of_episode, scenario);
@@ -187,7 +187,7 @@ void draw_faults(const Features& features, sim::Duration length, const sim::Rand
     if (has_episode) add_episodes(draw_episode_kind(features, draws), of_episode, scenario);
     // Other faults often break the sequence of an episode, so most episodes are alone.
     const bool needs_streams = !has_episode || features.bad_disks || features.bad_clocks;
-    if (needs_streams || draws.percent(10)) add_streams(features, random, scenario);
+    if (needs_streams || draws.percent(10)) add_streams(features, source, scenario);
 }
 
 }  // namespace assize::scenarios

@@ -41,15 +41,17 @@ std::vector<std::string> draw_settings(const Scenario& scenario, std::uint64_t s
 }
 
 Plan draw_plan(const Scenario& scenario, std::uint64_t seed) {
+    return draw_plan(scenario, seed, Draws(sim::Random(seed).split("hunt")));
+}
+
+Plan draw_plan(const Scenario& scenario, std::uint64_t seed, const Draws& source) {
     if (!scenario.hunt) return plan_of(scenario, seed);
-    const sim::Random random = sim::Random(seed).split("hunt");
     Scenario hunted = scenario;
     if (!hunted.hunt->faults.empty()) {
-        hunted.random_faults.push_back(
-            added_faults(hunted.hunt->faults, Draws(random.split("faults"))));
+        hunted.random_faults.push_back(added_faults(hunted.hunt->faults, source.split("faults")));
     }
     if (hunted.hunt->schedule && !hunted.schedule) {
-        hunted.schedule = draw_schedule(Draws(random.split("schedule")));
+        hunted.schedule = draw_schedule(source.split("schedule"));
     }
     return plan_of(hunted, seed);
 }

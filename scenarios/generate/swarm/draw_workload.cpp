@@ -187,21 +187,21 @@ void add_pipeline(Draws draws, Scenario& scenario) {
 
 }  // namespace
 
-void draw_workload(const Features& features, const sim::Random& random, Scenario& scenario) {
-    Draws topics(random.split("topics"));
+void draw_workload(const Features& features, const Draws& source, Scenario& scenario) {
+    Draws topics = source.split("topics");
     const std::int32_t brokers = scenario.cluster.brokers;
     scenario.topics.push_back(draw_topic(kInput, features, topics, brokers));
     if (features.pipeline) {
         scenario.topics.push_back(draw_topic(kOutput, features, topics, brokers));
     }
     const bool only_transactions = features.transactions && topics.percent(60);
-    if (!only_transactions) add_producers(features, Draws(random.split("producers")), scenario);
+    if (!only_transactions) add_producers(features, source.split("producers"), scenario);
     if (features.transactions) {
-        add_transactional_producers(features, Draws(random.split("transactions")), scenario);
+        add_transactional_producers(features, source.split("transactions"), scenario);
     }
-    add_readers(features, Draws(random.split("readers")), scenario);
-    if (features.groups) add_group(features, Draws(random.split("group")), scenario);
-    if (features.pipeline) add_pipeline(Draws(random.split("pipeline")), scenario);
+    add_readers(features, source.split("readers"), scenario);
+    if (features.groups) add_group(features, source.split("group"), scenario);
+    if (features.pipeline) add_pipeline(source.split("pipeline"), scenario);
 }
 
 }  // namespace assize::scenarios

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <initializer_list>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -14,23 +15,38 @@ namespace assize::scenarios {
 /// Random choices for the generator of random scenarios.
 class Draws {
 public:
-    explicit Draws(sim::Random random) : random_(random) {}
+    /// Returns a uniform number in [0, bound).
+    using Source = std::uint64_t (*)(std::uint64_t bound);
 
+    explicit Draws(sim::Random random) : random_(random) {}
+    /// Takes all numbers from a property testing library. Zero gives false, the least value or the
+    /// first one, so that smaller numbers give simpler choices.
+    explicit Draws(Source source) : random_(0), source_(source) {}
+
+    /// Returns the child stream with that name. Children of a Source share it.
+    Draws split(std::string_view name) const {
+        return source_ ? *this : Draws(random_.split(name));
+    }
+
+    bool happens(sim::Chance chance) {
+        if (!source_) return random_.happens(chance);
+        return sim::Chance::percent(99 - static_cast<std::uint32_t>(source_(100))) < chance;
+    }
     /// Returns true in so many percent of the cases.
-    bool percent(std::uint32_t chance) { return random_.happens(sim::Chance::percent(chance)); }
+    bool percent(std::uint32_t chance) { return happens(sim::Chance::percent(chance)); }
     /// Uniform in [least, most].
     std::int32_t number(std::int32_t least, std::int32_t most) {
-        return static_cast<std::int32_t>(random_.between(least, most));
+        return static_cast<std::int32_t>(between(least, most));
     }
     /// Uniform in [least, most], in steps of 10 ms so that plans are readable.
     sim::Duration duration(sim::Duration least, sim::Duration most) {
         const sim::Duration step = sim::Duration::milliseconds(10);
-        return random_.between(least / step, most / step) * step;
+        return between(least / step, most / step) * step;
     }
     /// A repeated value is drawn more often.
     template <class T>
     T one_of(std::initializer_list<T> all) {
-        return all.begin()[random_.below(all.size())];
+        return all.begin()[below(all.size())];
     }
     /// Returns each element with that chance, and at least one. Requires: `all` is not empty.
     template <class T>
@@ -39,17 +55,27 @@ public:
         for (const T& each : all) {
             if (percent(chance)) some.push_back(each);
         }
-        if (some.empty()) some.push_back(all[random_.below(all.size())]);
+        if (some.empty()) some.push_back(all[below(all.size())]);
         return some;
     }
     template <class T>
     std::vector<T> in_any_order(std::vector<T> all) {
-        for (std::size_t i = all.size(); i > 1; --i) std::swap(all[i - 1], all[random_.below(i)]);
+        for (std::size_t i = all.size(); i > 1; --i) std::swap(all[i - 1], all[below(i)]);
         return all;
     }
 
 private:
+    std::uint64_t below(std::uint64_t bound) {
+        return source_ ? source_(bound) : random_.below(bound);
+    }
+    std::int64_t between(std::int64_t least, std::int64_t most) {
+        if (!source_) return random_.between(least, most);
+        return least +
+               static_cast<std::int64_t>(source_(static_cast<std::uint64_t>(most - least + 1)));
+    }
+
     sim::Random random_;
+    Source source_ = nullptr;
 };
 
 }  // namespace assize::scenarios

@@ -37,19 +37,18 @@ std::vector<std::string_view> feature_names() {
     return names;
 }
 
-Features draw_features(const FeatureChances& chances, sim::Random random) {
+Features draw_features(const FeatureChances& chances, Draws draws) {
     Features features;
     for (const Feature& each : kFeatures) {
         const auto given = chances.find(each.name);
-        features.*each.is_used = random.happens(
+        features.*each.is_used = draws.happens(
             given == chances.end() ? sim::Chance::percent(each.percent) : given->second);
     }
     // Retention would delete the inputs of a pipeline, and compaction its state.
     if (features.pipeline) features.compaction = features.retention = false;
     if (features.compaction) features.retention = false;
     // Transactions have three versions of their protocol.
-    if (features.transactions && !chances.contains("old_protocols") &&
-        random.happens(sim::Chance::percent(35))) {
+    if (features.transactions && !chances.contains("old_protocols") && draws.percent(35)) {
         features.old_protocols = true;
     }
     return features;

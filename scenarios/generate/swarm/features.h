@@ -34,7 +34,7 @@ using FeatureChances = std::map<std::string, sim::Chance, std::less<>>;
 
 std::vector<std::string_view> feature_names();
 /// A pipeline excludes compaction and retention, and compaction excludes retention.
-Features draw_features(const FeatureChances& chances, sim::Random random);
+Features draw_features(const FeatureChances& chances, Draws draws);
 /// Returns the names of the features: "groups, compaction".
 std::string to_words(const Features& features);
 
@@ -42,9 +42,9 @@ std::string to_words(const Features& features);
 
 void draw_cluster(const Features& features, Draws draws, ClusterScenario& cluster);
 /// Draws topics, producers, consumers and pipelines.
-void draw_workload(const Features& features, const sim::Random& random, Scenario& scenario);
+void draw_workload(const Features& features, const Draws& source, Scenario& scenario);
 /// Draws the phases, an episode or random faults, and the times at which members are slow.
-void draw_faults(const Features& features, sim::Duration length, const sim::Random& random,
+void draw_faults(const Features& features, sim::Duration length, const Draws& source,
                  Scenario& scenario);
 
 /// Makes nodes write snapshots of the metadata often, and delete the log before them.

@@ -5,18 +5,40 @@
 namespace assize::scenarios {
 
 Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings) {
-    const sim::Random random = sim::Random(seed).split("swarm");
-    const Features features = draw_features(settings.features, random.split("features"));
+    return draw_swarm(seed, settings, Draws(sim::Random(seed).split("swarm")));
+}
+
+Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Draws& source) {
+    const Features features = draw_features(settings.features, source.split("features"));
     const std::string words = to_words(features);
     Scenario scenario{
         .name = "swarm",
         .title = words.empty() ? "A random plan" : "A random plan with " + words,
         .seed = seed,
     };
-    draw_cluster(features, Draws(random.split("cluster")), scenario.cluster);
-    draw_workload(features, random.split("workload"), scenario);
-    draw_faults(features, settings.faults, random.split("faults"), scenario);
-    scenario.schedule = draw_schedule(Draws(random.split("schedule")));
+    draw_cluster(features, source.split("cluster"), scenario.cluster);
+    draw_workload(features, source.split("workload"), scenario);
+    draw_faults(features, settings.faults, source.split("faults"), scenario);
+    scenario.schedule = draw_schedule(source.split("schedule"));
+    return scenario;
+}
+
+Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) {
+    Features features = draw_features({}, source.split("features"));
+    // Internal topics have three replicas, and the drawn members have short sessions.
+    const auto session = cluster.config.find("group.min.session.timeout.ms");
+    if (cluster.brokers < 3) features.transactions = false;
+    if (cluster.brokers < 3 || session == cluster.config.end() ||
+        std::stoll(session->second) > 500) {
+        features.groups = features.pipeline = false;
+    }
+    Scenario scenario{.name = "workload", .cluster = cluster};
+    draw_workload(features, source.split("workload"), scenario);
+    for (TopicPlan& topic : scenario.topics) {
+        if (topic.replication_factor <= cluster.brokers) continue;
+        topic.replication_factor = static_cast<std::int16_t>(cluster.brokers);
+        topic.config["min.insync.replicas"] = std::to_string(cluster.brokers);
+    }
     return scenario;
 }
 

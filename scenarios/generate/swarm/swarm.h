@@ -25,6 +25,12 @@ struct SwarmSettings {
 /// Groce et al. 2012), because a run that does everything at once reaches few rare states.
 /// The scenario contains everything that was drawn; plan_of() then draws its records and faults.
 Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings = {});
+/// The same with the choices of `source`. The seed is only stored.
+Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Draws& source);
+
+/// Draws topics and clients for a cluster, without faults. Transactions need three brokers; groups
+/// also need group.min.session.timeout.ms <= 500.
+Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source);
 
 /// Returns the plan of a seed in the default hunt.
 Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings = {});
@@ -38,6 +44,8 @@ std::vector<std::string> draw_settings(const Scenario& scenario, std::uint64_t s
 /// Returns the plan of a seed: the random parts of the scenario itself, and those that its [hunt]
 /// table adds. Without that table this is plan_of().
 Plan draw_plan(const Scenario& scenario, std::uint64_t seed);
+/// The same, but `source` chooses what the [hunt] table adds.
+Plan draw_plan(const Scenario& scenario, std::uint64_t seed, const Draws& source);
 
 /// Returns the plan of a seed outside of a hunt: see HuntScenario::in_runs.
 Plan plan_of_single_run(const Scenario& scenario, std::uint64_t seed);

@@ -7,6 +7,7 @@
 
 #include "scenarios/hunt/attempt.h"
 #include "scenarios/hunt/outcome.h"
+#include "scenarios/hunt/shrink/candidates.h"
 #include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {
@@ -37,6 +38,7 @@ struct ShrinkOptions {
     std::function<void(const Shrunk& so_far)> on_progress = {};
     int wall_seconds = 60;  // After that the smallest plan so far is returned.
     Judged judged = Judged::kPromises;
+    Fixed fixed = Fixed::kNothing;
 };
 
 /// Removes from a plan what its failure does not need: faults, clients, records, partitions, nodes

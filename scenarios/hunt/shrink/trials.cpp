@@ -44,6 +44,10 @@ void Trials::expect_events(std::uint64_t events) {
     limits_.max_events = std::min(limits_.max_events, 3 * events + 100'000);
 }
 
+std::size_t Trials::batch_size() const {
+    return kPlansPerWorker * static_cast<std::size_t>(options_.workers);
+}
+
 bool Trials::is_over() const {
     if (options_.interrupted && options_.interrupted()) return true;
     return stopwatch_.elapsed_ns() >
@@ -89,7 +93,7 @@ const Trials::Hit* Trials::hit_of(const std::optional<Key>& key) {
 }
 
 std::optional<Trials::Hit> Trials::first_failing(std::span<const Plan> plans) {
-    const std::size_t at_once = kPlansPerWorker * static_cast<std::size_t>(options_.workers);
+    const std::size_t at_once = batch_size();
     for (std::size_t begin = 0; begin < plans.size() && !is_over(); begin += at_once) {
         const auto some = plans.subspan(begin, std::min(at_once, plans.size() - begin));
         const std::vector<std::optional<Key>> keys = run(some, Until::kFirstFailure);

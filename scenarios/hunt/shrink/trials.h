@@ -44,6 +44,8 @@ public:
     /// Returns true if the time is used up or the user has interrupted. Then no plan is run, and
     /// unknown ones do not fail.
     bool is_over() const;
+    /// Returns the number of plans that first_failing() runs at once.
+    std::size_t batch_size() const;
     /// Returns the number of different plans that were needed so far.
     std::int64_t count() const { return count_; }
 

@@ -17,6 +17,12 @@ RC_GTEST_PROP(Cluster, KeepsItsPromises, (const assize::Plan& plan)) {
 
 ASSIZE_SCENARIO_TEST(Cluster, SurvivesOurScenario, "ours.toml")
 
+RC_GTEST_PROP(OurCluster, NeverHasTwoFaults, ()) {
+    const auto ours = assize::scenarios::scenario_file("ours.toml");
+    const assize::Plan plan = *assize::gen::plan(ours.cluster);
+    RC_ASSERT(plan.faults.size() < 2u);
+}
+
 RC_GTEST_PROP(Mistake, UnknownGuarantee, (const assize::Plan& plan)) {
     ASSIZE_RC_ASSERT_HOLDS(plan, "durability.acked-survive");
 }

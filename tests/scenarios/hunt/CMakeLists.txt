@@ -11,8 +11,8 @@ assize_test(
   results/hunt_files_test.cpp
   shard_test.cpp
   shrink/dangling_test.cpp
+  shrink/generators_test.cpp
   shrink/shrink_test.cpp
-  shrink/shrinkable_plan.cpp
   swarm/planted.cpp
   swarm/swarm_test.cpp
   why/explanation_test.cpp

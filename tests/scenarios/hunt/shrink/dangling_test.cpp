@@ -6,8 +6,8 @@
 #include <algorithm>
 
 #include "scenarios/hunt/shrink/parts.h"
+#include "scenarios/testing/any_plan.h"
 #include "tests/scenarios/format/arbitrary_plan.h"
-#include "tests/scenarios/hunt/shrink/shrinkable_plan.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {
@@ -61,7 +61,7 @@ TEST(ShrinkablePlan, ShrinksForRapidCheck) {
             return std::holds_alternative<fault::Pause>(fault.action);
         });
     };
-    auto smallest = shrinkable(rc::gen::just(plan))(rc::Random(), 0);
+    auto smallest = gen::shrinkable(rc::gen::just(plan))(rc::Random(), 0);
     while (auto smaller =
                rc::seq::filter(smallest.shrinks(), [&](const rc::Shrinkable<Plan>& each) {
                    return has_pause(each.value());

@@ -1,0 +1,79 @@
+#include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
+
+#include <functional>
+#include <string>
+
+#include "scenarios/hunt/shrink/parts.h"
+#include "scenarios/hunt/workers/run_plans.h"
+#include "scenarios/testing/any_plan.h"
+
+namespace assize::scenarios {
+namespace {
+
+/// Returns the plan that RapidCheck prints for a property that fails.
+Plan counterexample_of(const rc::Gen<Plan>& plans, const std::function<bool(const Plan&)>& holds) {
+    rc::detail::TestParams params;
+    params.seed = 1;
+    rc::detail::TestListenerAdapter silent;
+    const auto result = rc::detail::checkTestable(
+        [&] {
+            const Plan plan = *plans;
+            RC_ASSERT(holds(plan));
+        },
+        rc::detail::TestMetadata{}, params, silent);
+    const std::string text = result.get<rc::detail::FailureResult>().counterExample.at(0).second;
+    EXPECT_NE(text.find("assize run plan.toml"), std::string::npos);
+    return read_plan(text, "").value();
+}
+
+bool has_no_faults(const Plan& plan) {
+    return plan.faults.empty();
+}
+
+TEST(Generators, ShrinkAPlanToTheFaultThatAPropertyRejects) {
+    const Plan plan = counterexample_of(rc::gen::arbitrary<Plan>(), has_no_faults);
+    EXPECT_EQ(plan.faults.size(), 1u);
+    EXPECT_EQ(count_records(plan), 0u);
+    EXPECT_TRUE(plan.consumers.empty());
+}
+
+TEST(Generators, KeepTheGivenClusterWhileShrinking) {
+    const Scenario ours{.name = "ours",
+                        .cluster = {.brokers = 5, .config = {{"num.replica.fetchers", "2"}}}};
+    const Plan plan = counterexample_of(gen::plan(ours.cluster), has_no_faults);
+    EXPECT_EQ(plan.faults.size(), 1u);
+    EXPECT_EQ(count_records(plan), 0u);
+    EXPECT_TRUE(plan.cluster == plan_of(ours, 1).cluster);
+}
+
+TEST(Generators, ShrinkAPlanThatFindsAPlantedBug) {
+    Scenario ours = read_scenario(R"(
+        cluster = { brokers = 3, controllers = 1 }
+        phases = { faults = "3s" }
+        topic = [{ name = "orders" }]
+        producer = [{ topic = "orders", rate = 5 }]
+        consumer = [{ topics = ["orders"] }]
+    )",
+                                  "ours.toml")
+                        .value();
+    ours.variant = model::Variant::kSkipRecordOnFetch;
+    const auto holds = [](const Plan& plan) { return run_in_worker(plan, {}).failures.empty(); };
+    const Plan plan = counterexample_of(gen::faults(ours), holds);
+    EXPECT_FALSE(holds(plan));
+    EXPECT_LE(plan.faults.size(), 1u);
+    EXPECT_LE(count_records(plan), 3u);
+    EXPECT_TRUE(plan.cluster == plan_of(ours, 1).cluster);
+    EXPECT_EQ(plan.consumers.size(), 1u);
+}
+
+RC_GTEST_PROP(Generators, GiveValidPlansForAnyCluster, ()) {
+    const ClusterScenario small{.brokers = *rc::gen::element(1, 2)};
+    for (const ClusterScenario& cluster : {*gen::cluster(), small}) {
+        const auto read = read_plan(to_toml(*gen::plan(cluster)), "");
+        if (!read) RC_FAIL(to_string(read.error()));
+    }
+}
+
+}  // namespace
+}  // namespace assize::scenarios

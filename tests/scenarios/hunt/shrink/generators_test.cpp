@@ -57,7 +57,7 @@ TEST(Generators, ShrinkAPlanThatFindsAPlantedBug) {
     )",
                                   "ours.toml")
                         .value();
-    ours.variant = model::Variant::kSkipRecordOnFetch;
+    ours.bug = model::PlantedBug::kSkipRecordOnFetch;
     const auto holds = [](const Plan& plan) { return run_in_worker(plan, {}).failures.empty(); };
     const Plan plan = counterexample_of(gen::faults(ours), holds);
     EXPECT_FALSE(holds(plan));

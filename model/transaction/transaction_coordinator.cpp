@@ -100,9 +100,9 @@ template <class Look>
 auto TransactionCoordinator::read(const std::string& transactional_id, Look look) const {
     const auto see = [&](const TransactionShard& state, Offset) { return look(state); };
     const std::shared_ptr<Shard> shard = shard_of(transactional_id);
-    using Result = decltype(shard->read(see));
-    if (transactional_id.empty()) return Result(sim::Failure(ErrorCode::kInvalidRequest));
-    if (!shard) return Result(sim::Failure(ErrorCode::kNotCoordinator));
+    using Seen = decltype(shard->read(see));
+    if (transactional_id.empty()) return Seen(sim::Failure(ErrorCode::kInvalidRequest));
+    if (!shard) return Seen(sim::Failure(ErrorCode::kNotCoordinator));
     return shard->read(see);
 }
 

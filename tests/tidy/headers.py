@@ -6,7 +6,7 @@
 LIST has one path a line, and the FOLDERs are searched for includes.
 
 Most of the time would go into parsing the same includes again. So each file starts from the
-precompiled form of one header that it includes itself, and sees nothing that it would not see alone.
+precompiled form of one header that it includes itself, and sees no more than it would alone.
 """
 
 import functools

@@ -31,8 +31,8 @@ MAY_INCLUDE = {
     "tests": ["sim/", "model/", "checkers/", "reports/", "scenarios/", "tests/"],
 }
 
-# Within model/: the subfolders that each subfolder may include, besides its own, types.h, planted_bug.h
-# and facts/. Files in model/ itself (cluster.h) may include all of them.
+# Within model/: the subfolders that each subfolder may include, besides its own, types.h,
+# planted_bug.h and facts/. Files in model/ itself (cluster.h) may include all of them.
 MODEL_ROOMS = {
     "wire": [],
     "config": [],

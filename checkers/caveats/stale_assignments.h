@@ -11,7 +11,7 @@
 
 namespace assize::checkers {
 
-/// Tracks the groups whose assignment may be out of date, although no rebalance is under way.
+/// Tracks the groups whose assignment may be out of date, although no rebalance is in progress.
 /// Source: docs/kafka/rules.md#promises-after-faults.
 class StaleAssignments {
 public:

@@ -198,8 +198,8 @@ Clause Contract::of_control(std::string_view name) const {
             "transaction that nobody ends");
     }
     if (name.starts_with("liveness.") && name != property::kSendsEnd) {
-        if (!is_healed_) return not_promised("the faults were never taken back");
-        return promised("after the faults were taken back, all goes on");
+        if (!is_healed_) return not_promised("the faults were never healed");
+        return promised("after the faults were healed, all goes on");
     }
     if (name == property::kSendsEnd) {
         return promised("a send ends within max.block.ms and delivery.timeout.ms");

@@ -68,7 +68,7 @@ public:
     const StuckProducers& stuck_producers() const { return *stuck_producers_; }
     const StuckConsumers& stuck_consumers() const { return *stuck_consumers_; }
 
-    /// Returns true from the time on at which the faults are taken back.
+    /// Returns true from the time on at which the faults are healed.
     bool is_healed() const { return is_healed_; }
     std::optional<sim::EventId> final_check_began() const { return final_check_began_; }
     /// Returns true if an event came after the begin of the final check, which need not see its

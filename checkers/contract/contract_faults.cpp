@@ -133,7 +133,7 @@ std::optional<std::string> Contract::excuse_by_damaged_message(Reach reach,
 }
 
 /// A batch that a broker refuses as too large is split and sent again, whatever `retries` is:
-/// batches that were under way meanwhile come before it.
+/// batches that were in flight meanwhile come before it.
 /// Source: Kafka, Sender.completeBatch and RecordAccumulator.splitAndReenqueue.
 std::optional<std::string> Contract::excuse_by_split_batch(const ProducerSetup& producer) const {
     const bool keeps_order = producer.enable_idempotence || producer.max_in_flight == 1;

@@ -98,7 +98,7 @@ constexpr auto kStatements = std::to_array<InvariantText>({
     {Invariant::kG9, "G9", "offsets of partitions that a group reads do not expire"},
     {Invariant::kP5, "P5", "a producer id and its epoch belong to one producer"},
     {Invariant::kP9, "P9",
-     "an idempotent producer has at most five batches of a partition under way"},
+     "an idempotent producer has at most five batches of a partition in flight"},
     {Invariant::kT1, "T1", "a transaction changes its state as the protocol says"},
     {Invariant::kT2, "T2",
      "a partition of __transaction_state has one coordinator in a leader epoch"},

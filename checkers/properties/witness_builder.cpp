@@ -38,7 +38,7 @@ void WitnessBuilder::step(sim::EventId event, std::string role) {
 }
 
 void WitnessBuilder::invoked(SendRef send) {
-    step(ledger_.sends().at(send).invoked, name(send) + " is asked for");
+    step(ledger_.sends().at(send).invoked, name(send) + " is sent");
 }
 
 void WitnessBuilder::first_sent(SendRef send) {

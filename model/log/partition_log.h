@@ -48,7 +48,7 @@ struct StampingRules;
 /// Source: UnifiedLog, LocalLog, LogLoader of Kafka 3.9/4.x.
 /// Departs, so that L1-L9 hold after any power loss: a truncation, and each rewritten epoch file,
 /// is synced; segments are cut from the last to the first; a segment begins at the log end, and
-/// recovery cuts at a gap before one above the recovery point; it syncs what it mends; a flush
+/// recovery cuts at a gap before one above the recovery point; it syncs what it fixes; a flush
 /// across a truncation or a roll begins anew; a rebuild of producers reads the batches above the
 /// high watermark, so that transactions whose markers lie there stay unstable. Departs, for
 /// simplicity: index files are not preallocated; what Kafka does in Partition for a follower whose

@@ -35,13 +35,13 @@ struct PendingVerification {
     std::int64_t started_ms;
 };
 
-/// The verifications that are under way for a log, by producer. Plain memory of the leader.
+/// The verifications that are in progress for a log, by producer. Plain memory of the leader.
 /// Source: Kafka, ProducerStateManager.verificationStates, VerificationStateEntry (KIP-890).
 class PendingVerifications {
 public:
-    /// Begins a verification, or joins the one that is under way for this producer.
+    /// Begins a verification, or joins the one that is in progress for this producer.
     VerificationGuard start(const TransactionStart& start, std::int64_t now_ms);
-    /// Returns null if none is under way.
+    /// Returns null if none is in progress.
     const PendingVerification* find(ProducerId producer) const;
     /// Called when a transactional batch or a marker of the producer is in the log: its guards are
     /// of no use any more.

@@ -15,7 +15,7 @@ namespace assize::model::log {
 /// The state of a log that decides whether a leader appends a batch of a producer.
 struct ProducerContext {
     const ProducerState* known;               // Null if the log does not know the producer.
-    const PendingVerification* verification;  // Null if none is under way.
+    const PendingVerification* verification;  // Null if none is in progress.
     AppendOrigin origin;
     const TransactionContext& terms;
     const LogConfig& config;

@@ -168,7 +168,7 @@ public:
 
     /// Returns true if the connection is open. Checks whether an idle one has ended.
     bool is_connected(sim::Fiber& fiber);
-    /// Returns true while an attempt to connect is under way.
+    /// Returns true while an attempt to connect is in progress.
     bool is_connecting() const { return connecting_; }
     /// The number of requests that were sent and not answered.
     std::size_t in_flight() const { return link_ && !link_->broken() ? link_->in_flight() : 0; }

@@ -62,12 +62,19 @@ function failuresTable(account) {
 
 // --- Harms, and what would have prevented them.
 
+// Matches the labels of the headline (reports/terminal/headline.cpp).
+function anomalyName({harm, property}) {
+  if (harm === "repeated") return "duplicated";
+  if (property === "isolation.read-committed") return "aborted read";
+  return property === "order.offset-stable" ? "offset conflict" : harm;
+}
+
 function harmsTable(run, goTo) {
   const rows = run.account.harms.map((harm) => {
     const verdict = run.properties.find(({name}) => name === harm.property);
     const first = verdict?.witness[0];
     return element("tr", {},
-      element("td", {}, element("span", {class: "status violated"}, harm.harm)),
+      element("td", {}, element("span", {class: "status violated"}, anomalyName(harm))),
       element("td", {}, `${grouped(harm.records)} of ${grouped(harm.of)} ${harm.what}`),
       element("td", {}, harm.sentence || verdict?.summary || "",
         verdict ? element("div", {class: "quiet"},

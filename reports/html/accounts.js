@@ -4,13 +4,13 @@
 function showAccounts(run, goTo) {
   const causes = (accounts, thing, skipped) => causesOf(accounts, thing, skipped, goTo);
   fillSection("groups", run.groups,
-    ["Group", "Processed once", "Repeated", "Skipped", "Deleted before it read them",
+    ["Group", "Processed once", "Duplicated", "Skipped", "Deleted before it read them",
      "Not processed yet"],
     (each) => [each.group, each.processed_once, each.repeated, each.skipped, each.never_seen,
                each.behind],
     causes(run.groups, "Records", "skipped"));
   fillSection("pipelines", run.pipelines,
-    ["Group", "Writes", "Inputs that took effect once", "Repeated", "Lost", "Not processed yet",
+    ["Group", "Writes", "Inputs that took effect once", "Duplicated", "Lost", "Not processed yet",
      "Wrong results", "Transactions committed", "Aborted"],
     (each) => [each.group, each.output, each.processed_once, each.repeated, each.lost, each.behind,
                each.wrong_folds, each.committed, each.aborted],

@@ -8,7 +8,7 @@ function showPlots(run, events, faults, describer) {
   const isr = isrRows(events);
   const hues = ["leader", "good", "unsure", "in-sync", "quiet"].map(color);
   const plots = [
-    ["Sends a second", rateRows(events), ["given", "acknowledged", "failed or unknown"],
+    ["Sends a second", rateRows(events), ["sent", "acknowledged", "failed or unknown"],
      {colors: [color("faint"), color("good"), color("bad")]}],
     ["Latency of sends, in milliseconds", fewerPoints(latencyRows(events)),
      ["acknowledged", "failed", "unknown"],

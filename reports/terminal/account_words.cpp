@@ -28,7 +28,7 @@ std::vector<std::string> causes_in_words(const std::vector<checkers::GroupCause>
     for (const checkers::GroupCause& cause : causes) {
         const bool is_repeat = cause.anomaly == checkers::GroupAnomaly::kRepeated;
         words.push_back(fmt::format("{}: {} {}", cause.cause, count_of(cause.records, things),
-                                    is_repeat ? "repeated" : skipped));
+                                    is_repeat ? "duplicated" : skipped));
     }
     return words;
 }
@@ -44,7 +44,7 @@ std::string_view requests_in_words(std::string_view request) {
 
 AccountWords in_words(const checkers::GroupAccount& account) {
     return {.of = "group",
-            .account = fmt::format("{}: {} processed once, {} repeated, {} skipped{}{}",
+            .account = fmt::format("{}: {} processed once, {} duplicated, {} skipped{}{}",
                                    account.group, count_of(account.processed_once, "record"),
                                    grouped(account.repeated), grouped(account.skipped),
                                    and_some(account.never_seen, "deleted before it read them"),
@@ -54,7 +54,7 @@ AccountWords in_words(const checkers::GroupAccount& account) {
 
 AccountWords in_words(const checkers::PipelineAccount& account) {
     std::string words = fmt::format(
-        "{} writes {}: {} took effect once, {} repeated, {} lost{}{}", account.group,
+        "{} writes {}: {} took effect once, {} duplicated, {} lost{}{}", account.group,
         account.output, count_of(account.processed_once, "input"), grouped(account.repeated),
         grouped(account.lost), and_some(account.behind, "not processed yet"),
         and_some(account.wrong_folds, "wrong results"));

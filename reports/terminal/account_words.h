@@ -12,12 +12,12 @@ namespace assize::reports {
 /// An account of a verdict in words.
 struct AccountWords {
     std::string_view of;  // "group", "pipeline" or "errors".
-    std::string account;  // "billing: 812 records processed once, 14 repeated, 0 skipped"
-    std::vector<std::string> causes;  // "consumer-2 crashed ...: 8 records repeated"
+    std::string account;  // "billing: 812 records processed once, 14 duplicated, 0 skipped"
+    std::vector<std::string> causes;  // "consumer-2 crashed ...: 8 records duplicated"
 };
 
 AccountWords in_words(const checkers::GroupAccount& account);
-/// "enrich writes totals: 812 inputs took effect once, 3 repeated, 0 lost"
+/// "enrich writes totals: 812 inputs took effect once, 3 duplicated, 0 lost"
 AccountWords in_words(const checkers::PipelineAccount& account);
 /// "3 of 17 sends that failed with REQUEST_TIMED_OUT took effect"
 AccountWords in_words(const checkers::ErrorAccount& account);

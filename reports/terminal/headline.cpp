@@ -50,13 +50,21 @@ std::string upper(std::string_view word) {
     return letters;
 }
 
+// Uses the standard name of the anomaly, which can be more specific than the kind of harm.
+std::string label_of_harm(const ImpactTotal& harm) {
+    if (harm.harm == Harm::kRepeated) return "DUPLICATED";
+    if (harm.property == "isolation.read-committed") return "ABORTED READ";
+    if (harm.property == "order.offset-stable") return "OFFSET CONFLICT";
+    return upper(to_string(harm.harm));
+}
+
 // "113 of 205 acknowledged records"
 std::string amount_of(const ImpactTotal& harm) {
     return fmt::format("{} of {} {}", grouped(harm.records), grouped(harm.of), harm.what);
 }
 
 std::string in_capitals(const ImpactTotal& harm) {
-    return fmt::format("{} {}", upper(to_string(harm.harm)), amount_of(harm));
+    return fmt::format("{} {}", label_of_harm(harm), amount_of(harm));
 }
 
 // --- A headline for each kind of lead.
@@ -91,7 +99,7 @@ Headline harmed(const Lead& lead) {
     const ImpactTotal& harm = *lead.harm;
     const bool is_expected = lead.expectation && lead.expectation->met;
     return {.tone = is_expected ? Tone::kGood : Tone::kUnsure,
-            .label = upper(to_string(harm.harm)),
+            .label = label_of_harm(harm),
             .about = lead.property,
             .sentence = amount_of(harm) + (is_expected ? ", as expected" : ""),
             .detail = lead.property ? lead.property->summary : harm.sentence,

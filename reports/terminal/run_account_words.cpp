@@ -31,7 +31,7 @@ AccountLine records_line(const RunImpact& account) {
                         : fmt::format("{} of {} acknowledged", grouped(account.acknowledged),
                                       grouped(account.sent))}};
     add_count(line.phrases, account.lost, "lost");
-    add_count(line.phrases, account.repeated, "repeated");
+    add_count(line.phrases, account.repeated, "duplicated");
     add_count(line.phrases, account.reordered, "out of order");
     add_count(line.phrases, account.skipped, "skipped");
     for (const checkers::DeletedUnread& deleted : account.deleted_unread) {

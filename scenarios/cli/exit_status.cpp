@@ -37,7 +37,7 @@ ExitCode exit_code_of(checkers::Result result) {
 void add_strict(CLI::App& parser, bool& strict) {
     parser.add_flag("--strict", strict,
                     "Exit code 1 also for harm that no promise covers: records that were lost, "
-                    "torn, skipped, repeated or reordered, and what is stuck");
+                    "torn, skipped, duplicated or reordered, and what is stuck");
 }
 
 bool has_verdict(const Plan& plan, const RunResult& result) {

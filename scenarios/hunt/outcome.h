@@ -38,7 +38,7 @@ struct Outcome {
     std::string why = {};  // Why the run proves nothing, or less than its plan asked for.
     std::uint64_t trace_hash = 0;
     std::vector<Failure> failures = {};    // The leading one first.
-    std::vector<std::string> probes = {};  // Names of the rare moments that it reached, sorted.
+    std::vector<std::string> probes = {};  // The coverage probes that it reached, sorted.
     RunStats stats = {};
 };
 

@@ -12,10 +12,10 @@
 
 namespace assize::scenarios {
 
-/// A rare moment that random runs should reach. A hunt counts the runs that reached each: states
-/// that no run reaches are not tested.
+/// A coverage probe: a rare state that random runs should reach. A hunt counts the runs that
+/// reached each: states that no run reaches are not tested.
 struct Probe {
-    std::string_view name;     // Its area and the moment: "replication.two-leaders".
+    std::string_view name;     // Its area and the state: "replication.two-leaders".
     std::string_view meaning;  // A sentence without a full stop.
     bool operator==(const Probe&) const = default;
 };

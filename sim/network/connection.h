@@ -60,11 +60,11 @@ public:
     /// Returns the frame of the last received byte. None if closed.
     std::optional<MessageId> last_received() const;
 
-    /// Ends sending: the other side reads the bytes under way, then kEnd.
+    /// Ends sending: the other side reads the bytes in flight, then kEnd.
     void shutdown_send();
     /// Closes the connection; by a reset if bytes have arrived that were not received.
     void close();
-    /// Aborts the connection: the other side gets kReset, and bytes under way may be lost.
+    /// Aborts the connection: the other side gets kReset, and bytes in flight may be lost.
     void reset();
 
 private:

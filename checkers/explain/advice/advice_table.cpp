@@ -77,7 +77,7 @@ constexpr auto kAdviceTable = std::to_array<AdviceRow>({
     {Harm::kRefused, "", "max.message.bytes",
      "more memory for each request, also of followers and consumers", topics::max_message_bytes},
     {Harm::kRefused, "", "delivery.timeout.ms",
-     "the application hears of a failure only after that time", producers::delivery_timeout},
+     "the application learns of a failure only after that time", producers::delivery_timeout},
     {Harm::kRefused, "", "request.timeout.ms",
      "a producer notices later that a broker does not answer", producers::request_timeout},
 

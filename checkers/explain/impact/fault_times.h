@@ -28,7 +28,7 @@ private:
     std::optional<sim::EventId> first_;
     sim::Instant first_at_ = sim::Instant::never();
     sim::Instant last_at_ = sim::Instant::origin();  // The last time that a fault began or ended.
-    std::set<std::int64_t> open_;                    // Faults that have to be taken back.
+    std::set<std::int64_t> open_;                    // Faults that have to be healed.
 };
 
 }  // namespace assize::checkers

@@ -30,7 +30,7 @@ private:
         sim::Duration took;
     };
 
-    /// The times of the sends under way, by process and number.
+    /// The times of the sends in flight, by process and number.
     std::map<std::pair<sim::ProcessId, std::int64_t>, sim::Instant> open_;
     std::vector<Acknowledged> acknowledged_;
 };

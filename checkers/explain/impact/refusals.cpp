@@ -20,7 +20,7 @@ using ledger::Ledger;
 using ledger::Send;
 using ledger::SendRef;
 
-/// The user's process died with the send under way.
+/// The user's process died with the send in flight.
 constexpr std::string_view kUserDied = "CLIENT_CRASHED";
 constexpr std::string_view kTooLarge = "MESSAGE_TOO_LARGE";
 /// The errors that a cluster returns however healthy it is.

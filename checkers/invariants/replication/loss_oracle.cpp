@@ -143,7 +143,7 @@ void LossOracle::note_whether_all_lost(const PartitionShadow& partition, Ghost& 
         if (!is_tainted(partition, broker)) return;
         all.emplace(broker, ghost.tainted.at(broker));
     }
-    // An ISR change that was under way can add a member later.
+    // An ISR change that was in flight can add a member later.
     if (!ghost.all_lost) ghost.all_lost.emplace();
     ghost.all_lost->merge(all);
 }

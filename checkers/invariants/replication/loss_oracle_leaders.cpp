@@ -20,7 +20,7 @@ std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
 }  // namespace
 
 /// Returns the offset at which the new leader's log and that of the leader before it part. Until it
-/// hears of the election, the old leader acknowledges records from there on that nobody keeps.
+/// learns of the election, the old leader acknowledges records from there on that nobody keeps.
 std::int64_t LossOracle::divergence_offset(const PartitionShadow& partition,
                                            std::optional<std::int32_t> old_leader,
                                            std::int32_t leader) {

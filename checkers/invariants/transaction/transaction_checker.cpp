@@ -397,7 +397,7 @@ std::optional<std::string> TransactionChecker::why_not_open(std::int64_t produce
 bool TransactionChecker::has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const {
     const auto decisions = decisions_.find(producer_id);
     if (decisions == decisions_.end()) return false;
-    // A replaced coordinator may have raised the epoch in a decision that was truncated.
+    // A replaced coordinator may have bumped the epoch in a decision that was truncated.
     bool is_raised = false;
     for (const Decision& each : decisions->second) {
         if (each.epoch != marker_epoch) continue;

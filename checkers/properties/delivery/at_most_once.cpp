@@ -139,7 +139,7 @@ private:
                                     was_refused_by_old_leader(*first, *again) ||
                                     was_out_of_window(*first, *again);
             if (!has_reason) return std::nullopt;
-            return "the producer had to raise its epoch, and a log knows duplicates only within "
+            return "the producer had to bump its epoch, and a log knows duplicates only within "
                    "one epoch (KIP-360)";
         }
         return std::nullopt;
@@ -281,7 +281,7 @@ private:
     /// Returns true if a leader that got the retry had loaded or truncated its log after the
     /// first copy, while several batches of the producer were unacknowledged. A snapshot of
     /// producer states has only the last batch, so the log rejects the others as out of order. Then
-    /// the producer raises its epoch and writes all of them again. Source: Kafka,
+    /// the producer bumps its epoch and writes all of them again. Source: Kafka,
     /// ProducerStateManager.writeSnapshot.
     bool was_loaded(const ledger::WrittenBatch& first, const ledger::WrittenBatch& again) const {
         const auto& loads = ledger_.logs().partitions()[first.partition].loads;
@@ -309,7 +309,7 @@ private:
     }
 
     /// Returns true if an allowed loss before the event was in a partition of the producer. A log
-    /// without its last batch rejects the next one, and the producer raises its epoch for all
+    /// without its last batch rejects the next one, and the producer bumps its epoch for all
     /// partitions. After a loss of metadata another producer may have its id, in any partition.
     bool has_lost_records(std::uint32_t producer, sim::EventId before) const {
         return std::ranges::any_of(contract_.losses().losses(), [&](const Loss& loss) {
@@ -328,7 +328,7 @@ private:
     }
 
     /// Returns true if a send of the same producer to the same partition, invoked before the event,
-    /// failed. Otherwise a producer has no reason to raise its epoch: the log recognizes each batch
+    /// failed. Otherwise a producer has no reason to bump its epoch: the log recognizes each batch
     /// that can be sent again.
     bool has_failed_send(const Duplicate& duplicate, sim::EventId before) {
         const std::uint32_t partition = duplicate.one.partition;

@@ -111,7 +111,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Phantom& found) 
         story.ended(found.send);
         story.about(found.send);
     }
-    story.step(found.event, fmt::format("{} is given it", reader));
+    story.step(found.event, fmt::format("{} reads it", reader));
     story.about(found.partition, found.offset);
     story.close();
 }

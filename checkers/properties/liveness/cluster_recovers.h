@@ -16,9 +16,9 @@ namespace assize::checkers {
 /// liveness.cluster-recovers: after healing, all nodes that should run serve again, and each
 /// partition has a leader.
 ///
-/// There are excuses: most voters of the quorum are down, all members of a partition's ISR and ELR
+/// There are caveats: most voters of the quorum are down, all members of a partition's ISR and ELR
 /// are down, or a node needs an operator (StuckNodes). Then nothing is promised, and the
-/// verdict is undecided with the excuse as its reason.
+/// verdict is undecided with the caveat as its reason.
 /// Vacuous if no fault occurred. Undecided if the run ended before the healing did.
 class ClusterRecovers final : public PropertyChecker {
 public:
@@ -41,7 +41,7 @@ private:
         bool whole = false;
         std::string lacks = {};
         std::set<std::string> unled = {};  // The partitions without a leader at its end.
-        /// The excuse at its end: a later election can remove the reason.
+        /// The caveat at its end: a later election can remove the reason.
         std::optional<std::string> excuse = {};
     };
     struct Unled {

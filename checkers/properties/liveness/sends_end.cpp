@@ -107,7 +107,7 @@ PropertyVerdict SendsEnd::finish(const Contract& contract) {
         verdict.status = Status::kUndecided;
         verdict.cases = not_due;
         verdict.summary =
-            fmt::format("the run ended while the send of {} was under way", first_not_due->value);
+            fmt::format("the run ended while the send of {} was in flight", first_not_due->value);
         verdict.expected = "an end of it in time";
         verdict.observed = fmt::format("none by {}", in_ms(clock_.now()));
         verdict.witness = {{first_not_due->invoked_at, "the send"}};

@@ -140,13 +140,12 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
     if (found.before) {
         verdict.observed =
             fmt::format("{} read {} and then {}", reader, found.before->offset, found.after.offset);
-        story.step(found.before->event,
-                   fmt::format("{} is given {}", reader, found.before->offset));
+        story.step(found.before->event, fmt::format("{} reads {}", reader, found.before->offset));
     } else {
         verdict.observed = fmt::format("{} read {} first", reader, found.after.offset);
         story.step(found.reading->assigned, fmt::format("{} begins to read", reader));
     }
-    story.step(found.after.event, fmt::format("{} is given {}", reader, found.after.offset));
+    story.step(found.after.event, fmt::format("{} reads {}", reader, found.after.offset));
     if (found.send.known()) {
         story.invoked(found.send);
         for (const Place& at : ledger.account().places_of(found.send)) {

@@ -170,7 +170,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found)
             if (each.partition == found.partition && each.offset == found.offset) at = &each;
         }
         if (at) story.written(send, *at);
-        story.step(said, fmt::format("{} = {}, {} hears", place, story.name(send), by));
+        story.step(said, fmt::format("{} observes {} = {}", by, place, story.name(send)));
         story.about(send);
     }
     story.about(found.partition, found.offset);

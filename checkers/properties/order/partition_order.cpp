@@ -30,15 +30,14 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const OffsetRegression
     story.step(found.reading->assigned, fmt::format("{} begins to read {}", reader, partition));
     verdict.expected = fmt::format("{} at {} or above", partition, found.at_least);
     if (found.before) {
-        verdict.summary = fmt::format("{} was given {} of {} after {}", reader,
-                                      found.delivery.offset, partition, found.before->offset);
+        verdict.summary = fmt::format("{} read {} of {} after {}", reader, found.delivery.offset,
+                                      partition, found.before->offset);
         verdict.observed = fmt::format("{} read {} and then {}", reader, found.before->offset,
                                        found.delivery.offset);
-        story.step(found.before->event,
-                   fmt::format("{} is given {}", reader, found.before->offset));
+        story.step(found.before->event, fmt::format("{} reads {}", reader, found.before->offset));
         story.about(found.reading->partition, found.before->offset);
     } else {
-        verdict.summary = fmt::format("{} was to begin at {} of {} and was given {}", reader,
+        verdict.summary = fmt::format("{} was to begin at {} of {} and read {}", reader,
                                       found.at_least, partition, found.delivery.offset);
         verdict.observed = fmt::format("{} read {} first", reader, found.delivery.offset);
     }
@@ -47,7 +46,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const OffsetRegression
             story.step(turn.event, fmt::format("{} is to go on at {}", reader, turn.position));
         }
     }
-    story.step(found.delivery.event, fmt::format("{} is given {}", reader, found.delivery.offset));
+    story.step(found.delivery.event, fmt::format("{} reads {}", reader, found.delivery.offset));
     story.about(found.reading->partition, found.delivery.offset);
     story.close();
 }

@@ -113,7 +113,7 @@ private:
         if (!given_up.ok() && given_up.ended != kNoEvent && given_up.ended < sent) {
             return {.promise = Promise::kNone,
                     .reason =
-                        "the producer had given it up: what is under way may still be "
+                        "the producer had given it up: what is in flight may still be "
                         "written, behind what was sent since"};
         }
         if (is_late_attempt(found)) {
@@ -147,13 +147,13 @@ private:
             return {.promise = Promise::kNone,
                     .reason =
                         "with acks=0 a producer waits for no answer: a batch on another connection "
-                        "may overtake one that is still under way"};
+                        "may overtake one that is still in flight"};
         }
         if (clause.promise == Promise::kPromised && were_in_flight_to_two_leaders(earlier, later)) {
             return {.promise = Promise::kNone,
                     .reason =
                         "without enable.idempotence a batch for a new leader does not wait for one "
-                        "that is under way to the old leader, which may lead again"};
+                        "that is in flight to the old leader, which may lead again"};
         }
         return clause;
     }

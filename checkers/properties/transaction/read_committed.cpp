@@ -185,7 +185,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
         const OffsetRow* first = ledger.account().offsets(reading.partition).find(opened.base);
         const std::string name =
             about_transaction(verdict, ledger, first ? first->send : ledger::SendRef{});
-        verdict.summary = fmt::format("{} was given {} before {} had ended", reader, place, name);
+        verdict.summary = fmt::format("{} read {} before {} had ended", reader, place, name);
         verdict.expected = fmt::format("nothing from {} on, the last stable offset",
                                        story.place(reading.partition, opened.base));
         story.step(opened.written, "the transaction begins there");
@@ -195,7 +195,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
         story.about(reading.partition, opened.base);
     }
     verdict.observed = fmt::format("{} = {}", place, record);
-    story.step(found.delivery.event, fmt::format("{} is given it", reader));
+    story.step(found.delivery.event, fmt::format("{} reads it", reader));
     if (found.delivery.send.known()) story.about(found.delivery.send);
     story.about(reading.partition, found.delivery.offset);
     story.close();

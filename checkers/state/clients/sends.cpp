@@ -80,7 +80,7 @@ void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
     batch.producer_epoch = fact.producer_epoch.value_or(-1);
     batch.base_sequence = fact.base_sequence.value_or(-1);
     if (by_crc_.find(batches_, batch.partition, fact.crc) != kNoNumber) return;
-    // The producer has raised its epoch: the same records have another checksum. A second entry
+    // The producer has bumped its epoch: the same records have another checksum. A second entry
     // finds them by it; their sends keep the first one.
     batches_.push_back(SentBatch{.producer = batch.producer,
                                  .partition = batch.partition,

@@ -43,7 +43,7 @@ class RaftMachine;
 /// Source: KafkaRaftClient of Kafka 4.x (KIP-595, KIP-630, KIP-996), kraft.version 0.
 /// Departs: a pre-vote with a greater epoch does not change the voter; a candidate that lost
 /// waits as in 3.9, then becomes prospective; a leader that resigned informs its listener,
-/// and starts a new epoch when its time is over (so a disconnected node raises its epoch
+/// and starts a new epoch when its time is over (so a disconnected node bumps its epoch
 /// only once); no reconfiguration (KIP-853): a voter is identified by its id, and still
 /// counts with a new disk; the transport knows the endpoints of the voters, so none are
 /// missing.

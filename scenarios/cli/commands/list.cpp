@@ -135,7 +135,7 @@ Json bugs_json() {
     return all;
 }
 
-// --- Probes: rare moments.
+// --- Coverage probes.
 
 void print_probes() {
     for (const Probe& each : all_probes()) fmt::print("{:<44} {}\n", each.name, each.meaning);
@@ -194,7 +194,7 @@ ExitCode run_list(const std::string& what, const CommonOptions& common) {
 Command add_list(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser = line.add_subcommand(
         "list",
-        "List scenarios, guarantees, faults, planted bugs, kinds of events, or rare moments");
+        "List scenarios, guarantees, faults, planted bugs, kinds of events, or coverage probes");
     const auto what = std::make_shared<std::string>();
     parser->add_option("what", *what, fmt::format("The list: {}", fmt::join(kLists, ", ")));
     return Command{.parser = parser, .run = [what, &common] { return run_list(*what, common); }};

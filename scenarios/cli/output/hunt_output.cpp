@@ -82,7 +82,7 @@ ExitCode exit_code_of_hunt(const HuntResult& result, const HuntTrouble& trouble)
 
 void add_all_probes(CLI::App& parser, bool& all_probes) {
     parser.add_flag("--all-probes", all_probes,
-                    "Exit code 1 also if no run reached one of the rare moments (probes)");
+                    "Exit code 1 also if no run reached one of the coverage probes");
 }
 
 ExitCode end_hunt(HuntResult result, const HuntDemands& demands, const HuntFiles& files,

@@ -149,7 +149,7 @@ TEST(AbortedRead, what_failed_to_be_sent_is_never_polled) {
 
 TEST(GarbageRead, what_nobody_sent_is_never_polled) {
     EXPECT_EQ(anomalies(with_polls(kThreeSends, "[[10 1] [11 2] [13 3] [14 4]]")), "garbage-read");
-    // One that was still under way when the history ended has been sent.
+    // One that was still in flight when the history ended has been sent.
     EXPECT_EQ(anomalies(with_polls({"0 invoke send [[:send :x 4]]"}, "[[14 4]]")), "");
 }
 
@@ -367,7 +367,7 @@ TEST(Cycles, nothing_is_polled_before_it_is_sent) {
     EXPECT_EQ(anomalies(future, {.ww_deps = WwDeps::kYes}), "G1c-realtime");
     EXPECT_EQ(observed(future, AnomalyKind::kG1cRealtime),
               "#3 sent 1 of key x, which #1 polled; #1 had ended before #3 began");
-    // While the send is under way, it may be.
+    // While the send is in flight, it may be.
     EXPECT_EQ(anomalies({"0 invoke send [[:send :x 1]]", "1 invoke poll [[:poll]]",
                          "1 ok poll [[:poll {:x [[0 1]]}]]", "0 ok send [[:send :x [0 1]]]"}),
               "");

@@ -88,7 +88,7 @@ public:
     std::deque<wire::ErrorCode> fetch_script;       // Errors for the fetches to come.
     std::vector<std::size_t> produced_batch_sizes;  // Records in each batch that came.
     std::size_t produce_requests = 0;
-    std::size_t produce_requests_at_once = 0;  // The most that were under way.
+    std::size_t produce_requests_at_once = 0;  // The most that were in flight.
     std::size_t metadata_requests = 0;
     std::vector<sim::Instant> metadata_requested_at;
     std::size_t fetch_requests = 0;

@@ -147,7 +147,7 @@ std::string play_randomly(std::uint64_t seed, bool elr) {
             if (requests.below(40) == 0) {
                 world.lose(requests.below(3));
                 if (world.controller->latest_image() != world.controller->committed_image()) {
-                    wrong = "something was not taken back";
+                    wrong = "something was not reverted";
                 }
                 world.lead();
             }

@@ -35,28 +35,28 @@ TEST(Accounts, SayWhatBecameOfTheRecordsOfAGroup) {
     checkers::GroupAccount billing{
         .group = "billing", .processed_once = 1, .repeated = 14, .skipped = 2};
     EXPECT_EQ(in_words(billing).account,
-              "billing: 1 record processed once, 14 repeated, 2 skipped");
+              "billing: 1 record processed once, 14 duplicated, 2 skipped");
     billing.never_seen = 1200;
     billing.behind = 3;
     EXPECT_EQ(in_words(billing).account,
-              "billing: 1 record processed once, 14 repeated, 2 skipped, 1 200 deleted before it "
+              "billing: 1 record processed once, 14 duplicated, 2 skipped, 1 200 deleted before it "
               "read them, 3 not processed yet");
 }
 
 TEST(Accounts, EachCauseIsALineWithItsRecords) {
     EXPECT_EQ(text_of({account("billing", 2)}, 8),
-              R"(group  billing: 1 812 records processed once, 2 repeated, 0 skipped
-       consumer-1 crashed: 1 record repeated
-       consumer-2 crashed: 1 record repeated
+              R"(group  billing: 1 812 records processed once, 2 duplicated, 0 skipped
+       consumer-1 crashed: 1 record duplicated
+       consumer-2 crashed: 1 record duplicated
 )");
 }
 
 TEST(Accounts, CausesWithoutRoomAreCounted) {
     EXPECT_EQ(text_of({account("a", 5), account("b", 1)}, 5),
-              R"(group  a: 1 812 records processed once, 5 repeated, 0 skipped
-       consumer-1 crashed: 1 record repeated
-group  b: 1 812 records processed once, 1 repeated, 0 skipped
-       consumer-1 crashed: 1 record repeated
+              R"(group  a: 1 812 records processed once, 5 duplicated, 0 skipped
+       consumer-1 crashed: 1 record duplicated
+group  b: 1 812 records processed once, 1 duplicated, 0 skipped
+       consumer-1 crashed: 1 record duplicated
        and 4 more causes, in report.html
 )");
 }
@@ -74,7 +74,7 @@ TEST(Accounts, ManyGroupsTakeNoMoreLinesThanThereAre) {
 TEST(Accounts, SayWhatBecameOfTheInputsOfAPipeline) {
     checkers::PipelineAccount enrich{.group = "enrich", .output = "totals", .processed_once = 812};
     EXPECT_EQ(in_words(enrich).account,
-              "enrich writes totals: 812 inputs took effect once, 0 repeated, 0 lost");
+              "enrich writes totals: 812 inputs took effect once, 0 duplicated, 0 lost");
     enrich.repeated = 3;
     enrich.behind = 1;
     enrich.wrong_folds = 9;
@@ -83,9 +83,9 @@ TEST(Accounts, SayWhatBecameOfTheInputsOfAPipeline) {
                      {GroupAnomaly::kSkipped, 1, "enrich-2 skipped it"}};
     const AccountWords words = in_words(enrich);
     EXPECT_EQ(words.account,
-              "enrich writes totals: 812 inputs took effect once, 3 repeated, 0 lost, 1 not "
+              "enrich writes totals: 812 inputs took effect once, 3 duplicated, 0 lost, 1 not "
               "processed yet, 9 wrong results; 80 transactions committed, 0 aborted");
-    EXPECT_EQ(words.causes, (std::vector<std::string>{"enrich-1 crashed: 3 inputs repeated",
+    EXPECT_EQ(words.causes, (std::vector<std::string>{"enrich-1 crashed: 3 inputs duplicated",
                                                       "enrich-2 skipped it: 1 input lost"}));
 }
 

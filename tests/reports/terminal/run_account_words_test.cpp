@@ -26,15 +26,16 @@ TEST(RunImpact, IsOneLineWhenNothingWentWrong) {
 }
 
 TEST(RunImpact, CountsWhatBecameOfRecords) {
-    EXPECT_EQ(text_of({.sent = 210,
-                       .acknowledged = 205,
-                       .lost = 113,
-                       .repeated = 2,
-                       .reordered = 4,
-                       .skipped = 8,
-                       .deleted_unread = {{"retention.ms", 40}}}),
-              "records: 205 of 210 acknowledged; 113 lost; 2 repeated; 4 out of order; 8 skipped; "
-              "40 deleted unread (retention.ms)\n");
+    EXPECT_EQ(
+        text_of({.sent = 210,
+                 .acknowledged = 205,
+                 .lost = 113,
+                 .repeated = 2,
+                 .reordered = 4,
+                 .skipped = 8,
+                 .deleted_unread = {{"retention.ms", 40}}}),
+        "records: 205 of 210 acknowledged; 113 lost; 2 duplicated; 4 out of order; 8 skipped; "
+        "40 deleted unread (retention.ms)\n");
 }
 
 TEST(RunImpact, NamesTheErrorsOfSendsAndTheRecordsThatAreInTheLogAllTheSame) {

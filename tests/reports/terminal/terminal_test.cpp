@@ -6,6 +6,7 @@
 #include <sstream>
 #include <string>
 
+#include "reports/terminal/headline.h"
 #include "reports/terminal/text_wrapper.h"
 #include "tests/reports/sample_events.h"
 #include "tests/reports/sample_group.h"
@@ -126,9 +127,9 @@ reproduce  assize run scenarios/rolling_crash.toml --seed 41
 TEST(Terminal, TheRecordsOfAGroupAreAccountedForWithTheirCauses) {
     const std::string text = terminal_report(repeating_run(), repeating_events());
     EXPECT_NE(text.find(R"(
-group     billing: 812 records processed once, 3 repeated, 0 skipped, 2 not processed yet
+group     billing: 812 records processed once, 3 duplicated, 0 skipped, 2 not processed yet
           consumer-1 crashed after it had processed orders-0@41..43 and before it committed: 3
-          records repeated
+          records duplicated
 )"),
               std::string::npos)
         << text;
@@ -138,10 +139,10 @@ group     billing: 812 records processed once, 3 repeated, 0 skipped, 2 not proc
 TEST(Terminal, ATornTransactionIsToldOnOnePageWithTheAccountOfAPipeline) {
     const std::string text = terminal_report(torn_run(), torn_events());
     EXPECT_NE(text.find(R"(
-pipeline  enrich writes totals: 812 inputs took effect once, 3 repeated, 0 lost; 80 transactions
+pipeline  enrich writes totals: 812 inputs took effect once, 3 duplicated, 0 lost; 80 transactions
           committed, 2 aborted
           enrich-1 crashed after it had committed its outputs and before it committed its offsets: 3
-          inputs repeated
+          inputs duplicated
 errors    1 of 17 sends that failed with NOT_ENOUGH_REPLICAS took effect
 )"),
               std::string::npos)
@@ -157,7 +158,7 @@ TEST(Terminal, ARunThatHoldsHasTheAccountOfItsGroups) {
               R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  faults: cut, crash
 HELD      all 3 promised guarantees held   2 faults, determinism checked
 records   42 acknowledged
-group     billing: 812 records processed once, 0 repeated, 0 skipped
+group     billing: 812 records processed once, 0 duplicated, 0 skipped
 wrote      out/rolling_crash-41/   reproduce  assize run scenarios/rolling_crash.toml --seed 41
 )");
 }
@@ -212,6 +213,19 @@ sends     40 failed with MESSAGE_TOO_LARGE
 wrote      out/rolling_crash-41/  report.html timeline.svg timeline.txt plan.toml
 reproduce  assize run scenarios/rolling_crash.toml --seed 41
 )");
+}
+
+TEST(Terminal, TheHeadlineUsesTheStandardNameOfTheAnomaly) {
+    const auto expect_label = [](checkers::Harm harm, const char* property, std::string label) {
+        RunSummary run = quiet_run();
+        run.verdict.account.harms = {{harm, 1, 2, "records", property, "the reason"}};
+        EXPECT_EQ(headline_of(run.verdict).label, label);
+    };
+    expect_label(checkers::Harm::kRepeated, "delivery.at-most-once", "DUPLICATED");
+    expect_label(checkers::Harm::kTorn, "atomicity.transaction", "TORN");
+    expect_label(checkers::Harm::kTorn, "isolation.read-committed", "ABORTED READ");
+    expect_label(checkers::Harm::kReordered, "order.partition", "REORDERED");
+    expect_label(checkers::Harm::kReordered, "order.offset-stable", "OFFSET CONFLICT");
 }
 
 TEST(Terminal, WhatElseHappenedStandsBelowTheHeadline) {

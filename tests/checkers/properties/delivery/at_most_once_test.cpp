@@ -336,7 +336,7 @@ TEST(AtMostOnce, a_lost_answer_leads_to_a_duplicate_without_idempotence) {
     EXPECT_EQ(verdict.cases, 1);
     EXPECT_EQ(verdict.exposure.at("answers_lost"), 1);
     ASSERT_EQ(verdict.witness.size(), 7u);
-    EXPECT_EQ(verdict.witness[0].role, "producer-1/0 is asked for");
+    EXPECT_EQ(verdict.witness[0].role, "producer-1/0 is sent");
     EXPECT_EQ(verdict.witness[1].role, "producer-1/0 goes out");
     EXPECT_EQ(verdict.witness[2].role, "producer-1/0 is written at 0");
     EXPECT_EQ(verdict.witness[3].role, "producer-1/0 is to be sent again (NETWORK_EXCEPTION)");

@@ -55,7 +55,7 @@ TEST(OffsetStable, a_record_may_be_at_two_offsets) {
     EXPECT_EQ(script.status(property::kOffsetStable), "held*");
 }
 
-// --- Histories with an excuse: an offset is given anew after a legal loss (C2, 10.0 O2 and O3).
+// --- Histories with a caveat: an offset is reused after an allowed loss (C2, 10.0 O2 and O3).
 
 // Broker 2 leads from epoch 1 on without what broker 1 wrote in epoch 0. Nobody decided that it is
 // to lead: that is an unclean election.

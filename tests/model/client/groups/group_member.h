@@ -52,7 +52,7 @@ public:
     void subscribe(std::vector<std::string> topics) { new_topics_ = std::move(topics); }
     /// Returns the records read since the last call: "orders-0 [3, 5)".
     std::string take_read();
-    /// The membership that a transaction would name now. Requires: live() is under way.
+    /// The membership that a transaction would name now. Requires: live() is in progress.
     std::string group_metadata() const;
 
     void on_partitions_assigned(sim::Fiber&, const std::vector<TopicPartition>& some) override {

@@ -400,7 +400,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Duplicate& found
     } else {
         const std::string& reader = story.reader(*found.reading);
         verdict.summary =
-            fmt::format("{} was given record {} of {} twice, at {} and {}", reader, name,
+            fmt::format("{} read record {} of {} twice, at {} and {}", reader, name,
                         story.partition(found.one.partition), found.one.offset, found.other.offset);
         verdict.observed = fmt::format("{} read {} at {}, and again at {}", reader, name,
                                        story.place(found.one), story.place(found.other));

@@ -76,7 +76,7 @@ std::string key_text(const std::optional<std::string>& key) {
 
 void tell_never_sent(PropertyVerdict& verdict, WitnessBuilder& story, const std::string& reader,
                      const Phantom& found) {
-    verdict.summary = fmt::format("{} was given '{}', which was never sent", reader, found.value);
+    verdict.summary = fmt::format("{} read '{}', which was never sent", reader, found.value);
     verdict.expected =
         fmt::format("a record of {} that was sent before", story.partition(found.partition));
     verdict.observed =

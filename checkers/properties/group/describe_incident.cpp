@@ -152,7 +152,7 @@ std::string skip_in_words(const Incident& incident, const Words& words) {
             return fmt::format("the position of {} was set to {} ({})", words.other,
                                incident.began_at, to_string(*incident.position_by));
         case CauseKind::kNotProcessed:
-            return fmt::format("{} was given {}, and processed only later records", words.one,
+            return fmt::format("{} read {}, and processed only later records", words.one,
                                words.records);
         case CauseKind::kTornTransaction:
             return fmt::format(
@@ -167,7 +167,7 @@ std::string skip_in_words(const Incident& incident, const Words& words) {
         case CauseKind::kResultLost:
             return fmt::format("{} had the result of {}, which is in no log", words.transaction,
                                words.records);
-        default: return fmt::format("{} was given only records after {}", words.one, words.records);
+        default: return fmt::format("{} read only records after {}", words.one, words.records);
     }
 }
 

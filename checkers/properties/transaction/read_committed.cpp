@@ -176,8 +176,8 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
     story.step(batch.written, record + " is written");
     if (found.fate == TransactionFate::kAborted) {
         const std::string name = about_transaction(verdict, ledger, found.delivery.send);
-        verdict.summary = fmt::format("{} was given record {} of {}, which is aborted", reader,
-                                      record, story.partition(reading.partition));
+        verdict.summary = fmt::format("{} read record {} of {}, which is aborted", reader, record,
+                                      story.partition(reading.partition));
         verdict.expected = fmt::format("no record of {}", name);
         story.step(written[batch.closed_by].written, "its transaction is aborted there");
     } else {

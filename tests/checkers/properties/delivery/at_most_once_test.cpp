@@ -395,7 +395,7 @@ TEST(AtMostOnce, one_reader_is_given_a_record_at_two_offsets_though_the_log_has_
     script.final_read(0, 2, {{0, 1}, {1, 0}});
     EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
     EXPECT_EQ(script.verdict(property::kAtMostOnce).summary,
-              "consumer-1 was given record producer-1/0 of orders-0 twice, at 0 and 1");
+              "consumer-1 read record producer-1/0 of orders-0 twice, at 0 and 1");
 }
 
 TEST(AtMostOnce, a_reader_that_is_given_an_offset_twice_is_given_a_record_twice) {

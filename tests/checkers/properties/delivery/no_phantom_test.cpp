@@ -71,7 +71,7 @@ TEST(NoPhantom, rejects_a_value_that_nobody_sent) {
     script.read_value("consumer-1", 1, "garbage");
     EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
     EXPECT_EQ(script.verdict(property::kNoPhantom).summary,
-              "consumer-1 was given 'garbage', which was never sent");
+              "consumer-1 read 'garbage', which was never sent");
     EXPECT_EQ(script.verdict(property::kNoPhantom).observed, "orders-0@1 = 'garbage'");
 }
 

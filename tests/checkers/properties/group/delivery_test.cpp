@@ -368,7 +368,7 @@ TEST(GroupDelivery, a_record_that_was_delivered_and_not_processed_is_skipped) {
     script.process("consumer-1", 0, 1);
     script.process("consumer-1", 2, 4);
     EXPECT_EQ(cause_of(script.end(4)),
-              "1 not_processed: consumer-1 was given orders-0@1, and processed only later records");
+              "1 not_processed: consumer-1 read orders-0@1, and processed only later records");
     EXPECT_EQ(script.status(kAtLeastOnce), "violated*");
 }
 

@@ -81,8 +81,7 @@ TEST(ReadCommittedTest, is_a_violation_if_an_aborted_record_is_delivered) {
     script.read("consumer-1", {{0, 0}, {2, 1}, {4, 2}});
     EXPECT_EQ(script.status(kIsolation), "violated*");
     const PropertyVerdict& verdict = script.verdict(kIsolation);
-    EXPECT_EQ(verdict.summary,
-              "consumer-1 was given record producer-1/1 of orders-0, which is aborted");
+    EXPECT_EQ(verdict.summary, "consumer-1 read record producer-1/1 of orders-0, which is aborted");
     EXPECT_EQ(verdict.expected, "no record of transaction 2 of producer-1 (epoch 2)");
     EXPECT_EQ(verdict.cases, 1);
     EXPECT_EQ(verdict.witness.size(), 3u);
@@ -111,7 +110,7 @@ TEST(ReadCommittedTest,
     script.marker(1, true);
     EXPECT_EQ(script.status(kIsolation), "violated*");
     EXPECT_EQ(script.verdict(kIsolation).summary,
-              "consumer-1 was given orders-0@0 before transaction 1 of producer-1 (epoch 1) had "
+              "consumer-1 read orders-0@0 before transaction 1 of producer-1 (epoch 1) had "
               "ended");
 }
 

@@ -336,7 +336,7 @@ TEST(AtMostOnce, a_lost_answer_leads_to_a_duplicate_without_idempotence) {
     EXPECT_EQ(verdict.cases, 1);
     EXPECT_EQ(verdict.exposure.at("answers_lost"), 1);
     ASSERT_EQ(verdict.witness.size(), 7u);
-    EXPECT_EQ(verdict.witness[0].role, "producer-1/0 is asked for");
+    EXPECT_EQ(verdict.witness[0].role, "producer-1/0 is sent");
     EXPECT_EQ(verdict.witness[1].role, "producer-1/0 goes out");
     EXPECT_EQ(verdict.witness[2].role, "producer-1/0 is written at 0");
     EXPECT_EQ(verdict.witness[3].role, "producer-1/0 is to be sent again (NETWORK_EXCEPTION)");
@@ -395,7 +395,7 @@ TEST(AtMostOnce, one_reader_is_given_a_record_at_two_offsets_though_the_log_has_
     script.final_read(0, 2, {{0, 1}, {1, 0}});
     EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
     EXPECT_EQ(script.verdict(property::kAtMostOnce).summary,
-              "consumer-1 was given record producer-1/0 of orders-0 twice, at 0 and 1");
+              "consumer-1 read record producer-1/0 of orders-0 twice, at 0 and 1");
 }
 
 TEST(AtMostOnce, a_reader_that_is_given_an_offset_twice_is_given_a_record_twice) {

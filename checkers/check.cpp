@@ -27,8 +27,8 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
       retention_(setup_, trace),
       white_box_(trace,
                  [this](const Violation& violation) {
-                     const std::string_view name = property_of_invariant(violation.invariant);
-                     on_broken(name, contract_.of_violation(violation, name));
+                     const Property property = property_of_invariant(violation.invariant);
+                     on_broken(property, contract_.of_violation(violation, property));
                  }),
       contract_(setup_, trace, white_box_),
       ledger_(trace) {
@@ -83,14 +83,14 @@ void CheckerSet::add_checkers() {
     router_.add(exposure_);
     router_.add(subjects_);
     checkers_.push_back(std::make_unique<CommitMonotonic>(ledger_, white_box_));
-    for (const std::string_view name : white_box_properties()) {
+    for (const Property property : white_box_properties()) {
         checkers_.push_back(
-            std::make_unique<WhiteBoxProperty>(name, white_box_, exposure_, subjects_));
+            std::make_unique<WhiteBoxProperty>(property, white_box_, exposure_, subjects_));
     }
     for (auto& property : ledger_properties(ledger_, groups_))
         checkers_.push_back(std::move(property));
     for (const auto& checker : checkers_) {
-        checker->set_alarm([this](std::string_view name) { on_broken(name, contract_.of(name)); });
+        checker->set_alarm([this](Property broken) { on_broken(broken, contract_.of(broken)); });
     }
 }
 
@@ -98,7 +98,7 @@ void CheckerSet::on_event(const sim::Event& event) {
     router_.on_event(event);
 }
 
-void CheckerSet::on_broken(std::string_view property, const Clause& clause) {
+void CheckerSet::on_broken(Property property, const Clause& clause) {
     if (is_broken_ || clause.promise == Promise::kNone) return;
     is_broken_ = true;
     if (options_.on_violation) options_.on_violation(property);

@@ -59,7 +59,7 @@ private:
     /// Adds a checker that judges facts while the run goes on.
     template <class Checker>
     void add(std::unique_ptr<Checker> checker);
-    void on_broken(std::string_view property, const Clause& clause);
+    void on_broken(Property property, const Clause& clause);
 
     RunConfig setup_;
     sim::Trace& trace_;

@@ -32,8 +32,8 @@ std::string_view to_string(GroupAnomaly anomaly) {
     return "?";
 }
 
-const PropertyVerdict* Verdict::find(std::string_view property) const {
-    const auto found = std::ranges::find(properties, property, &PropertyVerdict::name);
+const PropertyVerdict* Verdict::find(std::string_view name) const {
+    const auto found = std::ranges::find(properties, name, &PropertyVerdict::name);
     return found == properties.end() ? nullptr : &*found;
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checkers/core/advice.h"
+#include "checkers/core/property_table.h"
 #include "checkers/core/run_account.h"
 #include "sim/trace.h"
 
@@ -144,8 +145,9 @@ struct Verdict {
     RunImpact account = {};
     std::vector<Advice> advice = {};  // For the harms of the account, the worst first.
 
-    /// Returns null if there is no property of that name.
-    const PropertyVerdict* find(std::string_view property) const;
+    /// Returns null if there is no such property. Names come from files and the command line.
+    const PropertyVerdict* find(std::string_view name) const;
+    const PropertyVerdict* find(Property property) const { return find(to_string(property)); }
     /// Returns the property that explains the worst that befell the users (Lead): a broken
     /// promise, an expectation that is not met, or a harm that nothing promised to prevent. Null
     /// if there was none, or no property explains it.

@@ -81,13 +81,14 @@ bool is_on_anywhere(const RunConfig& setup, std::string_view topic, bool TopicSe
 }
 
 /// None when the property has nothing to do with how producers are configured.
-std::optional<Clause> clause_for_producer(std::string_view name, const ProducerSetup& producer) {
-    if (name == property::kAckedSurvives || name == property::kAtLeastOnce) {
+std::optional<Clause> clause_for_producer(Property property, const ProducerSetup& producer) {
+    if (property == Property::kAckedSurvives || property == Property::kAtLeastOnce) {
         return survival(producer);
     }
-    if (name == property::kAtMostOnce) return no_duplicates(producer);
-    if (name == property::kExactlyOnce) return both(survival(producer), no_duplicates(producer));
-    if (name == property::kOrderProducer || name == property::kOrderKey) {
+    if (property == Property::kAtMostOnce) return no_duplicates(producer);
+    if (property == Property::kExactlyOnce)
+        return both(survival(producer), no_duplicates(producer));
+    if (property == Property::kOrderProducer || property == Property::kOrderKey) {
         return order_of_sends(producer);
     }
     return std::nullopt;
@@ -147,38 +148,39 @@ void Contract::on_event(const Events& event) {
 
 // --- By configuration ------------------------------------------------------------------------
 
-Clause Contract::of(std::string_view name, const ProducerSetup& producer) const {
-    auto clause = clause_for_producer(name, producer);
-    if (!clause) return unless_void(name, of_control(name));
-    if (name == property::kOrderProducer || name == property::kOrderKey) {
+Clause Contract::of(Property property, const ProducerSetup& producer) const {
+    auto clause = clause_for_producer(property, producer);
+    if (!clause) return unless_void(property, of_control(property));
+    if (property == Property::kOrderProducer || property == Property::kOrderKey) {
         if (auto why = excuse_by_split_batch(producer)) return not_promised(std::move(*why));
     }
-    return unless_void(name, std::move(*clause));
+    return unless_void(property, std::move(*clause));
 }
 
-Clause Contract::of(std::string_view name) const {
-    if (!clause_for_producer(name, ProducerSetup{})) return unless_void(name, of_control(name));
+Clause Contract::of(Property property) const {
+    if (!clause_for_producer(property, ProducerSetup{}))
+        return unless_void(property, of_control(property));
     if (setup_.producers.empty()) return not_promised("there are no producers");
-    Clause first = of(name, setup_.producers.front());
+    Clause first = of(property, setup_.producers.front());
     for (const ProducerSetup& producer : setup_.producers) {
-        Clause clause = of(name, producer);
+        Clause clause = of(property, producer);
         if (clause.promise == Promise::kPromised) return clause;
     }
     return first;
 }
 
-Clause Contract::of_transactions(const Violation& violation, std::string_view name) const {
+Clause Contract::of_transactions(const Violation& violation, Property property) const {
     if (auto excuse = excuse_for_coordinators({.written_before = violation.seen_at})) {
         return not_promised(std::move(*excuse));
     }
     const bool may_hang = setup_.transaction_version < 2 && !setup_.verifies_transactions;
-    if (violation.invariant == Invariant::kT10 && may_hang) return of(property::kTransactionsClose);
-    return of(name);
+    if (violation.invariant == Invariant::kT10 && may_hang) return of(Property::kTransactionsClose);
+    return of(property);
 }
 
-Clause Contract::of_control(std::string_view name) const {
+Clause Contract::of_control(Property property) const {
     const auto voters = std::ranges::count(setup_.nodes, true, &NodeSetup::is_voter);
-    if (name == property::kMetadataDurable && voters > 0) {
+    if (property == Property::kMetadataDurable && voters > 0) {
         const auto has_lost_power = [&](const NodeSetup& node) {
             return node.is_voter && processes_.find(node.name).power_losses > 0;
         };
@@ -186,25 +188,25 @@ Clause Contract::of_control(std::string_view name) const {
             return not_promised("the only voter lost power, and with it what was not durable");
         }
     }
-    if (name == property::kAtomicity) return whole_transactions(setup_);
-    if (name == property::kReadCommitted) {
+    if (property == Property::kAtomicity) return whole_transactions(setup_);
+    if (property == Property::kReadCommitted) {
         return promised(
             "with isolation.level=read_committed a consumer gets committed records only");
     }
     const bool may_hang = setup_.transaction_version < 2 && !setup_.verifies_transactions;
-    if (name == property::kTransactionsClose && may_hang) {
+    if (property == Property::kTransactionsClose && may_hang) {
         return not_promised(
             "with transaction.partition.verification.enable=false a late record can begin a "
             "transaction that nobody ends");
     }
-    if (name.starts_with("liveness.") && name != property::kSendsEnd) {
+    if (category_of(property) == PropertyCategory::kLiveness && property != Property::kSendsEnd) {
         if (!is_healed_) return not_promised("the faults were never taken back");
         return promised("after the faults were taken back, all goes on");
     }
-    if (name == property::kSendsEnd) {
+    if (property == Property::kSendsEnd) {
         return promised("a send ends within max.block.ms and delivery.timeout.ms");
     }
-    if (name == property::kProducerSequence) {
+    if (property == Property::kProducerSequence) {
         return promised("a leader takes each sequence number of a producer once, in order");
     }
     return promised("whatever the configuration and the faults");

@@ -78,12 +78,12 @@ public:
     }
 
     /// Returns the clause for the whole run: promised if it is promised to any producer.
-    Clause of(std::string_view property) const;
+    Clause of(Property property) const;
     /// Returns whether an invariant of the white box that belongs to the property was promised,
     /// after the faults that had happened when it was violated.
-    Clause of_violation(const Violation& violation, std::string_view property) const;
+    Clause of_violation(const Violation& violation, Property property) const;
     /// Returns the clause for the records of one producer.
-    Clause of(std::string_view property, const ProducerSetup& producer) const;
+    Clause of(Property property, const ProducerSetup& producer) const;
 
     /// Returns why a record of a partition ("orders-0") may be gone although it was acknowledged
     /// with acks=all: an unclean election that was permitted, or the faults that took it from all
@@ -146,9 +146,9 @@ public:
     const Deletion* deletion_of(std::string_view partition, std::int64_t offset) const;
 
 private:
-    Clause of_control(std::string_view property) const;
-    Clause of_transactions(const Violation& violation, std::string_view property) const;
-    Clause unless_void(std::string_view property, Clause clause) const;
+    Clause of_control(Property property) const;
+    Clause of_transactions(const Violation& violation, Property property) const;
+    Clause unless_void(Property property, Clause clause) const;
     std::optional<std::string> excuse_by_silent_difference(const Violation& violation) const;
     /// The messages that a property depends on: those between nodes, or those of clients, too.
     enum class Reach : std::uint8_t { kCluster, kClients };

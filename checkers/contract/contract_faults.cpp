@@ -27,7 +27,7 @@ bool is_about_transactions(Invariant invariant) {
 
 }  // namespace
 
-Clause Contract::of_violation(const Violation& violation, std::string_view property) const {
+Clause Contract::of_violation(const Violation& violation, Property property) const {
     const Invariant invariant = violation.invariant;
     // These invariants compare a log with its own disk, which no damaged message can change.
     const bool is_local =
@@ -54,16 +54,17 @@ Clause Contract::of_violation(const Violation& violation, std::string_view prope
 }
 
 /// Returns the clause, unless a fault that happened voids it.
-Clause Contract::unless_void(std::string_view property, Clause clause) const {
-    if (clause.promise == Promise::kNone || property == property::kSendsEnd) return clause;
+Clause Contract::unless_void(Property property, Clause clause) const {
+    if (clause.promise == Promise::kNone || property == Property::kSendsEnd) return clause;
     const sim::EventId now(trace_.size());
+    const PropertyCategory category = category_of(property);
     const bool is_about_cluster =
-        property.starts_with("replication.") || property.starts_with("control.");
-    if (is_about_cluster || property.starts_with("liveness.")) {
+        category == PropertyCategory::kReplication || category == PropertyCategory::kControl;
+    if (is_about_cluster || category == PropertyCategory::kLiveness) {
         if (auto why = excuse_by_lost_metadata(now)) return not_promised_since(std::move(*why));
     }
     // Record batches have a checksum.
-    if (property == property::kLogIntegrity || property == property::kNoPhantom) return clause;
+    if (property == Property::kLogIntegrity || property == Property::kNoPhantom) return clause;
     const Reach reach = is_about_cluster ? Reach::kCluster : Reach::kClients;
     if (auto why = excuse_by_damaged_message(reach, now)) {
         return not_promised_since(std::move(*why));

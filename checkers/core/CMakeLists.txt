@@ -7,6 +7,7 @@ assize_sources(
   event_of.h
   field.h
   offsets_topic.h
+  property_table.h
   router.h
   run_account.h
   run_clock.h
@@ -15,6 +16,7 @@ assize_sources(
   SOURCES
   field.cpp
   offsets_topic.cpp
+  property_table.cpp
   router.cpp
   run_account.cpp
   setup.cpp

@@ -38,9 +38,9 @@ bool saw_records(const Ledger& ledger) {
     return !ledger.logs().written().empty() || ledger.readings().delivered() > 0;
 }
 
-PropertyVerdict initial_verdict(std::string_view property, const Contract& contract, bool tested) {
+PropertyVerdict initial_verdict(Property property, const Contract& contract, bool tested) {
     Clause clause = contract.of(property);
-    return {.name = std::string(property),
+    return {.name = std::string(to_string(property)),
             .promise = clause.promise,
             .reason = std::move(clause.reason),
             .status = tested ? Status::kHeld : Status::kVacuous};
@@ -53,14 +53,13 @@ bool reads_committed(const Contract& contract, const Ledger& ledger,
     return consumer && consumer->reads_committed;
 }
 
-Clause clause_for(const Contract& contract, std::string_view property, const Ledger& ledger,
-                  SendRef send) {
+Clause clause_for(const Contract& contract, Property property, const Ledger& ledger, SendRef send) {
     const std::string& name = ledger.sends().producer_name(send.producer);
     const ProducerSetup* producer = contract.setup().producer(name);
     return producer ? contract.of(property, *producer) : contract.of(property);
 }
 
-Clause clause_for_place(const Contract& contract, std::string_view property, const Ledger& ledger,
+Clause clause_for_place(const Contract& contract, Property property, const Ledger& ledger,
                         SendRef send, const ledger::Place& place) {
     auto excuse = contract.excuse_for_loss(ledger.partition_name(place.partition), place.offset,
                                            epoch_of(ledger, place.written));
@@ -68,7 +67,7 @@ Clause clause_for_place(const Contract& contract, std::string_view property, con
     return clause_for(contract, property, ledger, send);
 }
 
-Clause clause_for_offset(const Contract& contract, std::string_view property, const Ledger& ledger,
+Clause clause_for_offset(const Contract& contract, Property property, const Ledger& ledger,
                          std::uint32_t partition, std::int64_t offset,
                          std::optional<std::int32_t> leader_epoch) {
     auto excuse = contract.excuse_for_loss(ledger.partition_name(partition), offset, leader_epoch);

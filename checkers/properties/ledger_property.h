@@ -64,7 +64,7 @@ bool saw_records(const ledger::Ledger& ledger);
 
 /// Returns a verdict without violations: "held" if anything was tested, or else "vacuous". The
 /// promise is that of the whole run.
-PropertyVerdict initial_verdict(std::string_view property, const Contract& contract, bool tested);
+PropertyVerdict initial_verdict(Property property, const Contract& contract, bool tested);
 /// Changes the verdict to "violated". The caller adds the summary and the fields after it.
 template <class Case>
 void mark_violated(PropertyVerdict& verdict, const Cases<Case>& cases) {
@@ -79,17 +79,16 @@ bool reads_committed(const Contract& contract, const ledger::Ledger& ledger,
                      const ledger::Reading& reading);
 
 /// Returns the promise of a property for the sends of one producer.
-Clause clause_for(const Contract& contract, std::string_view property, const ledger::Ledger& ledger,
+Clause clause_for(const Contract& contract, Property property, const ledger::Ledger& ledger,
                   ledger::SendRef send);
 /// Returns the same for a place: nothing is promised from an allowed loss on.
-Clause clause_for_place(const Contract& contract, std::string_view property,
-                        const ledger::Ledger& ledger, ledger::SendRef send,
-                        const ledger::Place& place);
+Clause clause_for_place(const Contract& contract, Property property, const ledger::Ledger& ledger,
+                        ledger::SendRef send, const ledger::Place& place);
 
 /// Returns the promise of a property that always holds, for a record written in that leader epoch:
 /// nothing is promised where such records are an allowed loss.
-Clause clause_for_offset(const Contract& contract, std::string_view property,
-                         const ledger::Ledger& ledger, std::uint32_t partition, std::int64_t offset,
+Clause clause_for_offset(const Contract& contract, Property property, const ledger::Ledger& ledger,
+                         std::uint32_t partition, std::int64_t offset,
                          std::optional<std::int32_t> leader_epoch);
 
 /// Returns why the leader may have missed, at an event, the marker that ends the transaction of a

@@ -14,59 +14,59 @@ namespace assize::checkers {
 
 namespace {
 
-constexpr auto kWhiteBoxProperties = std::to_array<std::string_view>(
-    {property::kLogIntegrity, property::kLogMatching, property::kHighWatermark,
-     property::kLeaderCompleteness, property::kInSyncReplicas, property::kOneLeaderPerEpoch,
-     property::kMetadataDurable, property::kQuorumProtocol, property::kBrokerLifecycle,
-     property::kGroupProtocol, property::kTransactionProtocol});
+constexpr auto kWhiteBoxProperties = std::to_array<Property>(
+    {Property::kLogIntegrity, Property::kLogMatching, Property::kHighWatermark,
+     Property::kLeaderCompleteness, Property::kInSyncReplicas, Property::kOneLeaderPerEpoch,
+     Property::kMetadataDurable, Property::kQuorumProtocol, Property::kBrokerLifecycle,
+     Property::kGroupProtocol, Property::kTransactionProtocol});
 
 struct Counted {
-    std::string_view property;
+    Property property;
     std::string_view what;
     const sim::FactKind* fact;
 };
 
 template <class Fact>
-constexpr Counted count_of(std::string_view property, std::string_view what) {
+constexpr Counted count_of(Property property, std::string_view what) {
     static_assert(WhiteBoxExposure::Events::kLists<Fact>);
     return {property, what, &sim::kFactKind<Fact>};
 }
 
 /// Facts that test a property. Of some kinds, only a part counts.
 constexpr auto kCounted = std::to_array<Counted>({
-    count_of<model::BatchAppended>(property::kLogIntegrity, "batches_appended"),
-    count_of<model::LogLoaded>(property::kLogIntegrity, "logs_recovered"),
-    count_of<model::SegmentDeleted>(property::kLogIntegrity, "segments_deleted"),
-    count_of<model::LogCleaned>(property::kLogIntegrity, "segments_compacted"),
-    count_of<model::IndexEntriesAdded>(property::kLogIntegrity, "index_entries"),
-    count_of<model::BatchAppended>(property::kLogMatching, "batches_copied"),
-    count_of<model::BecameLeader>(property::kLeaderCompleteness, "elections"),
-    count_of<model::HighWatermarkMoved>(property::kHighWatermark, "high_watermark_moves"),
-    count_of<model::ProduceCommitted>(property::kHighWatermark, "acknowledged_with_all"),
-    count_of<model::FollowerStateUpdated>(property::kInSyncReplicas, "fetches_counted"),
-    count_of<model::IsrCommitted>(property::kInSyncReplicas, "isr_changes"),
-    count_of<model::BecameLeader>(property::kOneLeaderPerEpoch, "leaders_of_partitions"),
-    count_of<model::KraftElectionWon>(property::kOneLeaderPerEpoch, "leaders_of_quorum"),
-    count_of<model::MetadataApplied>(property::kMetadataDurable, "metadata_applied"),
-    count_of<model::WriteOperationCompleted>(property::kMetadataDurable, "operations_answered"),
-    count_of<model::KraftStateChanged>(property::kQuorumProtocol, "role_changes"),
-    count_of<model::BrokerRegistrationAccepted>(property::kBrokerLifecycle, "registrations"),
-    count_of<model::BrokerFencingChanged>(property::kBrokerLifecycle, "fencings"),
-    count_of<model::GroupStateChanged>(property::kGroupProtocol, "state_changes"),
-    count_of<model::MemberAssigned>(property::kGroupProtocol, "assignments"),
-    count_of<model::TransactionStateChanged>(property::kTransactionProtocol, "state_changes"),
-    count_of<model::TransactionMarkersSent>(property::kTransactionProtocol,
+    count_of<model::BatchAppended>(Property::kLogIntegrity, "batches_appended"),
+    count_of<model::LogLoaded>(Property::kLogIntegrity, "logs_recovered"),
+    count_of<model::SegmentDeleted>(Property::kLogIntegrity, "segments_deleted"),
+    count_of<model::LogCleaned>(Property::kLogIntegrity, "segments_compacted"),
+    count_of<model::IndexEntriesAdded>(Property::kLogIntegrity, "index_entries"),
+    count_of<model::BatchAppended>(Property::kLogMatching, "batches_copied"),
+    count_of<model::BecameLeader>(Property::kLeaderCompleteness, "elections"),
+    count_of<model::HighWatermarkMoved>(Property::kHighWatermark, "high_watermark_moves"),
+    count_of<model::ProduceCommitted>(Property::kHighWatermark, "acknowledged_with_all"),
+    count_of<model::FollowerStateUpdated>(Property::kInSyncReplicas, "fetches_counted"),
+    count_of<model::IsrCommitted>(Property::kInSyncReplicas, "isr_changes"),
+    count_of<model::BecameLeader>(Property::kOneLeaderPerEpoch, "leaders_of_partitions"),
+    count_of<model::KraftElectionWon>(Property::kOneLeaderPerEpoch, "leaders_of_quorum"),
+    count_of<model::MetadataApplied>(Property::kMetadataDurable, "metadata_applied"),
+    count_of<model::WriteOperationCompleted>(Property::kMetadataDurable, "operations_answered"),
+    count_of<model::KraftStateChanged>(Property::kQuorumProtocol, "role_changes"),
+    count_of<model::BrokerRegistrationAccepted>(Property::kBrokerLifecycle, "registrations"),
+    count_of<model::BrokerFencingChanged>(Property::kBrokerLifecycle, "fencings"),
+    count_of<model::GroupStateChanged>(Property::kGroupProtocol, "state_changes"),
+    count_of<model::MemberAssigned>(Property::kGroupProtocol, "assignments"),
+    count_of<model::TransactionStateChanged>(Property::kTransactionProtocol, "state_changes"),
+    count_of<model::TransactionMarkersSent>(Property::kTransactionProtocol,
                                             "requests_to_write_markers"),
-    count_of<model::TxnMarkerAppended>(property::kTransactionProtocol, "markers_appended"),
+    count_of<model::TxnMarkerAppended>(Property::kTransactionProtocol, "markers_appended"),
 });
 
 /// Returns false for what neither a copy nor a later leader can break.
-bool is_test(std::string_view property, const WhiteBoxExposure::Events& event) {
-    if (property == property::kLogMatching) {
+bool is_test(Property property, const WhiteBoxExposure::Events& event) {
+    if (property == Property::kLogMatching) {
         const auto* appended = event.as<model::BatchAppended>();
         return appended && appended->origin == model::AppendedBy::kReplication;
     }
-    if (property == property::kLeaderCompleteness) {
+    if (property == Property::kLeaderCompleteness) {
         const auto* leader = event.as<model::BecameLeader>();
         return leader && leader->leader_epoch.value() > 0;
     }
@@ -75,36 +75,36 @@ bool is_test(std::string_view property, const WhiteBoxExposure::Events& event) {
 
 }  // namespace
 
-std::string_view property_of_invariant(Invariant invariant) {
+Property property_of_invariant(Invariant invariant) {
     using enum Invariant;
     // clang-format off
     switch (invariant) {
-        case kL1: case kL3: case kL4: case kL5: case kL7: case kL8: return property::kLogIntegrity;
-        case kL2: case kR10: case kR13: case kR14: case kR17: return property::kHighWatermark;
-        case kL6: case kP9: return property::kProducerSequence;
-        case kL10: case kR6: return property::kLogMatching;
-        case kR1: case kR2: case kK1: case kK2: case kK3: return property::kOneLeaderPerEpoch;
+        case kL1: case kL3: case kL4: case kL5: case kL7: case kL8: return Property::kLogIntegrity;
+        case kL2: case kR10: case kR13: case kR14: case kR17: return Property::kHighWatermark;
+        case kL6: case kP9: return Property::kProducerSequence;
+        case kL10: case kR6: return Property::kLogMatching;
+        case kR1: case kR2: case kK1: case kK2: case kK3: return Property::kOneLeaderPerEpoch;
         case kR3: case kR4: case kR5: case kR15: case kR18: case kR19:
-            return property::kInSyncReplicas;
-        case kR7: case kR8: case kR9: case kR11: case kR12: return property::kLeaderCompleteness;
+            return Property::kInSyncReplicas;
+        case kR7: case kR8: case kR9: case kR11: case kR12: return Property::kLeaderCompleteness;
         case kR16: case kK4: case kK5: case kK6: case kK7: case kK8: case kK9: case kK11:
         case kK15: case kK16:
-            return property::kMetadataDurable;
-        case kK10: case kK12: case kK13: case kK14: return property::kQuorumProtocol;
-        case kK17: case kK18: return property::kBrokerLifecycle;
-        case kG1: case kG4: case kG7: return property::kGroupProtocol;
-        case kG2: return property::kSingleOwner;
-        case kG3: return property::kCommitMonotonic;
-        case kG9: case kG10: return property::kOffsetsSurvive;
+            return Property::kMetadataDurable;
+        case kK10: case kK12: case kK13: case kK14: return Property::kQuorumProtocol;
+        case kK17: case kK18: return Property::kBrokerLifecycle;
+        case kG1: case kG4: case kG7: return Property::kGroupProtocol;
+        case kG2: return Property::kSingleOwner;
+        case kG3: return Property::kCommitMonotonic;
+        case kG9: case kG10: return Property::kOffsetsSurvive;
         case kG8: case kP5: case kT1: case kT2: case kT3: case kT4: case kT5: case kT8:
         case kT9: case kT10: case kT11:
-            return property::kTransactionProtocol;
+            return Property::kTransactionProtocol;
     }
     // clang-format on
     return {};
 }
 
-std::span<const std::string_view> white_box_properties() {
+std::span<const Property> white_box_properties() {
     return kWhiteBoxProperties;
 }
 
@@ -117,7 +117,7 @@ void WhiteBoxExposure::on_event(const Events& event) {
     }
 }
 
-std::map<std::string, std::int64_t> WhiteBoxExposure::of(std::string_view property) const {
+std::map<std::string, std::int64_t> WhiteBoxExposure::of(Property property) const {
     std::map<std::string, std::int64_t> exposure;
     for (std::size_t i = 0; i < kCounted.size(); ++i) {
         if (kCounted[i].property == property) exposure.emplace(kCounted[i].what, numbers_[i]);
@@ -137,19 +137,19 @@ std::vector<SubjectRange> ViolationSubjects::at(sim::EventId event) const {
 }
 
 PropertyVerdict WhiteBoxProperty::finish(const Contract& contract) {
-    std::map<std::string, std::int64_t> exposure = exposure_.of(name_);
+    std::map<std::string, std::int64_t> exposure = exposure_.of(property_);
     const bool was_tested =
         std::ranges::any_of(exposure, [](const auto& each) { return each.second > 0; });
-    PropertyVerdict verdict = verdict_of(name_, box_, contract, was_tested);
+    PropertyVerdict verdict = verdict_of(property_, box_, contract, was_tested);
     verdict.exposure = std::move(exposure);
     if (!verdict.witness.empty()) verdict.subjects = subjects_.at(verdict.witness.back().event);
     return verdict;
 }
 
-PropertyVerdict verdict_of(std::string_view property, const WhiteBox& box, const Contract& contract,
+PropertyVerdict verdict_of(Property property, const WhiteBox& box, const Contract& contract,
                            bool was_tested) {
     Clause clause = contract.of(property);
-    PropertyVerdict verdict{.name = std::string(property),
+    PropertyVerdict verdict{.name = std::string(to_string(property)),
                             .promise = clause.promise,
                             .reason = std::move(clause.reason),
                             .status = was_tested ? Status::kHeld : Status::kVacuous};

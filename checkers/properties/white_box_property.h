@@ -17,14 +17,14 @@ namespace assize::checkers {
 
 /// Returns the property of a white-box invariant, such as "replication.log-matching" for R6. Each
 /// invariant belongs to exactly one.
-std::string_view property_of_invariant(Invariant invariant);
+Property property_of_invariant(Invariant invariant);
 /// Returns the properties with such invariants.
-std::span<const std::string_view> white_box_properties();
+std::span<const Property> white_box_properties();
 
 /// Returns the verdict of the white box on one property, without exposure and subjects: violated by
 /// its first invariant that broke a promise, or else by the first violated one; otherwise held, or
 /// vacuous if nothing tested it.
-PropertyVerdict verdict_of(std::string_view property, const WhiteBox& box, const Contract& contract,
+PropertyVerdict verdict_of(Property property, const WhiteBox& box, const Contract& contract,
                            bool was_tested);
 
 /// Counts the facts that put the properties of the white box to the test.
@@ -45,7 +45,7 @@ public:
     void on_event(const Events& event);
 
     /// Returns the numbers for one property, by what they count.
-    std::map<std::string, std::int64_t> of(std::string_view property) const;
+    std::map<std::string, std::int64_t> of(Property property) const;
 
 private:
     std::vector<std::int64_t> numbers_;
@@ -72,14 +72,14 @@ private:
 class WhiteBoxProperty final : public PropertyChecker {
 public:
     /// Requires: it is one of `white_box_properties()`; the others outlive this.
-    WhiteBoxProperty(std::string_view name, const WhiteBox& box, const WhiteBoxExposure& exposure,
+    WhiteBoxProperty(Property property, const WhiteBox& box, const WhiteBoxExposure& exposure,
                      const ViolationSubjects& subjects)
-        : name_(name), box_(box), exposure_(exposure), subjects_(subjects) {}
+        : property_(property), box_(box), exposure_(exposure), subjects_(subjects) {}
 
     PropertyVerdict finish(const Contract& contract) override;
 
 private:
-    std::string_view name_;
+    Property property_;
     const WhiteBox& box_;
     const WhiteBoxExposure& exposure_;
     const ViolationSubjects& subjects_;

@@ -84,7 +84,7 @@ public:
                        .reproduce = options.reproduce,
                        .date_shift = options.outside ? options.outside->date_shift() : 0_s}),
           checkers_(run_config(plan), simulation_.trace(),
-                    {.on_violation = [this](std::string_view) { violated_ = true; }}) {}
+                    {.on_violation = [this](checkers::Property) { violated_ = true; }}) {}
     /// Ends the fibers first: in a run that was stopped, they still use the objects below.
     ~Run() { simulation_.end(); }
     Run(const Run&) = delete;

@@ -100,11 +100,21 @@ TEST(CheckerSet, each_property_is_answered_once) {
         EXPECT_TRUE(names.insert(each.name).second) << each.name << " twice";
         EXPECT_FALSE(each.reason.empty()) << each.name;
     }
-    for (const std::string_view name :
-         {property::kAckedSurvives, property::kProducerSequence, property::kClusterRecovers,
-          property::kSendsEnd, property::kConsumersCatchUp}) {
-        EXPECT_TRUE(names.contains(std::string(name))) << name;
+    for (const Property name :
+         {Property::kAckedSurvives, Property::kProducerSequence, Property::kClusterRecovers,
+          Property::kSendsEnd, Property::kConsumersCatchUp}) {
+        EXPECT_TRUE(names.contains(std::string(to_string(name)))) << to_string(name);
     }
+}
+
+TEST(CheckerSet, the_verdict_has_each_property_of_the_table_in_its_order) {
+    ToldTrial trial;
+    const Verdict& verdict = trial.finish();
+    ASSERT_EQ(verdict.properties.back().name, to_string(Property::kTransactionProtocol));
+    for (std::size_t i = 0; i < verdict.properties.size(); ++i) {
+        EXPECT_EQ(parse_property(verdict.properties[i].name), static_cast<Property>(i));
+    }
+    EXPECT_EQ(parse_property("durability"), std::nullopt);
 }
 
 TEST(CheckerSet, each_invariant_of_the_white_box_belongs_to_a_property_that_is_answered) {
@@ -112,16 +122,17 @@ TEST(CheckerSet, each_invariant_of_the_white_box_belongs_to_a_property_that_is_a
     const Verdict& verdict = trial.finish();
     EXPECT_GE(all_invariants().size(), 38u);
     for (const Invariant invariant : all_invariants()) {
-        const std::string_view property = property_of_invariant(invariant);
-        EXPECT_NE(verdict.find(property), nullptr) << to_string(invariant) << " is of " << property;
+        const Property property = property_of_invariant(invariant);
+        EXPECT_NE(verdict.find(property), nullptr)
+            << to_string(invariant) << " is of " << to_string(property);
     }
 }
 
 TEST(CheckerSet, each_property_of_the_white_box_has_an_invariant) {
-    for (const std::string_view property : white_box_properties()) {
+    for (const Property property : white_box_properties()) {
         EXPECT_TRUE(std::ranges::any_of(all_invariants(), [&](Invariant invariant) {
             return property_of_invariant(invariant) == property;
-        })) << property;
+        })) << to_string(property);
     }
 }
 
@@ -146,10 +157,9 @@ TEST(CheckerSet, a_good_run_holds) {
 
 class JudgeThatStops : public testing::Test {
 protected:
-    ToldTrial trial{ToldTrial::usual(), {.on_violation = [this](std::string_view property) {
-                        broken.emplace_back(property);
-                    }}};
-    std::vector<std::string> broken;
+    ToldTrial trial{ToldTrial::usual(),
+                    {.on_violation = [this](Property property) { broken.emplace_back(property); }}};
+    std::vector<Property> broken;
 };
 
 TEST_F(JudgeThatStops, the_first_broken_promise_is_reported_at_once_and_no_other) {
@@ -157,10 +167,10 @@ TEST_F(JudgeThatStops, the_first_broken_promise_is_reported_at_once_and_no_other
     trial.append(1, 0, 0);
     EXPECT_THAT(broken, ElementsAre());
     trial.append(2, 0, 0);  // Who does not lead.
-    EXPECT_THAT(broken, ElementsAre("control.one-leader-per-epoch"));
+    EXPECT_THAT(broken, ElementsAre(Property::kOneLeaderPerEpoch));
     trial.append(3, 0, 0);
     EXPECT_EQ(broken.size(), 1u);
-    const auto verdict = trial.about(property::kOneLeaderPerEpoch);
+    const auto verdict = trial.about(Property::kOneLeaderPerEpoch);
     EXPECT_EQ(verdict.status, Status::kViolated);
     EXPECT_EQ(trial.finish().leading()->name, "control.one-leader-per-epoch");
 }
@@ -171,7 +181,7 @@ TEST_F(JudgeThatStops, what_is_not_promised_stops_nothing) {
     trial.elect(2, 1, {2, 3});
     trial.read({}, 0);
     EXPECT_THAT(broken, ElementsAre());
-    EXPECT_EQ(trial.about(property::kAckedSurvives).status, Status::kViolated);
+    EXPECT_EQ(trial.about(Property::kAckedSurvives).status, Status::kViolated);
 }
 
 }  // namespace

@@ -19,12 +19,13 @@ std::vector<Advice> advise(const Verdict& verdict, const RunConfig& setup,
             if (row.harm != harm.harm) continue;
             for (Change& change : row.find({verdict, setup, harmed})) {
                 if (!given.emplace(change.where, row.key).second) continue;
-                all.push_back({.property = std::string(row.property),
-                               .where = std::move(change.where),
-                               .key = std::string(row.key),
-                               .present = std::move(change.present),
-                               .proposed = std::move(change.proposed),
-                               .cost = std::string(row.cost)});
+                all.push_back(
+                    {.property = std::string(row.property ? to_string(*row.property) : ""),
+                     .where = std::move(change.where),
+                     .key = std::string(row.key),
+                     .present = std::move(change.present),
+                     .proposed = std::move(change.proposed),
+                     .cost = std::string(row.cost)});
             }
         }
     }

@@ -31,7 +31,7 @@ bool was_reset(const Situation& run, const ConsumerSetup& consumer) {
         const std::string& group = consumer.membership->group;
         return has_cause(run, group, "out_of_range") || has_cause(run, group, "no_offset");
     }
-    const PropertyVerdict* delivery = run.verdict.find(property::kAtLeastOnce);
+    const PropertyVerdict* delivery = run.verdict.find(Property::kAtLeastOnce);
     return delivery && delivery->exposure.contains("passed_by_consumers");
 }
 
@@ -73,7 +73,7 @@ std::vector<Change> auto_commit(const Situation& run) {
 
 std::vector<Change> isolation_level(const Situation& run) {
     std::vector<Change> changes;
-    const PropertyVerdict* isolation = run.verdict.find(property::kReadCommitted);
+    const PropertyVerdict* isolation = run.verdict.find(Property::kReadCommitted);
     if (!isolation || isolation->status != Status::kViolated) return changes;
     for (const ConsumerSetup& consumer : run.setup.consumers) {
         if (!is_of_user(consumer) || consumer.reads_committed) continue;

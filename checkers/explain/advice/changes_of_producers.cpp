@@ -51,7 +51,7 @@ std::vector<Change> idempotence(const Situation& run) {
 
 std::vector<Change> max_in_flight(const Situation& run) {
     std::vector<Change> changes;
-    const PropertyVerdict* order = run.verdict.find(property::kOrderProducer);
+    const PropertyVerdict* order = run.verdict.find(Property::kOrderProducer);
     if (!order || order->status != Status::kViolated) return changes;
     for (const ProducerSetup& producer : run.setup.producers) {
         if (producer.enable_idempotence || producer.max_in_flight == 1) continue;

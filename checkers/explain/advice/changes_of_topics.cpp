@@ -50,7 +50,7 @@ Values more_replicas(const TopicSetup& topic) {
 /// Returns those of the topics from which a consumer got too late for some records.
 std::set<std::string> read_too_late(const Situation& run, const std::set<std::string>& expired) {
     std::set<std::string> topics = run.harmed.unread;
-    const PropertyVerdict* delivery = run.verdict.find(property::kAtLeastOnce);
+    const PropertyVerdict* delivery = run.verdict.find(Property::kAtLeastOnce);
     if (delivery && delivery->exposure.contains("expired_for_consumers")) {
         for (const ConsumerSetup& consumer : run.setup.consumers) {
             if (!consumer.membership) topics.insert(consumer.topics.begin(), consumer.topics.end());

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -30,7 +31,7 @@ struct Change {
 /// prevented it.
 struct AdviceRow {
     Harm harm;
-    std::string_view property;  // That would have held; may be empty.
+    std::optional<Property> property;  // That would have held.
     std::string_view key;
     std::string_view cost;
     /// Returns a change for each client, topic or cluster whose value made the harm possible.

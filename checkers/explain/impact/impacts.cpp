@@ -20,29 +20,29 @@ std::int64_t exposure_of(const PropertyVerdict& verdict, std::string_view name) 
     return found == verdict.exposure.end() ? 0 : found->second;
 }
 
-std::int64_t exposure_of(const Verdict& verdict, std::string_view property, std::string_view name) {
+std::int64_t exposure_of(const Verdict& verdict, Property property, std::string_view name) {
     const PropertyVerdict* found = verdict.find(property);
     return found ? exposure_of(*found, name) : 0;
 }
 
 /// Returns the number of violations of a property; 0 if it is not violated.
-std::int64_t violations_of(const Verdict& verdict, std::string_view property) {
+std::int64_t violations_of(const Verdict& verdict, Property property) {
     const PropertyVerdict* found = verdict.find(property);
     return found && found->status == Status::kViolated ? found->cases : 0;
 }
 
 /// A liveness property, and the things that it is about.
 struct Progress {
-    std::string_view property;
+    Property property;
     std::string_view exposure;  // The number of all of them.
     std::string_view what;
 };
 constexpr auto kProgress = std::to_array<Progress>({
-    {property::kSendsEnd, "ended", "sends"},
-    {property::kClusterRecovers, "partitions", "partitions"},
-    {property::kConsumersCatchUp, "positions", "partitions of consumers"},
-    {property::kTransactionsClose, "opened_in_partitions", "transactions in partitions"},
-    {property::kGroupStabilises, "groups", "consumer groups"},
+    {Property::kSendsEnd, "ended", "sends"},
+    {Property::kClusterRecovers, "partitions", "partitions"},
+    {Property::kConsumersCatchUp, "positions", "partitions of consumers"},
+    {Property::kTransactionsClose, "opened_in_partitions", "transactions in partitions"},
+    {Property::kGroupStabilises, "groups", "consumer groups"},
 });
 
 class HarmSearch {
@@ -71,9 +71,9 @@ private:
 
     /// Returns the first of the properties that is violated and describes records, not those of a
     /// group or pipeline.
-    std::string explained_by(std::initializer_list<std::string_view> properties) const {
-        for (const std::string_view name : properties) {
-            const PropertyVerdict* found = verdict_.find(name);
+    std::string explained_by(std::initializer_list<Property> properties) const {
+        for (const Property property : properties) {
+            const PropertyVerdict* found = verdict_.find(property);
             if (!found || found->status != Status::kViolated) continue;
             if (found->group.empty()) return found->name;
         }
@@ -86,18 +86,18 @@ private:
              .of = account_.acknowledged,
              .what = "acknowledged records",
              .property = explained_by(
-                 {property::kAckedSurvives, property::kAtLeastOnce, property::kExactlyOnce}),
+                 {Property::kAckedSurvives, Property::kAtLeastOnce, Property::kExactlyOnce}),
              .sentence = "they were acknowledged, and are in no log"});
     }
 
     void find_torn() {
         add({.harm = Harm::kTorn,
-             .records = violations_of(verdict_, property::kAtomicity),
-             .of = exposure_of(verdict_, property::kAtomicity, "transactions"),
+             .records = violations_of(verdict_, Property::kAtomicity),
+             .of = exposure_of(verdict_, Property::kAtomicity, "transactions"),
              .what = "transactions",
-             .property = std::string(property::kAtomicity),
+             .property = std::string(to_string(Property::kAtomicity)),
              .sentence = {}});
-        const PropertyVerdict* isolation = verdict_.find(property::kReadCommitted);
+        const PropertyVerdict* isolation = verdict_.find(Property::kReadCommitted);
         if (!isolation || isolation->status != Status::kViolated) return;
         // With read_uncommitted it is no harm to read a record before it is committed.
         const bool is_promised = isolation->promise == Promise::kPromised;
@@ -111,15 +111,15 @@ private:
 
     void find_skipped() {
         const std::int64_t passed =
-            exposure_of(verdict_, property::kAtLeastOnce, "passed_by_consumers");
+            exposure_of(verdict_, Property::kAtLeastOnce, "passed_by_consumers");
         add({.harm = Harm::kSkipped,
-             .records = std::max(passed, violations_of(verdict_, property::kNoSkip)),
-             .of = exposure_of(verdict_, property::kAtLeastOnce, "for_consumers"),
+             .records = std::max(passed, violations_of(verdict_, Property::kNoSkip)),
+             .of = exposure_of(verdict_, Property::kAtLeastOnce, "for_consumers"),
              .what = "records that consumers had to read",
-             .property = explained_by({property::kNoSkip, property::kAtLeastOnce}),
+             .property = explained_by({Property::kNoSkip, Property::kAtLeastOnce}),
              .sentence = "consumers went on behind them"});
         add({.harm = Harm::kSkipped,
-             .records = exposure_of(verdict_, property::kAtLeastOnce, "expired_for_consumers"),
+             .records = exposure_of(verdict_, Property::kAtLeastOnce, "expired_for_consumers"),
              .of = account_.acknowledged,
              .what = "acknowledged records",
              .property = {},
@@ -131,37 +131,36 @@ private:
              .records = account_.repeated,
              .of = account_.sent,
              .what = "records sent",
-             .property = explained_by({property::kAtMostOnce, property::kExactlyOnce}),
+             .property = explained_by({Property::kAtMostOnce, Property::kExactlyOnce}),
              .sentence = "they are in the log more than once"});
     }
 
     void find_reordered() {
         const std::int64_t delivered =
-            exposure_of(verdict_, property::kOrderPartition, "delivered");
-        const auto add_order = [&](std::string_view property, std::int64_t of,
-                                   std::string_view what) {
+            exposure_of(verdict_, Property::kOrderPartition, "delivered");
+        const auto add_order = [&](Property property, std::int64_t of, std::string_view what) {
             add({.harm = Harm::kReordered,
                  .records = violations_of(verdict_, property),
                  .of = of,
                  .what = std::string(what),
-                 .property = std::string(property),
+                 .property = std::string(to_string(property)),
                  .sentence = {}});
         };
-        const bool by_producer = violations_of(verdict_, property::kOrderProducer) > 0;
-        add_order(by_producer ? property::kOrderProducer : property::kOrderKey, account_.sent,
+        const bool by_producer = violations_of(verdict_, Property::kOrderProducer) > 0;
+        add_order(by_producer ? Property::kOrderProducer : Property::kOrderKey, account_.sent,
                   "records sent");
-        add_order(property::kOrderPartition, delivered, "records delivered");
+        add_order(Property::kOrderPartition, delivered, "records delivered");
         // That readers disagree on an offset follows from the loss of the record there.
-        if (account_.lost == 0) add_order(property::kOffsetStable, delivered, "records delivered");
+        if (account_.lost == 0) add_order(Property::kOffsetStable, delivered, "records delivered");
     }
 
     void find_in(const GroupAccount& group) {
         const std::int64_t all = group.processed_once + group.repeated + group.skipped;
         const std::string what = fmt::format("records that group {} had to process", group.group);
         const std::string& name = group.group;
-        add_incidents(Harm::kSkipped, group.skipped, all, what, name, property::kAtLeastOnce,
+        add_incidents(Harm::kSkipped, group.skipped, all, what, name, Property::kAtLeastOnce,
                       group.causes);
-        add_incidents(Harm::kRepeated, group.repeated, all, what, name, property::kAtMostOnce,
+        add_incidents(Harm::kRepeated, group.repeated, all, what, name, Property::kAtMostOnce,
                       group.causes);
     }
 
@@ -169,19 +168,19 @@ private:
         const std::int64_t all = pipeline.processed_once + pipeline.repeated + pipeline.lost;
         const std::string what = fmt::format("inputs of pipeline {}", pipeline.group);
         const std::string& name = pipeline.group;
-        add_incidents(Harm::kSkipped, pipeline.lost, all, what, name, property::kExactlyOnce,
+        add_incidents(Harm::kSkipped, pipeline.lost, all, what, name, Property::kExactlyOnce,
                       pipeline.causes);
-        add_incidents(Harm::kRepeated, pipeline.repeated, all, what, name, property::kExactlyOnce,
+        add_incidents(Harm::kRepeated, pipeline.repeated, all, what, name, Property::kExactlyOnce,
                       pipeline.causes);
         if (pipeline.lost + pipeline.repeated > 0) return;  // Wrong results follow from them.
         add_incidents(Harm::kWrong, pipeline.wrong_folds, all,
                       fmt::format("results of pipeline {}", pipeline.group), name,
-                      property::kExactlyOnce, {});
+                      Property::kExactlyOnce, {});
     }
 
     /// Names the property if its verdict describes the group or pipeline, else the first cause.
     void add_incidents(Harm harm, std::int64_t records, std::int64_t of, const std::string& what,
-                       std::string_view name, std::string_view property,
+                       std::string_view name, Property property,
                        const std::vector<GroupCause>& causes) {
         ImpactTotal found{.harm = harm,
                           .records = records,
@@ -192,7 +191,7 @@ private:
         const PropertyVerdict* verdict = verdict_.find(property);
         const bool is_described =
             verdict && verdict->status == Status::kViolated && verdict->group == name;
-        if (is_described) found.property = property;
+        if (is_described) found.property = verdict->name;
         const GroupAnomaly anomaly =
             harm == Harm::kSkipped ? GroupAnomaly::kSkipped : GroupAnomaly::kRepeated;
         const auto cause = std::ranges::find(causes, anomaly, &GroupCause::anomaly);
@@ -224,16 +223,16 @@ private:
 
 void count_by_verdict(RunImpact& account, const Verdict& verdict) {
     // It also knows of records that were deleted before they were due.
-    account.lost = std::max(account.lost, violations_of(verdict, property::kAckedSurvives));
-    account.skipped = std::max(exposure_of(verdict, property::kAtLeastOnce, "passed_by_consumers"),
-                               violations_of(verdict, property::kNoSkip));
+    account.lost = std::max(account.lost, violations_of(verdict, Property::kAckedSurvives));
+    account.skipped = std::max(exposure_of(verdict, Property::kAtLeastOnce, "passed_by_consumers"),
+                               violations_of(verdict, Property::kNoSkip));
     for (const GroupAccount& group : verdict.groups) account.skipped += group.skipped;
     for (const PipelineAccount& pipeline : verdict.pipelines) account.skipped += pipeline.lost;
     // Each record of a key that was overtaken was overtaken in its partition, too.
-    account.reordered = std::max(violations_of(verdict, property::kOrderProducer),
-                                 violations_of(verdict, property::kOrderKey)) +
-                        violations_of(verdict, property::kOrderPartition);
-    if (account.lost == 0) account.reordered += violations_of(verdict, property::kOffsetStable);
+    account.reordered = std::max(violations_of(verdict, Property::kOrderProducer),
+                                 violations_of(verdict, Property::kOrderKey)) +
+                        violations_of(verdict, Property::kOrderPartition);
+    if (account.lost == 0) account.reordered += violations_of(verdict, Property::kOffsetStable);
 }
 
 std::vector<ImpactTotal> harms_of(const RunImpact& account, const Verdict& verdict) {

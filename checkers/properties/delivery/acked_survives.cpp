@@ -119,7 +119,7 @@ void AckedSurvives::forget_topic(std::string_view topic) {
 Clause AckedSurvives::clause_of(const std::string& partition, const Acked& acked,
                                 const Contract& contract) const {
     const Clause clause =
-        contract.of(property::kAckedSurvives,
+        contract.of(Property::kAckedSurvives,
                     {.name = std::string(trace_.name(acked.producer)), .acks = acked.acks});
     if (clause.promise == Promise::kNone) return clause;
     const auto epoch = acked.append ? std::optional(acked.append->leader_epoch) : std::nullopt;
@@ -249,11 +249,11 @@ PropertyVerdict AckedSurvives::finish(const Contract& contract) {
     const auto lost_promised = std::ranges::count_if(
         found.lost, [](const Lost& lost) { return lost.clause.promise == Promise::kPromised; });
 
-    Clause clause = contract.of(property::kAckedSurvives);
+    Clause clause = contract.of(Property::kAckedSurvives);
     if (acknowledged > 0 && found.promised == 0 && clause.promise == Promise::kPromised) {
         clause = {.promise = Promise::kNone, .reason = "nothing was acknowledged with acks=all"};
     }
-    PropertyVerdict verdict{.name = std::string(property::kAckedSurvives),
+    PropertyVerdict verdict{.name = std::string(to_string(Property::kAckedSurvives)),
                             .promise = clause.promise,
                             .reason = clause.reason,
                             .status = acknowledged > 0 ? Status::kHeld : Status::kVacuous};

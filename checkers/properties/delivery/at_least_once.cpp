@@ -30,7 +30,7 @@ using ledger::SendRef;
 
 class MissingSearch {
 public:
-    MissingSearch(const Ledger& ledger, const Contract& contract, std::string_view property)
+    MissingSearch(const Ledger& ledger, const Contract& contract, Property property)
         : ledger_(ledger), contract_(contract), property_(property) {}
 
     MissingSends search() {
@@ -252,7 +252,7 @@ private:
 
     const Ledger& ledger_;
     const Contract& contract_;
-    std::string_view property_;
+    Property property_;
     MissingSends found_;
 };
 
@@ -292,8 +292,7 @@ void tell_of_reset(PropertyVerdict& verdict, const Ledger& ledger, const Missing
 
 }  // namespace
 
-MissingSends find_missing(const Ledger& ledger, const Contract& contract,
-                          std::string_view property) {
+MissingSends find_missing(const Ledger& ledger, const Contract& contract, Property property) {
     return MissingSearch(ledger, contract, property).search();
 }
 
@@ -368,9 +367,9 @@ void add_to(PropertyVerdict& verdict, const Ledger& ledger, const MissingSends& 
 }
 
 PropertyVerdict AtLeastOnce::finish(const Contract& contract) {
-    const MissingSends missing = find_missing(ledger_, contract, property::kAtLeastOnce);
+    const MissingSends missing = find_missing(ledger_, contract, Property::kAtLeastOnce);
     PropertyVerdict verdict =
-        initial_verdict(property::kAtLeastOnce, contract, missing.acknowledged > 0);
+        initial_verdict(Property::kAtLeastOnce, contract, missing.acknowledged > 0);
     if (missing.cases.first()) {
         mark_violated(verdict, missing.cases);
         tell(verdict, ledger_, *missing.cases.first());

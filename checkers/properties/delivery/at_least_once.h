@@ -33,7 +33,7 @@ struct MissingSends {
     const ledger::Reading* late = nullptr;
 };
 MissingSends find_missing(const ledger::Ledger& ledger, const Contract& contract,
-                          std::string_view property);
+                          Property property);
 void tell(PropertyVerdict& verdict, const ledger::Ledger& ledger, const Missing& missing);
 /// Adds the exposure. Makes the verdict undecided if some sends could not be checked.
 void add_to(PropertyVerdict& verdict, const ledger::Ledger& ledger, const MissingSends& missing);

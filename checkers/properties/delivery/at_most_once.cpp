@@ -28,7 +28,7 @@ using ledger::SendRef;
 /// Searches all sends, then all deliveries.
 class DuplicateSearch {
 public:
-    DuplicateSearch(const Ledger& ledger, const Contract& contract, std::string_view property)
+    DuplicateSearch(const Ledger& ledger, const Contract& contract, Property property)
         : ledger_(ledger), contract_(contract), property_(property) {}
 
     Cases<Duplicate> search() {
@@ -346,7 +346,7 @@ private:
 
     const Ledger& ledger_;
     const Contract& contract_;
-    std::string_view property_;
+    Property property_;
     /// Delivered at several offsets, of which at most one still exists.
     std::map<SendRef, std::vector<Place>> suspects_;
     /// By producer and partition: the first send that ended with an error, or kNoEvent.
@@ -381,7 +381,7 @@ void count_repeats(PropertyVerdict& verdict, const Ledger& ledger) {
 }  // namespace
 
 Cases<Duplicate> find_duplicates(const Ledger& ledger, const Contract& contract,
-                                 std::string_view property) {
+                                 Property property) {
     return DuplicateSearch(ledger, contract, property).search();
 }
 
@@ -429,9 +429,9 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Duplicate& found
 }
 
 PropertyVerdict AtMostOnce::finish(const Contract& contract) {
-    const auto cases = find_duplicates(ledger_, contract, property::kAtMostOnce);
+    const auto cases = find_duplicates(ledger_, contract, Property::kAtMostOnce);
     PropertyVerdict verdict =
-        initial_verdict(property::kAtMostOnce, contract, saw_records(ledger_));
+        initial_verdict(Property::kAtMostOnce, contract, saw_records(ledger_));
     if (cases.first()) {
         mark_violated(verdict, cases);
         tell(verdict, ledger_, *cases.first());

@@ -19,7 +19,7 @@ struct Duplicate {
 
 /// Returns all duplicates, with the promise of `property` to their producers.
 Cases<Duplicate> find_duplicates(const ledger::Ledger& ledger, const Contract& contract,
-                                 std::string_view property);
+                                 Property property);
 void tell(PropertyVerdict& verdict, const ledger::Ledger& ledger, const Duplicate& duplicate);
 
 /// delivery.at-most-once: no send is in the log at two offsets, and no reader gets one twice.

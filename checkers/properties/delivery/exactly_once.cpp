@@ -66,10 +66,10 @@ void add_balance(PropertyVerdict& verdict, const Ledger& ledger) {
 }  // namespace
 
 PropertyVerdict ExactlyOnce::finish(const Contract& contract) {
-    const auto duplicates = find_duplicates(ledger_, contract, property::kExactlyOnce);
-    const MissingSends missing = find_missing(ledger_, contract, property::kExactlyOnce);
+    const auto duplicates = find_duplicates(ledger_, contract, Property::kExactlyOnce);
+    const MissingSends missing = find_missing(ledger_, contract, Property::kExactlyOnce);
     PropertyVerdict verdict =
-        initial_verdict(property::kExactlyOnce, contract, missing.acknowledged > 0);
+        initial_verdict(Property::kExactlyOnce, contract, missing.acknowledged > 0);
     // A loss is worse than a duplicate, unless only the duplicate breaks a promise.
     const bool promised = duplicates.clause().promise == Promise::kPromised &&
                           missing.cases.clause().promise == Promise::kNone;

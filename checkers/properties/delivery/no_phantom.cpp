@@ -37,7 +37,7 @@ bool is_there(const Ledger& ledger, const Place& place) {
 
 Cases<FalseFailure> find_false_failures(const Ledger& ledger, const Contract& contract) {
     Cases<FalseFailure> found;
-    const Clause clause = contract.of(property::kNoPhantom);
+    const Clause clause = contract.of(Property::kNoPhantom);
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
@@ -122,7 +122,7 @@ PropertyVerdict NoPhantom::finish(const Contract& contract) {
     const auto& readings = ledger_.readings();
     const auto failures = find_false_failures(ledger_, contract);
     PropertyVerdict verdict =
-        initial_verdict(property::kNoPhantom, contract, readings.delivered() > 0);
+        initial_verdict(Property::kNoPhantom, contract, readings.delivered() > 0);
     verdict.exposure["delivered"] = readings.delivered();
     verdict.cases = readings.phantom_count() + failures.count();
     if (verdict.cases == 0) return verdict;

@@ -167,7 +167,7 @@ PropertyVerdict CommitMonotonic::finish(const Contract& contract) {
     RegressSearch search(ledger_, contract);
     const Cases<Regress> cases = search.search();
     PropertyVerdict verdict =
-        verdict_of(property::kCommitMonotonic, box_, contract, search.committed() > 0);
+        verdict_of(Property::kCommitMonotonic, box_, contract, search.committed() > 0);
     const bool is_fenced = verdict.status != Status::kViolated;
     if (cases.first() && is_fenced) {
         mark_violated(verdict, cases);

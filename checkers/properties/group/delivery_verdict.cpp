@@ -41,9 +41,10 @@ void condemn_groups(PropertyVerdict& verdict, const Cases<const Incident*>& case
 }
 
 /// Gives the reason of the first group that is promised the property, or else of any.
-void take_promise_of_groups(PropertyVerdict& verdict, const RunConfig& setup) {
+void take_promise_of_groups(PropertyVerdict& verdict, GroupAnomaly anomaly,
+                            const RunConfig& setup) {
     for (const std::string& group : groups_of(setup)) {
-        Clause clause = promise_to_group(setup, verdict.name, group);
+        Clause clause = promise_to_group(setup, anomaly, group);
         const bool is_promised = clause.promise == Promise::kPromised;
         if (!is_promised && verdict.promise == Promise::kPromised) continue;
         verdict.promise = clause.promise;
@@ -53,12 +54,12 @@ void take_promise_of_groups(PropertyVerdict& verdict, const RunConfig& setup) {
 }
 
 /// Whether the group is promised the property, and any of its members runs.
-bool has_claim(const PropertyVerdict& verdict, const std::string& group, const Contract& contract) {
+bool has_claim(GroupAnomaly anomaly, const std::string& group, const Contract& contract) {
     const auto runs = [&](const ConsumerSetup& consumer) {
         return consumer.membership && consumer.membership->group == group &&
                contract.processes().is_running(consumer.name);
     };
-    return promise_to_group(contract.setup(), verdict.name, group).promise == Promise::kPromised &&
+    return promise_to_group(contract.setup(), anomaly, group).promise == Promise::kPromised &&
            std::ranges::any_of(contract.setup().consumers, runs);
 }
 
@@ -82,10 +83,10 @@ void judge_groups(PropertyVerdict& verdict, GroupAnomaly anomaly, const GroupDel
     }
     if (verdict.status != Status::kHeld && verdict.status != Status::kVacuous) return;
     if (ledger.readings().processed() > 0) verdict.status = Status::kHeld;
-    take_promise_of_groups(verdict, contract.setup());
+    take_promise_of_groups(verdict, anomaly, contract.setup());
     if (repeated) return;
     const auto behind = std::ranges::find_if(parts, [&](const Part& part) {
-        return !part.pipeline && part.skips.behind > 0 && has_claim(verdict, part.group, contract);
+        return !part.pipeline && part.skips.behind > 0 && has_claim(anomaly, part.group, contract);
     });
     if (behind == parts.end()) return;
     verdict.status = Status::kUndecided;

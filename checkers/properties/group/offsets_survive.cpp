@@ -125,7 +125,7 @@ Clause OffsetsSurvive::clause_of(const Stale& stale, const Contract& contract) c
 }
 
 PropertyVerdict OffsetsSurvive::finish(const Contract& contract) {
-    PropertyVerdict verdict = verdict_of(property::kOffsetsSurvive, box_, contract, fetched_ > 0);
+    PropertyVerdict verdict = verdict_of(Property::kOffsetsSurvive, box_, contract, fetched_ > 0);
     Cases<const Stale*> cases;
     for (const Stale& each : stale_) cases.add(clause_of(each, contract), &each);
     const bool is_worse = cases.clause().promise == Promise::kPromised;

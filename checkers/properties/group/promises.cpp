@@ -316,13 +316,13 @@ std::vector<std::string> groups_of(const RunConfig& setup) {
     return {groups.begin(), groups.end()};
 }
 
-Clause promise_to_group(const RunConfig& setup, std::string_view property, std::string_view group) {
+Clause promise_to_group(const RunConfig& setup, GroupAnomaly anomaly, std::string_view group) {
     const std::string name = fmt::format("group {}", group);
     Clause clause = no_promise(name + " has no members");
     for (const ConsumerSetup& consumer : setup.consumers) {
         if (!consumer.membership || consumer.membership->group != group) continue;
-        clause = property == property::kAtMostOnce ? at_most_once(consumer, name)
-                                                   : at_least_once(consumer, name);
+        clause = anomaly == GroupAnomaly::kRepeated ? at_most_once(consumer, name)
+                                                    : at_least_once(consumer, name);
         if (clause.promise == Promise::kNone) break;
     }
     return clause;
@@ -330,10 +330,7 @@ Clause promise_to_group(const RunConfig& setup, std::string_view property, std::
 
 Clause clause_of(const Incident& incident, const Contract& contract, const ledger::Ledger& ledger) {
     const std::string& group = ledger.group_name(incident.group);
-    const std::string_view property = incident.anomaly == GroupAnomaly::kRepeated
-                                          ? property::kAtMostOnce
-                                          : property::kAtLeastOnce;
-    Clause clause = promise_to_group(contract.setup(), property, group);
+    Clause clause = promise_to_group(contract.setup(), incident.anomaly, group);
     if (clause.promise == Promise::kNone) return clause;
     auto excuse = excuse_for(incident, contract, ledger, group);
     return excuse ? no_promise(std::move(*excuse)) : clause;

@@ -20,11 +20,11 @@ inline constexpr std::string_view kLateCommit =
 /// The groups of a run, sorted by name, but for those of pipelines.
 std::vector<std::string> groups_of(const RunConfig& setup);
 
-/// Returns what delivery.at-least-once or delivery.at-most-once promises a group about the records
-/// that its application processes: that follows from when its members commit. It is promised if it
-/// is promised to each member.
+/// Returns whether a group is promised that its application skips no record (at-least-once) or
+/// repeats none (at-most-once): that follows from when its members commit. It is promised if it is
+/// promised to each member.
 /// Source: docs/kafka/invariants.md, C7.
-Clause promise_to_group(const RunConfig& setup, std::string_view property, std::string_view group);
+Clause promise_to_group(const RunConfig& setup, GroupAnomaly anomaly, std::string_view group);
 
 /// Returns the cause of a reset by auto.offset.reset: a deletion that was due, or an allowed
 /// loss or a replaced leader that left the position behind the end of the log. The reset may be

@@ -181,7 +181,7 @@ void SingleOwner::check(const std::string& group_id, const std::string& partitio
 }
 
 PropertyVerdict SingleOwner::finish(const Contract& contract) {
-    PropertyVerdict verdict = verdict_of(property::kSingleOwner, box_, contract, assigned_ > 0);
+    PropertyVerdict verdict = verdict_of(Property::kSingleOwner, box_, contract, assigned_ > 0);
     if (first_) {
         const auto& [group, partition, one, other, event] = *first_;
         const std::string log = contract.offsets_partition_of(group);

@@ -151,8 +151,8 @@ void ClusterRecovers::blame(const std::vector<Unled>& unled, PropertyVerdict& ve
 }
 
 PropertyVerdict ClusterRecovers::finish(const Contract& contract) {
-    const Clause clause = contract.of(property::kClusterRecovers);
-    PropertyVerdict verdict{.name = std::string(property::kClusterRecovers),
+    const Clause clause = contract.of(Property::kClusterRecovers);
+    PropertyVerdict verdict{.name = std::string(to_string(Property::kClusterRecovers)),
                             .promise = clause.promise,
                             .reason = clause.reason,
                             .status = Status::kVacuous};

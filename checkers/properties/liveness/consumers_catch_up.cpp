@@ -170,8 +170,8 @@ std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::due_in(std::string_view p
 }
 
 PropertyVerdict ConsumersCatchUp::finish(const Contract& contract) {
-    const Clause clause = contract.of(property::kConsumersCatchUp);
-    PropertyVerdict verdict{.name = std::string(property::kConsumersCatchUp),
+    const Clause clause = contract.of(Property::kConsumersCatchUp);
+    PropertyVerdict verdict{.name = std::string(to_string(Property::kConsumersCatchUp)),
                             .promise = clause.promise,
                             .reason = clause.reason};
     std::vector<Behind> behind;

@@ -140,8 +140,8 @@ bool GroupStabilises::is_pending(const Contract& contract) const {
 }
 
 PropertyVerdict GroupStabilises::finish(const Contract& contract) {
-    Clause clause = contract.of(property::kGroupStabilises);
-    PropertyVerdict verdict{.name = std::string(property::kGroupStabilises),
+    Clause clause = contract.of(Property::kGroupStabilises);
+    PropertyVerdict verdict{.name = std::string(to_string(Property::kGroupStabilises)),
                             .promise = clause.promise,
                             .reason = std::move(clause.reason)};
     std::optional<std::string> excuse;

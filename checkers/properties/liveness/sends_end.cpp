@@ -63,7 +63,7 @@ void SendsEnd::on_event(const Events& event) {
     const sim::Duration took_in_all = took(producer, open->second);
     if (took_in_all > bound_of(producer) && ended->error != kProducerDied) {
         note_late({open->second, producer, ended->send, event.id, took_in_all});
-        raise(property::kSendsEnd);
+        raise(Property::kSendsEnd);
     }
     open_.erase(open);
 }
@@ -76,8 +76,8 @@ void SendsEnd::note_late(Late late) {
 }
 
 PropertyVerdict SendsEnd::finish(const Contract& contract) {
-    const Clause clause = contract.of(property::kSendsEnd);
-    PropertyVerdict verdict{.name = std::string(property::kSendsEnd),
+    const Clause clause = contract.of(Property::kSendsEnd);
+    PropertyVerdict verdict{.name = std::string(to_string(Property::kSendsEnd)),
                             .promise = clause.promise,
                             .reason = clause.reason};
     std::int64_t not_due = 0;

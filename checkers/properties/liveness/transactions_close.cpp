@@ -121,7 +121,7 @@ PropertyVerdict TransactionsClose::finish(const Contract& contract) {
         if (first || !known.is_under_way() || !is_overdue(known)) continue;
         add({.partition = "", .producer_id = producer_id, .known = &known});
     }
-    Clause clause = contract.of(property::kTransactionsClose);
+    Clause clause = contract.of(Property::kTransactionsClose);
     if (!not_whole_.empty()) {
         clause = {.promise = Promise::kNone,
                   .reason = "the cluster did not recover: " + not_whole_};
@@ -130,7 +130,7 @@ PropertyVerdict TransactionsClose::finish(const Contract& contract) {
         auto excuse = excuse_for(*first, contract);
         if (excuse) clause = {.promise = Promise::kNone, .reason = std::move(*excuse)};
     }
-    PropertyVerdict verdict{.name = std::string(property::kTransactionsClose),
+    PropertyVerdict verdict{.name = std::string(to_string(Property::kTransactionsClose)),
                             .promise = clause.promise,
                             .reason = std::move(clause.reason),
                             .status = opened > 0 ? Status::kHeld : Status::kVacuous};

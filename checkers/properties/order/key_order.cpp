@@ -51,7 +51,7 @@ Cases<Straying> find_strayings(const Ledger& ledger, const Contract& contract, A
                 home.partitions.insert(partition);
                 continue;
             }
-            found.add(clause_for(contract, property::kOrderKey, ledger, ref), {home.first, ref});
+            found.add(clause_for(contract, Property::kOrderKey, ledger, ref), {home.first, ref});
         }
     }
     return found;
@@ -94,12 +94,12 @@ void KeyOrder::on_event(const Events& event) {
 
 PropertyVerdict KeyOrder::finish(const Contract& contract) {
     const auto overtakings =
-        find_overtakings(ledger_, contract, property::kOrderKey, OrderOf::kKey);
+        find_overtakings(ledger_, contract, Property::kOrderKey, OrderOf::kKey);
     const auto strayings = find_strayings(ledger_, contract, [&](const std::string& topic) {
         const auto created = created_.find(topic);
         return created == created_.end() ? std::size_t{1} : created->second.size();
     });
-    PropertyVerdict verdict = initial_verdict(property::kOrderKey, contract, has_keys(ledger_));
+    PropertyVerdict verdict = initial_verdict(Property::kOrderKey, contract, has_keys(ledger_));
     if (overtakings.first()) {
         mark_violated(verdict, overtakings);
         tell(verdict, ledger_, *overtakings.first());

@@ -84,7 +84,7 @@ private:
             auto why = excuse_by_unread_commit(contract_, ledger_, row, skip.after.event);
             if (why) return {.promise = Promise::kNone, .reason = std::move(*why)};
         }
-        return clause_for_offset(contract_, property::kNoSkip, ledger_, skip.reading->partition,
+        return clause_for_offset(contract_, Property::kNoSkip, ledger_, skip.reading->partition,
                                  skip.offset,
                                  std::min(epoch_of(ledger_, row.written), epoch_read(skip)));
     }
@@ -165,7 +165,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
 PropertyVerdict NoSkip::finish(const Contract& contract) {
     const auto cases = SkipSearch(ledger_, contract).search();
     PropertyVerdict verdict =
-        initial_verdict(property::kNoSkip, contract, ledger_.readings().delivered() > 0);
+        initial_verdict(Property::kNoSkip, contract, ledger_.readings().delivered() > 0);
     verdict.exposure["delivered"] = ledger_.readings().delivered();
     if (cases.first()) {
         mark_violated(verdict, cases);

@@ -140,7 +140,7 @@ private:
         }
         // The batch of a lost record may be unknown. Then any allowed loss may have removed it.
         if (!all_known) epoch.reset();
-        return clause_for_offset(contract_, property::kOffsetStable, ledger_, partition, offset,
+        return clause_for_offset(contract_, Property::kOffsetStable, ledger_, partition, offset,
                                  epoch);
     }
 
@@ -182,7 +182,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found)
 PropertyVerdict OffsetStable::finish(const Contract& contract) {
     const auto cases = ConflictSearch(ledger_, contract).search();
     PropertyVerdict verdict =
-        initial_verdict(property::kOffsetStable, contract, ledger_.readings().delivered() > 0);
+        initial_verdict(Property::kOffsetStable, contract, ledger_.readings().delivered() > 0);
     verdict.exposure["delivered"] = ledger_.readings().delivered();
     std::int64_t truncations = 0;
     for (const auto& partition : ledger_.logs().partitions()) {

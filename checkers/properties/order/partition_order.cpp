@@ -56,7 +56,7 @@ Clause clause_of_order(const std::string& partition, sim::EventId delivered,
                        const Contract& contract) {
     auto excuse = contract.excuse_for_second_topic(partition, delivered);
     if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-    return contract.of(property::kOrderPartition);
+    return contract.of(Property::kOrderPartition);
 }
 
 }  // namespace
@@ -78,7 +78,7 @@ PropertyVerdict PartitionOrder::finish(const Contract& contract) {
             });
     }
     PropertyVerdict verdict =
-        initial_verdict(property::kOrderPartition, contract, ledger_.readings().delivered() > 0);
+        initial_verdict(Property::kOrderPartition, contract, ledger_.readings().delivered() > 0);
     verdict.exposure["delivered"] = ledger_.readings().delivered();
     verdict.exposure["readings"] = static_cast<std::int64_t>(ledger_.readings().all().size());
     if (cases.first()) {

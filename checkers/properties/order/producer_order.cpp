@@ -24,7 +24,7 @@ using ledger::SendRef;
 /// Searches the offsets of each partition, and stores the latest send of each stream.
 class OvertakingSearch {
 public:
-    OvertakingSearch(const Ledger& ledger, const Contract& contract, std::string_view property,
+    OvertakingSearch(const Ledger& ledger, const Contract& contract, Property property,
                      OrderOf order)
         : ledger_(ledger), contract_(contract), property_(property), order_(order) {
         for (std::uint32_t producer = 0; producer < ledger_.sends().producers(); ++producer) {
@@ -296,7 +296,7 @@ private:
 
     const Ledger& ledger_;
     const Contract& contract_;
-    std::string_view property_;
+    Property property_;
     OrderOf order_;
     std::vector<std::vector<bool>> met_;
     /// The number of the first record in the partition, by producer and incarnation.
@@ -308,7 +308,7 @@ private:
 }  // namespace
 
 Cases<Reordering> find_overtakings(const Ledger& ledger, const Contract& contract,
-                                   std::string_view property, OrderOf order) {
+                                   Property property, OrderOf order) {
     OvertakingSearch search(ledger, contract, property, order);
     auto found = search.search();
     if (found.first()) search.choose_closest(*found.first());
@@ -341,9 +341,9 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Reordering& foun
 
 PropertyVerdict ProducerOrder::finish(const Contract& contract) {
     const auto cases =
-        find_overtakings(ledger_, contract, property::kOrderProducer, OrderOf::kPartition);
+        find_overtakings(ledger_, contract, Property::kOrderProducer, OrderOf::kPartition);
     PropertyVerdict verdict =
-        initial_verdict(property::kOrderProducer, contract, saw_records(ledger_));
+        initial_verdict(Property::kOrderProducer, contract, saw_records(ledger_));
     if (cases.first()) {
         mark_violated(verdict, cases);
         tell(verdict, ledger_, *cases.first());

@@ -20,7 +20,7 @@ enum class OrderOf : std::uint8_t { kPartition, kKey };
 /// Returns the sends whose offset is higher than that of a later send. If a send was written
 /// several times, the first copy counts: with retries, a batch may legally occur again.
 Cases<Reordering> find_overtakings(const ledger::Ledger& ledger, const Contract& contract,
-                                   std::string_view property, OrderOf order);
+                                   Property property, OrderOf order);
 void tell(PropertyVerdict& verdict, const ledger::Ledger& ledger, const Reordering& found);
 
 /// order.producer: the records that one incarnation of a producer sends to a partition are there in

@@ -109,11 +109,12 @@ void ProducerSequence::raise_epoch(const model::TxnMarkerAppended& fact, const s
 void ProducerSequence::violate(const Log& log, std::string expected, const Batch& before,
                                const Batch& now, std::int64_t producer) {
     cases_ += 1;
-    raise(property::kProducerSequence);
+    raise(Property::kProducerSequence);
     if (first_) return;
     const auto& [partition, topic_id, broker] = log;
     const bool again = now.epoch == before.epoch && now.first <= before.first;
-    PropertyVerdict verdict{.name = std::string(property::kProducerSequence), .reason = {}};
+    PropertyVerdict verdict{.name = std::string(to_string(Property::kProducerSequence)),
+                            .reason = {}};
     verdict.status = Status::kViolated;
     verdict.summary =
         again ? fmt::format("{} has a batch of producer id {} twice", partition, producer)
@@ -129,7 +130,7 @@ void ProducerSequence::violate(const Log& log, std::string expected, const Batch
 PropertyVerdict ProducerSequence::finish(const Contract& contract) {
     // Violations of the white box take precedence.
     PropertyVerdict verdict =
-        verdict_of(property::kProducerSequence, box_, contract, batches_ + duplicates_ > 0);
+        verdict_of(Property::kProducerSequence, box_, contract, batches_ + duplicates_ > 0);
     if (first_) {
         first_->promise = verdict.promise;
         first_->reason = std::move(verdict.reason);

@@ -69,7 +69,7 @@ ForgottenRecords::Query records_of(const Transaction& transaction, const Ledger&
 /// Returns the promise for a transaction. None if an allowed loss affected the topics of its
 /// records, or the state of coordinators.
 Clause clause_of(const BrokenTransaction& broken, const Ledger& ledger, const Contract& contract) {
-    const Clause clause = contract.of(property::kAtomicity);
+    const Clause clause = contract.of(Property::kAtomicity);
     if (clause.promise == Promise::kNone) return clause;
     const Transaction& transaction = ledger.transactions().all()[broken.number];
     const ForgottenRecords::Query records = records_of(transaction, ledger);
@@ -203,7 +203,7 @@ private:
 
 PropertyVerdict Atomicity::finish(const Contract& contract) {
     const std::vector<TransactionTally> tallies = tally_transactions(ledger_);
-    PropertyVerdict verdict = initial_verdict(property::kAtomicity, contract, !tallies.empty());
+    PropertyVerdict verdict = initial_verdict(Property::kAtomicity, contract, !tallies.empty());
     Cases<BrokenTransaction> cases;
     verdict.exposure = {{"transactions", std::ssize(tallies)}, {"committed", 0}, {"aborted", 0}};
     for (std::uint32_t number = 0; number < tallies.size(); ++number) {

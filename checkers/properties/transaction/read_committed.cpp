@@ -138,7 +138,7 @@ private:
             excuse = excuse_by_unread_end(contract_, ledger_, found.opened_by, read);
         if (!excuse) excuse = contract_.excuse_for_transaction_state({.written_before = read});
         if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-        return contract_.of(property::kReadCommitted);
+        return contract_.of(Property::kReadCommitted);
     }
 
     const Ledger& ledger_;
@@ -207,7 +207,7 @@ PropertyVerdict ReadCommitted::finish(const Contract& contract) {
     DirtyReadSearch search(ledger_, contract);
     const auto cases = search.search();
     PropertyVerdict verdict =
-        initial_verdict(property::kReadCommitted, contract,
+        initial_verdict(Property::kReadCommitted, contract,
                         search.delivered() > 0 && !ledger_.transactions().all().empty());
     verdict.exposure["delivered"] = search.delivered();
     if (cases.first()) {

@@ -42,7 +42,7 @@ std::string survival_after(const TwoBatches& batches) {
     script.batch(2, {1});
     script.ack(2, 0);
     script.final_read(0, batches.is_same_transaction ? 1 : 2, {{0, 0}});
-    return script.status(property::kAckedSurvives);
+    return script.status(Property::kAckedSurvives);
 }
 
 TEST(ReusedSequences, a_batch_after_a_failed_one_may_be_taken_for_its_duplicate) {
@@ -94,7 +94,7 @@ std::string survival_after_gap(std::int64_t third_sequence) {
     script.batch(3, {2});
     script.ack(3, 0);
     script.final_read(0, 2, {{0, 1}});
-    return script.status(property::kAckedSurvives);
+    return script.status(Property::kAckedSurvives);
 }
 
 TEST(ReusedSequences, a_batch_that_was_written_after_a_refused_one_may_share_its_numbers) {

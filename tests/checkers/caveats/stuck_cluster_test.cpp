@@ -26,7 +26,7 @@ protected:
         trial.phase(Phase::kHealing);
         trial.wait(waited);
         trial.healed(false, std::move(lacks));
-        return trial.about(property::kClusterRecovers);
+        return trial.about(Property::kClusterRecovers);
     }
     /// Nobody leads, and broker 1 alone is in the ISR.
     void lose_leader() { trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1}}); }
@@ -52,7 +52,7 @@ TEST_F(RecoveryAfterFaults,
     trial.phase(Phase::kHealing);
     trial.healed(false, "orders-0 has no leader");
     trial.elect(1, 2, {1});
-    EXPECT_EQ(trial.about(property::kClusterRecovers).promise, Promise::kNone);
+    EXPECT_EQ(trial.about(Property::kClusterRecovers).promise, Promise::kNone);
 }
 
 TEST_F(RecoveryAfterFaults, a_partition_must_have_a_leader_after_the_election_check) {
@@ -80,7 +80,7 @@ TEST_F(RecoveryAfterFaults, a_partition_of_a_deleted_topic_needs_no_leader) {
                                                .topic_id = ToldTrial::kTopicId});
     trial.phase(Phase::kHealing);
     trial.healed(true);
-    EXPECT_EQ(trial.about(property::kClusterRecovers).status, Status::kHeld);
+    EXPECT_EQ(trial.about(Property::kClusterRecovers).status, Status::kHeld);
 }
 
 TEST(RecoveryWithRareHeartbeats, is_promised_only_if_a_session_lasts_until_the_next_one) {
@@ -93,7 +93,7 @@ TEST(RecoveryWithRareHeartbeats, is_promised_only_if_a_session_lasts_until_the_n
         trial.fault();
         trial.phase(Phase::kHealing);
         trial.healed(false, "broker-1 is fenced");
-        return trial.about(property::kClusterRecovers).promise;
+        return trial.about(Property::kClusterRecovers).promise;
     };
     EXPECT_EQ(promise_with(sim::Duration::seconds(2)), Promise::kNone);
     EXPECT_EQ(promise_with(sim::Duration::seconds(3)), Promise::kPromised);
@@ -120,7 +120,7 @@ TEST_F(RecoveryAfterFaults, a_later_election_does_not_change_the_reason) {
     trial.phase(Phase::kHealing);
     trial.healed(false, "the ISR of orders-0 is {1 2}");
     trial.elect(2, 1, {1, 2});
-    EXPECT_EQ(trial.about(property::kClusterRecovers).promise, Promise::kNone);
+    EXPECT_EQ(trial.about(Property::kClusterRecovers).promise, Promise::kNone);
 }
 
 TEST_F(RecoveryAfterFaults, a_follower_may_refuse_a_batch_only_after_delete_records) {

@@ -14,7 +14,7 @@ namespace {
 
 using testing::HasSubstr;
 
-bool is_promised(ToldTrial& trial, std::string_view property) {
+bool is_promised(ToldTrial& trial, Property property) {
     return trial.judge().contract().of(property).promise == Promise::kPromised;
 }
 
@@ -23,19 +23,19 @@ bool is_promised(ToldTrial& trial, std::string_view property) {
 TEST(ContractFaults, a_damaged_message_between_brokers_can_break_all_but_the_records_themselves) {
     ToldTrial trial;
     trial.damage_message("broker-1", "broker-2");
-    EXPECT_FALSE(is_promised(trial, property::kHighWatermark));
-    EXPECT_FALSE(is_promised(trial, property::kAckedSurvives));
-    EXPECT_TRUE(is_promised(trial, property::kLogIntegrity));
-    EXPECT_TRUE(is_promised(trial, property::kNoPhantom));
-    EXPECT_THAT(trial.judge().contract().of(property::kHighWatermark).reason,
+    EXPECT_FALSE(is_promised(trial, Property::kHighWatermark));
+    EXPECT_FALSE(is_promised(trial, Property::kAckedSurvives));
+    EXPECT_TRUE(is_promised(trial, Property::kLogIntegrity));
+    EXPECT_TRUE(is_promised(trial, Property::kNoPhantom));
+    EXPECT_THAT(trial.judge().contract().of(Property::kHighWatermark).reason,
                 HasSubstr("bits flipped in a Fetch response from broker-1 to broker-2"));
 }
 
 TEST(ContractFaults, a_damaged_message_to_a_client_breaks_only_what_clients_see) {
     ToldTrial trial;
     trial.damage_message("broker-1", "consumer-1");
-    EXPECT_TRUE(is_promised(trial, property::kHighWatermark));
-    EXPECT_FALSE(is_promised(trial, property::kAtLeastOnce));
+    EXPECT_TRUE(is_promised(trial, Property::kHighWatermark));
+    EXPECT_FALSE(is_promised(trial, Property::kAtLeastOnce));
 }
 
 TEST(ContractFaults, what_broke_before_the_message_was_damaged_was_promised) {
@@ -45,7 +45,7 @@ TEST(ContractFaults, what_broke_before_the_message_was_damaged_was_promised) {
     trial.truncate(2, 0);
     trial.elect(2, 1, {2, 3});
     trial.damage_message("broker-1", "broker-2");
-    EXPECT_EQ(trial.about(property::kLeaderCompleteness).promise, Promise::kPromised);
+    EXPECT_EQ(trial.about(Property::kLeaderCompleteness).promise, Promise::kPromised);
 }
 
 // --- Bits that flip on a disk.
@@ -87,7 +87,7 @@ TEST(ContractFaults, an_allowed_loss_of_records_does_not_let_a_reader_step_back)
     trial.elect(2, 1);
     ASSERT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 0));
     trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
-    const PropertyVerdict verdict = trial.about(property::kOrderPartition);
+    const PropertyVerdict verdict = trial.about(Property::kOrderPartition);
     EXPECT_EQ(verdict.status, Status::kViolated);
     EXPECT_EQ(verdict.promise, Promise::kPromised);
 }
@@ -98,11 +98,11 @@ TEST(ContractFaults, a_batch_that_is_split_may_come_after_later_ones_without_any
     RunConfig setup = ToldTrial::usual();
     setup.producers = {{.name = "producer-1", .retries = 0}};
     ToldTrial trial(setup);
-    EXPECT_TRUE(is_promised(trial, property::kOrderProducer));
+    EXPECT_TRUE(is_promised(trial, Property::kOrderProducer));
     trial.tell("producer-1",
                model::ProducerBatchSplit{.partition = "orders-0", .batch = 1, .records = 2});
-    EXPECT_FALSE(is_promised(trial, property::kOrderProducer));
-    EXPECT_TRUE(is_promised(trial, property::kAtMostOnce));
+    EXPECT_FALSE(is_promised(trial, Property::kOrderProducer));
+    EXPECT_TRUE(is_promised(trial, Property::kAtMostOnce));
 }
 
 TEST(ContractFaults, an_idempotent_producer_keeps_the_order_of_split_batches) {
@@ -111,7 +111,7 @@ TEST(ContractFaults, an_idempotent_producer_keeps_the_order_of_split_batches) {
     ToldTrial trial(setup);
     trial.tell("producer-1",
                model::ProducerBatchSplit{.partition = "orders-0", .batch = 1, .records = 2});
-    EXPECT_TRUE(is_promised(trial, property::kOrderProducer));
+    EXPECT_TRUE(is_promised(trial, Property::kOrderProducer));
 }
 
 }  // namespace

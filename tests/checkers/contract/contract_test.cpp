@@ -40,7 +40,7 @@ const std::vector<Row> kTable = {
     {"acks=0, retries=0", producer(0, 0, 1, false), false, true, true},
 };
 
-bool is_promised(const Contract& contract, std::string_view property) {
+bool is_promised(const Contract& contract, Property property) {
     return contract.of(property).promise == Promise::kPromised;
 }
 
@@ -50,13 +50,13 @@ TEST(Contract, what_a_producer_is_promised_follows_from_its_settings) {
         setup.producers = {row.producer};
         ToldTrial trial(setup);
         const Contract& contract = trial.judge().contract();
-        EXPECT_EQ(is_promised(contract, property::kAckedSurvives), row.survives) << row.what;
-        EXPECT_EQ(is_promised(contract, property::kAtLeastOnce), row.survives) << row.what;
-        EXPECT_EQ(is_promised(contract, property::kAtMostOnce), row.once) << row.what;
-        EXPECT_EQ(is_promised(contract, property::kExactlyOnce), row.survives && row.once)
+        EXPECT_EQ(is_promised(contract, Property::kAckedSurvives), row.survives) << row.what;
+        EXPECT_EQ(is_promised(contract, Property::kAtLeastOnce), row.survives) << row.what;
+        EXPECT_EQ(is_promised(contract, Property::kAtMostOnce), row.once) << row.what;
+        EXPECT_EQ(is_promised(contract, Property::kExactlyOnce), row.survives && row.once)
             << row.what;
-        EXPECT_EQ(is_promised(contract, property::kOrderProducer), row.in_order) << row.what;
-        EXPECT_EQ(is_promised(contract, property::kOrderKey), row.in_order) << row.what;
+        EXPECT_EQ(is_promised(contract, Property::kOrderProducer), row.in_order) << row.what;
+        EXPECT_EQ(is_promised(contract, Property::kOrderKey), row.in_order) << row.what;
     }
 }
 
@@ -66,12 +66,13 @@ TEST(Contract, unconditional_guarantees_are_promised_under_any_configuration) {
         setup.producers = {row.producer};
         setup.topics[0].unclean_leader_election = true;
         ToldTrial trial(setup);
-        for (const std::string_view name :
-             {property::kNoPhantom, property::kOrderPartition, property::kLogIntegrity,
-              property::kLogMatching, property::kHighWatermark, property::kLeaderCompleteness,
-              property::kOneLeaderPerEpoch, property::kMetadataDurable, property::kSendsEnd,
-              property::kProducerSequence, property::kBrokerLifecycle, property::kQuorumProtocol}) {
-            EXPECT_TRUE(is_promised(trial.judge().contract(), name)) << name << ", " << row.what;
+        for (const Property name :
+             {Property::kNoPhantom, Property::kOrderPartition, Property::kLogIntegrity,
+              Property::kLogMatching, Property::kHighWatermark, Property::kLeaderCompleteness,
+              Property::kOneLeaderPerEpoch, Property::kMetadataDurable, Property::kSendsEnd,
+              Property::kProducerSequence, Property::kBrokerLifecycle, Property::kQuorumProtocol}) {
+            EXPECT_TRUE(is_promised(trial.judge().contract(), name))
+                << to_string(name) << ", " << row.what;
         }
     }
 }
@@ -81,20 +82,20 @@ TEST(Contract, what_is_promised_to_one_producer_is_promised_in_the_run) {
     setup.producers = {producer(1, 9, 5, false), producer(-1, 9, 5, false)};
     ToldTrial trial(setup);
     const Contract& contract = trial.judge().contract();
-    EXPECT_TRUE(is_promised(contract, property::kAckedSurvives));
-    EXPECT_EQ(contract.of(property::kAckedSurvives, setup.producers[0]).promise, Promise::kNone);
-    EXPECT_EQ(contract.of(property::kAckedSurvives, setup.producers[1]).promise,
+    EXPECT_TRUE(is_promised(contract, Property::kAckedSurvives));
+    EXPECT_EQ(contract.of(Property::kAckedSurvives, setup.producers[0]).promise, Promise::kNone);
+    EXPECT_EQ(contract.of(Property::kAckedSurvives, setup.producers[1]).promise,
               Promise::kPromised);
 }
 
 TEST(Contract, recovery_is_promised_once_the_faults_are_healed) {
     ToldTrial trial;
     trial.phase(model::Phase::kFaults);
-    EXPECT_FALSE(is_promised(trial.judge().contract(), property::kClusterRecovers));
-    EXPECT_FALSE(is_promised(trial.judge().contract(), property::kConsumersCatchUp));
+    EXPECT_FALSE(is_promised(trial.judge().contract(), Property::kClusterRecovers));
+    EXPECT_FALSE(is_promised(trial.judge().contract(), Property::kConsumersCatchUp));
     trial.phase(model::Phase::kHealing);
-    EXPECT_TRUE(is_promised(trial.judge().contract(), property::kClusterRecovers));
-    EXPECT_TRUE(is_promised(trial.judge().contract(), property::kConsumersCatchUp));
+    EXPECT_TRUE(is_promised(trial.judge().contract(), Property::kClusterRecovers));
+    EXPECT_TRUE(is_promised(trial.judge().contract(), Property::kConsumersCatchUp));
 }
 
 // --- Faults.
@@ -102,17 +103,17 @@ TEST(Contract, recovery_is_promised_once_the_faults_are_healed) {
 TEST(Contract, metadata_outlive_any_loss_of_power_but_of_the_only_voter) {
     ToldTrial trial;
     for (const char* name : {"broker-1", "broker-2", "broker-3"}) trial.lose_power(name);
-    EXPECT_TRUE(is_promised(trial.judge().contract(), property::kMetadataDurable));
+    EXPECT_TRUE(is_promised(trial.judge().contract(), Property::kMetadataDurable));
 
     RunConfig setup = ToldTrial::usual();
     setup.nodes[1].is_voter = setup.nodes[2].is_voter = false;
     ToldTrial alone(setup);
     alone.lose_power("broker-2");
     alone.crash("broker-1");
-    EXPECT_TRUE(is_promised(alone.judge().contract(), property::kMetadataDurable));
+    EXPECT_TRUE(is_promised(alone.judge().contract(), Property::kMetadataDurable));
     alone.start("broker-1");
     alone.lose_power("broker-1");
-    EXPECT_FALSE(is_promised(alone.judge().contract(), property::kMetadataDurable));
+    EXPECT_FALSE(is_promised(alone.judge().contract(), Property::kMetadataDurable));
 }
 
 class ContractOnLosses : public testing::Test {
@@ -149,7 +150,7 @@ TEST_F(ContractOnLosses, an_election_exempts_no_loss_if_unclean_elections_are_di
     ToldTrial trial(setup(false));
     elect_uncleanly(trial);
     EXPECT_FALSE(trial.judge().contract().excuse_for_loss("orders-0", 1));
-    EXPECT_EQ(trial.about(property::kLeaderCompleteness).status, Status::kViolated);
+    EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kViolated);
 }
 
 TEST_F(ContractOnLosses, unclean_elections_may_be_switched_on_later) {

@@ -176,19 +176,19 @@ struct ToldQuorum {
     std::function<void(Quorum&)> tell;
 };
 
-void expect_of_quorum(std::string_view property, Status status,
-                      const std::vector<ToldQuorum>& histories) {
+void expect_of_quorum(Property property, Status status, const std::vector<ToldQuorum>& histories) {
     for (const ToldQuorum& told : histories) {
         Quorum quorum;
         told.tell(quorum);
         const PropertyVerdict verdict = quorum.trial.about(property);
-        EXPECT_EQ(verdict.status, status) << property << ": " << told.what << verdict.summary;
+        EXPECT_EQ(verdict.status, status)
+            << to_string(property) << ": " << told.what << verdict.summary;
         EXPECT_EQ(verdict.witness.empty(), status != Status::kViolated) << told.what;
     }
 }
 
 TEST(MetadataDurable, accepts_what_a_majority_has) {
-    expect_of_quorum(property::kMetadataDurable, Status::kHeld,
+    expect_of_quorum(Property::kMetadataDurable, Status::kHeld,
                      {{"one applies it", [](Quorum& q) { q.apply(1, 2); }},
                       {"two apply it to the same end",
                        [](Quorum& q) {
@@ -210,7 +210,7 @@ TEST(MetadataDurable, accepts_what_a_majority_has) {
 }
 
 TEST(MetadataDurable, rejects_what_fewer_have_or_what_differs) {
-    expect_of_quorum(property::kMetadataDurable, Status::kViolated,
+    expect_of_quorum(Property::kMetadataDurable, Status::kViolated,
                      {{"committed by the leader alone",
                        [](Quorum& q) {
                            q.append(1, 2, AppendedBy::kRaftLeader);
@@ -234,7 +234,7 @@ TEST(MetadataDurable, is_promised_as_long_as_no_voter_without_its_disk_decides_a
     Quorum quorum;
     quorum.trial.wipe("broker-3");
     quorum.commit(1, 1);  // It goes down.
-    const auto verdict = quorum.trial.about(property::kMetadataDurable);
+    const auto verdict = quorum.trial.about(Property::kMetadataDurable);
     EXPECT_EQ(verdict.status, Status::kViolated);
     EXPECT_EQ(verdict.promise, Promise::kPromised);
 }
@@ -247,7 +247,7 @@ TEST(OneLeaderPerEpoch, is_promised_to_quorum_and_partitions_though_a_voter_lost
                .node = 2, .epoch = 1, .leader = 3, .voted = std::nullopt, .voted_directory = ""});
     quorum.trial.begin();
     quorum.trial.lead(2, 0);
-    const auto verdict = quorum.trial.about(property::kOneLeaderPerEpoch);
+    const auto verdict = quorum.trial.about(Property::kOneLeaderPerEpoch);
     EXPECT_EQ(verdict.promise, Promise::kPromised);
     EXPECT_EQ(verdict.cases, 2);
     EXPECT_NE(verdict.summary.find("violates K1"), std::string::npos) << verdict.summary;
@@ -255,7 +255,7 @@ TEST(OneLeaderPerEpoch, is_promised_to_quorum_and_partitions_though_a_voter_lost
 
 TEST(QuorumProtocol, accepts_roles_that_change_as_they_should) {
     using enum KraftRole;
-    expect_of_quorum(property::kQuorumProtocol, Status::kHeld,
+    expect_of_quorum(Property::kQuorumProtocol, Status::kHeld,
                      {{"an election", [](Quorum&) {}},
                       {"a follower of the leader",
                        [](Quorum& q) { q.change(3, kUnattached, 0, kFollower, 1, 1); }},
@@ -272,7 +272,7 @@ TEST(QuorumProtocol, accepts_roles_that_change_as_they_should) {
 TEST(QuorumProtocol, rejects_what_the_protocol_does_not_know) {
     using enum KraftRole;
     expect_of_quorum(
-        property::kQuorumProtocol, Status::kViolated,
+        Property::kQuorumProtocol, Status::kViolated,
         {{"a leader that follows in its epoch",
           [](Quorum& q) { q.change(1, kLeader, 1, kFollower, 1, 2); }},
          {"a snapshot for who may append", [](Quorum& q) { q.load_snapshot(1, true); }},
@@ -287,7 +287,7 @@ TEST(QuorumProtocol, rejects_what_the_protocol_does_not_know) {
 }
 
 TEST(BrokerLifecycle, accepts_brokers_that_come_and_go) {
-    expect_of_quorum(property::kBrokerLifecycle, Status::kHeld,
+    expect_of_quorum(Property::kBrokerLifecycle, Status::kHeld,
                      {{"one that registers",
                        [](Quorum& q) {
                            q.register_broker(0, 0);
@@ -319,7 +319,7 @@ TEST(BrokerLifecycle, accepts_brokers_that_come_and_go) {
 }
 
 TEST(BrokerLifecycle, rejects_epochs_and_fencing_that_go_wrong) {
-    expect_of_quorum(property::kBrokerLifecycle, Status::kViolated,
+    expect_of_quorum(Property::kBrokerLifecycle, Status::kViolated,
                      {{"an epoch that is not where the registration is",
                        [](Quorum& q) {
                            q.register_broker(5, 0);

@@ -378,10 +378,10 @@ const Verdict& ToldTrial::finish(const std::vector<Expectation>& expectations) {
     return *verdict_;
 }
 
-PropertyVerdict ToldTrial::about(std::string_view property) {
+PropertyVerdict ToldTrial::about(Property property) {
     if (!verdict_) finish();
     const PropertyVerdict* found = verdict_->find(property);
-    if (!found) throw std::invalid_argument(std::string(property));
+    if (!found) throw std::invalid_argument(std::string(to_string(property)));
     return *found;
 }
 

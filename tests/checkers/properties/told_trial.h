@@ -111,7 +111,7 @@ public:
     /// Ends the trial. Requires: once.
     const Verdict& finish(const std::vector<Expectation>& expectations = {});
     /// The answer about one property; ends the trial.
-    PropertyVerdict about(std::string_view property);
+    PropertyVerdict about(Property property);
 
     static std::string value_of(std::int64_t n) { return "producer-1/" + std::to_string(n); }
 

@@ -22,7 +22,7 @@ protected:
         return setup;
     }
 
-    std::string why() { return trial.about(property::kAckedSurvives).summary; }
+    std::string why() { return trial.about(Property::kAckedSurvives).summary; }
 
     ToldTrial trial;
 };

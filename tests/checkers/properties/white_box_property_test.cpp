@@ -18,13 +18,13 @@ struct Told {
     std::function<void(ToldTrial&)> tell;
 };
 
-void expect(std::string_view property, Status status, const std::vector<Told>& histories) {
+void expect(Property property, Status status, const std::vector<Told>& histories) {
     for (const Told& told : histories) {
         ToldTrial trial;
         trial.begin();
         told.tell(trial);
         const PropertyVerdict verdict = trial.about(property);
-        EXPECT_EQ(verdict.status, status) << property << ": " << told.what;
+        EXPECT_EQ(verdict.status, status) << to_string(property) << ": " << told.what;
         EXPECT_EQ(verdict.promise, Promise::kPromised) << told.what;
         if (status != Status::kViolated) continue;
         EXPECT_FALSE(verdict.summary.empty()) << told.what;
@@ -80,7 +80,7 @@ void follow(ToldTrial& trial, std::int32_t broker, std::int32_t epoch, std::int3
 }
 
 TEST(LogMatching, accepts_copies_of_what_a_leader_wrote) {
-    expect(property::kLogMatching, Status::kHeld,
+    expect(Property::kLogMatching, Status::kHeld,
            {{"all have all", [](ToldTrial& t) { write(t, 3); }},
             {"one is behind",
              [](ToldTrial& t) {
@@ -133,7 +133,7 @@ TEST(LogMatching, rejects_logs_that_part_ways) {
                                          .transactional = false,
                                          .control = false});
     };
-    expect(property::kLogMatching, Status::kViolated,
+    expect(Property::kLogMatching, Status::kViolated,
            {{"other bytes than the leader's",
              [&](ToldTrial& t) {
                  t.append(1, 0, 0);
@@ -183,7 +183,7 @@ TEST(LogMatching, rejects_logs_that_part_ways) {
 }
 
 TEST(HighWatermark, accepts_one_that_grows_with_what_all_in_sync_have) {
-    expect(property::kHighWatermark, Status::kHeld,
+    expect(Property::kHighWatermark, Status::kHeld,
            {{"step by step", [](ToldTrial& t) { write(t, 3); }},
             {"several at once",
              [](ToldTrial& t) {
@@ -213,7 +213,7 @@ TEST(HighWatermark, accepts_one_that_grows_with_what_all_in_sync_have) {
 }
 
 TEST(HighWatermark, rejects_one_that_runs_ahead_or_back) {
-    expect(property::kHighWatermark, Status::kViolated,
+    expect(Property::kHighWatermark, Status::kViolated,
            {{"ahead of one in sync",
              [](ToldTrial& t) {
                  t.append(1, 0, 0);
@@ -244,7 +244,7 @@ TEST(HighWatermark, rejects_one_that_runs_ahead_or_back) {
 }
 
 TEST(LeaderCompleteness, accepts_leaders_that_have_what_is_committed) {
-    expect(property::kLeaderCompleteness, Status::kHeld,
+    expect(Property::kLeaderCompleteness, Status::kHeld,
            {{"all of it",
              [](ToldTrial& t) {
                  write(t, 2);
@@ -278,7 +278,7 @@ TEST(LeaderCompleteness, accepts_leaders_that_have_what_is_committed) {
 }
 
 TEST(LeaderCompleteness, rejects_leaders_that_lack_it) {
-    expect(property::kLeaderCompleteness, Status::kViolated,
+    expect(Property::kLeaderCompleteness, Status::kViolated,
            {{"the last record",
              [](ToldTrial& t) {
                  write(t, 2);
@@ -316,7 +316,7 @@ TEST(LeaderCompleteness, rejects_leaders_that_lack_it) {
 }
 
 TEST(OneLeaderPerEpoch, accepts_one_leader_after_the_other) {
-    expect(property::kOneLeaderPerEpoch, Status::kHeld,
+    expect(Property::kOneLeaderPerEpoch, Status::kHeld,
            {{"the first", [](ToldTrial& t) { write(t, 1); }},
             {"its successor",
              [](ToldTrial& t) {
@@ -336,7 +336,7 @@ TEST(OneLeaderPerEpoch, accepts_one_leader_after_the_other) {
 }
 
 TEST(OneLeaderPerEpoch, rejects_two_in_one_epoch_and_epochs_that_go_back) {
-    expect(property::kOneLeaderPerEpoch, Status::kViolated,
+    expect(Property::kOneLeaderPerEpoch, Status::kViolated,
            {{"two that lead", [](ToldTrial& t) { t.lead(2, 0); }},
             {"two that write", [](ToldTrial& t) { t.append(2, 0, 0); }},
             {"one that is followed though another leads", [](ToldTrial& t) { follow(t, 3, 0, 2); }},
@@ -349,7 +349,7 @@ TEST(OneLeaderPerEpoch, rejects_two_in_one_epoch_and_epochs_that_go_back) {
 }
 
 TEST(InSyncReplicas, accepts_leaders_that_know_what_others_have) {
-    expect(property::kInSyncReplicas, Status::kHeld,
+    expect(Property::kInSyncReplicas, Status::kHeld,
            {{"as much as it has",
              [](ToldTrial& t) {
                  write(t, 2);
@@ -380,7 +380,7 @@ TEST(InSyncReplicas, accepts_leaders_that_know_what_others_have) {
 }
 
 TEST(InSyncReplicas, rejects_what_cannot_be_in_sync) {
-    expect(property::kInSyncReplicas, Status::kViolated,
+    expect(Property::kInSyncReplicas, Status::kViolated,
            {{"a follower with less than its leader believes",
              [](ToldTrial& t) {
                  follow(t, 2, 0, 1);
@@ -401,7 +401,7 @@ TEST(InSyncReplicas, rejects_what_cannot_be_in_sync) {
 }
 
 TEST(LogIntegrity, accepts_logs_that_grow_and_come_back) {
-    expect(property::kLogIntegrity, Status::kHeld,
+    expect(Property::kLogIntegrity, Status::kHeld,
            {{"one after the other", [](ToldTrial& t) { write(t, 3); }},
             {"all of it after a crash",
              [](ToldTrial& t) {
@@ -431,7 +431,7 @@ TEST(LogIntegrity, accepts_logs_that_grow_and_come_back) {
 }
 
 TEST(LogIntegrity, rejects_gaps_and_what_comes_back_wrong) {
-    expect(property::kLogIntegrity, Status::kViolated,
+    expect(Property::kLogIntegrity, Status::kViolated,
            {{"a gap",
              [](ToldTrial& t) {
                  write(t, 1);
@@ -464,8 +464,8 @@ TEST(LogIntegrity, rejects_gaps_and_what_comes_back_wrong) {
 
 TEST(WhiteBoxProperty, is_vacuous_when_nothing_puts_it_to_the_test) {
     ToldTrial trial;
-    for (const std::string_view property : white_box_properties()) {
-        EXPECT_EQ(trial.about(property).status, Status::kVacuous) << property;
+    for (const Property property : white_box_properties()) {
+        EXPECT_EQ(trial.about(property).status, Status::kVacuous) << to_string(property);
     }
 }
 

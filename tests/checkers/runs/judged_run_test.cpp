@@ -19,7 +19,7 @@ Verdict judged(const Plan& plan) {
     return std::move(result.verdict);
 }
 
-Status status(const Verdict& verdict, std::string_view property) {
+Status status(const Verdict& verdict, Property property) {
     return verdict.find(property)->status;
 }
 
@@ -34,10 +34,10 @@ void all_to_one(Plan& plan, const char* acks) {
 TEST(JudgedRun, a_quiet_run_holds) {
     const Verdict verdict = judged(small_plan());
     EXPECT_EQ(verdict.result, Result::kHeld);
-    EXPECT_EQ(status(verdict, property::kAckedSurvives), Status::kHeld);
-    EXPECT_EQ(status(verdict, property::kSendsEnd), Status::kHeld);
-    EXPECT_EQ(status(verdict, property::kConsumersCatchUp), Status::kHeld);
-    EXPECT_EQ(status(verdict, property::kClusterRecovers), Status::kVacuous);
+    EXPECT_EQ(status(verdict, Property::kAckedSurvives), Status::kHeld);
+    EXPECT_EQ(status(verdict, Property::kSendsEnd), Status::kHeld);
+    EXPECT_EQ(status(verdict, Property::kConsumersCatchUp), Status::kHeld);
+    EXPECT_EQ(status(verdict, Property::kClusterRecovers), Status::kVacuous);
 }
 
 TEST(JudgedRun, brokers_may_delete_by_a_retention_of_their_own) {
@@ -46,7 +46,7 @@ TEST(JudgedRun, brokers_may_delete_by_a_retention_of_their_own) {
     plan.topics[0].config["segment.ms"] = "300";
     for (model::NodeConfig& node : plan.cluster.nodes) node.settings["log.retention.ms"] = "1000";
     const Verdict verdict = judged(plan);
-    EXPECT_GT(verdict.find(property::kAckedSurvives)->exposure.at("deleted"), 0);
+    EXPECT_GT(verdict.find(Property::kAckedSurvives)->exposure.at("deleted"), 0);
     EXPECT_EQ(verdict.result, Result::kHeld);
 }
 
@@ -54,7 +54,7 @@ TEST(JudgedRun, clients_have_the_time_of_the_brokers_even_after_a_long_start) {
     Plan plan = small_plan();
     for (model::NodeConfig& node : plan.cluster.nodes) node.start_up = 20_s;
     plan.topics[0].config["message.timestamp.before.max.ms"] = "5000";
-    EXPECT_EQ(status(judged(plan), property::kAckedSurvives), Status::kHeld);
+    EXPECT_EQ(status(judged(plan), Property::kAckedSurvives), Status::kHeld);
 }
 
 TEST(JudgedRun, a_run_whose_leader_crashes_holds) {
@@ -63,9 +63,9 @@ TEST(JudgedRun, a_run_whose_leader_crashes_holds) {
     plan.faults = {fault_at(1_s, fault::Crash{"leader(orders-0)"}, 2_s)};
     const Verdict verdict = judged(plan);
     EXPECT_EQ(verdict.result, Result::kHeld);
-    EXPECT_EQ(status(verdict, property::kAckedSurvives), Status::kHeld);
-    EXPECT_EQ(status(verdict, property::kClusterRecovers), Status::kHeld);
-    EXPECT_EQ(status(verdict, property::kLeaderCompleteness), Status::kHeld);
+    EXPECT_EQ(status(verdict, Property::kAckedSurvives), Status::kHeld);
+    EXPECT_EQ(status(verdict, Property::kClusterRecovers), Status::kHeld);
+    EXPECT_EQ(status(verdict, Property::kLeaderCompleteness), Status::kHeld);
 }
 
 TEST(JudgedRun, with_acks_one_a_leader_cut_off_takes_records_along) {
@@ -75,7 +75,7 @@ TEST(JudgedRun, with_acks_one_a_leader_cut_off_takes_records_along) {
                    fault_at(2_s, fault::Crash{"broker-1"}, 3_s)};
     const Verdict verdict = judged(plan);
     EXPECT_EQ(verdict.result, Result::kHeld);
-    const PropertyVerdict& durability = *verdict.find(property::kAckedSurvives);
+    const PropertyVerdict& durability = *verdict.find(Property::kAckedSurvives);
     EXPECT_EQ(durability.status, Status::kViolated);
     EXPECT_EQ(durability.promise, Promise::kNone);
     EXPECT_GE(durability.witness.size(), 4u);
@@ -89,7 +89,7 @@ TEST(JudgedRun, with_acks_all_a_partitioned_leader_loses_no_records) {
                    fault_at(2_s, fault::Crash{"broker-1"}, 3_s)};
     const Verdict verdict = judged(plan);
     EXPECT_EQ(verdict.result, Result::kHeld);
-    EXPECT_EQ(status(verdict, property::kAckedSurvives), Status::kHeld);
+    EXPECT_EQ(status(verdict, Property::kAckedSurvives), Status::kHeld);
 }
 
 /// KIP-966, without ELR: the last in sync loses its power, and who has all follows it.
@@ -104,7 +104,7 @@ TEST(JudgedRun, the_last_replica_standing_loses_what_was_not_promised) {
     for (auto& node : plan.cluster.nodes)
         node.disk.nothing_unsynced_survives = sim::Chance::percent(100);
     const Verdict verdict = judged(plan);
-    const PropertyVerdict& durability = *verdict.find(property::kAckedSurvives);
+    const PropertyVerdict& durability = *verdict.find(Property::kAckedSurvives);
     EXPECT_EQ(durability.status, Status::kViolated);
     EXPECT_EQ(durability.promise, Promise::kNone);
 }

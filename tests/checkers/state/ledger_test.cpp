@@ -117,11 +117,11 @@ TEST(Ledger, a_topic_that_is_created_again_is_another_one) {
     for (const std::int64_t send : {0, 1, 2}) EXPECT_EQ(script.fate(send), SendFate::kDeleted);
     EXPECT_EQ(script.fate(3), SendFate::kAtOneOffset);
     EXPECT_EQ(offsets(script), "0:read");
-    for (const std::string_view property :
-         {property::kAckedSurvives, property::kAtLeastOnce, property::kAtMostOnce,
-          property::kOffsetStable, property::kNoSkip, property::kOrderPartition}) {
+    for (const Property property :
+         {Property::kAckedSurvives, Property::kAtLeastOnce, Property::kAtMostOnce,
+          Property::kOffsetStable, Property::kNoSkip, Property::kOrderPartition}) {
         EXPECT_NE(script.status(property).substr(0, 8), "violated")
-            << property << ": " << script.verdict(property).summary;
+            << to_string(property) << ": " << script.verdict(property).summary;
     }
 }
 
@@ -134,7 +134,7 @@ TEST(Ledger, a_topic_that_is_created_again_loses_nothing_either) {
     script.whole(2, 1);
     script.final_read(0, 2, {{0, 1}});
     EXPECT_EQ(script.fate(2), SendFate::kLost);
-    EXPECT_EQ(script.status(property::kAckedSurvives), "violated*");
+    EXPECT_EQ(script.status(Property::kAckedSurvives), "violated*");
 }
 
 TEST(Ledger, a_batch_is_found_in_the_log_by_its_checksum) {
@@ -318,7 +318,7 @@ TEST(Ledger, a_long_legal_run_is_held_by_all_that_it_decides) {
         EXPECT_EQ(property.status, Status::kHeld) << property.name << " " << property.summary;
         EXPECT_EQ(property.promise, Promise::kPromised) << property.name;
     }
-    const auto& balance = verdict.find(property::kExactlyOnce)->exposure;
+    const auto& balance = verdict.find(Property::kExactlyOnce)->exposure;
     EXPECT_EQ(balance.at("sends_at_one_offset"), 2000);
     EXPECT_EQ(balance.at("offsets_read"), 2000);
 }
@@ -327,8 +327,8 @@ TEST(Ledger, an_offset_that_is_far_beyond_all_others_costs_no_more) {
     Script script;
     script.whole(0, 0);
     script.read("consumer-1", {{0, 0}, {INT64_MAX - 1, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
-    EXPECT_EQ(script.status(property::kNoSkip), "held*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(Property::kNoSkip), "held*");
 }
 
 }  // namespace

@@ -30,23 +30,23 @@ enum class Planted : std::uint8_t {
 
 struct Expected {
     Planted planted;
-    std::string_view property;
+    Property property;
 };
 constexpr auto kExpected = std::to_array<Expected>({
-    {Planted::kLost, property::kAtLeastOnce},
-    {Planted::kSkipped, property::kNoSkip},
-    {Planted::kTwice, property::kAtMostOnce},
-    {Planted::kOvertaken, property::kOrderProducer},
-    {Planted::kKeyStrays, property::kOrderKey},
-    {Planted::kPhantom, property::kNoPhantom},
-    {Planted::kFalseFail, property::kNoPhantom},
-    {Planted::kStepBack, property::kOrderPartition},
-    {Planted::kReplaced, property::kOffsetStable},
+    {Planted::kLost, Property::kAtLeastOnce},
+    {Planted::kSkipped, Property::kNoSkip},
+    {Planted::kTwice, Property::kAtMostOnce},
+    {Planted::kOvertaken, Property::kOrderProducer},
+    {Planted::kKeyStrays, Property::kOrderKey},
+    {Planted::kPhantom, Property::kNoPhantom},
+    {Planted::kFalseFail, Property::kNoPhantom},
+    {Planted::kStepBack, Property::kOrderPartition},
+    {Planted::kReplaced, Property::kOffsetStable},
 });
-constexpr auto kAll = std::to_array<std::string_view>(
-    {property::kAtLeastOnce, property::kAtMostOnce, property::kExactlyOnce, property::kNoPhantom,
-     property::kNoSkip, property::kOffsetStable, property::kOrderKey, property::kOrderPartition,
-     property::kOrderProducer});
+constexpr auto kAll = std::to_array<Property>(
+    {Property::kAtLeastOnce, Property::kAtMostOnce, Property::kExactlyOnce, Property::kNoPhantom,
+     Property::kNoSkip, Property::kOffsetStable, Property::kOrderKey, Property::kOrderPartition,
+     Property::kOrderProducer});
 
 /// A log without faults: idempotent producers, one leader, readers that read all. In the middle of
 /// it one thing is done wrong.
@@ -253,10 +253,10 @@ private:
 
 RC_GTEST_PROP(PlantedAnomalies, a_history_without_anomalies_is_valid, (std::uint64_t seed)) {
     RandomHistory history(seed, Planted::kNothing);
-    for (const std::string_view property : kAll) {
+    for (const Property property : kAll) {
         const std::string status = history.script->status(property);
-        RC_LOG() << property << " " << status << " " << history.script->verdict(property).summary
-                 << "\n";
+        RC_LOG() << to_string(property) << " " << status << " "
+                 << history.script->verdict(property).summary << "\n";
         RC_ASSERT(status == "held*" || status == "vacuous*");
     }
 }
@@ -264,7 +264,7 @@ RC_GTEST_PROP(PlantedAnomalies, a_history_without_anomalies_is_valid, (std::uint
 RC_GTEST_PROP(PlantedAnomalies, each_planted_anomaly_is_found, (std::uint64_t seed)) {
     for (const Expected& expected : kExpected) {
         RandomHistory history(seed, expected.planted);
-        RC_LOG() << expected.property;
+        RC_LOG() << to_string(expected.property);
         RC_ASSERT(history.script->status(expected.property) == "violated*");
         RC_ASSERT(!history.script->verdict(expected.property).witness.empty());
     }

@@ -427,17 +427,17 @@ const Verdict& Script::finish() {
     return *verdict_;
 }
 
-const PropertyVerdict& Script::verdict(std::string_view property) {
+const PropertyVerdict& Script::verdict(Property property) {
     const PropertyVerdict* found = finish().find(property);
     if (!found) {
-        ADD_FAILURE() << "no property " << property;
+        ADD_FAILURE() << "no property " << to_string(property);
         static const PropertyVerdict kNothing{.name = "?", .reason = ""};
         return kNothing;
     }
     return *found;
 }
 
-std::string Script::status(std::string_view property) {
+std::string Script::status(Property property) {
     const PropertyVerdict& found = verdict(property);
     return std::string(to_string(found.status)) + (found.promise == Promise::kPromised ? "*" : "");
 }

@@ -126,9 +126,9 @@ public:
     // --- The end.
 
     /// The answer about one property. Nothing may be told afterwards.
-    const PropertyVerdict& verdict(std::string_view property);
+    const PropertyVerdict& verdict(Property property);
     /// "held", "violated" ..., with a star when it is promised.
-    std::string status(std::string_view property);
+    std::string status(Property property);
     const ledger::Ledger& ledger() const { return ledger_; }
     ledger::SendFate fate(std::int64_t number) const;
 

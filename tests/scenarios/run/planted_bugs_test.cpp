@@ -19,7 +19,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/contract/property.h"
+#include "checkers/core/property_table.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
@@ -31,9 +31,9 @@ namespace assize::scenarios {
 namespace {
 
 using namespace sim::literals;
+using checkers::Property;
 using checkers::Status;
 using model::PlantedBug;
-namespace property = checkers::property;
 
 constexpr std::uint64_t kSeeds = 100;
 constexpr std::uint64_t kSeedsOfTheSound = 10;
@@ -102,7 +102,7 @@ void retention_runs_often(Plan& plan) {
 
 struct Case {
     PlantedBug bug;
-    std::string_view property;
+    Property property;
     void (*befall)(Plan& plan);
     std::string_view scenario = {};  // A file of the library; empty: small_plan().
 };
@@ -130,7 +130,7 @@ std::string broken_promises(const checkers::Verdict& verdict) {
     return names;
 }
 
-bool breaks(const checkers::Verdict& verdict, std::string_view property) {
+bool breaks(const checkers::Verdict& verdict, Property property) {
     const auto* found = verdict.find(property);
     return found && found->status == Status::kViolated &&
            found->promise == checkers::Promise::kPromised;
@@ -149,8 +149,8 @@ TEST_P(PlantedBugsTest, is_caught_within_a_hundred_seeds) {
         if (breaks(result.verdict, GetParam().property)) caught.push_back(seed);
     }
     if (!caught.empty()) RecordProperty("seeds", static_cast<int>(caught.front()));
-    EXPECT_FALSE(caught.empty()) << GetParam().property << " is never broken; the last seed breaks"
-                                 << broken;
+    EXPECT_FALSE(caught.empty()) << to_string(GetParam().property)
+                                 << " is never broken; the last seed breaks" << broken;
     if (all) fmt::print("caught by {} of {} seeds: {}\n", caught.size(), seeds, caught);
 }
 
@@ -169,7 +169,7 @@ TEST_P(PlantedBugsTest, is_in_the_table_of_the_documentation) {
     const std::string_view source = source_of(bug);
     const std::string row =
         fmt::format("| `{}` | {} | {} | `{}` |\n", to_string(bug), describe(bug),
-                    source.empty() ? "invented" : source, GetParam().property);
+                    source.empty() ? "invented" : source, to_string(GetParam().property));
     std::ifstream file(ASSIZE_SCENARIO_FOLDER "/../../docs/planted-bugs.md");
     const std::string table(std::istreambuf_iterator<char>(file), {});
     EXPECT_NE(table.find(row), std::string::npos) << row;
@@ -178,57 +178,57 @@ TEST_P(PlantedBugsTest, is_in_the_table_of_the_documentation) {
 INSTANTIATE_TEST_SUITE_P(
     All, PlantedBugsTest,
     testing::Values(
-        Case{PlantedBug::kAcknowledgeBeforeIsr, property::kAckedSurvives,
+        Case{PlantedBug::kAcknowledgeBeforeIsr, Property::kAckedSurvives,
              leader_is_cut_off_and_crashes},
-        Case{PlantedBug::kTruncateToHighWatermark, property::kLeaderCompleteness, leader_crashes},
-        Case{PlantedBug::kHighWatermarkRunsAhead, property::kHighWatermark, nothing_happens},
-        Case{PlantedBug::kSkipRecordOnFetch, property::kAtLeastOnce, nothing_happens},
-        Case{PlantedBug::kElectOutsideIsr, property::kLeaderCompleteness, only_who_is_behind_stays},
-        Case{PlantedBug::kCommitMetadataWithMinority, property::kMetadataDurable, nothing_happens},
-        Case{PlantedBug::kCompactAwayLastValue, property::kAckedSurvives, topics_are_compacted},
-        Case{PlantedBug::kRetentionBeforeDue, property::kAckedSurvives, retention_runs_often},
-        Case{PlantedBug::kRecoveryDropsHalf, property::kLogIntegrity, leader_crashes},
-        Case{PlantedBug::kCommitFromOldGeneration, property::kCommitMonotonic, nothing_happens,
+        Case{PlantedBug::kTruncateToHighWatermark, Property::kLeaderCompleteness, leader_crashes},
+        Case{PlantedBug::kHighWatermarkRunsAhead, Property::kHighWatermark, nothing_happens},
+        Case{PlantedBug::kSkipRecordOnFetch, Property::kAtLeastOnce, nothing_happens},
+        Case{PlantedBug::kElectOutsideIsr, Property::kLeaderCompleteness, only_who_is_behind_stays},
+        Case{PlantedBug::kCommitMetadataWithMinority, Property::kMetadataDurable, nothing_happens},
+        Case{PlantedBug::kCompactAwayLastValue, Property::kAckedSurvives, topics_are_compacted},
+        Case{PlantedBug::kRetentionBeforeDue, Property::kAckedSurvives, retention_runs_often},
+        Case{PlantedBug::kRecoveryDropsHalf, Property::kLogIntegrity, leader_crashes},
+        Case{PlantedBug::kCommitFromOldGeneration, Property::kCommitMonotonic, nothing_happens,
              "late_commit"},
-        Case{PlantedBug::kOffsetsBeforeReplicated, property::kOffsetsSurvive, nothing_happens,
+        Case{PlantedBug::kOffsetsBeforeReplicated, Property::kOffsetsSurvive, nothing_happens,
              "unreplicated_commit"},
-        Case{PlantedBug::kExpiredMemberKeepsPartitions, property::kGroupStabilises, nothing_happens,
+        Case{PlantedBug::kExpiredMemberKeepsPartitions, Property::kGroupStabilises, nothing_happens,
              "at_least_once"},
-        Case{PlantedBug::kOwnedPartitionsWithoutGeneration, property::kSingleOwner, nothing_happens,
+        Case{PlantedBug::kOwnedPartitionsWithoutGeneration, Property::kSingleOwner, nothing_happens,
              "sticky_old_claims"},
-        Case{PlantedBug::kAutoCommitAhead, property::kAtLeastOnce, nothing_happens,
+        Case{PlantedBug::kAutoCommitAhead, Property::kAtLeastOnce, nothing_happens,
              "auto_commit_behind"},
-        Case{PlantedBug::kNoEpochCheckOnAppend, property::kProducerSequence, nothing_happens,
+        Case{PlantedBug::kNoEpochCheckOnAppend, Property::kProducerSequence, nothing_happens,
              "zombie_producer_fenced"},
-        Case{PlantedBug::kDuplicateWindowOfOne, property::kAtMostOnce, nothing_happens,
+        Case{PlantedBug::kDuplicateWindowOfOne, Property::kAtMostOnce, nothing_happens,
              "idempotent_retries"},
-        Case{PlantedBug::kMarkerAppliedTwice, property::kTransactionProtocol, nothing_happens,
+        Case{PlantedBug::kMarkerAppliedTwice, Property::kTransactionProtocol, nothing_happens,
              "late_marker"},
-        Case{PlantedBug::kLastStableOffsetTooHigh, property::kReadCommitted, nothing_happens,
+        Case{PlantedBug::kLastStableOffsetTooHigh, Property::kReadCommitted, nothing_happens,
              "read_committed_never_sees_aborted"},
-        Case{PlantedBug::kAbortedListMissesLast, property::kReadCommitted, nothing_happens,
+        Case{PlantedBug::kAbortedListMissesLast, Property::kReadCommitted, nothing_happens,
              "read_committed_never_sees_aborted"},
-        Case{PlantedBug::kProducerStateNotReloaded, property::kProducerSequence, nothing_happens,
+        Case{PlantedBug::kProducerStateNotReloaded, Property::kProducerSequence, nothing_happens,
              "power_loss_one"},
-        Case{PlantedBug::kOffsetsOutsideTransaction, property::kTransactionProtocol,
+        Case{PlantedBug::kOffsetsOutsideTransaction, Property::kTransactionProtocol,
              nothing_happens, "exactly_once_pipeline"},
-        Case{PlantedBug::kMarkersBeforeDecision, property::kTransactionProtocol, nothing_happens,
+        Case{PlantedBug::kMarkersBeforeDecision, Property::kTransactionProtocol, nothing_happens,
              "coordinator_crash_mid_commit"},
-        Case{PlantedBug::kLaggingFollowerJoinsIsr, property::kInSyncReplicas, follower_catches_up},
-        Case{PlantedBug::kServesFailedDirectory, property::kInSyncReplicas, directory_fails},
-        Case{PlantedBug::kEpochEndWithoutEpoch, property::kLogMatching, leadership_returns_at_once},
-        Case{PlantedBug::kFetchNotFenced, property::kLogMatching, follower_misses_two_elections},
-        Case{PlantedBug::kAlterPartitionWithoutBrokerEpoch, property::kAckedSurvives,
+        Case{PlantedBug::kLaggingFollowerJoinsIsr, Property::kInSyncReplicas, follower_catches_up},
+        Case{PlantedBug::kServesFailedDirectory, Property::kInSyncReplicas, directory_fails},
+        Case{PlantedBug::kEpochEndWithoutEpoch, Property::kLogMatching, leadership_returns_at_once},
+        Case{PlantedBug::kFetchNotFenced, Property::kLogMatching, follower_misses_two_elections},
+        Case{PlantedBug::kAlterPartitionWithoutBrokerEpoch, Property::kAckedSurvives,
              replica_is_added_too_late},
-        Case{PlantedBug::kShrinkBeforeConfirmed, property::kAckedSurvives,
+        Case{PlantedBug::kShrinkBeforeConfirmed, Property::kAckedSurvives,
              shrink_is_never_confirmed},
-        Case{PlantedBug::kNoEligibleLeaderReplicas, property::kAckedSurvives, nothing_happens,
+        Case{PlantedBug::kNoEligibleLeaderReplicas, Property::kAckedSurvives, nothing_happens,
              "elr_saves"},
-        Case{PlantedBug::kProduceNotVerified, property::kTransactionsClose, nothing_happens,
+        Case{PlantedBug::kProduceNotVerified, Property::kTransactionsClose, nothing_happens,
              "hanging_transaction_verified"},
-        Case{PlantedBug::kEndTxnNotFenced, property::kAtomicity, nothing_happens,
+        Case{PlantedBug::kEndTxnNotFenced, Property::kAtomicity, nothing_happens,
              "late_end_txn_v2"},
-        Case{PlantedBug::kMetadataNotFlushed, property::kMetadataDurable, controllers_lose_power}),
+        Case{PlantedBug::kMetadataNotFlushed, Property::kMetadataDurable, controllers_lose_power}),
     [](const auto& one) { return std::string(to_string(one.param.bug)); });
 
 }  // namespace

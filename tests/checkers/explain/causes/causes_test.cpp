@@ -41,7 +41,7 @@ TEST(Causes, later_truncations_do_not_hide_the_one_that_lost_the_record) {
     truncate_to_high_watermark(trial, 1);
     trial.read({0, 1}, 2);
 
-    const auto witness = trial.about(property::kAckedSurvives).witness;
+    const auto witness = trial.about(Property::kAckedSurvives).witness;
     EXPECT_THAT(witness, testing::Contains(testing::Field(&WitnessStep::event, cause)));
     EXPECT_THAT(witness, testing::Contains(testing::Field(&WitnessStep::role, "the promise")));
 }
@@ -72,7 +72,7 @@ std::vector<std::string> commit_without_broker_2(bool is_refused) {
                        .error = "INELIGIBLE_REPLICA"});
     }
     trial.write(0, 1, 0, {1, 3});
-    return roles_of(trial.about(property::kHighWatermark));
+    return roles_of(trial.about(Property::kHighWatermark));
 }
 
 TEST(Causes, a_smaller_isr_is_a_cause_only_until_its_answer) {
@@ -130,8 +130,8 @@ TEST(Causes, a_later_violation_without_precursors_shows_the_first_one) {
 
     const Verdict& verdict = trial.finish();
     const auto first = Contains("first violation: replication.high-watermark");
-    EXPECT_THAT(roles_of(*verdict.find(property::kAckedSurvives)), first);
-    EXPECT_THAT(roles_of(*verdict.find(property::kHighWatermark)), Not(first));
+    EXPECT_THAT(roles_of(*verdict.find(Property::kAckedSurvives)), first);
+    EXPECT_THAT(roles_of(*verdict.find(Property::kHighWatermark)), Not(first));
 }
 
 }  // namespace

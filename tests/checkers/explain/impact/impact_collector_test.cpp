@@ -55,7 +55,7 @@ TEST(Account, a_record_that_a_new_leader_lacks_is_lost_also_if_that_was_not_prom
     EXPECT_EQ(worst.harm, Harm::kLost);
     EXPECT_EQ(worst.records, 1);
     EXPECT_EQ(worst.of, 2);
-    EXPECT_EQ(worst.property, property::kAckedSurvives);
+    EXPECT_EQ(worst.property, "durability.acked-survives");
     ASSERT_FALSE(verdict.advice.empty());
     EXPECT_EQ(verdict.advice.front().where, "producer-1");
     EXPECT_EQ(verdict.advice.front().key, "acks");
@@ -115,7 +115,7 @@ TEST(Account, a_consumer_whose_position_is_reset_to_the_end_skips_what_lies_betw
     ASSERT_TRUE(skipped);
     EXPECT_EQ(skipped->records, 2);
     EXPECT_EQ(skipped->of, 4);
-    EXPECT_EQ(skipped->property, property::kAtLeastOnce);
+    EXPECT_EQ(skipped->property, "delivery.at-least-once");
     EXPECT_EQ(verdict.advice.front().key, "auto.offset.reset");
 }
 
@@ -145,7 +145,7 @@ TEST(Account, two_copies_that_nobody_read_twice_are_deleted_and_no_duplicate) {
     script.final_read(2, 2, {});
     EXPECT_EQ(script.finish().account.repeated, 0);
     EXPECT_EQ(script.fate(0), ledger::SendFate::kDeleted);
-    EXPECT_EQ(script.status(property::kAtMostOnce), "held");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "held");
 }
 
 /// A random run in which each send is written or not, acknowledged, failed or open, and lost or

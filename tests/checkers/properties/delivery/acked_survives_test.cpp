@@ -13,7 +13,7 @@ using testing::HasSubstr;
 
 /// Status and promise in words: "held, promised".
 std::string answer(ToldTrial& trial) {
-    const PropertyVerdict verdict = trial.about(property::kAckedSurvives);
+    const PropertyVerdict verdict = trial.about(Property::kAckedSurvives);
     return std::string(to_string(verdict.status)) +
            (verdict.promise == Promise::kPromised ? ", promised" : ", not promised");
 }
@@ -39,7 +39,7 @@ protected:
 TEST_F(AckedSurvivesTest, all_that_was_acknowledged_is_read) {
     trial.read({0, 1, 2}, 3);
     EXPECT_EQ(answer(trial), "held, promised");
-    const auto verdict = trial.about(property::kAckedSurvives);
+    const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_EQ(verdict.exposure.at("acknowledged"), 3);
     EXPECT_EQ(verdict.exposure.at("survived"), 3);
     EXPECT_EQ(verdict.cases, 0);
@@ -65,7 +65,7 @@ TEST_F(AckedSurvivesTest, retention_may_take_the_first_ones) {
     trial.delete_below(2, model::LogStartReason::kRetention);
     trial.read({2}, 3, 2);
     EXPECT_EQ(answer(trial), "held, promised");
-    EXPECT_EQ(trial.about(property::kAckedSurvives).exposure.at("deleted"), 2);
+    EXPECT_EQ(trial.about(Property::kAckedSurvives).exposure.at("deleted"), 2);
 }
 
 TEST_F(AckedSurvivesTest, delete_records_may_remove_acknowledged_records) {
@@ -103,7 +103,7 @@ TEST_F(AckedSurvivesTest, without_acknowledgement_there_is_nothing_to_keep) {
 TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_at_the_end) {
     const sim::EventId missed = trial.read({0, 1}, 2);
     EXPECT_EQ(answer(trial), "violated, promised");
-    const auto verdict = trial.about(property::kAckedSurvives);
+    const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_EQ(verdict.summary, "record producer-1/2 of orders-0 was acknowledged and then lost");
     EXPECT_EQ(verdict.expected,
               "orders-0@2 = producer-1/2, readable from 0.000 ms on (acks=all, "
@@ -118,14 +118,14 @@ TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_at_the_end) {
 TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_in_the_middle) {
     trial.read({0, 2}, 3);
     EXPECT_EQ(answer(trial), "violated, promised");
-    EXPECT_EQ(trial.about(property::kAckedSurvives).cases, 1);
+    EXPECT_EQ(trial.about(Property::kAckedSurvives).cases, 1);
 }
 
 TEST_F(AckedSurvivesTest, rejects_a_record_that_is_replaced_by_another) {
     trial.deliver("reader-1", 1, "producer-2/7");
     trial.read({0, 2}, 3);
     EXPECT_EQ(answer(trial), "violated, promised");
-    EXPECT_EQ(trial.about(property::kAckedSurvives).observed,
+    EXPECT_EQ(trial.about(Property::kAckedSurvives).observed,
               "reader-1 read producer-2/7 at orders-0@1");
 }
 
@@ -133,13 +133,13 @@ TEST_F(AckedSurvivesTest, rejects_a_record_that_is_at_another_offset) {
     trial.deliver("reader-1", 1, ToldTrial::value_of(2));
     trial.deliver("reader-1", 2, ToldTrial::value_of(1));
     trial.read({0}, 3);
-    EXPECT_EQ(trial.about(property::kAckedSurvives).cases, 2);
+    EXPECT_EQ(trial.about(Property::kAckedSurvives).cases, 2);
 }
 
 TEST_F(AckedSurvivesTest, rejects_a_log_start_that_nobody_moved) {
     trial.read({2}, 3, 2);
     EXPECT_EQ(answer(trial), "violated, promised");
-    EXPECT_EQ(trial.about(property::kAckedSurvives).observed,
+    EXPECT_EQ(trial.about(Property::kAckedSurvives).observed,
               "reader-1 read orders-0 from 2 up to 3: nothing at 0");
 }
 
@@ -167,7 +167,7 @@ TEST_F(AckedSurvivesTest, rejects_an_election_that_drops_a_record) {
     const auto dropped = trial.truncate(3, 3);
     const auto missed = trial.read({0, 1, 2}, 3);
     EXPECT_EQ(answer(trial), "violated, promised");
-    const auto verdict = trial.about(property::kAckedSurvives);
+    const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_THAT(events_of(verdict),
                 ElementsAre(written.value(), told.value() - 1, told.value(), told.value() + 1,
                             elected.value(), dropped.value(), missed.value()));
@@ -190,7 +190,7 @@ TEST_F(AckedSurvivesTest, acks_one_promises_nothing) {
     loose.elect(2, 1, {2, 3});
     loose.read({}, 0);
     EXPECT_EQ(answer(loose), "violated, not promised");
-    EXPECT_THAT(loose.about(property::kAckedSurvives).reason, HasSubstr("acks=1"));
+    EXPECT_THAT(loose.about(Property::kAckedSurvives).reason, HasSubstr("acks=1"));
     EXPECT_EQ(loose.finish().result, Result::kHeld);
 }
 
@@ -198,7 +198,7 @@ TEST_F(AckedSurvivesTest, the_loss_of_a_promised_record_comes_first) {
     trial.write_one(3);
     trial.read({0, 2}, 3);
     EXPECT_EQ(answer(trial), "violated, promised");
-    const auto verdict = trial.about(property::kAckedSurvives);
+    const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_THAT(verdict.summary, HasSubstr("producer-1/1 "));
     EXPECT_EQ(verdict.exposure.at("lost"), 2);
     EXPECT_EQ(verdict.exposure.at("lost_promised"), 1);
@@ -239,7 +239,7 @@ TEST_F(UncleanTest, an_unclean_election_voids_the_promise) {
     const auto elected = trial.lead(2, 2, {2});
     trial.read({0, 1, 2}, 3);
     EXPECT_EQ(answer(trial), "violated, not promised");
-    const auto verdict = trial.about(property::kAckedSurvives);
+    const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_EQ(verdict.reason,
               "broker 2 was elected in epoch 2 of orders-0, "
               "although it was neither in the ISR nor in the ELR");
@@ -269,7 +269,7 @@ TEST_F(AckedSurvivesTest, the_last_isr_member_may_lose_records_in_a_power_loss) 
     trial.truncate(3, 1);
     trial.read({0}, 1);
     EXPECT_EQ(answer(trial), "violated, not promised");
-    EXPECT_EQ(trial.about(property::kAckedSurvives).reason,
+    EXPECT_EQ(trial.about(Property::kAckedSurvives).reason,
               "broker 1 was elected in epoch 1 of orders-0 after faults had taken records from all "
               "members of ISR and ELR");
 }
@@ -299,7 +299,7 @@ TEST_F(AckedSurvivesTest, an_eligible_leader_replica_counts_as_in_sync) {
 
 TEST_F(AckedSurvivesTest, without_a_final_read_the_result_is_undecided) {
     EXPECT_EQ(answer(trial), "undecided, promised");
-    EXPECT_THAT(trial.about(property::kAckedSurvives).summary,
+    EXPECT_THAT(trial.about(Property::kAckedSurvives).summary,
                 HasSubstr("3 acknowledged records could not be checked: orders-0"));
 }
 
@@ -308,7 +308,7 @@ TEST_F(AckedSurvivesTest, a_partition_that_was_not_read_leaves_the_result_undeci
     trial.end_send(3, 0, model::SendOutcome::kOk, "", "producer-1", "orders-1");
     trial.read({0, 1, 2}, 3);
     EXPECT_EQ(answer(trial), "undecided, promised");
-    EXPECT_THAT(trial.about(property::kAckedSurvives).summary, HasSubstr("orders-1"));
+    EXPECT_THAT(trial.about(Property::kAckedSurvives).summary, HasSubstr("orders-1"));
 }
 
 TEST_F(AckedSurvivesTest, a_loss_is_certain_whatever_was_not_read) {

@@ -15,7 +15,7 @@ TEST(AtLeastOnce, without_an_acknowledgement_nothing_is_promised) {
     script.batch(1, {0});
     script.give_up(1);
     script.final_read(0, 0, {});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "vacuous*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "vacuous*");
 }
 
 TEST(AtLeastOnce, what_was_acknowledged_is_read_at_the_end) {
@@ -23,8 +23,8 @@ TEST(AtLeastOnce, what_was_acknowledged_is_read_at_the_end) {
     script.whole(0, 0);
     script.whole(1, 1);
     script.final_read(0, 2, {{0, 0}, {1, 1}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
-    EXPECT_EQ(script.verdict(property::kAtLeastOnce).exposure.at("acknowledged"), 2);
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.verdict(Property::kAtLeastOnce).exposure.at("acknowledged"), 2);
 }
 
 TEST(AtLeastOnce, a_record_that_was_given_up_need_not_be_there) {
@@ -35,7 +35,7 @@ TEST(AtLeastOnce, a_record_that_was_given_up_need_not_be_there) {
     script.append(1, 2, 1);
     script.give_up(2);
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
 }
 
 TEST(AtLeastOnce, what_retention_took_is_exempt) {
@@ -44,8 +44,8 @@ TEST(AtLeastOnce, what_retention_took_is_exempt) {
     script.whole(1, 1);
     script.delete_below(1);
     script.final_read(1, 2, {{1, 1}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
-    EXPECT_EQ(script.verdict(property::kAtLeastOnce).exposure.at("deleted_by_right"), 1);
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.verdict(Property::kAtLeastOnce).exposure.at("deleted_by_right"), 1);
 }
 
 TEST(AtLeastOnce, both_copies_that_a_retry_wrote_may_be_deleted) {
@@ -59,8 +59,8 @@ TEST(AtLeastOnce, both_copies_that_a_retry_wrote_may_be_deleted) {
     script.read("consumer-1", {{0, 0}, {1, 0}});
     script.delete_below(2);
     script.final_read(2, 2, {});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
-    EXPECT_EQ(script.verdict(property::kAtLeastOnce).exposure.at("deleted_by_right"), 1);
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.verdict(Property::kAtLeastOnce).exposure.at("deleted_by_right"), 1);
 }
 
 TEST(AtLeastOnce, a_record_that_is_somewhere_else_than_was_told_is_there) {
@@ -70,7 +70,7 @@ TEST(AtLeastOnce, a_record_that_is_somewhere_else_than_was_told_is_there) {
     script.write(1, 0);
     script.ack(1, 7);
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
 }
 
 TEST(AtLeastOnce, a_consumer_has_a_claim_only_from_where_it_began) {
@@ -80,7 +80,7 @@ TEST(AtLeastOnce, a_consumer_has_a_claim_only_from_where_it_began) {
     script.assign("consumer-1", 1);
     script.read("consumer-1", {{1, 1}});
     script.final_read(0, 2, {{0, 0}, {1, 1}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
 }
 
 TEST(AtLeastOnce, a_consumer_that_died_has_no_claim) {
@@ -91,7 +91,7 @@ TEST(AtLeastOnce, a_consumer_that_died_has_no_claim) {
     script.read("consumer-1", {{0, 0}});
     script.die("consumer-1");
     script.final_read(0, 2, {{0, 0}, {1, 1}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
 }
 
 TEST(AtLeastOnce, a_consumer_may_leave_out_what_its_application_has_it_pass) {
@@ -102,7 +102,7 @@ TEST(AtLeastOnce, a_consumer_may_leave_out_what_its_application_has_it_pass) {
     script.move_to("consumer-1", 3, model::PositionReason::kSeek);
     script.read("consumer-1", {{3, 3}});
     script.final_read(0, 4, {{0, 0}, {1, 1}, {2, 2}, {3, 3}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
 }
 
 TEST(AtLeastOnce, a_consumer_that_begins_with_the_latest_record_skips_nothing) {
@@ -114,7 +114,7 @@ TEST(AtLeastOnce, a_consumer_that_begins_with_the_latest_record_skips_nothing) {
     script.move_to("consumer-1", 3);
     script.read("consumer-1", {{3, 3}});
     script.final_read(0, 4, {{0, 0}, {1, 1}, {2, 2}, {3, 3}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
 }
 
 // --- Histories that it rejects, or does not know what to say of.
@@ -129,8 +129,8 @@ TEST(AtLeastOnce, a_reset_of_the_position_to_the_latest_record_skips_those_befor
     script.move_to("consumer-1", 3);
     script.read("consumer-1", {{3, 3}});
     script.final_read(0, 4, {{0, 0}, {1, 1}, {2, 2}, {3, 3}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated");
-    const PropertyVerdict& verdict = script.verdict(property::kAtLeastOnce);
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated");
+    const PropertyVerdict& verdict = script.verdict(Property::kAtLeastOnce);
     EXPECT_EQ(verdict.cases, 2);
     EXPECT_EQ(verdict.summary,
               "consumer-1 skipped records of orders-0: its position 1 was out of range, and "
@@ -145,8 +145,8 @@ TEST(AtLeastOnce, an_acknowledged_record_that_the_final_read_passes_is_missing) 
     script.whole(1, 1);
     script.whole(2, 2);
     script.final_read(0, 3, {{0, 0}, {2, 2}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
-    const PropertyVerdict& verdict = script.verdict(property::kAtLeastOnce);
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
+    const PropertyVerdict& verdict = script.verdict(Property::kAtLeastOnce);
     EXPECT_EQ(verdict.summary, "record producer-1/1 of orders-0 was acknowledged, but is missing");
     EXPECT_EQ(verdict.expected, "orders-0@1 = producer-1/1");
     EXPECT_EQ(verdict.observed, "reader-1 read on past orders-0@1, and was not given producer-1/1");
@@ -164,8 +164,8 @@ TEST(AtLeastOnce, a_record_that_a_new_leader_lacks_is_missing_and_the_witness_te
     script.truncate(1, 2, 1);
     script.final_read(0, 1, {{0, 0}});
     // Nobody decided that broker 2 is to lead: that is unclean, and an excuse.
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated");
-    const PropertyVerdict& verdict = script.verdict(property::kAtLeastOnce);
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated");
+    const PropertyVerdict& verdict = script.verdict(Property::kAtLeastOnce);
     EXPECT_EQ(verdict.reason,
               "broker 2 was elected in epoch 1 of orders-0, "
               "although it was neither in the ISR nor in the ELR");
@@ -179,7 +179,7 @@ TEST(AtLeastOnce, a_record_lost_with_acks_1_is_missing_but_was_not_promised) {
     Script script(Script::with({.name = "producer-1", .acks = 1}));
     script.whole(0, 0);
     script.final_read(0, 0, {});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated");
 }
 
 TEST(AtLeastOnce, a_record_that_no_log_ever_had_is_missing) {
@@ -188,10 +188,10 @@ TEST(AtLeastOnce, a_record_that_no_log_ever_had_is_missing) {
     script.batch(1, {0});
     script.ack(1, std::nullopt);
     script.final_read(0, 0, {});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated");
-    EXPECT_EQ(script.verdict(property::kAtLeastOnce).summary,
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated");
+    EXPECT_EQ(script.verdict(Property::kAtLeastOnce).summary,
               "record producer-1/0 was acknowledged, but was never in a log");
-    EXPECT_EQ(script.verdict(property::kAtLeastOnce).observed,
+    EXPECT_EQ(script.verdict(Property::kAtLeastOnce).observed,
               "no leader ever wrote its batch; reader-1 read all of orders-0");
 }
 
@@ -201,8 +201,8 @@ TEST(AtLeastOnce, a_running_consumer_has_to_be_given_what_it_passes) {
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}, {2, 2}});
     script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
-    EXPECT_EQ(script.verdict(property::kAtLeastOnce).summary,
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
+    EXPECT_EQ(script.verdict(Property::kAtLeastOnce).summary,
               "consumer-1 was never given record producer-1/1 of orders-0");
 }
 
@@ -211,15 +211,15 @@ TEST(AtLeastOnce, retention_below_a_record_does_not_exempt_it) {
     for (int i = 0; i < 3; ++i) script.whole(i, i);
     script.delete_below(1);
     script.final_read(1, 3, {{2, 2}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
-    EXPECT_EQ(script.verdict(property::kAtLeastOnce).cases, 1);
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
+    EXPECT_EQ(script.verdict(Property::kAtLeastOnce).cases, 1);
 }
 
 TEST(AtLeastOnce, without_a_final_read_the_result_is_undecided) {
     Script script;
     script.lead(1, 0, 0);
     script.whole(0, 0);
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "undecided*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "undecided*");
 }
 
 TEST(AtLeastOnce, without_a_final_read_the_logs_show_what_is_lost) {
@@ -227,7 +227,7 @@ TEST(AtLeastOnce, without_a_final_read_the_logs_show_what_is_lost) {
     script.lead(1, 0, 0);
     script.whole(0, 0);
     script.truncate(1, 1, 0);
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
 }
 
 TEST(AtLeastOnce, of_a_consumer_that_is_behind_the_result_is_undecided) {
@@ -237,8 +237,8 @@ TEST(AtLeastOnce, of_a_consumer_that_is_behind_the_result_is_undecided) {
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}});
     script.final_read(0, 2, {{0, 0}, {1, 1}});
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "undecided*");
-    EXPECT_EQ(script.verdict(property::kAtLeastOnce).summary,
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "undecided*");
+    EXPECT_EQ(script.verdict(Property::kAtLeastOnce).summary,
               "consumer-1 had not come to the end of orders-0 when the run ended");
 }
 

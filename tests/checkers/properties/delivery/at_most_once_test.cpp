@@ -12,7 +12,7 @@ namespace {
 TEST(AtMostOnce, a_history_without_records_tells_nothing) {
     Script script(Script::idempotent());
     script.send(0);
-    EXPECT_EQ(script.status(property::kAtMostOnce), "vacuous*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "vacuous*");
 }
 
 TEST(AtMostOnce, each_send_at_its_own_offset_is_right) {
@@ -20,7 +20,7 @@ TEST(AtMostOnce, each_send_at_its_own_offset_is_right) {
     script.whole(0, 0);
     script.whole(1, 1);
     script.final_read(0, 2, {{0, 0}, {1, 1}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "held*");
 }
 
 TEST(AtMostOnce, two_readers_may_each_be_given_a_record) {
@@ -29,7 +29,7 @@ TEST(AtMostOnce, two_readers_may_each_be_given_a_record) {
     script.read("consumer-1", {{0, 0}});
     script.read("consumer-2", {{0, 0}});
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "held*");
 }
 
 TEST(AtMostOnce, a_reader_that_is_assigned_anew_may_be_given_all_again) {
@@ -39,7 +39,7 @@ TEST(AtMostOnce, a_reader_that_is_assigned_anew_may_be_given_all_again) {
     script.read("consumer-1", {{0, 0}});
     script.assign("consumer-1");
     script.read("consumer-1", {{0, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "held*");
 }
 
 TEST(AtMostOnce, a_copy_that_a_deposed_leader_had_to_cut_does_not_count) {
@@ -55,7 +55,7 @@ TEST(AtMostOnce, a_copy_that_a_deposed_leader_had_to_cut_does_not_count) {
     script.high_watermark(2, 1);
     script.ack(1, 0);
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "held*");
 }
 
 TEST(AtMostOnce, a_copy_at_another_offset_that_was_cut_does_not_count_either) {
@@ -73,7 +73,7 @@ TEST(AtMostOnce, a_copy_at_another_offset_that_was_cut_does_not_count_either) {
     script.truncate(1, 2, 1);
     script.high_watermark(2, 3);
     script.final_read(0, 3, {{0, 0}, {1, 2}, {2, 1}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "held*");
 }
 
 // --- Histories with a duplicate that is not promised away.
@@ -94,7 +94,7 @@ TEST(AtMostOnce, the_log_of_a_topic_that_was_created_again_does_not_know_the_old
     write_to_old_and_new_topic(script);
     script.ack(1, 0);
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
 }
 
 /// Send 0 is written in one epoch of its producer, and again in the next one.
@@ -116,7 +116,7 @@ TEST(AtMostOnce, a_producer_that_has_lost_a_record_may_write_the_next_one_again)
     script.give_up(2);
     write_in_two_epochs(script);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
 }
 
 void write_two_batches(Script& script) {
@@ -162,7 +162,7 @@ std::string status_after(bool is_deleted, std::int64_t sequence) {
     script.write(2, 1);
     script.set_sequence(2, 0);
     write_the_second_in_the_next_epoch(script);
-    return script.status(property::kAtMostOnce);
+    return script.status(Property::kAtMostOnce);
 }
 
 TEST(AtMostOnce, a_log_may_take_any_sequence_number_only_after_a_deletion) {
@@ -174,7 +174,7 @@ TEST(AtMostOnce, a_log_may_take_any_sequence_number_only_after_a_deletion) {
 TEST(AtMostOnce, a_log_that_was_loaded_knows_only_the_last_batch_of_a_producer) {
     Script script(Script::idempotent());
     write_around_a_load(script, false);
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
 }
 
 /// Sends 0 and 1 are written and not answered, a follower compacts them, and their leader writes
@@ -193,7 +193,7 @@ void write_around_a_compaction(Script& script, bool anew) {
 TEST(AtMostOnce, a_leader_that_copied_a_compacted_log_anew_knows_only_the_last_batch) {
     Script script(Script::idempotent());
     write_around_a_compaction(script, true);
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
 }
 
 /// Broker 1 was replaced without knowing it, and refuses a batch. Broker 2 writes send 0 in two
@@ -221,7 +221,7 @@ std::string status_after_refusal_by_old_leader(bool is_under_way) {
     script.high_watermark(2, 2);
     script.ack(1, 1);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    return script.status(property::kAtMostOnce);
+    return script.status(Property::kAtMostOnce);
 }
 
 TEST(AtMostOnce, a_refusal_by_a_replaced_leader_explains_only_a_batch_that_was_in_flight) {
@@ -254,7 +254,7 @@ std::string status_after_leader_with_log_end(std::int64_t log_end) {
     script.high_watermark(1, 2);
     script.ack(1, 1);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    return script.status(property::kAtMostOnce);
+    return script.status(Property::kAtMostOnce);
 }
 
 TEST(AtMostOnce, a_leader_that_lacks_the_first_batch_takes_the_second_although_the_first_survives) {
@@ -276,7 +276,7 @@ std::string status_after_loss_of_record_of(std::string producer) {
     script.partition("orders-0").producer("producer-1");
     write_in_two_epochs(script);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    return script.status(property::kAtMostOnce);
+    return script.status(Property::kAtMostOnce);
 }
 
 TEST(AtMostOnce, an_allowed_loss_makes_only_the_producers_of_its_partition_raise_their_epoch) {
@@ -289,13 +289,13 @@ TEST(AtMostOnce, an_allowed_loss_makes_only_the_producers_of_its_partition_raise
 TEST(AtMostOnce, a_leader_that_has_kept_its_log_knows_the_batches_that_were_compacted) {
     Script script(Script::idempotent());
     write_around_a_compaction(script, false);
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
 }
 
 TEST(AtMostOnce, a_log_that_was_loaded_knows_the_last_batch_of_a_producer) {
     Script script(Script::idempotent());
     write_around_a_load(script, true);
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
 }
 
 /// Send 0 is written, the answer is lost, and it is written again.
@@ -315,22 +315,22 @@ TEST(AtMostOnce, the_log_of_a_topic_that_was_created_again_knows_its_own_records
     script.write(1, 1);
     script.ack(1, 1);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
 }
 
 TEST(AtMostOnce, a_producer_without_a_failure_has_no_reason_for_another_epoch) {
     Script script(Script::idempotent());
     write_in_two_epochs(script);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
 }
 
 TEST(AtMostOnce, a_lost_answer_leads_to_a_duplicate_without_idempotence) {
     Script script;
     write_twice(script);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
-    const PropertyVerdict& verdict = script.verdict(property::kAtMostOnce);
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
+    const PropertyVerdict& verdict = script.verdict(Property::kAtMostOnce);
     EXPECT_EQ(verdict.summary, "record producer-1/0 of orders-0 was written twice, at 0 and 1");
     EXPECT_EQ(verdict.observed, "orders-0@0 and orders-0@1 are both producer-1/0");
     EXPECT_EQ(verdict.cases, 1);
@@ -349,21 +349,21 @@ TEST(AtMostOnce, with_idempotence_a_duplicate_breaks_a_promise) {
     Script script(Script::idempotent());
     write_twice(script);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
 }
 
 TEST(AtMostOnce, with_retries_0_a_duplicate_breaks_a_promise) {
     Script script(Script::with({.name = "producer-1", .retries = 0}));
     write_twice(script);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
 }
 
 TEST(AtMostOnce, the_logs_show_a_duplicate_that_nobody_has_read) {
     Script script;
     script.lead(1, 0, 0);
     write_twice(script);
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
 }
 
 TEST(AtMostOnce, a_duplicate_in_two_partitions_is_one) {
@@ -374,8 +374,8 @@ TEST(AtMostOnce, a_duplicate_in_two_partitions_is_one) {
     script.ack(1, 0);
     script.final_read(0, 1, {{0, 0}});
     script.partition("orders-1").final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
-    EXPECT_EQ(script.verdict(property::kAtMostOnce).summary,
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.verdict(Property::kAtMostOnce).summary,
               "record producer-1/0 was written twice, at orders-0@0 and orders-1@0");
 }
 
@@ -393,8 +393,8 @@ TEST(AtMostOnce, one_reader_is_given_a_record_at_two_offsets_though_the_log_has_
     script.append(2, 1, 1, 1);
     script.read("consumer-1", {{1, 0}});
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated");
-    EXPECT_EQ(script.verdict(property::kAtMostOnce).summary,
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.verdict(Property::kAtMostOnce).summary,
               "consumer-1 was given record producer-1/0 of orders-0 twice, at 0 and 1");
 }
 
@@ -404,8 +404,8 @@ TEST(AtMostOnce, a_reader_that_is_given_an_offset_twice_is_given_a_record_twice)
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}, {0, 0}});
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated*");
-    EXPECT_EQ(script.verdict(property::kAtMostOnce).observed,
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
+    EXPECT_EQ(script.verdict(Property::kAtMostOnce).observed,
               "consumer-1 read producer-1/0 at orders-0@0, and again at orders-0@0");
 }
 
@@ -420,8 +420,8 @@ TEST(AtMostOnce, of_two_duplicates_the_one_that_breaks_a_promise_is_reported) {
     script.write(1, 2);
     script.write(1, 3);
     script.final_read(2, 4, {{2, 0}, {3, 0}});
-    EXPECT_EQ(script.status(property::kAtMostOnce), "violated*");
-    EXPECT_EQ(script.verdict(property::kAtMostOnce).summary,
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
+    EXPECT_EQ(script.verdict(Property::kAtMostOnce).summary,
               "record producer-2/0 of orders-0 was written twice, at 2 and 3");
 }
 

@@ -25,14 +25,14 @@ void write_three(Script& script) {
     script.read("consumer-1", {{1, 1}, {2, 2}});
 }
 
-constexpr std::string_view kProperties[] = {property::kAckedSurvives, property::kAtLeastOnce,
-                                            property::kNoSkip};
+constexpr Property kProperties[] = {Property::kAckedSurvives, Property::kAtLeastOnce,
+                                    Property::kNoSkip};
 
 TEST(Compaction, may_take_a_value_that_a_later_one_replaced) {
     Script script(compacted(true));
     write_three(script);
     script.final_read(0, 3, {{1, 1}, {2, 2}});
-    for (const std::string_view property : kProperties) {
+    for (const Property property : kProperties) {
         EXPECT_EQ(script.status(property), "held*") << script.verdict(property).summary;
     }
 }
@@ -41,9 +41,9 @@ TEST(Compaction, may_not_take_the_last_value_of_a_key) {
     Script script(compacted(true));
     write_three(script);
     script.final_read(0, 3, {{1, 1}});
-    EXPECT_EQ(script.status(property::kAckedSurvives), "violated*");
-    EXPECT_EQ(script.verdict(property::kAckedSurvives).cases, 1);
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kAckedSurvives), "violated*");
+    EXPECT_EQ(script.verdict(Property::kAckedSurvives).cases, 1);
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
 }
 
 TEST(Compaction, took_nothing_from_behind_the_end_of_the_log) {
@@ -58,16 +58,16 @@ TEST(Compaction, took_nothing_from_behind_the_end_of_the_log) {
     script.lead(1, 1, 0);
     script.whole(3, 0, {.key = "b"});
     script.final_read(0, 1, {{0, 3}});
-    EXPECT_EQ(script.verdict(property::kOrderProducer).cases, 0)
-        << script.verdict(property::kOrderProducer).summary;
+    EXPECT_EQ(script.verdict(Property::kOrderProducer).cases, 0)
+        << script.verdict(Property::kOrderProducer).summary;
 }
 
 TEST(Compaction, is_for_topics_that_ask_for_it) {
     Script script(compacted(false));
     write_three(script);
     script.final_read(0, 3, {{1, 1}, {2, 2}});
-    for (const std::string_view property : kProperties) {
-        EXPECT_EQ(script.status(property), "violated*") << property;
+    for (const Property property : kProperties) {
+        EXPECT_EQ(script.status(property), "violated*") << to_string(property);
     }
 }
 
@@ -75,8 +75,8 @@ TEST(Compaction, hides_no_value_from_a_reader_before_a_cleaner_has_run) {
     Script script(compacted(true));
     write_three(script);
     script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
-    EXPECT_EQ(script.status(property::kNoSkip), "violated*");
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kNoSkip), "violated*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
 }
 
 }  // namespace

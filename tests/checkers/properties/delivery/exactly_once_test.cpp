@@ -13,14 +13,14 @@ TEST(ExactlyOnce, is_not_promised_without_idempotence) {
     Script script;
     script.whole(0, 0);
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kExactlyOnce), "held");
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "held");
 }
 
 TEST(ExactlyOnce, is_promised_with_idempotence_and_acks_all) {
     Script script(Script::idempotent());
     script.whole(0, 0);
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kExactlyOnce), "held*");
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "held*");
 }
 
 TEST(ExactlyOnce, its_exposure_is_the_balance_of_the_ledger) {
@@ -34,8 +34,8 @@ TEST(ExactlyOnce, its_exposure_is_the_balance_of_the_ledger) {
     script.give_up(3, model::SendOutcome::kFail, "NOT_ENOUGH_REPLICAS");
     script.control(1, 2);
     script.final_read(1, 3, {{1, 1}});
-    EXPECT_EQ(script.status(property::kExactlyOnce), "held*");
-    const auto& exposure = script.verdict(property::kExactlyOnce).exposure;
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "held*");
+    const auto& exposure = script.verdict(Property::kExactlyOnce).exposure;
     EXPECT_EQ(exposure.at("sends_at_one_offset"), 1);
     EXPECT_EQ(exposure.at("sends_deleted"), 1);
     EXPECT_EQ(exposure.at("sends_never_written"), 1);
@@ -55,13 +55,13 @@ TEST(ExactlyOnce, a_send_that_is_open_may_be_there_or_not) {
     script.batch(3, {2});
     script.give_up(3);
     script.final_read(0, 2, {{0, 0}, {1, 1}});
-    EXPECT_EQ(script.status(property::kExactlyOnce), "held*");
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "held*");
 }
 
 TEST(ExactlyOnce, is_vacuous_when_nothing_was_acknowledged) {
     Script script(Script::idempotent());
     script.final_read(0, 0, {});
-    EXPECT_EQ(script.status(property::kExactlyOnce), "vacuous*");
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "vacuous*");
 }
 
 // --- Histories that it rejects.
@@ -70,7 +70,7 @@ TEST(ExactlyOnce, a_loss_is_a_violation) {
     Script script(Script::idempotent());
     script.whole(0, 0);
     script.final_read(0, 0, {});
-    EXPECT_EQ(script.status(property::kExactlyOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "violated*");
 }
 
 TEST(ExactlyOnce, a_duplicate_is_a_violation) {
@@ -78,7 +78,7 @@ TEST(ExactlyOnce, a_duplicate_is_a_violation) {
     script.whole(0, 0);
     script.write(1, 1);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    EXPECT_EQ(script.status(property::kExactlyOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "violated*");
 }
 
 TEST(ExactlyOnce, a_loss_and_a_duplicate_are_two_cases) {
@@ -87,9 +87,9 @@ TEST(ExactlyOnce, a_loss_and_a_duplicate_are_two_cases) {
     script.whole(1, 1);
     script.write(1, 2);
     script.final_read(0, 3, {{0, 0}, {2, 0}});
-    EXPECT_EQ(script.status(property::kExactlyOnce), "violated*");
-    EXPECT_EQ(script.verdict(property::kExactlyOnce).cases, 2);
-    EXPECT_EQ(script.verdict(property::kExactlyOnce).summary,
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "violated*");
+    EXPECT_EQ(script.verdict(Property::kExactlyOnce).cases, 2);
+    EXPECT_EQ(script.verdict(Property::kExactlyOnce).summary,
               "record producer-1/1 of orders-0 was acknowledged, but is missing");
 }
 
@@ -97,13 +97,13 @@ TEST(ExactlyOnce, a_loss_with_acks_1_is_a_violation_but_was_not_promised) {
     Script script(Script::with({.name = "producer-1", .acks = 1, .retries = 0}));
     script.whole(0, 0);
     script.final_read(0, 0, {});
-    EXPECT_EQ(script.status(property::kExactlyOnce), "violated");
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "violated");
 }
 
 TEST(ExactlyOnce, without_a_final_read_the_result_is_undecided) {
     Script script(Script::idempotent());
     script.whole(0, 0);
-    EXPECT_EQ(script.status(property::kExactlyOnce), "undecided*");
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "undecided*");
 }
 
 TEST(ExactlyOnce, a_skip_by_a_consumer_is_a_violation) {
@@ -112,7 +112,7 @@ TEST(ExactlyOnce, a_skip_by_a_consumer_is_a_violation) {
     script.assign("consumer-1", 0);
     script.read("consumer-1", {{0, 0}, {2, 2}});
     script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
-    EXPECT_EQ(script.status(property::kExactlyOnce), "violated*");
+    EXPECT_EQ(script.status(Property::kExactlyOnce), "violated*");
 }
 
 }  // namespace

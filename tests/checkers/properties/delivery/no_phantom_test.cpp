@@ -15,7 +15,7 @@ TEST(NoPhantom, what_was_sent_is_read) {
     Script script;
     script.whole(0, 0);
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kNoPhantom), "held*");
+    EXPECT_EQ(script.status(Property::kNoPhantom), "held*");
 }
 
 TEST(NoPhantom, a_record_may_be_read_before_its_send_ends) {
@@ -24,7 +24,7 @@ TEST(NoPhantom, a_record_may_be_read_before_its_send_ends) {
     script.batch(1, {0});
     script.write(1, 0);
     script.read("consumer-1", {{0, 0}});
-    EXPECT_EQ(script.status(property::kNoPhantom), "held*");
+    EXPECT_EQ(script.status(Property::kNoPhantom), "held*");
 }
 
 TEST(NoPhantom, a_send_that_was_given_up_may_be_read_even_much_later) {
@@ -34,14 +34,14 @@ TEST(NoPhantom, a_send_that_was_given_up_may_be_read_even_much_later) {
     script.give_up(1);
     script.write(1, 0);
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kNoPhantom), "held*");
+    EXPECT_EQ(script.status(Property::kNoPhantom), "held*");
 }
 
 TEST(NoPhantom, a_record_with_its_key_is_right) {
     Script script;
     script.whole(0, 0, {.key = "k"});
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kNoPhantom), "held*");
+    EXPECT_EQ(script.status(Property::kNoPhantom), "held*");
 }
 
 TEST(NoPhantom, what_failed_may_have_been_in_a_log_that_was_cut) {
@@ -54,13 +54,13 @@ TEST(NoPhantom, what_failed_may_have_been_in_a_log_that_was_cut) {
     script.final_read(0, 0, {});
     script.whole(1, 0);
     script.read("consumer-1", {{0, 1}});
-    EXPECT_EQ(script.status(property::kNoPhantom), "held*");
+    EXPECT_EQ(script.status(Property::kNoPhantom), "held*");
 }
 
 TEST(NoPhantom, without_a_delivery_the_property_is_vacuous) {
     Script script;
     script.whole(0, 0);
-    EXPECT_EQ(script.status(property::kNoPhantom), "vacuous*");
+    EXPECT_EQ(script.status(Property::kNoPhantom), "vacuous*");
 }
 
 // --- Histories that it rejects.
@@ -69,10 +69,10 @@ TEST(NoPhantom, rejects_a_value_that_nobody_sent) {
     Script script;
     script.whole(0, 0);
     script.read_value("consumer-1", 1, "garbage");
-    EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
-    EXPECT_EQ(script.verdict(property::kNoPhantom).summary,
+    EXPECT_EQ(script.status(Property::kNoPhantom), "violated*");
+    EXPECT_EQ(script.verdict(Property::kNoPhantom).summary,
               "consumer-1 was given 'garbage', which was never sent");
-    EXPECT_EQ(script.verdict(property::kNoPhantom).observed, "orders-0@1 = 'garbage'");
+    EXPECT_EQ(script.verdict(Property::kNoPhantom).observed, "orders-0@1 = 'garbage'");
 }
 
 TEST(NoPhantom, rejects_a_number_that_the_producer_has_not_come_to) {
@@ -80,14 +80,14 @@ TEST(NoPhantom, rejects_a_number_that_the_producer_has_not_come_to) {
     script.whole(0, 0);
     script.read("consumer-1", {{1, 1}});
     script.whole(1, 1);
-    EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
+    EXPECT_EQ(script.status(Property::kNoPhantom), "violated*");
 }
 
 TEST(NoPhantom, rejects_a_producer_that_there_is_not) {
     Script script;
     script.whole(0, 0);
     script.read_value("consumer-1", 1, "producer-9/0");
-    EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
+    EXPECT_EQ(script.status(Property::kNoPhantom), "violated*");
 }
 
 TEST(NoPhantom, rejects_invalid_record_numbers) {
@@ -97,16 +97,16 @@ TEST(NoPhantom, rejects_invalid_record_numbers) {
                               "producer-1/99999999999999999999"}) {
         script.read_value("consumer-1", 1, value);
     }
-    EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
-    EXPECT_EQ(script.verdict(property::kNoPhantom).cases, 6);
+    EXPECT_EQ(script.status(Property::kNoPhantom), "violated*");
+    EXPECT_EQ(script.verdict(Property::kNoPhantom).cases, 6);
 }
 
 TEST(NoPhantom, rejects_a_record_with_another_key) {
     Script script;
     script.whole(0, 0, {.key = "k"});
     script.read_value("consumer-1", 0, "producer-1/0", "q");
-    EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
-    EXPECT_EQ(script.verdict(property::kNoPhantom).observed,
+    EXPECT_EQ(script.status(Property::kNoPhantom), "violated*");
+    EXPECT_EQ(script.verdict(Property::kNoPhantom).observed,
               "orders-0@0 = producer-1/0 with the key 'q'");
 }
 
@@ -116,15 +116,15 @@ TEST(NoPhantom, rejects_an_added_or_a_removed_key) {
     script.whole(1, 1, {.key = ""});
     script.read_value("consumer-1", 0, "producer-1/0", "");
     script.read_value("consumer-1", 1, "producer-1/1");
-    EXPECT_EQ(script.verdict(property::kNoPhantom).cases, 2);
+    EXPECT_EQ(script.verdict(Property::kNoPhantom).cases, 2);
 }
 
 TEST(NoPhantom, rejects_a_record_in_another_partition) {
     Script script;
     script.whole(0, 0);
     script.partition("orders-1").read("consumer-1", {{0, 0}});
-    EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
-    EXPECT_EQ(script.verdict(property::kNoPhantom).expected, "producer-1/0 in orders-0");
+    EXPECT_EQ(script.status(Property::kNoPhantom), "violated*");
+    EXPECT_EQ(script.verdict(Property::kNoPhantom).expected, "producer-1/0 in orders-0");
 }
 
 TEST(NoPhantom, rejects_a_send_that_surely_failed_and_is_read) {
@@ -134,10 +134,10 @@ TEST(NoPhantom, rejects_a_send_that_surely_failed_and_is_read) {
     script.write(1, 0);
     script.give_up(1, SendOutcome::kFail, "NOT_ENOUGH_REPLICAS");
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
-    EXPECT_EQ(script.verdict(property::kNoPhantom).summary,
+    EXPECT_EQ(script.status(Property::kNoPhantom), "violated*");
+    EXPECT_EQ(script.verdict(Property::kNoPhantom).summary,
               "record producer-1/0 failed for certain, but is in orders-0");
-    EXPECT_EQ(script.verdict(property::kNoPhantom).expected,
+    EXPECT_EQ(script.verdict(Property::kNoPhantom).expected,
               "no producer-1/0 anywhere: fail (NOT_ENOUGH_REPLICAS)");
 }
 
@@ -149,7 +149,7 @@ TEST(NoPhantom, rejects_a_send_that_surely_failed_and_is_committed_though_nobody
     script.batch(2, {1});
     script.write(2, 1);
     script.give_up(2, SendOutcome::kFail, "NOT_ENOUGH_REPLICAS");
-    EXPECT_EQ(script.status(property::kNoPhantom), "violated*");
+    EXPECT_EQ(script.status(Property::kNoPhantom), "violated*");
 }
 
 }  // namespace

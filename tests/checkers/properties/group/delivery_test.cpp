@@ -11,8 +11,8 @@ namespace {
 using model::CommitOutcome;
 using model::PositionReason;
 
-constexpr auto kAtLeastOnce = property::kAtLeastOnce;
-constexpr auto kAtMostOnce = property::kAtMostOnce;
+constexpr auto kAtLeastOnce = Property::kAtLeastOnce;
+constexpr auto kAtMostOnce = Property::kAtMostOnce;
 
 /// "8 crash_before_commit: consumer-1 ...", for the first cause.
 std::string cause_of(const GroupAccount& account) {

@@ -93,7 +93,7 @@ TEST_F(GroupPropertiesTest, a_partition_may_move_from_one_owner_to_the_next) {
     own("consumer-1", 1);
     give_back("consumer-1");
     own("consumer-2", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "held*");
 }
 
 TEST_F(GroupPropertiesTest, a_member_that_was_removed_may_still_believe_to_have_a_partition) {
@@ -101,8 +101,8 @@ TEST_F(GroupPropertiesTest, a_member_that_was_removed_may_still_believe_to_have_
     own("consumer-1", 1);
     remove("consumer-1");
     own("consumer-2", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "held*");
-    EXPECT_EQ(verdict(property::kSingleOwner).exposure.at("zombies"), 1);
+    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+    EXPECT_EQ(verdict(Property::kSingleOwner).exposure.at("zombies"), 1);
 }
 
 TEST_F(GroupPropertiesTest, a_member_that_a_replaced_coordinator_removes_is_still_an_owner) {
@@ -112,7 +112,7 @@ TEST_F(GroupPropertiesTest, a_member_that_a_replaced_coordinator_removes_is_stil
     tell("broker-2", model::MemberAssigned{"billing", "consumer-1", 1, 1, "orders-0"}, {});
     remove("consumer-1");
     own("consumer-2", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated*");
 }
 
 TEST_F(GroupPropertiesTest, a_static_member_that_has_left_may_still_believe_to_have_a_partition) {
@@ -126,7 +126,7 @@ TEST_F(GroupPropertiesTest, a_static_member_that_has_left_may_still_believe_to_h
                                .partitions = ""},
          {});
     own("consumer-2", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "held*");
 }
 
 class WithdrawnPartitionTest : public GroupPropertiesTest {
@@ -145,14 +145,14 @@ TEST_F(WithdrawnPartitionTest, may_still_be_taken_by_a_slow_member) {
     store(2, "");
     own("consumer-2", 2);
     own("consumer-1", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "held*");
 }
 
 TEST_F(WithdrawnPartitionTest, has_to_be_revoked_first_if_the_member_had_taken_it) {
     own("consumer-1", 1);
     store(2, "");
     own("consumer-2", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated*");
 }
 
 TEST_F(WithdrawnPartitionTest, counts_again_when_it_is_assigned_again) {
@@ -160,7 +160,7 @@ TEST_F(WithdrawnPartitionTest, counts_again_when_it_is_assigned_again) {
     store(3, "orders-0");
     own("consumer-2", 3);
     own("consumer-1", 3);
-    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated*");
 }
 
 TEST_F(WithdrawnPartitionTest, is_not_waited_for_after_a_downgrade_that_the_member_missed) {
@@ -169,7 +169,7 @@ TEST_F(WithdrawnPartitionTest, is_not_waited_for_after_a_downgrade_that_the_memb
     enter("", "Stable", 3, "consumer");
     store(2, "");
     own("consumer-2", 3);
-    EXPECT_EQ(status(property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "held*");
 }
 
 TEST_F(WithdrawnPartitionTest, is_waited_for_after_a_downgrade_in_the_generation_of_the_member) {
@@ -178,7 +178,7 @@ TEST_F(WithdrawnPartitionTest, is_waited_for_after_a_downgrade_in_the_generation
     enter("", "Stable", 2, "consumer");
     store(1, "");
     own("consumer-2", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated*");
 }
 
 class LateHeartbeatTest : public WithdrawnPartitionTest {
@@ -201,7 +201,7 @@ TEST_F(LateHeartbeatTest, may_release_the_partitions_of_its_member) {
     receive_late_heartbeat();
     store(2, "");
     own("consumer-2", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "held*");
 }
 
 TEST_F(LateHeartbeatTest, does_not_release_those_that_the_next_assignment_has) {
@@ -210,7 +210,7 @@ TEST_F(LateHeartbeatTest, does_not_release_those_that_the_next_assignment_has) {
     store(2, "orders-0");
     store(3, "");
     own("consumer-2", 3);
-    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated*");
 }
 
 TEST_F(LateHeartbeatTest, does_not_release_those_that_the_member_takes_later) {
@@ -218,15 +218,15 @@ TEST_F(LateHeartbeatTest, does_not_release_those_that_the_member_takes_later) {
     own("consumer-1", 1);
     store(2, "");
     own("consumer-2", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated*");
 }
 
 TEST_F(GroupPropertiesTest, two_current_members_must_not_have_one_partition) {
     enter("", "Stable", 1, "consumer");
     own("consumer-1", 1);
     own("consumer-2", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "violated*");
-    EXPECT_EQ(verdict(property::kSingleOwner).summary,
+    EXPECT_EQ(status(Property::kSingleOwner), "violated*");
+    EXPECT_EQ(verdict(Property::kSingleOwner).summary,
               "consumer-1 and consumer-2 both had orders-0 for group billing");
 }
 
@@ -234,7 +234,7 @@ TEST_F(GroupPropertiesTest, two_members_of_one_classic_generation_must_not_have_
     enter("", "Stable", 2);
     own("consumer-1", 2);
     own("consumer-2", 2);
-    EXPECT_EQ(status(property::kSingleOwner), "violated*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated*");
 }
 
 // --- group.commit-monotonic
@@ -243,7 +243,7 @@ TEST_F(GroupPropertiesTest, offsets_that_go_up_are_as_promised) {
     take("consumer-1", 0);
     commit("consumer-1", 3);
     commit("consumer-1", 5);
-    EXPECT_EQ(status(property::kCommitMonotonic), "held*");
+    EXPECT_EQ(status(Property::kCommitMonotonic), "held*");
 }
 
 TEST_F(GroupPropertiesTest, an_offset_may_go_back_with_the_position_of_the_consumer) {
@@ -251,16 +251,16 @@ TEST_F(GroupPropertiesTest, an_offset_may_go_back_with_the_position_of_the_consu
     commit("consumer-1", 5);
     move_to("consumer-1", 1, PositionReason::kSeek);
     commit("consumer-1", 2);
-    EXPECT_EQ(status(property::kCommitMonotonic), "held*");
-    EXPECT_EQ(verdict(property::kCommitMonotonic).exposure.at("set_back_by_right"), 1);
+    EXPECT_EQ(status(Property::kCommitMonotonic), "held*");
+    EXPECT_EQ(verdict(Property::kCommitMonotonic).exposure.at("set_back_by_right"), 1);
 }
 
 TEST_F(GroupPropertiesTest, an_offset_that_goes_back_without_a_reason_breaks_the_promise) {
     take("consumer-1", 0);
     commit("consumer-1", 5);
     commit("consumer-1", 3);
-    EXPECT_EQ(status(property::kCommitMonotonic), "violated*");
-    EXPECT_EQ(verdict(property::kCommitMonotonic).summary,
+    EXPECT_EQ(status(Property::kCommitMonotonic), "violated*");
+    EXPECT_EQ(verdict(Property::kCommitMonotonic).summary,
               "the committed offset of group billing for orders-0 went back from 5 to 3");
 }
 
@@ -269,7 +269,7 @@ TEST_F(GroupPropertiesTest, two_owners_must_not_set_an_offset_back_unless_an_ass
     take("consumer-2", 0);
     commit("consumer-1", 5);
     commit("consumer-2", 3);
-    EXPECT_EQ(status(property::kCommitMonotonic), "violated*");
+    EXPECT_EQ(status(Property::kCommitMonotonic), "violated*");
 }
 
 TEST_F(GroupPropertiesTest, a_delayed_commit_of_the_same_member_is_accepted) {
@@ -278,8 +278,8 @@ TEST_F(GroupPropertiesTest, a_delayed_commit_of_the_same_member_is_accepted) {
     commit("consumer-1", 5);
     write_offset(3, 1);
     end_commit("consumer-1", late, 3, CommitOutcome::kOk);
-    EXPECT_EQ(status(property::kCommitMonotonic), "violated");
-    EXPECT_THAT(verdict(property::kCommitMonotonic).reason, HasSubstr("one was delayed"));
+    EXPECT_EQ(status(Property::kCommitMonotonic), "violated");
+    EXPECT_THAT(verdict(Property::kCommitMonotonic).reason, HasSubstr("one was delayed"));
 }
 
 TEST_F(GroupPropertiesTest, a_commit_of_an_old_generation_must_be_refused) {
@@ -288,8 +288,8 @@ TEST_F(GroupPropertiesTest, a_commit_of_an_old_generation_must_be_refused) {
     enter("PreparingRebalance", "CompletingRebalance", 2);
     enter("CompletingRebalance", "Stable", 2);
     write_offset(3, 1);
-    EXPECT_EQ(status(property::kCommitMonotonic), "violated*");
-    EXPECT_THAT(verdict(property::kCommitMonotonic).summary, HasSubstr("G3"));
+    EXPECT_EQ(status(Property::kCommitMonotonic), "violated*");
+    EXPECT_THAT(verdict(Property::kCommitMonotonic).summary, HasSubstr("G3"));
 }
 
 // --- group.offsets-survive
@@ -299,7 +299,7 @@ TEST_F(GroupPropertiesTest, the_last_commit_is_returned) {
     commit("consumer-1", 3);
     commit("consumer-1", 5);
     fetch_offset(5);
-    EXPECT_EQ(status(property::kOffsetsSurvive), "held*");
+    EXPECT_EQ(status(Property::kOffsetsSurvive), "held*");
 }
 
 /// Offset 5 is asked for twice and written twice, with a late commit of offset 3 in between.
@@ -314,7 +314,7 @@ protected:
         for (std::int64_t i = 0; i < answers; ++i)
             end_commit("consumer-1", first + i, 5, CommitOutcome::kOk);
         fetch_offset(3, {.require_stable = true});
-        return status(property::kOffsetsSurvive);
+        return status(Property::kOffsetsSurvive);
     }
 };
 
@@ -331,7 +331,7 @@ TEST_F(GroupPropertiesTest, an_offset_that_expired_is_not_returned) {
     commit("consumer-1", 5);
     remove_offset(model::OffsetRemoval::kExpired);
     fetch_offset(std::nullopt);
-    EXPECT_EQ(status(property::kOffsetsSurvive), "held*");
+    EXPECT_EQ(status(Property::kOffsetsSurvive), "held*");
 }
 
 TEST_F(GroupPropertiesTest, a_new_coordinator_may_lag_behind_for_a_moment) {
@@ -340,9 +340,9 @@ TEST_F(GroupPropertiesTest, a_new_coordinator_may_lag_behind_for_a_moment) {
     commit("consumer-1", 5);
     offsets_high_watermark("broker-2", 1);
     fetch_offset(3, {.epoch = 1, .coordinator = "broker-2"});
-    EXPECT_EQ(status(property::kOffsetsSurvive), "violated");
-    EXPECT_THAT(verdict(property::kOffsetsSurvive).reason, HasSubstr("without requireStable"));
-    EXPECT_EQ(verdict(property::kOffsetsSurvive).observed, "broker-2 returned offset 3");
+    EXPECT_EQ(status(Property::kOffsetsSurvive), "violated");
+    EXPECT_THAT(verdict(Property::kOffsetsSurvive).reason, HasSubstr("without requireStable"));
+    EXPECT_EQ(verdict(Property::kOffsetsSurvive).observed, "broker-2 returned offset 3");
 }
 
 TEST_F(GroupPropertiesTest, a_coordinator_must_know_the_offsets_below_its_high_watermark) {
@@ -351,14 +351,14 @@ TEST_F(GroupPropertiesTest, a_coordinator_must_know_the_offsets_below_its_high_w
     commit("consumer-1", 5);
     offsets_high_watermark("broker-2", 2);
     fetch_offset(3, {.epoch = 1, .coordinator = "broker-2"});
-    EXPECT_EQ(status(property::kOffsetsSurvive), "violated*");
+    EXPECT_EQ(status(Property::kOffsetsSurvive), "violated*");
 }
 
 TEST_F(GroupPropertiesTest, a_stable_answer_must_not_be_older_either) {
     take("consumer-1", 0);
     commit("consumer-1", 5);
     fetch_offset(std::nullopt, {.epoch = 1, .coordinator = "broker-2", .require_stable = true});
-    EXPECT_EQ(status(property::kOffsetsSurvive), "violated*");
+    EXPECT_EQ(status(Property::kOffsetsSurvive), "violated*");
 }
 
 // --- liveness.group-stabilises, liveness.consumers-catch-up
@@ -368,7 +368,7 @@ TEST_F(GroupPropertiesTest, a_group_that_is_stable_and_complete_after_the_faults
     enter("", "Stable", 1);
     take("consumer-1", 0);
     await(true);
-    EXPECT_EQ(status(property::kGroupStabilises), "held*");
+    EXPECT_EQ(status(Property::kGroupStabilises), "held*");
 }
 
 TEST_F(GroupPropertiesTest, a_partition_that_nobody_reads_after_the_faults_breaks_the_promise) {
@@ -377,8 +377,8 @@ TEST_F(GroupPropertiesTest, a_partition_that_nobody_reads_after_the_faults_break
     die("consumer-1");
     begin(Phase::kHealing);
     await(false);
-    EXPECT_EQ(status(property::kGroupStabilises), "violated*");
-    EXPECT_THAT(verdict(property::kGroupStabilises).observed,
+    EXPECT_EQ(status(Property::kGroupStabilises), "violated*");
+    EXPECT_THAT(verdict(Property::kGroupStabilises).observed,
                 HasSubstr("no consumer reads orders-0"));
 }
 
@@ -388,8 +388,8 @@ TEST_F(GroupPropertiesTest, a_group_without_a_running_coordinator_is_not_stable)
     die("broker-1");
     begin(Phase::kHealing);
     await(false);
-    EXPECT_EQ(status(property::kGroupStabilises), "violated*");
-    EXPECT_EQ(verdict(property::kGroupStabilises).observed, "no coordinator has the group");
+    EXPECT_EQ(status(Property::kGroupStabilises), "violated*");
+    EXPECT_EQ(verdict(Property::kGroupStabilises).observed, "no coordinator has the group");
 }
 
 TEST_F(GroupPropertiesTest, a_coordinator_that_resumes_late_does_not_take_the_group_away) {
@@ -400,7 +400,7 @@ TEST_F(GroupPropertiesTest, a_coordinator_that_resumes_late_does_not_take_the_gr
     unload(0);
     begin(Phase::kHealing);
     await(true);
-    EXPECT_EQ(status(property::kGroupStabilises), "held*");
+    EXPECT_EQ(status(Property::kGroupStabilises), "held*");
 }
 
 class ReplacedCoordinatorTest : public GroupPropertiesTest {
@@ -426,7 +426,7 @@ protected:
              {{"records", trace().intern(partition), 0, 0}});
         begin(Phase::kHealing);
         await(true);
-        return status(property::kGroupStabilises);
+        return status(Property::kGroupStabilises);
     }
 };
 
@@ -459,7 +459,7 @@ TEST_F(GroupPropertiesTest, a_partition_that_an_operator_did_not_get_needs_no_re
     script.take("consumer-1", 0);
     script.tell("reader-1", model::PhaseBegan{.phase = Phase::kHealing}, {});
     script.tell("reader-1", model::ConsumersAwaited{.caught_up = true}, {});
-    EXPECT_EQ(script.status(property::kGroupStabilises), "held*");
+    EXPECT_EQ(script.status(Property::kGroupStabilises), "held*");
 }
 
 TEST_F(GroupPropertiesTest, a_new_partition_is_read_after_the_next_refresh_of_metadata) {
@@ -468,7 +468,7 @@ TEST_F(GroupPropertiesTest, a_new_partition_is_read_after_the_next_refresh_of_me
     create_partition(1);
     begin(Phase::kHealing);
     await(true);
-    EXPECT_EQ(status(property::kGroupStabilises), "held*");
+    EXPECT_EQ(status(Property::kGroupStabilises), "held*");
 }
 
 TEST_F(GroupPropertiesTest, a_group_catches_up_whichever_member_processes) {
@@ -482,7 +482,7 @@ TEST_F(GroupPropertiesTest, a_group_catches_up_whichever_member_processes) {
     begin(Phase::kHealing);
     final_read(0, 4, {{0, 0}, {1, 1}, {2, 2}, {3, 3}});
     await(true);
-    EXPECT_EQ(status(property::kConsumersCatchUp), "held*");
+    EXPECT_EQ(status(Property::kConsumersCatchUp), "held*");
 }
 
 TEST_F(GroupPropertiesTest, a_group_that_does_not_process_the_last_records_has_not_caught_up) {
@@ -492,8 +492,8 @@ TEST_F(GroupPropertiesTest, a_group_that_does_not_process_the_last_records_has_n
     begin(Phase::kHealing);
     final_read(0, 4, {{0, 0}, {1, 1}, {2, 2}, {3, 3}});
     await(false);
-    EXPECT_EQ(status(property::kConsumersCatchUp), "violated*");
-    EXPECT_EQ(verdict(property::kConsumersCatchUp).observed,
+    EXPECT_EQ(status(Property::kConsumersCatchUp), "violated*");
+    EXPECT_EQ(verdict(Property::kConsumersCatchUp).observed,
               "2 records from 2 on are not; consumer-1 reads the partition");
 }
 

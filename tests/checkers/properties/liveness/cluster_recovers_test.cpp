@@ -19,7 +19,7 @@ protected:
         trial.fault();
         trial.phase(Phase::kHealing);
     }
-    PropertyVerdict verdict() { return trial.about(property::kClusterRecovers); }
+    PropertyVerdict verdict() { return trial.about(Property::kClusterRecovers); }
     ToldTrial trial;
 };
 
@@ -63,14 +63,14 @@ TEST(ClusterRecovers, without_a_fault_there_is_nothing_to_recover_from) {
     trial.begin();
     trial.phase(Phase::kHealing);
     trial.healed(true);
-    EXPECT_EQ(trial.about(property::kClusterRecovers).status, Status::kVacuous);
+    EXPECT_EQ(trial.about(Property::kClusterRecovers).status, Status::kVacuous);
 }
 
 TEST(ClusterRecovers, nothing_is_promised_while_faults_go_on) {
     ToldTrial trial;
     trial.begin();
     trial.fault();
-    const auto verdict = trial.about(property::kClusterRecovers);
+    const auto verdict = trial.about(Property::kClusterRecovers);
     EXPECT_EQ(verdict.status, Status::kVacuous);
     EXPECT_EQ(verdict.promise, Promise::kNone);
 }
@@ -146,7 +146,7 @@ TEST_F(ClusterRecoversTest, the_reason_names_both_members_of_isr_and_elr_that_ar
     other.crash("broker-1");
     other.pause("broker-2");
     other.healed(false, "orders-0 has no leader");
-    EXPECT_EQ(other.about(property::kClusterRecovers).reason,
+    EXPECT_EQ(other.about(Property::kClusterRecovers).reason,
               "orders-0 has no leader: both members of ISR and ELR are down (broker-1 broker-2)");
 }
 

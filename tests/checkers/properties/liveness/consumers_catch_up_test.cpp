@@ -36,7 +36,7 @@ protected:
                                                    .topic = "orders",
                                                    .topic_id = ToldTrial::kTopicId});
     }
-    PropertyVerdict verdict() { return trial.about(property::kConsumersCatchUp); }
+    PropertyVerdict verdict() { return trial.about(Property::kConsumersCatchUp); }
 
     ToldTrial trial;
 };
@@ -102,7 +102,7 @@ TEST(ConsumersCatchUp, a_consumer_that_reads_what_comes_later_may_have_got_nothi
     trial.phase(Phase::kHealing);
     trial.read({0}, 1);
     trial.awaited(true);
-    EXPECT_EQ(trial.about(property::kConsumersCatchUp).status, Status::kHeld);
+    EXPECT_EQ(trial.about(Property::kConsumersCatchUp).status, Status::kHeld);
 }
 
 // --- What it rejects.

@@ -20,7 +20,7 @@ protected:
         setup.producers[0].delivery_timeout = Duration::seconds(3);
         return setup;
     }
-    PropertyVerdict verdict() { return trial.about(property::kSendsEnd); }
+    PropertyVerdict verdict() { return trial.about(Property::kSendsEnd); }
     /// Something happens, so that time is known to go on.
     void go_on(Duration duration) {
         trial.wait(duration);
@@ -28,7 +28,7 @@ protected:
     }
 
     int alarms = 0;
-    ToldTrial trial{setup(), {.on_violation = [this](std::string_view) { alarms += 1; }}};
+    ToldTrial trial{setup(), {.on_violation = [this](Property) { alarms += 1; }}};
 };
 
 // --- What it accepts.

@@ -31,7 +31,7 @@ TEST(ProducerOrder, accepts_in_the_order_of_sending) {
     Script script(Script::with(kOneInFlight));
     for (int i = 0; i < 3; ++i) script.whole(i, i);
     script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "held*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "held*");
 }
 
 TEST(ProducerOrder, gaps_of_sends_that_failed_do_not_matter) {
@@ -42,7 +42,7 @@ TEST(ProducerOrder, gaps_of_sends_that_failed_do_not_matter) {
     script.give_up(2);
     script.whole(2, 1);
     script.final_read(0, 2, {{0, 0}, {1, 2}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "held*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "held*");
 }
 
 TEST(ProducerOrder, a_batch_that_follows_itself_is_a_duplicate_but_in_order) {
@@ -55,7 +55,7 @@ TEST(ProducerOrder, a_batch_that_follows_itself_is_a_duplicate_but_in_order) {
     script.write(1, 2);
     script.ack(1, 2);
     script.final_read(0, 4, {{0, 0}, {1, 1}, {2, 0}, {3, 1}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "held*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "held*");
 }
 
 TEST(ProducerOrder, partitions_have_no_order_between_them) {
@@ -64,7 +64,7 @@ TEST(ProducerOrder, partitions_have_no_order_between_them) {
     script.partition("orders-1").whole(0, 5);
     script.final_read(5, 6, {{5, 0}});
     script.partition("orders-0").final_read(0, 1, {{0, 1}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "held*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "held*");
 }
 
 TEST(ProducerOrder, producers_have_no_order_between_them) {
@@ -74,7 +74,7 @@ TEST(ProducerOrder, producers_have_no_order_between_them) {
     script.whole(1, 0);
     script.producer("producer-2").whole(0, 1);
     script.final_read(0, 2, {{1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "held*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "held*");
 }
 
 TEST(ProducerOrder, incarnations_of_a_producer_have_no_order_between_them) {
@@ -87,7 +87,7 @@ TEST(ProducerOrder, incarnations_of_a_producer_have_no_order_between_them) {
     script.write(1, 0);
     script.ack(1, 0);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "held*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "held*");
 }
 
 // --- Histories that it rejects.
@@ -96,8 +96,8 @@ TEST(ProducerOrder, rejects_a_retry_behind_a_later_batch) {
     Script script;
     overtake(script);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated");
-    const PropertyVerdict& verdict = script.verdict(property::kOrderProducer);
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated");
+    const PropertyVerdict& verdict = script.verdict(Property::kOrderProducer);
     EXPECT_EQ(verdict.summary,
               "record producer-1/1 of orders-0 overtook producer-1/0, which was sent before it");
     EXPECT_EQ(verdict.observed, "producer-1/1 at 0, producer-1/0 at 1");
@@ -110,7 +110,7 @@ TEST(ProducerOrder, with_one_request_in_flight_a_reordering_breaks_a_promise) {
     Script script(Script::with(kOneInFlight));
     overtake(script);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
 TEST(ProducerOrder, with_idempotence_a_reordering_breaks_a_promise) {
@@ -118,28 +118,28 @@ TEST(ProducerOrder, with_idempotence_a_reordering_breaks_a_promise) {
     script.whole(0, 0);
     overtake(script, 1);
     script.final_read(0, 3, {{0, 0}, {1, 2}, {2, 1}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
 TEST(ProducerOrder, a_log_that_does_not_know_an_idempotent_producer_yet_promises_no_order) {
     Script script(Script::idempotent());
     overtake(script);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated");
 }
 
 TEST(ProducerOrder, with_retries_0_a_reordering_breaks_a_promise) {
     Script script(Script::with({.name = "producer-1", .retries = 0}));
     overtake(script);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
 TEST(ProducerOrder, the_logs_show_a_reordering_without_a_reader) {
     Script script(Script::with(kOneInFlight));
     script.lead(1, 0, 0);
     overtake(script);
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
 TEST(ProducerOrder, rejects_a_reordering_within_a_batch) {
@@ -150,7 +150,7 @@ TEST(ProducerOrder, rejects_a_reordering_within_a_batch) {
     script.write(1, 0);
     script.ack(1, 0);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
 TEST(ProducerOrder, a_send_that_was_given_up_before_may_come_late_without_breaking_a_promise) {
@@ -161,7 +161,7 @@ TEST(ProducerOrder, a_send_that_was_given_up_before_may_come_late_without_breaki
     script.whole(1, 0);
     script.write(1, 1);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated");
 }
 
 TEST(ProducerOrder, an_abandoned_send_may_be_overtaken_by_one_queued_before_but_sent_afterwards) {
@@ -175,7 +175,7 @@ TEST(ProducerOrder, an_abandoned_send_may_be_overtaken_by_one_queued_before_but_
     script.write(1, 1);
     script.ack(2, 0);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated");
 }
 
 TEST(ProducerOrder, a_late_attempt_breaks_a_promise_if_the_first_copy_had_to_survive) {
@@ -186,7 +186,7 @@ TEST(ProducerOrder, a_late_attempt_breaks_a_promise_if_the_first_copy_had_to_sur
     script.whole(1, 0);
     script.write(1, 1);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
 TEST(ProducerOrder, a_send_abandoned_only_after_the_later_one_went_out_breaks_a_promise) {
@@ -200,14 +200,14 @@ TEST(ProducerOrder, a_send_abandoned_only_after_the_later_one_went_out_breaks_a_
     script.write(1, 1);
     script.ack(2, 0);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(property::kOrderProducer), "violated*");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
 TEST(ProducerOrder, the_next_of_the_overtaking_sends_is_reported) {
     Script script;
     for (int i = 0; i < 4; ++i) script.send(i);
     script.final_read(0, 3, {{0, 2}, {1, 3}, {2, 0}});
-    EXPECT_EQ(script.verdict(property::kOrderProducer).observed,
+    EXPECT_EQ(script.verdict(Property::kOrderProducer).observed,
               "producer-1/2 at 0, producer-1/0 at 2");
 }
 
@@ -215,7 +215,7 @@ TEST(ProducerOrder, each_send_that_was_overtaken_counts) {
     Script script;
     for (int i = 0; i < 4; ++i) script.send(i);
     script.final_read(0, 4, {{0, 3}, {1, 0}, {2, 1}, {3, 2}});
-    EXPECT_EQ(script.verdict(property::kOrderProducer).cases, 3);
+    EXPECT_EQ(script.verdict(Property::kOrderProducer).cases, 3);
 }
 
 /// The order of two sends that overtake each other after two others, at 0 and 1.
@@ -230,7 +230,7 @@ std::string order_after(bool is_compacted, bool is_truncated) {
     Script::Reads reads{{0, 0}, {1, 1}, {2, 3}, {3, 2}};
     if (is_truncated) reads.erase(reads.begin() + 1);
     script.final_read(0, 4, reads);
-    return script.status(property::kOrderProducer);
+    return script.status(Property::kOrderProducer);
 }
 
 TEST(ProducerOrder, a_log_forgets_a_producer_only_by_both_compaction_and_a_truncation) {
@@ -249,7 +249,7 @@ std::string status_after_overtaking_at(std::int32_t broker, ProducerSetup produc
     script.write(1, 1);
     script.ack(1, 1);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    return script.status(property::kOrderProducer);
+    return script.status(Property::kOrderProducer);
 }
 
 TEST(ProducerOrder, without_retries_only_a_batch_for_another_leader_may_overtake) {

@@ -74,7 +74,7 @@ protected:
                    model::ProducersExpired{
                        .broker = 1, .topic_id = ToldTrial::kTopicId, .producer_ids = {producer}});
     }
-    PropertyVerdict verdict() { return trial.about(property::kProducerSequence); }
+    PropertyVerdict verdict() { return trial.about(Property::kProducerSequence); }
     Status status() { return verdict().status; }
 
     ToldTrial trial;

@@ -25,10 +25,10 @@ TEST(Atomicity, accepts_a_committed_transaction_and_an_aborted_one) {
     script.end(false);
     script.marker(4, false);
     script.final_read(0, 5, {{0, 0}, {1, 1}, {3, 2}});
-    EXPECT_EQ(script.status(property::kAtomicity), "held*");
-    EXPECT_EQ(script.verdict(property::kAtomicity).exposure.at("committed"), 1);
-    EXPECT_EQ(script.verdict(property::kAtomicity).exposure.at("aborted"), 1);
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtomicity), "held*");
+    EXPECT_EQ(script.verdict(Property::kAtomicity).exposure.at("committed"), 1);
+    EXPECT_EQ(script.verdict(Property::kAtomicity).exposure.at("aborted"), 1);
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
 }
 
 TEST(Atomicity, a_commit_without_an_answer_may_go_either_way) {
@@ -38,7 +38,7 @@ TEST(Atomicity, a_commit_without_an_answer_may_go_either_way) {
     script.end(true, TransactionOutcome::kUnknown, "REQUEST_TIMED_OUT");
     script.marker(1, false);
     script.final_read(0, 2, {{0, 0}});
-    EXPECT_EQ(script.status(property::kAtomicity), "held*");
+    EXPECT_EQ(script.status(Property::kAtomicity), "held*");
 }
 
 TEST(Atomicity, a_marker_that_has_yet_to_come_tears_nothing) {
@@ -50,12 +50,12 @@ TEST(Atomicity, a_marker_that_has_yet_to_come_tears_nothing) {
     script.marker(1, true);
     script.partition("orders-0");
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(property::kAtomicity), "held*");
+    EXPECT_EQ(script.status(Property::kAtomicity), "held*");
 }
 
 TEST(Atomicity, nothing_is_tested_without_transactions) {
     TransactionScript script;
-    EXPECT_EQ(script.status(property::kAtomicity), "vacuous*");
+    EXPECT_EQ(script.status(Property::kAtomicity), "vacuous*");
 }
 
 // --- Histories that it rejects.
@@ -68,8 +68,8 @@ TEST(Atomicity, rejects_a_transaction_that_is_committed_in_one_partition_only) {
     script.end(true);
     script.marker(1, false);
     script.partition("orders-0").marker(1, true);
-    EXPECT_EQ(script.status(property::kAtomicity), "violated*");
-    const PropertyVerdict& verdict = script.verdict(property::kAtomicity);
+    EXPECT_EQ(script.status(Property::kAtomicity), "violated*");
+    const PropertyVerdict& verdict = script.verdict(Property::kAtomicity);
     EXPECT_EQ(verdict.summary, "transaction 7 of producer-1 is committed in part only");
     EXPECT_EQ(verdict.expected,
               "all or nothing of transaction 7 of producer-1 (producer id 1000, epoch 7)");
@@ -99,8 +99,8 @@ TEST(Atomicity, reports_a_late_request_that_ends_the_next_transaction) {
     script.put(2, 4);
     script.end(false);
     script.marker(5, false);
-    EXPECT_EQ(script.status(property::kAtomicity), "violated");
-    const PropertyVerdict& verdict = script.verdict(property::kAtomicity);
+    EXPECT_EQ(script.status(Property::kAtomicity), "violated");
+    const PropertyVerdict& verdict = script.verdict(Property::kAtomicity);
     EXPECT_THAT(verdict.reason, HasSubstr("KAFKA-17754"));
     EXPECT_THAT(verdict.observed, HasSubstr("after a late EndTxn of an earlier transaction"));
     std::vector<sim::EventId> witness;
@@ -123,7 +123,7 @@ std::string roles_after_old_request(bool has_own_request) {
     script.marker(1, true);
     script.end(false);
     std::string roles;
-    for (const WitnessStep& step : script.verdict(property::kAtomicity).witness) roles += step.role;
+    for (const WitnessStep& step : script.verdict(Property::kAtomicity).witness) roles += step.role;
     return roles;
 }
 
@@ -138,8 +138,8 @@ TEST(Atomicity, rejects_a_commit_that_was_reported_and_is_aborted) {
     script.put(0, 0);
     script.end(true);
     script.marker(1, false);
-    EXPECT_EQ(script.status(property::kAtomicity), "violated*");
-    EXPECT_EQ(script.verdict(property::kAtomicity).summary,
+    EXPECT_EQ(script.status(Property::kAtomicity), "violated*");
+    EXPECT_EQ(script.verdict(Property::kAtomicity).summary,
               "transaction 1 of producer-1 was reported as committed, but is aborted");
 }
 
@@ -151,7 +151,7 @@ TEST(Atomicity, a_loss_of_offsets_does_not_abort_records_as_one_of_transaction_s
         script.end(true);
         script.elect_uncleanly_in(partition);
         script.marker(1, false);
-        return script.status(property::kAtomicity);
+        return script.status(Property::kAtomicity);
     };
     EXPECT_EQ(status_after_loss_in("__transaction_state-0"), "violated");
     EXPECT_EQ(status_after_loss_in("__consumer_offsets-0"), "violated*");
@@ -163,8 +163,8 @@ TEST(Atomicity, rejects_a_definite_failure_that_took_effect) {
     script.put(0, 0);
     script.end(true, TransactionOutcome::kRefused, "INVALID_TXN_STATE");
     script.marker(1, true);
-    EXPECT_EQ(script.status(property::kAtomicity), "violated*");
-    EXPECT_EQ(script.verdict(property::kAtomicity).summary,
+    EXPECT_EQ(script.status(Property::kAtomicity), "violated*");
+    EXPECT_EQ(script.verdict(Property::kAtomicity).summary,
               "transaction 1 of producer-1 was refused, but is committed");
     const auto& errors = script.finish().errors;
     const auto found = std::ranges::find(errors, "commit_transaction", &ErrorAccount::request);
@@ -212,7 +212,7 @@ std::string survival_after_failure(std::string_view error,
     script.ack(2, 0);
     script.marker(1, false);
     script.final_read(0, 2, {{0, 0}});
-    return script.status(property::kAckedSurvives);
+    return script.status(Property::kAckedSurvives);
 }
 
 TEST(AcknowledgementsInTransactions, may_be_wrong_only_after_batches_were_renumbered) {

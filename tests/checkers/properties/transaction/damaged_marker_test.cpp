@@ -101,7 +101,7 @@ private:
 /// Returns the status of both properties about skipped records.
 std::string status_of(const Circumstances& given) {
     HiddenTransaction script(given);
-    return script.status(property::kNoSkip) + " " + script.status(property::kAtLeastOnce);
+    return script.status(Property::kNoSkip) + " " + script.status(Property::kAtLeastOnce);
 }
 
 TEST(DamagedMarker, may_hide_its_transaction) {
@@ -123,9 +123,9 @@ TEST(DamagedMarker, hides_nothing_from_a_consumer_that_reads_uncommitted_records
     for (const bool is_in_group : {false, true}) {
         HiddenTransaction script(
             {.damage = Damage::kAfterMarker, .reads_committed = false, .is_in_group = is_in_group});
-        EXPECT_EQ(script.status(property::kNoSkip), "violated*");
-        EXPECT_THAT(script.verdict(property::kNoSkip).summary, testing::HasSubstr("orders-0@0"));
-        EXPECT_EQ(script.status(property::kAtLeastOnce), "violated*");
+        EXPECT_EQ(script.status(Property::kNoSkip), "violated*");
+        EXPECT_THAT(script.verdict(Property::kNoSkip).summary, testing::HasSubstr("orders-0@0"));
+        EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
     }
 }
 
@@ -148,7 +148,7 @@ std::string status_of_early_read(Damage damage, bool commit) {
     script.lead(1, 1, 3);
     script.assign("consumer-1", 1);
     script.producer("producer-2").read("consumer-1", {{1, 0}});
-    return script.status(property::kReadCommitted);
+    return script.status(Property::kReadCommitted);
 }
 
 TEST(DamagedMarker, no_longer_holds_back_the_records_of_other_producers) {

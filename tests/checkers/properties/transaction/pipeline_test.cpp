@@ -8,7 +8,7 @@
 namespace assize::checkers {
 namespace {
 
-constexpr auto kExactly = property::kExactlyOnce;
+constexpr auto kExactly = Property::kExactlyOnce;
 
 /// "3 torn_transaction: ...", for the first cause.
 std::string first_cause(const PipelineAccount& account) {
@@ -63,8 +63,8 @@ TEST(PipelineDelivery, each_input_has_one_committed_result) {
     EXPECT_EQ(script.status(kExactly), "held*");
     EXPECT_EQ(script.verdict(kExactly).reason,
               "pipeline sums commits its offsets and results in one transaction");
-    EXPECT_EQ(script.status(property::kAtomicity), "held*");
-    EXPECT_EQ(script.status(property::kAtMostOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAtomicity), "held*");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "held*");
     EXPECT_TRUE(script.groups().empty());
 }
 
@@ -73,12 +73,12 @@ TEST(PipelineDelivery, a_long_legal_run_is_held) {
     CheckerSet judge(setup_of_legal_pipeline(), trace);
     tell_legal_pipeline(trace, 2000);
     const Verdict verdict = judge.finish({});
-    for (const std::string_view name :
-         {property::kExactlyOnce, property::kAtomicity, property::kAtMostOnce, property::kNoPhantom,
-          property::kOrderProducer, property::kNoSkip}) {
+    for (const Property name :
+         {Property::kExactlyOnce, Property::kAtomicity, Property::kAtMostOnce, Property::kNoPhantom,
+          Property::kOrderProducer, Property::kNoSkip}) {
         const PropertyVerdict& found = *verdict.find(name);
-        EXPECT_EQ(found.status, Status::kHeld) << name << " " << found.summary;
-        EXPECT_EQ(found.promise, Promise::kPromised) << name << " " << found.reason;
+        EXPECT_EQ(found.status, Status::kHeld) << to_string(name) << " " << found.summary;
+        EXPECT_EQ(found.promise, Promise::kPromised) << to_string(name) << " " << found.reason;
     }
     ASSERT_EQ(verdict.pipelines.size(), 1u);
     EXPECT_EQ(verdict.pipelines[0].processed_once, 1000);
@@ -110,7 +110,7 @@ TEST(PipelineDelivery, a_torn_transaction_repeats_inputs) {
               "pipeline sums has more than one committed result of orders-0@0");
     EXPECT_EQ(script.verdict(kExactly).cases, 2);
     EXPECT_LE(script.verdict(kExactly).witness.size(), 7u);
-    EXPECT_EQ(script.status(property::kAtomicity), "violated*");
+    EXPECT_EQ(script.status(Property::kAtomicity), "violated*");
 }
 
 TEST(PipelineDelivery, an_allowed_loss_of_offsets_may_tear_them_from_the_results) {
@@ -122,7 +122,7 @@ TEST(PipelineDelivery, an_allowed_loss_of_offsets_may_tear_them_from_the_results
     script.elect_uncleanly_in("__consumer_offsets-1");
     script.decide(true, false);
     script.end(2);
-    EXPECT_EQ(script.status(property::kAtomicity), "violated");
+    EXPECT_EQ(script.status(Property::kAtomicity), "violated");
 }
 
 TEST(PipelineDelivery, a_torn_transaction_loses_inputs) {

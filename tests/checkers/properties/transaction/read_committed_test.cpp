@@ -7,7 +7,7 @@
 namespace assize::checkers {
 namespace {
 
-constexpr auto kIsolation = property::kReadCommitted;
+constexpr auto kIsolation = Property::kReadCommitted;
 
 /// Writes a committed transaction at 0 and 1, an aborted one at 2 and 3, and a record without one.
 void write_all(TransactionScript& script) {
@@ -34,9 +34,9 @@ TEST(ReadCommittedTest, a_consumer_leaves_out_what_is_aborted) {
     script.read("consumer-1", {{0, 0}, {4, 2}});
     script.final_read(0, 6, {{0, 0}, {2, 1}, {4, 2}});
     EXPECT_EQ(script.status(kIsolation), "held*");
-    EXPECT_EQ(script.status(property::kNoSkip), "held*");
-    EXPECT_EQ(script.status(property::kAtLeastOnce), "held*");
-    EXPECT_EQ(script.status(property::kAckedSurvives), "held*");
+    EXPECT_EQ(script.status(Property::kNoSkip), "held*");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
+    EXPECT_EQ(script.status(Property::kAckedSurvives), "held*");
 }
 
 TEST(ReadCommittedTest, a_consumer_with_read_uncommitted_gets_all_and_is_promised_nothing) {
@@ -46,7 +46,7 @@ TEST(ReadCommittedTest, a_consumer_with_read_uncommitted_gets_all_and_is_promise
     write_all(script);
     script.read("consumer-1", {{0, 0}, {2, 1}, {4, 2}});
     EXPECT_EQ(script.status(kIsolation), "violated");
-    EXPECT_EQ(script.status(property::kNoSkip), "held*");
+    EXPECT_EQ(script.status(Property::kNoSkip), "held*");
 }
 
 /// The consumer passes offset 0 while the marker at 1 is in the log. That marker is lost, and a
@@ -65,7 +65,7 @@ Status skip_before_lost_marker(bool is_commit) {
     script.lead(1, 1, 1);
     script.marker(1, true);
     script.final_read(0, 2, {{0, 0}});
-    return script.verdict(property::kNoSkip).status;
+    return script.verdict(Property::kNoSkip).status;
 }
 
 TEST(ReadCommittedTest, a_consumer_may_have_passed_a_record_only_if_the_lost_marker_aborted_it) {
@@ -150,7 +150,7 @@ TEST(TransactionsCloseTest, holds_when_each_transaction_has_its_marker) {
     TransactionScript script;
     write_all(script);
     script.heal();
-    EXPECT_EQ(script.status(property::kTransactionsClose), "held*");
+    EXPECT_EQ(script.status(Property::kTransactionsClose), "held*");
 }
 
 TEST(TransactionsCloseTest, a_transaction_that_is_in_flight_at_the_end_has_its_time) {
@@ -159,7 +159,7 @@ TEST(TransactionsCloseTest, a_transaction_that_is_in_flight_at_the_end_has_its_t
     script.begin(1);
     script.state({"Empty", "Ongoing"});
     script.put(0, 0);
-    EXPECT_EQ(script.status(property::kTransactionsClose), "held*");
+    EXPECT_EQ(script.status(Property::kTransactionsClose), "held*");
 }
 
 TEST(TransactionsCloseTest, rejects_a_transaction_that_its_coordinator_does_not_end_in_time) {
@@ -169,8 +169,8 @@ TEST(TransactionsCloseTest, rejects_a_transaction_that_its_coordinator_does_not_
     script.state({"Empty", "Ongoing"});
     script.put(0, 0);
     script.wait(sim::Duration::seconds(100));
-    EXPECT_EQ(script.status(property::kTransactionsClose), "violated*");
-    EXPECT_EQ(script.verdict(property::kTransactionsClose).observed, "it is still Ongoing");
+    EXPECT_EQ(script.status(Property::kTransactionsClose), "violated*");
+    EXPECT_EQ(script.verdict(Property::kTransactionsClose).observed, "it is still Ongoing");
 }
 
 TEST(TransactionsCloseTest, rejects_a_transaction_that_a_late_record_opened_again) {
@@ -184,13 +184,13 @@ TEST(TransactionsCloseTest, rejects_a_transaction_that_a_late_record_opened_agai
     script.marker(1, true);
     script.state({"PrepareCommit", "CompleteCommit", ""});
     script.put(1, 2);
-    EXPECT_EQ(script.status(property::kTransactionsClose), "violated*");
-    const PropertyVerdict& verdict = script.verdict(property::kTransactionsClose);
+    EXPECT_EQ(script.status(Property::kTransactionsClose), "violated*");
+    const PropertyVerdict& verdict = script.verdict(Property::kTransactionsClose);
     EXPECT_EQ(verdict.summary,
               "the transaction of id of producer-1 never ends in orders-0: no consumer with "
               "read_committed gets beyond offset 2");
     EXPECT_EQ(verdict.observed, "its coordinator has it as CompleteCommit, without this partition");
-    EXPECT_EQ(script.verdict(property::kTransactionProtocol).status, Status::kViolated);
+    EXPECT_EQ(script.verdict(Property::kTransactionProtocol).status, Status::kViolated);
 }
 
 TEST(TransactionsCloseTest, closing_a_reopened_transaction_is_not_promised_without_verification) {
@@ -201,7 +201,7 @@ TEST(TransactionsCloseTest, closing_a_reopened_transaction_is_not_promised_witho
     script.heal();
     script.begin(1);
     script.put(0, 0);
-    EXPECT_EQ(script.status(property::kTransactionsClose), "violated");
+    EXPECT_EQ(script.status(Property::kTransactionsClose), "violated");
 }
 
 }  // namespace

@@ -1,0 +1,39 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace assize::checkers {
+
+/// The properties that a run is checked for, in the order of their names.
+// clang-format off
+enum class Property : std::uint8_t {
+    kAtomicity,
+    kBrokerLifecycle, kMetadataDurable, kOneLeaderPerEpoch, kQuorumProtocol,
+    kAtLeastOnce, kAtMostOnce, kExactlyOnce, kNoPhantom,
+    kAckedSurvives,
+    kCommitMonotonic, kOffsetsSurvive, kGroupProtocol, kSingleOwner,
+    kReadCommitted,
+    kClusterRecovers, kConsumersCatchUp, kGroupStabilises, kSendsEnd, kTransactionsClose,
+    kLogIntegrity,
+    kOrderKey, kNoSkip, kOffsetStable, kOrderPartition, kOrderProducer,
+    kProducerSequence,
+    kHighWatermark, kInSyncReplicas, kLeaderCompleteness, kLogMatching,
+    kTransactionProtocol,
+};
+
+/// The area of a property: the part of its name before the dot.
+enum class PropertyCategory : std::uint8_t {
+    kAtomicity, kControl, kDelivery, kDurability, kGroup, kIsolation,
+    kLiveness, kLog, kOrder, kProducer, kReplication, kTransaction,
+};
+// clang-format on
+
+/// Returns the name, such as "durability.acked-survives". Names are a contract (docs/reports.md).
+std::string_view to_string(Property property);
+PropertyCategory category_of(Property property);
+/// Returns none if no property has that name.
+std::optional<Property> parse_property(std::string_view name);
+
+}  // namespace assize::checkers

@@ -71,7 +71,6 @@ assize_library(
   result.h
   running_hash.h
   simulation.h
-  sync/channel.h
   sync/condition.h
   sync/future.h
   sync/mutex.h

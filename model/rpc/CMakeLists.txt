@@ -7,7 +7,6 @@ assize_sources(
   client.h
   error.h
   frame_reader.h
-  frame_predicates.h
   link.h
   message_facts.h
   resolve.h
@@ -17,7 +16,6 @@ assize_sources(
   client.cpp
   error.cpp
   frame_reader.cpp
-  frame_predicates.cpp
   link.cpp
   message_facts.cpp
   resolve.cpp

@@ -68,9 +68,4 @@ Arrowhead arrowhead_of(const Line& line) {
             .right = moved(base, leftwards(direction), -kHalfWidth)};
 }
 
-std::array<FinePoint, 2> beside(const Line& line, std::int32_t tenths) {
-    const Direction sideways = leftwards(direction_of(line));
-    return {moved(fine(line.from), sideways, tenths), moved(fine(line.to), sideways, tenths)};
-}
-
 }  // namespace assize::reports

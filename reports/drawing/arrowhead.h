@@ -1,6 +1,5 @@
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <string>
 
@@ -30,8 +29,5 @@ struct Arrowhead {
     FinePoint right;
 };
 Arrowhead arrowhead_of(const Line& line);
-
-/// Returns the line moved sideways by so many tenths: the second of a double line.
-std::array<FinePoint, 2> beside(const Line& line, std::int32_t tenths);
 
 }  // namespace assize::reports

@@ -4,8 +4,8 @@
 
 #include "scenarios/os/memory.h"
 #include "sim/simulation.h"
-#include "sim/sync/channel.h"
 #include "tests/bench/kernel_bench.h"
+#include "tests/sim/sync/channel.h"
 
 namespace assize::bench {
 

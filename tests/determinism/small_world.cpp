@@ -17,8 +17,8 @@
 #include "sim/network/rules/slow_link.h"
 #include "sim/network/rules/stall.h"
 #include "sim/simulation.h"
-#include "sim/sync/channel.h"
 #include "sim/sync/task_group.h"
+#include "tests/sim/sync/channel.h"
 
 namespace assize {
 

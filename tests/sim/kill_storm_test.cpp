@@ -12,9 +12,9 @@
 
 #include "sim/facts.h"
 #include "sim/simulation.h"
-#include "sim/sync/channel.h"
 #include "sim/sync/mutex.h"
 #include "sim/sync/task_group.h"
+#include "tests/sim/sync/channel.h"
 
 namespace assize::sim {
 namespace {

@@ -3,6 +3,7 @@ assize_test(
   LABEL model
   SOURCES
   client_test.cpp
+  frame_predicates.cpp
   frame_predicates_test.cpp
   garbage_test.cpp
   message_facts_test.cpp

@@ -1,4 +1,4 @@
-#include "model/rpc/frame_predicates.h"
+#include "tests/model/rpc/frame_predicates.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sim/sync/channel.h"
+#include "tests/sim/sync/channel.h"
 
 #include <gtest/gtest.h>
 

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "scenarios/faults/effect.h"
+#include "scenarios/plan/topology.h"
 
 namespace assize::scenarios {
 
@@ -25,7 +26,7 @@ Effect::Answer answer_of(const model::client::AdminResult<T>& result) {
 }
 
 sim::Result<model::TopicPartition, std::string> partition_named(const std::string& name) {
-    const auto partition = parse_partition(name);
+    const auto partition = file::parse_partition(name);
     if (!partition) return sim::Failure(fmt::format("'{}' is not a partition", name));
     return *partition;
 }

@@ -4,10 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
-#include <optional>
+#include <iterator>
 
 #include "model/metadata/topic_name.h"
+#include "scenarios/plan/target_text.h"
 
 namespace assize::scenarios {
 
@@ -19,42 +19,6 @@ auto nobody(std::string why) {
     return sim::Failure(std::move(why));
 }
 
-std::string_view trimmed(std::string_view text) {
-    while (text.starts_with(' ')) text.remove_prefix(1);
-    while (text.ends_with(' ')) text.remove_suffix(1);
-    return text;
-}
-
-std::optional<std::size_t> parse_number(std::string_view text) {
-    std::size_t number = 0;
-    const char* end = text.data() + text.size();
-    const auto [rest, error] = std::from_chars(text.data(), end, number);
-    if (error != std::errc() || rest != end) return std::nullopt;
-    return number;
-}
-
-/// A role of a partition: "follower(orders-0, 1)".
-struct Role {
-    std::string_view name;
-    model::TopicPartition partition;
-    std::optional<std::size_t> number;
-};
-
-std::optional<Role> parse_role(std::string_view target) {
-    const std::size_t open = target.find('(');
-    if (open == std::string_view::npos || !target.ends_with(')')) return std::nullopt;
-    const std::string_view inside = target.substr(open + 1, target.size() - open - 2);
-    const std::size_t comma = inside.find(',');
-    const auto partition = parse_partition(trimmed(inside.substr(0, comma)));
-    if (!partition) return std::nullopt;
-    Role role{trimmed(target.substr(0, open)), *partition, std::nullopt};
-    if (comma != std::string_view::npos) {
-        role.number = parse_number(trimmed(inside.substr(comma + 1)));
-        if (!role.number) return std::nullopt;
-    }
-    return role;
-}
-
 Names names_of(const World& world, model::metadata::BrokerIds brokers) {
     std::ranges::sort(brokers);
     Names names;
@@ -62,23 +26,22 @@ Names names_of(const World& world, model::metadata::BrokerIds brokers) {
     return names;
 }
 
-NamesResult holders_of(const World& world, const Role& role) {
-    const auto* state = world.registration(role.partition);
-    if (!state) return nobody(fmt::format("{} does not exist", to_string(role.partition)));
-    if (role.name == "isr") return names_of(world, state->isr);
-    if (role.name == "replicas") return names_of(world, state->replicas);
-    if (!state->leader) return nobody(to_string(role.partition) + " has no leader");
-    if (role.name == "leader") return Names{world.name_of(*state->leader)};
+/// Requires: the target is a role of a partition.
+NamesResult holders_of(const World& world, const file::TargetText& role) {
+    using enum file::TargetText::Kind;
+    const std::string partition = to_string(*role.partition);
+    const auto* state = world.registration(*role.partition);
+    if (!state) return nobody(partition + " does not exist");
+    if (role.kind == kIsr) return names_of(world, state->isr);
+    if (!state->leader) return nobody(partition + " has no leader");
+    if (role.kind == kLeader) return Names{world.name_of(*state->leader)};
     const Names followers =
         names_of(world, model::metadata::without(state->replicas, *state->leader));
-    if (role.name == "followers") return followers;
-    if (role.name != "follower") return nobody(fmt::format("there is no role '{}'", role.name));
-    const std::size_t number = role.number.value_or(0);
-    if (number >= followers.size()) {
-        return nobody(
-            fmt::format("{} has {} followers", to_string(role.partition), followers.size()));
+    if (role.kind == kFollowers) return followers;
+    if (role.nth >= std::ssize(followers)) {
+        return nobody(fmt::format("{} has {} followers", partition, followers.size()));
     }
-    return Names{followers[number]};
+    return Names{followers[static_cast<std::size_t>(role.nth)]};
 }
 
 // --- Roles of consumer groups and transactions.
@@ -105,46 +68,40 @@ NamesResult member_of(const World& world, std::string_view group, std::size_t nu
     return Names{name};
 }
 
-/// Returns nothing if the target is not such a role: "coordinator(billing)", "member(billing, 0)".
-std::optional<NamesResult> in_group(const World& world, std::string_view target) {
-    constexpr std::string_view kCoordinator = "coordinator(";
-    constexpr std::string_view kMember = "member(";
-    if (!target.ends_with(')')) return std::nullopt;
-    const std::string_view open = target.substr(0, target.size() - 1);
-    if (open.starts_with(kCoordinator)) {
-        return coordinator_of(world, trimmed(open.substr(kCoordinator.size())));
-    }
-    if (!open.starts_with(kMember)) return std::nullopt;
-    const std::size_t comma = open.rfind(',');
-    if (comma == std::string_view::npos) return std::nullopt;
-    const auto number = parse_number(trimmed(open.substr(comma + 1)));
-    if (!number) return std::nullopt;
-    return member_of(world, trimmed(open.substr(kMember.size(), comma - kMember.size())), *number);
-}
-
-NamesResult by_group(const World& world, std::string_view target) {
-    if (target == "brokers") return world.brokers();
-    if (target == "controllers") return world.controllers();
-    if (target == "nodes") return world.nodes();
-    if (target == "clients") return world.clients();
-    if (target == "controller") {
-        const auto active = world.cluster().active_controller();
-        if (!active) return nobody("there is no active controller");
-        return Names{world.name_of(*active)};
+NamesResult selected_by(const World& world, const file::TargetText& target, const Target& text) {
+    using enum file::TargetText::Kind;
+    switch (target.kind) {
+        case kBrokers: return world.brokers();
+        case kControllers: return world.controllers();
+        case kNodes: return world.nodes();
+        case kClients: return world.clients();
+        case kController: {
+            const auto active = world.cluster().active_controller();
+            if (!active) return nobody("there is no active controller");
+            return Names{world.name_of(*active)};
+        }
+        case kLeader:
+        case kFollowers:
+        case kFollower:
+        case kIsr: return holders_of(world, target);
+        case kCoordinator: return coordinator_of(world, target.name);
+        case kMember: return member_of(world, target.name, static_cast<std::size_t>(target.nth));
+        default: break;
     }
     if (world.outside()) return world.clients();  // They replace each client of the plan.
-    return nobody(fmt::format("there is no '{}'", target));
+    return nobody(fmt::format("there is no '{}'", text));
 }
 
 }  // namespace
 
 NamesResult resolve(const World& world, const Target& target) {
-    const std::string_view text = trimmed(target);
-    if (world.is_node(text) || world.is_client(text)) return Names{std::string(text)};
-    if (auto names = in_group(world, text)) return *names;
-    const auto role = parse_role(text);
-    auto names = role ? holders_of(world, *role) : by_group(world, text);
-    if (names && names->empty()) return nobody(fmt::format("no process matches '{}'", text));
+    using enum file::TargetText::Kind;
+    if (world.is_node(target) || world.is_client(target)) return Names{target};
+    const auto parsed = file::parse_target(target).value_or(file::TargetText{.kind = kName});
+    auto names = selected_by(world, parsed, target);
+    if (names && names->empty() && parsed.kind != kMember) {
+        return nobody(fmt::format("no process matches '{}'", target));
+    }
     return names;
 }
 

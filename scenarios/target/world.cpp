@@ -1,7 +1,6 @@
 #include "scenarios/target/world.h"
 
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 #include <utility>
 
@@ -165,16 +164,6 @@ const model::metadata::PartitionRegistration* World::registration(
     const model::TopicPartition& partition) const {
     const auto* image = cluster_->image();
     return image ? image->topics.find(partition) : nullptr;
-}
-
-std::optional<model::TopicPartition> parse_partition(std::string_view text) {
-    const std::size_t dash = text.rfind('-');
-    if (dash == std::string_view::npos || dash == 0) return std::nullopt;
-    std::int32_t index = -1;
-    const char* end = text.data() + text.size();
-    const auto [rest, error] = std::from_chars(text.data() + dash + 1, end, index);
-    if (error != std::errc() || rest != end || index < 0) return std::nullopt;
-    return model::TopicPartition{std::string(text.substr(0, dash)), index};
 }
 
 }  // namespace assize::scenarios

@@ -111,7 +111,4 @@ private:
     std::map<std::string, sim::ClockOptions, std::less<>> clocks_;  // Of the clients.
 };
 
-/// Parses a name such as "orders-0". Returns nothing if the text is not such a name.
-std::optional<model::TopicPartition> parse_partition(std::string_view text);
-
 }  // namespace assize::scenarios

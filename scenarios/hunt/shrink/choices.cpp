@@ -6,8 +6,8 @@
 
 #include "model/facts/controller.h"
 #include "model/facts/trial.h"
+#include "scenarios/plan/topology.h"
 #include "scenarios/run/run.h"
-#include "scenarios/target/world.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {
@@ -31,7 +31,7 @@ public:
                 static_cast<std::size_t>(fault->fault),
                 Choices::BegunFault{.at = event.at - begun_, .sides = fault->sides});
         } else if (const auto* send = event.as<model::SendEnded>()) {
-            const auto partition = parse_partition(send->partition);
+            const auto partition = file::parse_partition(send->partition);
             if (!partition || !event.emitter) return;
             const std::string producer(trace_.name(event.emitter->process));
             choices_.partitions.emplace(std::pair{producer, send->send}, partition->partition);

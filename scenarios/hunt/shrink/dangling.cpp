@@ -8,7 +8,7 @@
 
 #include "model/metadata/topic_name.h"
 #include "scenarios/plan/target_text.h"
-#include "scenarios/target/world.h"
+#include "scenarios/plan/topology.h"
 
 namespace assize::scenarios {
 
@@ -34,7 +34,7 @@ public:
         return found != topics_.end() && partition < found->partitions;
     }
     bool has_partition(const std::string& text) const {
-        const auto partition = parse_partition(text);
+        const auto partition = file::parse_partition(text);
         return partition && has_partition(partition->topic, partition->partition);
     }
     bool has_group(const std::string& name) const { return !names_of_members(plan_, name).empty(); }
@@ -116,7 +116,8 @@ bool fit(FaultAction& action, const Defined& defined) {
 
 bool fits(const EventPattern& pattern, const Defined& defined) {
     if (pattern.by && !defined.has(*pattern.by)) return false;
-    const auto partition = pattern.partition ? parse_partition(*pattern.partition) : std::nullopt;
+    const auto partition =
+        pattern.partition ? file::parse_partition(*pattern.partition) : std::nullopt;
     return !partition || defined.has_partition(partition->topic, partition->partition);
 }
 

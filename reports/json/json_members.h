@@ -65,6 +65,23 @@ public:
         member(name).reject(fmt::format("one of {}", fmt::join(names, ", ")));
     }
 
+    /// Writes or reads a hash as 16 hex digits.
+    void hash(const char* name, std::uint64_t& value) {
+        std::string text = fmt::format("{:016x}", value);
+        required(name, text);
+        if (text.size() != 16 || text.find_first_not_of("0123456789abcdef") != std::string::npos) {
+            member(name).reject("16 hex digits");
+        }
+        value = std::stoull(text, nullptr, 16);
+    }
+
+    /// Writes or reads a duration as whole nanoseconds.
+    void nanoseconds(const char* name, sim::Duration& value) {
+        std::int64_t count = value.nanoseconds();
+        required(name, count);
+        value = sim::Duration::nanoseconds(count);
+    }
+
     JsonMembers member(const std::string& name) {
         return {json_[name], direction_, path_.empty() ? name : path_ + "." + name};
     }
@@ -95,14 +112,16 @@ public:
         list(spans, {sim::Instant::origin(), sim::Instant::origin()});
     }
 
-    void transfer(std::map<std::string, std::int64_t>& counts) {
+    template <class T>
+    void transfer(std::map<std::string, T>& values) {
         container(Json::value_t::object, "an object");
-        for (const auto& item : json_.items()) counts[item.key()] = 0;
-        for (auto& [name, count] : counts) member(name).transfer(count);
+        for (const auto& item : json_.items()) values[item.key()] = T{};
+        for (auto& [name, value] : values) member(name).transfer(value);
     }
 
     void transfer(std::string& value) { scalar(value, json_.is_string(), "a text"); }
     void transfer(bool& value) { scalar(value, json_.is_boolean(), "true or false"); }
+    void transfer(double& value) { scalar(value, json_.is_number(), "a number"); }
     void transfer(std::int64_t& value) { scalar(value, json_.is_number_integer(), "a number"); }
     void transfer(std::uint64_t& value) {
         scalar(value, json_.is_number_unsigned(), "a number that is not negative");

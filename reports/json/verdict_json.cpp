@@ -20,15 +20,6 @@ void schema_member(JsonMembers& json) {
         schema, kVerdictSchema));
 }
 
-void hash_member(JsonMembers& json, std::uint64_t& hash) {
-    std::string text = hash_text(hash);
-    json.required("trace_hash", text);
-    if (text.size() != 16 || text.find_first_not_of("0123456789abcdef") != std::string::npos) {
-        json.member("trace_hash").reject("16 hex digits");
-    }
-    hash = std::stoull(text, nullptr, 16);
-}
-
 void promise_member(JsonMembers& json, checkers::Promise& promise) {
     bool is_promised = promise == checkers::Promise::kPromised;
     json.required("promised", is_promised);
@@ -217,7 +208,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.required("seed", run.seed);
     json.required("git", run.git);
     json.word("result", run.verdict.result, {kHeld, kViolated, kUndecided});
-    hash_member(json, run.trace_hash);
+    json.hash("trace_hash", run.trace_hash);
     json.optional("path", run.path);
     json.optional("title", run.title);
     json.optional("version", run.version);

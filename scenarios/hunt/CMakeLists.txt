@@ -52,7 +52,6 @@ assize_sources(
   probes/replication.cpp
   probes/transactions.cpp
   results/corpus.cpp
-  results/failure_json.cpp
   results/findings.cpp
   results/hunt_json.cpp
   results/hunt_parts.cpp

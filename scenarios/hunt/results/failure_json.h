@@ -1,14 +1,18 @@
 #pragma once
 
-#include <nlohmann/json.hpp>
-
+#include "reports/json/json_members.h"
 #include "scenarios/hunt/outcome.h"
 
 namespace assize::scenarios {
 
-/// {"property", "signature", "summary", "expected", "observed"}
-nlohmann::ordered_json failure_json(const Failure& failure);
-/// Fails: throws nlohmann::json::exception if a key is missing or no string.
-Failure read_failure(const nlohmann::ordered_json& from);
+/// Lists the members of a failure, for hunt.json and for the records of workers.
+inline void members(reports::JsonMembers& json, Failure& failure) {
+    json.required("property", failure.property);
+    json.required("signature", failure.signature);
+    json.required("summary", failure.summary);
+    json.required("expected", failure.expected);
+    json.required("observed", failure.observed);
+    json.required("unpromised", failure.unpromised);
+}
 
 }  // namespace assize::scenarios

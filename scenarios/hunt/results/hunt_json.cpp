@@ -11,136 +11,86 @@ namespace assize::scenarios {
 namespace {
 
 using Json = nlohmann::ordered_json;
+using reports::JsonMembers;
 
-constexpr int kSchema = 1;
+constexpr std::int64_t kSchema = 1;
 constexpr double kNsInSecond = 1e9;
-
-std::string hex(std::uint64_t hash) {
-    return fmt::format("{:016x}", hash);
-}
-
-Json kind_json(const FailureKind& kind) {
-    Json json = failure_json(kind.failure);
-    json.update({{"runs", kind.runs},
-                 {"seeds", kind.seeds},
-                 {"also", kind.also},
-                 {"trace_hash", hex(kind.trace_hash)},
-                 {"reproduce", kind.reproduce},
-                 {"plan", kind.plan_file},
-                 {"scenario", kind.scenario},
-                 {"known", kind.was_known},
-                 {"faults", kind.faults},
-                 {"faults_found", kind.faults_found},
-                 {"shrink_runs", kind.shrink_runs}});
-    return json;
-}
-
-FailureKind read_kind(const Json& from) {
-    return {.failure = read_failure(from),
-            .runs = from.at("runs"),
-            .seeds = from.at("seeds"),
-            .also = from.at("also"),
-            .trace_hash = std::stoull(from.at("trace_hash").get<std::string>(), nullptr, 16),
-            .reproduce = from.at("reproduce"),
-            .plan_file = from.at("plan"),
-            .scenario = from.at("scenario"),
-            .was_known = from.at("known"),
-            .faults = from.at("faults"),
-            .faults_found = from.at("faults_found"),
-            .shrink_runs = from.at("shrink_runs")};
-}
-
-Json open_json(const std::map<std::string, OpenRuns>& open) {
-    Json all = Json::object();
-    for (const auto& [reason, runs] : open) {
-        all[reason] = {{"runs", runs.runs}, {"seed", runs.seed}, {"why", runs.why}};
-    }
-    return all;
-}
-
-Json parts_json(const std::vector<HuntPart>& parts) {
-    Json all = Json::array();
-    for (const HuntPart& part : parts) {
-        all.push_back({{"command", part.command},
-                       {"shard", part.shard.index},
-                       {"shards", part.shard.count},
-                       {"runs", part.runs},
-                       {"ended", part.has_ended}});
-    }
-    return all;
-}
-
-HuntPart read_hunt_part(const Json& from) {
-    return {.command = from.at("command"),
-            .shard = {.index = from.at("shard"), .count = from.at("shards")},
-            .runs = from.at("runs"),
-            .has_ended = from.at("ended")};
-}
-
-HuntResult read_result(const Json& from) {
-    HuntResult result{
-        .seed = from.at("seed"),
-        .runs = from.at("runs"),
-        .replayed = from.at("replayed"),
-        .repeated = from.at("repeated"),
-        .endings = from.at("endings"),
-        .corpus = from.at("corpus"),
-        .probes = from.at("probes"),
-        .trace_hash = std::stoull(from.at("trace_hash").get<std::string>(), nullptr, 16),
-        .events = from.at("events"),
-        .virtual_time = sim::Duration::nanoseconds(from.at("virtual_ns").get<std::int64_t>()),
-        .wall_ns = from.at("wall_ns"),
-        .last_new_run = from.at("last_new_run"),
-        .errors = from.at("errors"),
-        .interrupted = from.at("interrupted")};
-    for (const auto& [reason, open] : from.at("open").items()) {
-        result.open[reason] = {
-            .runs = open.at("runs"), .seed = open.at("seed"), .why = open.at("why")};
-    }
-    for (const Json& kind : from.at("kinds")) result.kinds.push_back(read_kind(kind));
-    for (const Json& part : from.at("parts")) result.parts.push_back(read_hunt_part(part));
-    return result;
-}
 
 }  // namespace
 
-std::string to_hunt_json(const HuntResult& result, const std::string& git) {
+// JsonMembers finds these functions by their arguments, so they are in no anonymous namespace.
+
+static void members(JsonMembers& json, FailureKind& kind) {
+    members(json, kind.failure);
+    json.required("runs", kind.runs);
+    json.required("seeds", kind.seeds);
+    json.required("also", kind.also);
+    json.hash("trace_hash", kind.trace_hash);
+    json.required("reproduce", kind.reproduce);
+    json.required("plan", kind.plan_file);
+    json.required("scenario", kind.scenario);
+    json.required("known", kind.was_known);
+    json.required("faults", kind.faults);
+    json.required("faults_found", kind.faults_found);
+    json.required("shrink_runs", kind.shrink_runs);
+}
+
+static void members(JsonMembers& json, OpenRuns& open) {
+    json.required("runs", open.runs);
+    json.required("seed", open.seed);
+    json.required("why", open.why);
+}
+
+static void members(JsonMembers& json, HuntPart& part) {
+    json.required("command", part.command);
+    json.required("shard", part.shard.index);
+    json.required("shards", part.shard.count);
+    json.required("runs", part.runs);
+    json.required("ended", part.has_ended);
+}
+
+static void members(JsonMembers& json, HuntResult& result) {
     const double seconds = static_cast<double>(result.wall_ns) / kNsInSecond;
-    Json kinds = Json::array();
-    for (const FailureKind& kind : result.kinds) kinds.push_back(kind_json(kind));
-    const Json json{{"schema", kSchema},
-                    {"git", git},
-                    {"seed", result.seed},
-                    {"runs", result.runs},
-                    {"replayed", result.replayed},
-                    {"repeated", result.repeated},
-                    {"runs_per_s", seconds > 0 ? static_cast<double>(result.runs) / seconds : 0},
-                    {"kinds", std::move(kinds)},
-                    {"endings", result.endings},
-                    {"open", open_json(result.open)},
-                    {"corpus", result.corpus},
-                    {"probes", result.probes},
-                    {"trace_hash", hex(result.trace_hash)},
-                    {"events", result.events},
-                    {"virtual_ns", result.virtual_time.nanoseconds()},
-                    {"wall_ns", result.wall_ns},
-                    {"last_new_run", result.last_new_run},
-                    {"errors", result.errors},
-                    {"interrupted", result.interrupted},
-                    {"parts", parts_json(result.parts)}};
+    double runs_per_s = seconds > 0 ? static_cast<double>(result.runs) / seconds : 0;
+    json.required("seed", result.seed);
+    json.required("runs", result.runs);
+    json.required("replayed", result.replayed);
+    json.required("repeated", result.repeated);
+    json.optional("runs_per_s", runs_per_s);
+    json.required("kinds", result.kinds);
+    json.required("endings", result.endings);
+    json.required("open", result.open);
+    json.required("corpus", result.corpus);
+    json.required("probes", result.probes);
+    json.hash("trace_hash", result.trace_hash);
+    json.required("events", result.events);
+    json.nanoseconds("virtual_ns", result.virtual_time);
+    json.required("wall_ns", result.wall_ns);
+    json.required("last_new_run", result.last_new_run);
+    json.required("errors", result.errors);
+    json.required("interrupted", result.interrupted);
+    json.required("parts", result.parts);
+}
+
+std::string to_hunt_json(HuntResult result, const std::string& git) {
+    Json json{{"schema", kSchema}, {"git", git}};
+    JsonMembers document(json, JsonMembers::Direction::kWrite);
+    members(document, result);
     return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 sim::Result<HuntResult, std::string> read_hunt_json(std::string_view text,
                                                     const std::string& path) {
     try {
-        const Json json = Json::parse(text);
+        Json json = Json::parse(text);
         if (json.at("schema") != kSchema) {
             return sim::Failure(fmt::format("{}: schema {} is not supported; this is {}", path,
                                             json.at("schema").dump(), kSchema));
         }
-        return read_result(json);
-    } catch (const std::exception& error) {  // Of the library for JSON, or of std::stoull.
+        HuntResult result;
+        JsonMembers(json, JsonMembers::Direction::kRead).transfer(result);
+        return result;
+    } catch (const std::exception& error) {  // Of the library for JSON, or BadJsonMember.
         return sim::Failure(fmt::format("{} is no result of a hunt: {}", path, error.what()));
     }
 }

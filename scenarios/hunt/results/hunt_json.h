@@ -12,7 +12,7 @@ namespace assize::scenarios {
 inline constexpr const char* kHuntFile = "hunt.json";
 
 /// Returns the result as one JSON object: docs/hunt.md#huntjson.
-std::string to_hunt_json(const HuntResult& result, const std::string& git);
+std::string to_hunt_json(HuntResult result, const std::string& git);
 
 /// Reads what to_hunt_json() returned. Fails: with an error message that names `path`.
 sim::Result<HuntResult, std::string> read_hunt_json(std::string_view text, const std::string& path);

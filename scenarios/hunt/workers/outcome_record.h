@@ -9,7 +9,7 @@
 namespace assize::scenarios {
 
 /// Encodes an outcome as CBOR, for the pipe from a worker to the hunt.
-std::string to_record(const Outcome& outcome);
+std::string to_record(Outcome outcome);
 /// Returns none if the record is damaged.
 std::optional<Outcome> read_record(std::string_view record);
 

@@ -8,52 +8,81 @@ namespace assize::checkers {
 
 namespace {
 
-struct PropertyRow {
-    Property property;
-    std::string_view name;
-    PropertyCategory category;
-};
-
 constexpr auto kPropertyTable = std::to_array<PropertyRow>({
-    {Property::kAtomicity, "atomicity.transaction", PropertyCategory::kAtomicity},
-    {Property::kBrokerLifecycle, "control.broker-lifecycle", PropertyCategory::kControl},
-    {Property::kMetadataDurable, "control.metadata-durable", PropertyCategory::kControl},
-    {Property::kOneLeaderPerEpoch, "control.one-leader-per-epoch", PropertyCategory::kControl},
-    {Property::kQuorumProtocol, "control.quorum-protocol", PropertyCategory::kControl},
-    {Property::kAtLeastOnce, "delivery.at-least-once", PropertyCategory::kDelivery},
-    {Property::kAtMostOnce, "delivery.at-most-once", PropertyCategory::kDelivery},
-    {Property::kExactlyOnce, "delivery.exactly-once", PropertyCategory::kDelivery},
-    {Property::kNoPhantom, "delivery.no-phantom", PropertyCategory::kDelivery},
-    {Property::kAckedSurvives, "durability.acked-survives", PropertyCategory::kDurability},
-    {Property::kCommitMonotonic, "group.commit-monotonic", PropertyCategory::kGroup},
-    {Property::kOffsetsSurvive, "group.offsets-survive", PropertyCategory::kGroup},
-    {Property::kGroupProtocol, "group.protocol", PropertyCategory::kGroup},
-    {Property::kSingleOwner, "group.single-owner", PropertyCategory::kGroup},
-    {Property::kReadCommitted, "isolation.read-committed", PropertyCategory::kIsolation},
-    {Property::kClusterRecovers, "liveness.cluster-recovers", PropertyCategory::kLiveness},
-    {Property::kConsumersCatchUp, "liveness.consumers-catch-up", PropertyCategory::kLiveness},
-    {Property::kGroupStabilises, "liveness.group-stabilises", PropertyCategory::kLiveness},
-    {Property::kSendsEnd, "liveness.sends-end", PropertyCategory::kLiveness},
-    {Property::kTransactionsClose, "liveness.transactions-close", PropertyCategory::kLiveness},
-    {Property::kLogIntegrity, "log.integrity", PropertyCategory::kLog},
-    {Property::kOrderKey, "order.key", PropertyCategory::kOrder},
-    {Property::kNoSkip, "order.no-skip", PropertyCategory::kOrder},
-    {Property::kOffsetStable, "order.offset-stable", PropertyCategory::kOrder},
-    {Property::kOrderPartition, "order.partition", PropertyCategory::kOrder},
-    {Property::kOrderProducer, "order.producer", PropertyCategory::kOrder},
-    {Property::kProducerSequence, "producer.sequence", PropertyCategory::kProducer},
-    {Property::kHighWatermark, "replication.high-watermark", PropertyCategory::kReplication},
-    {Property::kInSyncReplicas, "replication.in-sync-replicas", PropertyCategory::kReplication},
+    {Property::kAtomicity, "atomicity.transaction", PropertyCategory::kAtomicity,
+     "all writes of a transaction take effect, or none of them"},
+    {Property::kBrokerLifecycle, "control.broker-lifecycle", PropertyCategory::kControl,
+     "brokers are registered, fenced and unfenced by the rules"},
+    {Property::kMetadataDurable, "control.metadata-durable", PropertyCategory::kControl,
+     "committed metadata is never lost or changed"},
+    {Property::kOneLeaderPerEpoch, "control.one-leader-per-epoch", PropertyCategory::kControl,
+     "a partition and the quorum have at most one leader in each epoch"},
+    {Property::kQuorumProtocol, "control.quorum-protocol", PropertyCategory::kControl,
+     "nodes of the quorum vote, lead and follow by the rules"},
+    {Property::kAtLeastOnce, "delivery.at-least-once", PropertyCategory::kDelivery,
+     "each acknowledged record is delivered to each consumer, and processed by each group"},
+    {Property::kAtMostOnce, "delivery.at-most-once", PropertyCategory::kDelivery,
+     "no record is in its partition twice, delivered twice, or processed twice by a group"},
+    {Property::kExactlyOnce, "delivery.exactly-once", PropertyCategory::kDelivery,
+     "each acknowledged record is delivered once, and each input of a pipeline takes effect once"},
+    {Property::kNoPhantom, "delivery.no-phantom", PropertyCategory::kDelivery,
+     "consumers read only records that were sent"},
+    {Property::kAckedSurvives, "durability.acked-survives", PropertyCategory::kDurability,
+     "acknowledged records are in the log at the end of the run"},
+    {Property::kCommitMonotonic, "group.commit-monotonic", PropertyCategory::kGroup,
+     "the committed offset of a group decreases only if a member commits a lower one"},
+    {Property::kOffsetsSurvive, "group.offsets-survive", PropertyCategory::kGroup,
+     "a group reads the last offset that it committed successfully"},
+    {Property::kGroupProtocol, "group.protocol", PropertyCategory::kGroup,
+     "coordinators admit, assign, fence and remove members by the rules"},
+    {Property::kSingleOwner, "group.single-owner", PropertyCategory::kGroup,
+     "a partition has at most one owner in a generation of a group"},
+    {Property::kReadCommitted, "isolation.read-committed", PropertyCategory::kIsolation,
+     "consumers with read_committed read no records of open or aborted transactions"},
+    {Property::kClusterRecovers, "liveness.cluster-recovers", PropertyCategory::kLiveness,
+     "after healing each partition has a leader, and all replicas are in sync"},
+    {Property::kConsumersCatchUp, "liveness.consumers-catch-up", PropertyCategory::kLiveness,
+     "after healing each consumer reads up to the end of its partitions"},
+    {Property::kGroupStabilises, "liveness.group-stabilises", PropertyCategory::kLiveness,
+     "after healing each partition of a group has an owner"},
+    {Property::kSendsEnd, "liveness.sends-end", PropertyCategory::kLiveness,
+     "each send ends within delivery.timeout.ms"},
+    {Property::kTransactionsClose, "liveness.transactions-close", PropertyCategory::kLiveness,
+     "each transaction is committed or aborted before its timeout"},
+    {Property::kLogIntegrity, "log.integrity", PropertyCategory::kLog,
+     "a log has all appended records without a gap or change, also after a restart"},
+    {Property::kOrderKey, "order.key", PropertyCategory::kOrder,
+     "the records of one key are delivered in the order in which they were sent"},
+    {Property::kNoSkip, "order.no-skip", PropertyCategory::kOrder,
+     "no consumer skips a record of the log"},
+    {Property::kOffsetStable, "order.offset-stable", PropertyCategory::kOrder,
+     "an offset always holds the same record"},
+    {Property::kOrderPartition, "order.partition", PropertyCategory::kOrder,
+     "each consumer reads a partition in the order of offsets"},
+    {Property::kOrderProducer, "order.producer", PropertyCategory::kOrder,
+     "the records of one producer are in the log in the order in which they were sent"},
+    {Property::kProducerSequence, "producer.sequence", PropertyCategory::kProducer,
+     "a log accepts each batch of an idempotent producer once, and in order"},
+    {Property::kHighWatermark, "replication.high-watermark", PropertyCategory::kReplication,
+     "the high watermark is never above the log end of an in-sync replica"},
+    {Property::kInSyncReplicas, "replication.in-sync-replicas", PropertyCategory::kReplication,
+     "a replica joins the ISR only when it has caught up with the leader"},
     {Property::kLeaderCompleteness, "replication.leader-completeness",
-     PropertyCategory::kReplication},
-    {Property::kLogMatching, "replication.log-matching", PropertyCategory::kReplication},
-    {Property::kTransactionProtocol, "transaction.protocol", PropertyCategory::kTransaction},
+     PropertyCategory::kReplication, "a new leader has all committed records"},
+    {Property::kLogMatching, "replication.log-matching", PropertyCategory::kReplication,
+     "logs with the same epoch at an offset are equal up to that offset"},
+    {Property::kTransactionProtocol, "transaction.protocol", PropertyCategory::kTransaction,
+     "coordinators and partitions begin, decide and end transactions by the rules"},
 });
 // An enumerator is the index of its row.
 static_assert(std::ranges::is_sorted(kPropertyTable, {}, &PropertyRow::property));
 static_assert(kPropertyTable.back().property == static_cast<Property>(kPropertyTable.size() - 1));
 
 }  // namespace
+
+std::span<const PropertyRow> all_properties() {
+    return kPropertyTable;
+}
 
 std::string_view to_string(Property property) {
     return kPropertyTable.at(static_cast<std::size_t>(property)).name;
@@ -63,9 +92,9 @@ PropertyCategory category_of(Property property) {
     return kPropertyTable.at(static_cast<std::size_t>(property)).category;
 }
 
-std::optional<Property> parse_property(std::string_view name) {
+const PropertyRow* find_property(std::string_view name) {
     const auto row = std::ranges::find(kPropertyTable, name, &PropertyRow::name);
-    return row == kPropertyTable.end() ? std::nullopt : std::optional(row->property);
+    return row == kPropertyTable.end() ? nullptr : &*row;
 }
 
 }  // namespace assize::checkers

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
+#include <span>
 #include <string_view>
 
 namespace assize::checkers {
@@ -30,10 +30,21 @@ enum class PropertyCategory : std::uint8_t {
 };
 // clang-format on
 
+/// A row of the table of properties.
+struct PropertyRow {
+    Property property;
+    std::string_view name;
+    PropertyCategory category;
+    std::string_view meaning;  // One clause, for users.
+};
+
+/// Returns the table, sorted by name.
+std::span<const PropertyRow> all_properties();
+
 /// Returns the name, such as "durability.acked-survives". Names are a contract (docs/reports.md).
 std::string_view to_string(Property property);
 PropertyCategory category_of(Property property);
-/// Returns none if no property has that name.
-std::optional<Property> parse_property(std::string_view name);
+/// Returns null if no property has that name.
+const PropertyRow* find_property(std::string_view name);
 
 }  // namespace assize::checkers

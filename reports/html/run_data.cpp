@@ -9,7 +9,6 @@
 #include "reports/json/verdict_json.h"
 #include "reports/terminal/headline.h"
 #include "reports/trace/replica_state.h"
-#include "reports/words/property_words.h"
 
 namespace assize::reports {
 
@@ -66,8 +65,9 @@ Json properties_of(const checkers::Verdict& verdict) {
         }
         Json exposure = Json::array();
         for (const auto& [name, count] : each.exposure) exposure.push_back({name, count});
+        const checkers::PropertyRow* row = checkers::find_property(each.name);
         all.push_back({{"name", each.name},
-                       {"meaning", meaning_of(each.name)},
+                       {"meaning", row ? row->meaning : ""},
                        {"promised", each.promise == checkers::Promise::kPromised},
                        {"reason", each.reason},
                        {"status", checkers::to_string(each.status)},

@@ -14,12 +14,10 @@ assize_sources(
   messages.h
   network.h
   processes.h
-  property_words.h
   replicas.h
   table.h
   transactions.h
   SOURCES
   describe.cpp
   event_words.cpp
-  fill.cpp
-  property_words.cpp)
+  fill.cpp)

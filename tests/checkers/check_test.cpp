@@ -110,11 +110,11 @@ TEST(CheckerSet, each_property_is_answered_once) {
 TEST(CheckerSet, the_verdict_has_each_property_of_the_table_in_its_order) {
     ToldTrial trial;
     const Verdict& verdict = trial.finish();
-    ASSERT_EQ(verdict.properties.back().name, to_string(Property::kTransactionProtocol));
+    ASSERT_EQ(verdict.properties.size(), all_properties().size());
     for (std::size_t i = 0; i < verdict.properties.size(); ++i) {
-        EXPECT_EQ(parse_property(verdict.properties[i].name), static_cast<Property>(i));
+        EXPECT_EQ(find_property(verdict.properties[i].name), &all_properties()[i]);
     }
-    EXPECT_EQ(parse_property("durability"), std::nullopt);
+    EXPECT_EQ(find_property("durability"), nullptr);
 }
 
 TEST(CheckerSet, each_invariant_of_the_white_box_belongs_to_a_property_that_is_answered) {

@@ -14,8 +14,8 @@ bool has_witness_of_breach(const PropertyVerdict& verdict) {
 }
 
 bool is_about_controllers(const PropertyVerdict& verdict) {
-    const auto property = parse_property(verdict.name);
-    return property && category_of(*property) == PropertyCategory::kControl;
+    const PropertyRow* row = find_property(verdict.name);
+    return row && row->category == PropertyCategory::kControl;
 }
 
 /// Returns the event at which the harm is done. A record is lost before a reader misses it.

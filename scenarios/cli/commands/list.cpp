@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "model/planted_bug.h"
-#include "reports/words/property_words.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/options/scenario_library.h"
 #include "scenarios/cli/output/print_error.h"
@@ -84,14 +84,14 @@ Json scenarios_json() {
 // --- Properties and faults.
 
 void print_properties() {
-    for (const reports::PropertyWords& each : reports::all_properties()) {
+    for (const checkers::PropertyRow& each : checkers::all_properties()) {
         fmt::print("{:<32} {}\n", each.name, each.meaning);
     }
 }
 
 Json properties_json() {
     Json all = Json::array();
-    for (const reports::PropertyWords& each : reports::all_properties()) {
+    for (const checkers::PropertyRow& each : checkers::all_properties()) {
         all.push_back({{"name", each.name}, {"meaning", each.meaning}});
     }
     return all;

@@ -92,7 +92,7 @@ private:
         }
     }
 
-    void live(Fiber& fiber) {
+    void run(Fiber& fiber) {
         Channel<int> work(2);
         Mutex mutex;
         const Frame frame(*this, fiber);

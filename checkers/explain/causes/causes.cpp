@@ -14,7 +14,8 @@ bool has_witness_of_breach(const PropertyVerdict& verdict) {
 }
 
 bool is_about_controllers(const PropertyVerdict& verdict) {
-    return verdict.name.starts_with("control.");
+    const PropertyRow* row = find_property(verdict.name);
+    return row && row->category == PropertyCategory::kControl;
 }
 
 /// Returns the event at which the harm is done. A record is lost before a reader misses it.

@@ -69,7 +69,7 @@ void CheckerSet::add_checkers() {
     contract_.add_to(router_);
     causes_.add_to(router_);
     router_.add(ledger_);
-    router_.add(accountant_);
+    router_.add(impact_collector_);
     add(std::make_unique<AckedSurvives>(trace_, ledger_));
     add(std::make_unique<ProducerSequence>(trace_, white_box_));
     add(std::make_unique<ClusterRecovers>(trace_, contract_));
@@ -98,8 +98,8 @@ void CheckerSet::on_event(const sim::Event& event) {
     router_.on_event(event);
 }
 
-void CheckerSet::on_broken(std::string_view property, const Clause& clause) {
-    if (is_broken_ || clause.promise == Promise::kNone) return;
+void CheckerSet::on_broken(std::string_view property, const Guarantee& guarantee) {
+    if (is_broken_ || guarantee.promise == Promise::kNone) return;
     is_broken_ = true;
     if (options_.on_violation) options_.on_violation(property);
 }
@@ -114,13 +114,13 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations) {
     for (const auto& checker : checkers_) properties.push_back(checker->finish(contract_));
     causes_.explain(properties);
     Verdict verdict = sum_up(std::move(properties), expectations);
-    verdict.groups = groups_.accounts(contract_);
-    verdict.pipelines = accounts_of_pipelines(groups_, ledger_, contract_);
+    verdict.groups = groups_.summaries(contract_);
+    verdict.pipelines = summaries_of_pipelines(groups_, ledger_, contract_);
     verdict.errors = errors_of(ledger_);
-    verdict.account = accountant_.add_up(verdict, contract_);
-    if (!verdict.account.harms.empty()) {
+    verdict.run_impact = impact_collector_.add_up(verdict, contract_);
+    if (!verdict.run_impact.impacts.empty()) {
         verdict.advice =
-            advise(verdict, setup_, find_harmed_sends(ledger_, groups_.parts(contract_)));
+            advise(verdict, setup_, find_affected_sends(ledger_, groups_.parts(contract_)));
     }
     return verdict;
 }

@@ -11,7 +11,7 @@
 #include "checkers/contract/property.h"
 #include "checkers/core/router.h"
 #include "checkers/core/run_clock.h"
-#include "checkers/core/setup.h"
+#include "checkers/core/run_config.h"
 #include "checkers/explain/causes/causes.h"
 #include "checkers/explain/impact/impact_collector.h"
 #include "checkers/invariants/log/retention_settings.h"
@@ -59,7 +59,7 @@ private:
     /// Adds a checker that judges facts while the run goes on.
     template <class Checker>
     void add(std::unique_ptr<Checker> checker);
-    void on_broken(std::string_view property, const Clause& clause);
+    void on_broken(std::string_view property, const Guarantee& guarantee);
 
     RunConfig setup_;
     sim::Trace& trace_;
@@ -72,7 +72,7 @@ private:
     ledger::Ledger ledger_;
     Causes causes_{trace_, contract_.processes(), white_box_.shadows(), ledger_};
     GroupDelivery groups_{ledger_};
-    ImpactCollector accountant_{trace_, ledger_, groups_, clock_};
+    ImpactCollector impact_collector_{trace_, ledger_, groups_, clock_};
     WhiteBoxExposure exposure_;
     ViolationSubjects subjects_{trace_, white_box_};
     std::vector<std::unique_ptr<PropertyChecker>> checkers_;

@@ -45,8 +45,8 @@ const PropertyVerdict* Verdict::leading() const {
 
 namespace {
 
-bool is_about_records(const ImpactTotal& harm) {
-    return harm.harm <= Harm::kReordered;
+bool is_about_records(const ImpactTotal& impact) {
+    return impact.impact <= Impact::kReordered;
 }
 
 /// Looks for each kind of lead, the most urgent first.
@@ -57,19 +57,19 @@ public:
     Lead search() const {
         if (const auto lead = broken()) return *lead;
         if (const auto lead = not_as_expected()) return *lead;
-        const Lead harm = this->harm();
-        if (harm.kind == Lead::Kind::kRecords) return harm;
+        const Lead impact = this->impact();
+        if (impact.kind == Lead::Kind::kRecords) return impact;
         if (const auto lead = undecided()) return *lead;
-        return harm;
+        return impact;
     }
 
 private:
     Lead about(Lead::Kind kind, const PropertyVerdict& property) const {
-        const auto harm =
-            std::ranges::find(verdict_.account.harms, property.name, &ImpactTotal::property);
+        const auto impact =
+            std::ranges::find(verdict_.run_impact.impacts, property.name, &ImpactTotal::property);
         return {.kind = kind,
                 .property = &property,
-                .harm = harm == verdict_.account.harms.end() ? nullptr : &*harm,
+                .impact = impact == verdict_.run_impact.impacts.end() ? nullptr : &*impact,
                 .expectation = expectation_of(verdict_, property)};
     }
 
@@ -83,10 +83,10 @@ private:
                !is_expected(property);
     }
 
-    /// Returns the broken promise that did the worst harm.
+    /// Returns the broken promise that had the worst impact.
     std::optional<Lead> broken() const {
-        for (const ImpactTotal& harm : verdict_.account.harms) {
-            const PropertyVerdict* property = verdict_.find(harm.property);
+        for (const ImpactTotal& impact : verdict_.run_impact.impacts) {
+            const PropertyVerdict* property = verdict_.find(impact.property);
             if (property && is_broken(*property)) return about(Lead::Kind::kBroken, *property);
         }
         for (const PropertyVerdict& each : verdict_.properties) {
@@ -116,13 +116,14 @@ private:
     }
 
     /// A loss leads in any case. Otherwise a scenario is about what it expects to break.
-    Lead harm() const {
-        const auto& harms = verdict_.account.harms;
-        if (!harms.empty() && harms.front().harm == Harm::kLost) return by_harm(harms.front());
-        for (const ImpactTotal& each : harms) {
+    Lead impact() const {
+        const auto& impacts = verdict_.run_impact.impacts;
+        if (!impacts.empty() && impacts.front().impact == Impact::kLost)
+            return by_impact(impacts.front());
+        for (const ImpactTotal& each : impacts) {
             const PropertyVerdict* property = verdict_.find(each.property);
             if (property && property->status == Status::kViolated && is_expected(*property)) {
-                return by_harm(each);
+                return by_impact(each);
             }
         }
         for (const PropertyVerdict& each : verdict_.properties) {
@@ -130,14 +131,14 @@ private:
                 return about(Lead::Kind::kExpected, each);
             }
         }
-        return harms.empty() ? Lead() : by_harm(harms.front());
+        return impacts.empty() ? Lead() : by_impact(impacts.front());
     }
 
-    Lead by_harm(const ImpactTotal& harm) const {
-        const PropertyVerdict* property = verdict_.find(harm.property);
-        return {.kind = is_about_records(harm) ? Lead::Kind::kRecords : Lead::Kind::kHarm,
+    Lead by_impact(const ImpactTotal& impact) const {
+        const PropertyVerdict* property = verdict_.find(impact.property);
+        return {.kind = is_about_records(impact) ? Lead::Kind::kRecords : Lead::Kind::kImpact,
                 .property = property,
-                .harm = &harm,
+                .impact = &impact,
                 .expectation = property ? expectation_of(verdict_, *property) : nullptr};
     }
 
@@ -156,7 +157,7 @@ const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict&
     return found == verdict.expectations.end() ? nullptr : &*found;
 }
 
-void judge_as_incomplete(Verdict& verdict) {
+void mark_incomplete(Verdict& verdict) {
     const auto is_violated = [&](const std::string& name) {
         const PropertyVerdict* property = verdict.find(name);
         return property && property->status == Status::kViolated;
@@ -165,8 +166,8 @@ void judge_as_incomplete(Verdict& verdict) {
         return !each.met && !is_violated(each.property);
     });
     // A client or node that had no time to recover is not stuck.
-    std::erase_if(verdict.account.harms, [&](const ImpactTotal& each) {
-        return each.harm == Harm::kStuck && !is_violated(each.property);
+    std::erase_if(verdict.run_impact.impacts, [&](const ImpactTotal& each) {
+        return each.impact == Impact::kStuck && !is_violated(each.property);
     });
     const auto is_unexpected_violation = [&](const PropertyVerdict& each) {
         if (each.status != Status::kViolated) return false;
@@ -180,9 +181,9 @@ void judge_as_incomplete(Verdict& verdict) {
                          : Result::kUndecided;
 }
 
-bool has_harm_beyond_refusals(const RunImpact& account) {
-    return std::ranges::any_of(account.harms,
-                               [](const ImpactTotal& each) { return each.harm <= Harm::kStuck; });
+bool has_impact_beyond_refusals(const RunImpact& run_impact) {
+    return std::ranges::any_of(
+        run_impact.impacts, [](const ImpactTotal& each) { return each.impact <= Impact::kStuck; });
 }
 
 }  // namespace assize::checkers

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "checkers/core/advice.h"
-#include "checkers/core/run_account.h"
+#include "checkers/core/run_impact.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -82,7 +82,7 @@ struct GroupCause {
 
 /// The records that a consumer group had to process, and the result.
 /// Invariant: the causes of an anomaly account for all of its records.
-struct GroupAccount {
+struct GroupSummary {
     std::string group;  // group.id
     std::int64_t processed_once = 0;
     std::int64_t repeated = 0;
@@ -94,7 +94,7 @@ struct GroupAccount {
 
 /// The inputs of a pipeline (PipelineSetup), and their results in the topic that it writes.
 /// Invariant: the causes of an anomaly account for all of its records.
-struct PipelineAccount {
+struct PipelineSummary {
     std::string group;                // group.id of its consumers.
     std::string output;               // The topic that it writes.
     std::int64_t processed_once = 0;  // Inputs with one committed output.
@@ -111,7 +111,7 @@ struct PipelineAccount {
 
 /// The requests of clients that ended with one error, and whether they took effect. An outcome that
 /// is definite ("fail") but took effect is a fault, whether or not anybody reads the record.
-struct ErrorAccount {
+struct ErrorSummary {
     std::string request;  // "send", "commit_transaction", "abort_transaction" or "commit_offset".
     std::string error;    // Kafka's name; empty for requests that succeeded.
     std::string outcome;  // "ok", "fail", or "info": the client cannot know.
@@ -138,16 +138,16 @@ struct Verdict {
     Result result = Result::kUndecided;
     std::vector<PropertyVerdict> properties;
     std::vector<Expectation> expectations = {};
-    std::vector<GroupAccount> groups = {};        // By group; empty if the run has no groups.
-    std::vector<PipelineAccount> pipelines = {};  // In the order of RunConfig::pipelines.
-    std::vector<ErrorAccount> errors = {};        // By request and error.
-    RunImpact account = {};
-    std::vector<Advice> advice = {};  // For the harms of the account, the worst first.
+    std::vector<GroupSummary> groups = {};        // By group; empty if the run has no groups.
+    std::vector<PipelineSummary> pipelines = {};  // In the order of RunConfig::pipelines.
+    std::vector<ErrorSummary> errors = {};        // By request and error.
+    RunImpact run_impact = {};
+    std::vector<Advice> advice = {};  // For the impacts of the run, the worst first.
 
     /// Returns null if there is no property of that name.
     const PropertyVerdict* find(std::string_view property) const;
     /// Returns the property that explains the worst that befell the users (Lead): a broken
-    /// promise, an expectation that is not met, or a harm that nothing promised to prevent. Null
+    /// promise, an expectation that is not met, or an impact that nothing promised to prevent. Null
     /// if there was none, or no property explains it.
     const PropertyVerdict* leading() const;
 };
@@ -161,13 +161,13 @@ struct Lead {
         kNotAsExpected,  // An expectation of the scenario is not met.
         kRecords,        // Records were lost, torn, skipped, repeated, wrong or reordered.
         kUndecided,      // The run does not show whether a promised property held.
-        kHarm,           // Another harm: something is stuck, refused or unstable.
-        kExpected,       // A property is violated as expected, which harmed no record.
-        kNothing,        // All held, and nobody was harmed.
+        kImpact,         // Another impact: something is stuck, refused or unstable.
+        kExpected,       // A property is violated as expected, which affected no record.
+        kNothing,        // All held, and nobody was affected.
     };
     Kind kind = Kind::kNothing;
     const PropertyVerdict* property = nullptr;  // With the explanation; null if none has one.
-    const ImpactTotal* harm = nullptr;          // Null if it is in no account.
+    const ImpactTotal* impact = nullptr;        // Null if it is in no summary.
     const Expectation* expectation = nullptr;   // About the property; null if there is none.
 };
 
@@ -180,10 +180,10 @@ const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict&
 /// Corrects the verdict of a run that was stopped early. Such a run cannot show that all promises
 /// hold, or that an expected violation does not happen. The violations that it has seen still
 /// count.
-void judge_as_incomplete(Verdict& verdict);
+void mark_incomplete(Verdict& verdict);
 
 /// Returns true if records were lost, torn, skipped, repeated, wrong or reordered, or something is
 /// stuck: what `assize run --strict` does not accept.
-bool has_harm_beyond_refusals(const RunImpact& account);
+bool has_impact_beyond_refusals(const RunImpact& run_impact);
 
 }  // namespace assize::checkers

@@ -79,7 +79,8 @@ EarlierFailures failures_before(const Contract& contract, const Ledger& ledger, 
                                  (ending != ledger::kNoEvent && ending < before.ended);
         if (keeps_epoch && !has_expired(contract, ledger, {ref.producer, i}))
             found.has_renumbered = true;
-        if (!ledger.account().places_of({ref.producer, i}).empty()) found.was_written = true;
+        if (!ledger.record_index().locations_of({ref.producer, i}).empty())
+            found.was_written = true;
     }
     return found;
 }
@@ -88,7 +89,7 @@ EarlierFailures failures_before(const Contract& contract, const Ledger& ledger, 
 bool are_of_two_producers(const Ledger& ledger, SendRef earlier, SendRef later) {
     const ledger::Send& one = ledger.sends().at(earlier);
     const ledger::Send& other = ledger.sends().at(later);
-    if (earlier.producer != later.producer || one.life != other.life) return true;
+    if (earlier.producer != later.producer || one.incarnation != other.incarnation) return true;
     if (one.transaction == kNoNumber || other.transaction == kNoNumber) return false;
     const auto& all = ledger.transactions().all();
     for (std::uint32_t i = one.transaction + 1; i <= other.transaction; ++i) {
@@ -122,9 +123,9 @@ std::optional<std::string> excuse_for_numbers_of(SendRef original, const Contrac
 
 }  // namespace
 
-Clause unless_renumbered(Clause clause, const Contract& contract, const Ledger& ledger,
-                         SendRef send) {
-    if (clause.promise == Promise::kNone || !send.known()) return clause;
+Guarantee unless_renumbered(Guarantee guarantee, const Contract& contract, const Ledger& ledger,
+                            SendRef send) {
+    if (guarantee.promise == Promise::kNone || !send.known()) return guarantee;
     const auto original = find_original(ledger, ledger.sends().at(send));
     const EarlierFailures failures = failures_before(contract, ledger, send, Within::kTransaction);
     if (failures.has_renumbered && (failures.was_written || original)) {
@@ -134,7 +135,7 @@ Clause unless_renumbered(Clause clause, const Contract& contract, const Ledger& 
                     "numbers of a written one: the transaction cannot be committed"};
     }
     auto why = original ? excuse_for_numbers_of(*original, contract, ledger, send) : std::nullopt;
-    if (!why) return clause;
+    if (!why) return guarantee;
     return {.promise = Promise::kNone, .reason = std::move(*why)};
 }
 

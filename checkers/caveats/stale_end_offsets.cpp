@@ -8,13 +8,14 @@ namespace assize::checkers {
 
 void StaleEndOffsets::on_event(const Events& event) {
     if (!event.emitter) return;
-    const Life life(event.emitter->process.value(), event.emitter->incarnation.value());
+    const Incarnation incarnation(event.emitter->process.value(),
+                                  event.emitter->incarnation.value());
     if (const auto* sent = event.as<model::MessageSent>()) {
         const bool tells_end =
             sent->error ? *sent->error == "OFFSET_OUT_OF_RANGE" : sent->api == "ListOffsets";
         if (!tells_end) return;
         const Answer answer = sent->error ? Answer::kOutOfRange : Answer::kEndOffset;
-        for (const auto& [partition, led] : led_[life]) {
+        for (const auto& [partition, led] : led_[incarnation]) {
             if (led.epoch == latest_epochs_.at({partition, led.topic_id})) continue;
             const std::string topic(topic_of(trace_.name(partition)));
             reached_.try_emplace({sent->peer.value(), answer, topic}, event.id);
@@ -24,11 +25,11 @@ void StaleEndOffsets::on_event(const Events& event) {
         if (!partition) return;
         const std::int32_t epoch = leader->leader_epoch.value();
         const std::string topic_id(leader->topic_id);
-        led_[life][*partition] = {topic_id, epoch};
+        led_[incarnation][*partition] = {topic_id, epoch};
         std::int32_t& latest = latest_epochs_[{*partition, topic_id}];
         latest = std::max(latest, epoch);
     } else if (event.as<model::BecameFollower>() || event.as<model::ReplicaStopped>()) {
-        if (const auto partition = partition_of(event)) led_[life].erase(*partition);
+        if (const auto partition = partition_of(event)) led_[incarnation].erase(*partition);
     }
 }
 

@@ -37,14 +37,14 @@ public:
     }
 
 private:
-    using Life = std::pair<std::uint32_t, std::uint32_t>;  // Process and incarnation.
+    using Incarnation = std::pair<std::uint32_t, std::uint32_t>;  // Process and incarnation.
     struct Leadership {
         std::string topic_id;
         std::int32_t epoch;
     };
 
     const sim::Trace& trace_;
-    std::map<Life, std::map<sim::NameId, Leadership>> led_;  // By partition.
+    std::map<Incarnation, std::map<sim::NameId, Leadership>> led_;  // By partition.
     /// By partition and topic id: a topic that is created again begins with epoch 0.
     std::map<std::pair<sim::NameId, std::string>, std::int32_t> latest_epochs_;
     std::map<std::tuple<std::int64_t, Answer, std::string>, sim::EventId> reached_;

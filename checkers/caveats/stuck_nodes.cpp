@@ -8,24 +8,24 @@ namespace assize::checkers {
 
 void StuckNodes::on_event(const Events& event) {
     if (!event.emitter) return;
-    const auto life = [&]() -> Life& {
+    const auto incarnation = [&]() -> Incarnation& {
         return node_tracker_[std::string(trace_.name(event.emitter->process))];
     };
     if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
-        life().failed_directory = failed->path;
+        incarnation().failed_directory = failed->path;
         had_failed_directory_.emplace(trace_.name(event.emitter->process));
     } else if (const auto* node = event.as<model::NodeFailed>()) {
-        life().has_log_twice = node->has_duplicate_logs;
+        incarnation().has_log_twice = node->has_duplicate_logs;
     } else if (event.as<model::BrokerFencingLearned>()) {
-        life().is_loading_again = false;
+        incarnation().is_loading_again = false;
     } else if (event.as<model::KraftFailed>()) {
-        life().has_metadata_failed = true;
+        incarnation().has_metadata_failed = true;
     } else if (const auto* registered = event.as<model::BrokerRegistered>()) {
-        life().registered = *registered;
+        incarnation().registered = *registered;
     } else if (const auto* accepted = event.as<model::BrokerRegistrationAccepted>()) {
         accepted_.push_back(*accepted);
     } else if (event.name() == "process_started") {
-        life() = {.is_loading_again = life().has_log_twice};
+        incarnation() = {.is_loading_again = incarnation().has_log_twice};
     }
 }
 
@@ -41,16 +41,16 @@ bool StuckNodes::is_replaced(const model::BrokerRegistered& own) const {
 }
 
 std::optional<std::string> StuckNodes::excuse(const Contract& contract) const {
-    for (const auto& [process, life] : node_tracker_) {
+    for (const auto& [process, incarnation] : node_tracker_) {
         // Source: Kafka, FileQuorumStateStore.readStateFromFile.
         const Processes::Process& known = contract.processes().find(process);
-        if ((life.failed_directory || life.has_metadata_failed) && !known.alive &&
+        if ((incarnation.failed_directory || incarnation.has_metadata_failed) && !known.alive &&
             known.has_lost_synced_data) {
             return fmt::format(
                 "{} cannot read its files: its disk lost data that it had reported as synced",
                 process);
         }
-        if ((life.has_log_twice || life.is_loading_again) &&
+        if ((incarnation.has_log_twice || incarnation.is_loading_again) &&
             had_failed_directory_.contains(process)) {
             return fmt::format(
                 "{} does not start: it created a log again while its first directory had failed, "
@@ -58,11 +58,11 @@ std::optional<std::string> StuckNodes::excuse(const Contract& contract) const {
                 process);
         }
         if (!contract.processes().is_running(process)) continue;
-        if (life.failed_directory) {
+        if (incarnation.failed_directory) {
             return fmt::format("{} goes on without its log directory {}, which failed", process,
-                               *life.failed_directory);
+                               *incarnation.failed_directory);
         }
-        if (life.registered && is_replaced(*life.registered)) {
+        if (incarnation.registered && is_replaced(*incarnation.registered)) {
             return fmt::format(
                 "a late registration from before its restart replaced that of {}: its heartbeats "
                 "fail until the next restart",

@@ -30,19 +30,20 @@ public:
 
 private:
     /// The failures and the registration of a node since its last start.
-    struct Life {
+    struct Incarnation {
         std::optional<std::string> failed_directory = {};
         bool has_metadata_failed = false;
-        bool has_log_twice = false;     // In two log directories.
-        bool is_loading_again = false;  // Its last life ended so, and it is not unfenced yet.
+        bool has_log_twice = false;  // In two log directories.
+        bool is_loading_again =
+            false;  // Its last incarnation ended so, and it is not unfenced yet.
         std::optional<model::BrokerRegistered> registered = {};
     };
 
     bool is_replaced(const model::BrokerRegistered& own) const;
 
     const sim::Trace& trace_;
-    std::map<std::string, Life> node_tracker_;    // By process.
-    std::set<std::string> had_failed_directory_;  // Processes, in any life.
+    std::map<std::string, Incarnation> node_tracker_;  // By process.
+    std::set<std::string> had_failed_directory_;       // Processes, in any incarnation.
     std::vector<model::BrokerRegistrationAccepted> accepted_;
 };
 

@@ -16,14 +16,14 @@ namespace assize::checkers {
 
 namespace {
 
-Clause promised(std::string reason) {
+Guarantee promised(std::string reason) {
     return {.promise = Promise::kPromised, .reason = std::move(reason)};
 }
-Clause not_promised(std::string reason) {
+Guarantee not_promised(std::string reason) {
     return {.promise = Promise::kNone, .reason = std::move(reason)};
 }
 
-Clause survival(const ProducerSetup& producer) {
+Guarantee survival(const ProducerSetup& producer) {
     if (producer.acks == 0)
         return not_promised("with acks=0 a broker does not answer that it has a record");
     if (producer.acks == 1) {
@@ -32,7 +32,7 @@ Clause survival(const ProducerSetup& producer) {
     return promised("with acks=all a record is acknowledged when all in sync have it");
 }
 
-Clause no_duplicates(const ProducerSetup& producer) {
+Guarantee no_duplicates(const ProducerSetup& producer) {
     if (producer.enable_idempotence)
         return promised("an idempotent producer writes each send once");
     if (producer.retries == 0) return promised("with retries=0 each send is tried once");
@@ -40,7 +40,7 @@ Clause no_duplicates(const ProducerSetup& producer) {
         "without enable.idempotence a retry of what was written already writes it again");
 }
 
-Clause order_of_sends(const ProducerSetup& producer) {
+Guarantee order_of_sends(const ProducerSetup& producer) {
     if (producer.enable_idempotence) return promised("an idempotent producer keeps its order");
     if (producer.is_real) {
         return not_promised("without enable.idempotence a retry may come after a later batch");
@@ -55,14 +55,14 @@ Clause order_of_sends(const ProducerSetup& producer) {
         producer.max_in_flight));
 }
 
-Clause both(const Clause& one, const Clause& other) {
+Guarantee both(const Guarantee& one, const Guarantee& other) {
     if (one.promise == Promise::kNone) return one;
     if (other.promise == Promise::kNone) return other;
     return promised(fmt::format("{}, and {}", one.reason, other.reason));
 }
 
 /// Whether a transaction is committed or aborted as a whole.
-Clause whole_transactions(const RunConfig& setup) {
+Guarantee whole_transactions(const RunConfig& setup) {
     if (setup.transaction_version < 2) {
         return not_promised(fmt::format(
             "with transaction.version={} a late EndTxn can end the next transaction (KAFKA-17754)",
@@ -81,7 +81,8 @@ bool is_on_anywhere(const RunConfig& setup, std::string_view topic, bool TopicSe
 }
 
 /// None when the property has nothing to do with how producers are configured.
-std::optional<Clause> clause_for_producer(std::string_view name, const ProducerSetup& producer) {
+std::optional<Guarantee> guarantee_for_producer(std::string_view name,
+                                                const ProducerSetup& producer) {
     if (name == property::kAckedSurvives || name == property::kAtLeastOnce) {
         return survival(producer);
     }
@@ -147,27 +148,27 @@ void Contract::on_event(const Events& event) {
 
 // --- By configuration ------------------------------------------------------------------------
 
-Clause Contract::of(std::string_view name, const ProducerSetup& producer) const {
-    auto clause = clause_for_producer(name, producer);
-    if (!clause) return unless_void(name, of_control(name));
+Guarantee Contract::of(std::string_view name, const ProducerSetup& producer) const {
+    auto guarantee = guarantee_for_producer(name, producer);
+    if (!guarantee) return unless_void(name, of_control(name));
     if (name == property::kOrderProducer || name == property::kOrderKey) {
         if (auto why = excuse_by_split_batch(producer)) return not_promised(std::move(*why));
     }
-    return unless_void(name, std::move(*clause));
+    return unless_void(name, std::move(*guarantee));
 }
 
-Clause Contract::of(std::string_view name) const {
-    if (!clause_for_producer(name, ProducerSetup{})) return unless_void(name, of_control(name));
+Guarantee Contract::of(std::string_view name) const {
+    if (!guarantee_for_producer(name, ProducerSetup{})) return unless_void(name, of_control(name));
     if (setup_.producers.empty()) return not_promised("there are no producers");
-    Clause first = of(name, setup_.producers.front());
+    Guarantee first = of(name, setup_.producers.front());
     for (const ProducerSetup& producer : setup_.producers) {
-        Clause clause = of(name, producer);
-        if (clause.promise == Promise::kPromised) return clause;
+        Guarantee guarantee = of(name, producer);
+        if (guarantee.promise == Promise::kPromised) return guarantee;
     }
     return first;
 }
 
-Clause Contract::of_transactions(const Violation& violation, std::string_view name) const {
+Guarantee Contract::of_transactions(const Violation& violation, std::string_view name) const {
     if (auto excuse = excuse_for_coordinators({.written_before = violation.seen_at})) {
         return not_promised(std::move(*excuse));
     }
@@ -176,7 +177,7 @@ Clause Contract::of_transactions(const Violation& violation, std::string_view na
     return of(name);
 }
 
-Clause Contract::of_control(std::string_view name) const {
+Guarantee Contract::of_control(std::string_view name) const {
     const auto voters = std::ranges::count(setup_.nodes, true, &NodeSetup::is_voter);
     if (name == property::kMetadataDurable && voters > 0) {
         const auto has_lost_power = [&](const NodeSetup& node) {

@@ -14,7 +14,7 @@
 #include "checkers/caveats/unread_markers.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/offsets_topic.h"
-#include "checkers/core/setup.h"
+#include "checkers/core/run_config.h"
 #include "checkers/invariants/log/retention_checker.h"
 #include "checkers/invariants/replication/loss_oracle.h"
 #include "checkers/state/cluster/down_reasons.h"
@@ -35,14 +35,15 @@ class WhiteBox;
 struct Violation;
 
 /// Whether a property is promised, with the reason in a sentence.
-struct Clause {
+struct Guarantee {
     Promise promise;
     std::string reason;
 };
 
 /// The guarantees that a run has to keep. They follow from its configuration and from the faults
-/// that happened; contract_faults.cpp has the clauses for faults, and liveness/ those for progress.
-/// Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for producers.
+/// that happened; contract_faults.cpp has the guarantees for faults, and liveness/ those for
+/// progress. Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for
+/// producers.
 class Contract {
 public:
     using Events =
@@ -77,13 +78,13 @@ public:
         return final_check_began_ && event > *final_check_began_;
     }
 
-    /// Returns the clause for the whole run: promised if it is promised to any producer.
-    Clause of(std::string_view property) const;
+    /// Returns the guarantee for the whole run: promised if it is promised to any producer.
+    Guarantee of(std::string_view property) const;
     /// Returns whether an invariant of the white box that belongs to the property was promised,
     /// after the faults that had happened when it was violated.
-    Clause of_violation(const Violation& violation, std::string_view property) const;
-    /// Returns the clause for the records of one producer.
-    Clause of(std::string_view property, const ProducerSetup& producer) const;
+    Guarantee of_violation(const Violation& violation, std::string_view property) const;
+    /// Returns the guarantee for the records of one producer.
+    Guarantee of(std::string_view property, const ProducerSetup& producer) const;
 
     /// Returns why a record of a partition ("orders-0") may be gone although it was acknowledged
     /// with acks=all: an unclean election that was permitted, or the faults that took it from all
@@ -146,9 +147,9 @@ public:
     const Deletion* deletion_of(std::string_view partition, std::int64_t offset) const;
 
 private:
-    Clause of_control(std::string_view property) const;
-    Clause of_transactions(const Violation& violation, std::string_view property) const;
-    Clause unless_void(std::string_view property, Clause clause) const;
+    Guarantee of_control(std::string_view property) const;
+    Guarantee of_transactions(const Violation& violation, std::string_view property) const;
+    Guarantee unless_void(std::string_view property, Guarantee guarantee) const;
     std::optional<std::string> excuse_by_silent_difference(const Violation& violation) const;
     /// The messages that a property depends on: those between nodes, or those of clients, too.
     enum class Reach : std::uint8_t { kCluster, kClients };

@@ -1,4 +1,4 @@
-// The clauses for faults: docs/kafka/rules.md#promises-after-faults. Each names the fault that
+// The guarantees for faults: docs/kafka/rules.md#promises-after-faults. Each names the fault that
 // happened, and applies only to what follows from it.
 
 #include <fmt/format.h>
@@ -17,7 +17,7 @@ namespace assize::checkers {
 
 namespace {
 
-Clause not_promised_since(std::string fault) {
+Guarantee not_promised_since(std::string fault) {
     return {.promise = Promise::kNone, .reason = std::move(fault)};
 }
 
@@ -27,7 +27,7 @@ bool is_about_transactions(Invariant invariant) {
 
 }  // namespace
 
-Clause Contract::of_violation(const Violation& violation, std::string_view property) const {
+Guarantee Contract::of_violation(const Violation& violation, std::string_view property) const {
     const Invariant invariant = violation.invariant;
     // These invariants compare a log with its own disk, which no damaged message can change.
     const bool is_local =
@@ -53,9 +53,9 @@ Clause Contract::of_violation(const Violation& violation, std::string_view prope
     return of_control(property);
 }
 
-/// Returns the clause, unless a fault that happened voids it.
-Clause Contract::unless_void(std::string_view property, Clause clause) const {
-    if (clause.promise == Promise::kNone || property == property::kSendsEnd) return clause;
+/// Returns the guarantee, unless a fault that happened voids it.
+Guarantee Contract::unless_void(std::string_view property, Guarantee guarantee) const {
+    if (guarantee.promise == Promise::kNone || property == property::kSendsEnd) return guarantee;
     const sim::EventId now(trace_.size());
     const bool is_about_cluster =
         property.starts_with("replication.") || property.starts_with("control.");
@@ -63,12 +63,12 @@ Clause Contract::unless_void(std::string_view property, Clause clause) const {
         if (auto why = excuse_by_lost_metadata(now)) return not_promised_since(std::move(*why));
     }
     // Record batches have a checksum.
-    if (property == property::kLogIntegrity || property == property::kNoPhantom) return clause;
+    if (property == property::kLogIntegrity || property == property::kNoPhantom) return guarantee;
     const Reach reach = is_about_cluster ? Reach::kCluster : Reach::kClients;
     if (auto why = excuse_by_damaged_message(reach, now)) {
         return not_promised_since(std::move(*why));
     }
-    return clause;
+    return guarantee;
 }
 
 std::optional<std::string> Contract::excuse_by_silent_difference(const Violation& violation) const {

@@ -8,14 +8,14 @@ assize_sources(
   field.h
   offsets_topic.h
   router.h
-  run_account.h
+  run_impact.h
   run_clock.h
-  setup.h
+  run_config.h
   witness.h
   SOURCES
   field.cpp
   offsets_topic.cpp
   router.cpp
-  run_account.cpp
-  setup.cpp
+  run_impact.cpp
+  run_config.cpp
   witness.cpp)

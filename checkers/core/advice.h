@@ -5,7 +5,7 @@
 
 namespace assize::checkers {
 
-/// A change of the configuration that would have prevented a harm.
+/// A change of the configuration that would have prevented an impact.
 struct Advice {
     std::string property;  // What it would have kept: "durability.acked-survives". May be empty.
     std::string where;     // Whose key it is: "producer-1", "topic orders" or "brokers".

@@ -4,8 +4,8 @@ assize_sources(
   HEADERS
   advice/advise.h
   advice/changes.h
-  advice/harmed.h
-  advice/situation.h
+  advice/affected_sends.h
+  advice/advice_row.h
   causes/cause.h
   causes/causes.h
   causes/metadata_causes.h
@@ -14,7 +14,7 @@ assize_sources(
   impact/deletions.h
   impact/fault_times.h
   impact/impact_collector.h
-  impact/impacts.h
+  impact/impact_totals.h
   impact/latencies.h
   impact/outages.h
   impact/refusals.h
@@ -26,7 +26,7 @@ assize_sources(
   advice/changes_of_consumers.cpp
   advice/changes_of_producers.cpp
   advice/changes_of_topics.cpp
-  advice/harmed.cpp
+  advice/affected_sends.cpp
   causes/cause.cpp
   causes/causes.cpp
   causes/metadata_causes.cpp
@@ -35,7 +35,7 @@ assize_sources(
   impact/deletions.cpp
   impact/fault_times.cpp
   impact/impact_collector.cpp
-  impact/impacts.cpp
+  impact/impact_totals.cpp
   impact/latencies.cpp
   impact/outages.cpp
   impact/refusals.cpp

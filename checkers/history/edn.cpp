@@ -33,7 +33,7 @@ public:
     /// One form, which must be there.
     bool read_form(int depth);
 
-    bool refuse(SourcePlace place, std::string what) {
+    bool refuse(SourcePosition place, std::string what) {
         error_ = {.place = place, .what = std::move(what)};
         return false;
     }
@@ -41,14 +41,14 @@ public:
 
 private:
     bool skip_discarded();
-    bool read_hash(SourcePlace place, int depth);
-    bool read_collection(FormKind kind, char close, SourcePlace place, int depth);
-    bool read_string(SourcePlace place);
-    bool read_escape(SourcePlace place);
-    bool read_unicode_escape(SourcePlace place);
-    bool read_character(SourcePlace place);
-    bool read_token(SourcePlace place);
-    bool add_token(SourcePlace place);
+    bool read_hash(SourcePosition place, int depth);
+    bool read_collection(FormKind kind, char close, SourcePosition place, int depth);
+    bool read_string(SourcePosition place);
+    bool read_escape(SourcePosition place);
+    bool read_unicode_escape(SourcePosition place);
+    bool read_character(SourcePosition place);
+    bool read_token(SourcePosition place);
+    bool add_token(SourcePosition place);
     void take_token();
 
     Source& source_;
@@ -75,7 +75,7 @@ bool EdnReader::skip_space() {
 }
 
 bool EdnReader::skip_discarded() {
-    const SourcePlace place = source_.place();
+    const SourcePosition place = source_.place();
     source_.next();
     source_.next();
     const std::size_t size = forms_.size();
@@ -88,7 +88,7 @@ bool EdnReader::skip_discarded() {
 }
 
 bool EdnReader::read_form(int depth) {
-    const SourcePlace place = source_.place();
+    const SourcePosition place = source_.place();
     if (depth > kMaxFormDepth) return refuse(place, "forms lie too deep within one another");
     switch (source_.peek()) {
         case Source::kEnd: return refuse(place, "the file ends where a value should be");
@@ -108,7 +108,7 @@ bool EdnReader::read_form(int depth) {
 }
 
 // A set, a symbolic number (##NaN), or a tag before a form.
-bool EdnReader::read_hash(SourcePlace place, int depth) {
+bool EdnReader::read_hash(SourcePosition place, int depth) {
     source_.next();
     if (source_.peek() == '{') return read_collection(FormKind::kList, '}', place, depth);
     if (source_.peek() == '#') {
@@ -122,7 +122,7 @@ bool EdnReader::read_hash(SourcePlace place, int depth) {
     return skip_space() && read_form(depth + 1);
 }
 
-bool EdnReader::read_collection(FormKind kind, char close, SourcePlace place, int depth) {
+bool EdnReader::read_collection(FormKind kind, char close, SourcePosition place, int depth) {
     source_.next();
     const std::size_t opened = forms_.open(kind, place);
     std::size_t elements = 0;
@@ -150,7 +150,7 @@ bool EdnReader::read_collection(FormKind kind, char close, SourcePlace place, in
     return true;
 }
 
-bool EdnReader::read_string(SourcePlace place) {
+bool EdnReader::read_string(SourcePosition place) {
     source_.next();
     token_.clear();
     for (;;) {
@@ -171,7 +171,7 @@ bool EdnReader::read_string(SourcePlace place) {
     return true;
 }
 
-bool EdnReader::read_escape(SourcePlace place) {
+bool EdnReader::read_escape(SourcePosition place) {
     constexpr std::string_view kNames = "tnrbf\\\"";
     constexpr std::string_view kMeanings = "\t\n\r\b\f\\\"";
     const int character = source_.next();
@@ -183,7 +183,7 @@ bool EdnReader::read_escape(SourcePlace place) {
     return true;
 }
 
-bool EdnReader::read_unicode_escape(SourcePlace place) {
+bool EdnReader::read_unicode_escape(SourcePosition place) {
     std::string digits;
     while (digits.size() < 4 && !ends_token(source_.peek())) {
         digits.push_back(static_cast<char>(source_.next()));
@@ -199,7 +199,7 @@ bool EdnReader::read_unicode_escape(SourcePlace place) {
 }
 
 // \a, \newline, \u0041: only what it is matters, not which character.
-bool EdnReader::read_character(SourcePlace place) {
+bool EdnReader::read_character(SourcePosition place) {
     source_.next();
     if (source_.peek() == Source::kEnd) return refuse(place, "the file ends after '\\'");
     token_.assign(1, static_cast<char>(source_.next()));
@@ -214,7 +214,7 @@ void EdnReader::take_token() {
     while (!ends_token(source_.peek())) token_.push_back(static_cast<char>(source_.next()));
 }
 
-bool EdnReader::read_token(SourcePlace place) {
+bool EdnReader::read_token(SourcePosition place) {
     take_token();
     if (!sim::is_utf8(token_)) return refuse(place, "this is not UTF-8");
     for (const char character : token_) {
@@ -225,7 +225,7 @@ bool EdnReader::read_token(SourcePlace place) {
     return add_token(place);
 }
 
-bool EdnReader::add_token(SourcePlace place) {
+bool EdnReader::add_token(SourcePosition place) {
     const bool negative = token_[0] == '-' || token_[0] == '+';
     const std::size_t first_digit = negative ? 1 : 0;
     if (token_.size() > first_digit && token_[first_digit] >= '0' && token_[first_digit] <= '9') {
@@ -261,7 +261,7 @@ std::optional<ReadError> read_edn(Source& source, OperationReader& operations) {
     Forms forms;
     EdnReader reader(source, forms);
     if (!reader.skip_space()) return reader.error();
-    const SourcePlace begin = source.place();
+    const SourcePosition begin = source.place();
     const bool in_vector = source.peek() == '[';
     if (in_vector) source.next();
     for (;;) {

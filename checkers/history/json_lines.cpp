@@ -96,7 +96,7 @@ public:
 
 private:
     // Where the value begins that the parser has just come to the end of.
-    SourcePlace begin_of_value() {
+    SourcePosition begin_of_value() {
         const char* begin = seen_;
         const char* const end = line_.data() + line_.size();
         while (begin != end && std::string_view(" \t\r,:").find(*begin) != std::string_view::npos) {
@@ -109,7 +109,7 @@ private:
     void give_back_after_number() {
         if (seen_ != line_.data() && !is_of_number(seen_[-1])) --seen_;
     }
-    SourcePlace place_of(const char* at) const {
+    SourcePosition place_of(const char* at) const {
         const auto count = std::max<std::ptrdiff_t>(0, at - line_.data());
         const std::string_view before = line_.substr(0, static_cast<std::size_t>(count));
         // Bytes for now: characters are counted when somebody asks.
@@ -131,7 +131,7 @@ private:
         return true;
     }
     bool open(FormKind kind) {
-        const SourcePlace place = begin_of_value();
+        const SourcePosition place = begin_of_value();
         if (open_.size() == kMaxValueDepth) {
             error_ = {.place = place, .what = "values lie too deep within one another"};
             return false;

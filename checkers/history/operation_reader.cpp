@@ -16,7 +16,7 @@ constexpr std::array<std::string_view, 9> kFieldNames{
     "index", "time", "process", "type", "f", "value", "rebalance-log", "group", "generation"};
 constexpr std::array<std::string_view, 6> kKindNames{"send",   "poll",      "txn",
                                                      "assign", "subscribe", "commit"};
-// Further f of Jepsen's workload and of our own histories, so that none is taken for a slip.
+// Further f of Jepsen's workload and of our own histories, so that none is taken for a typo.
 constexpr std::array<std::string_view, 5> kSkippedNames{"crash", "debug-topic-partitions", "group",
                                                         "end", "seek"};
 constexpr std::array<std::string_view, 4> kTypeNames{"invoke", "ok", "fail", "info"};

@@ -12,15 +12,15 @@
 namespace assize::checkers {
 
 /// A place in a file, counted from one. Columns count characters, not bytes.
-struct SourcePlace {
+struct SourcePosition {
     std::uint32_t line = 1;
     std::uint32_t column = 1;
-    bool operator==(const SourcePlace&) const = default;
+    bool operator==(const SourcePosition&) const = default;
 };
 
 /// Why a file cannot be read, and where.
 struct ReadError {
-    SourcePlace place;
+    SourcePosition place;
     std::string what;
 };
 
@@ -48,7 +48,7 @@ public:
         }
         return character;
     }
-    SourcePlace place() const { return place_; }
+    SourcePosition place() const { return place_; }
 
     /// What is next, without taking it: the rest of the block.
     std::string_view ahead();
@@ -64,7 +64,7 @@ private:
     std::array<char, 1 << 16> block_{};
     std::size_t at_ = 0;
     std::size_t size_ = 0;
-    SourcePlace place_;
+    SourcePosition place_;
 };
 
 }  // namespace assize::checkers

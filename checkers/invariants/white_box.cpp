@@ -34,7 +34,7 @@ WhiteBox::~WhiteBox() {
 }
 
 void WhiteBox::add_checkers() {
-    router_.add<&WhiteBox::note_lives>(*this);
+    router_.add<&WhiteBox::track_nodes>(*this);
     router_.add(node_tracker_);
     router_.add(differences_);
     router_.add(damage_);
@@ -46,7 +46,7 @@ void WhiteBox::add_checkers() {
     router_.add(retention_);
     router_.add(indexes_);
     router_.add(logs_);
-    router_.add<&WhiteBox::judge_quorum>(*this);
+    router_.add<&WhiteBox::check_quorum>(*this);
     router_.add(controllers_);
     router_.add(groups_);
     router_.add(offsets_);
@@ -62,7 +62,7 @@ void WhiteBox::on_event(const sim::Event& event) {
     router_.on_event(event);
 }
 
-void WhiteBox::judge_quorum(const KraftChecker::Events& event) {
+void WhiteBox::check_quorum(const KraftChecker::Events& event) {
     const bool had_metadata = !quorum_.metadata_lost();
     quorum_.on_event(event);
     if (had_metadata && quorum_.metadata_lost()) losses_.on_metadata_lost(event.id);
@@ -84,7 +84,7 @@ void WhiteBox::note_losses_of_quorum(const EventOf<WorldFacts>& event) {
 }
 
 /// Finds the node of a process in facts about logs, roles and starts.
-void WhiteBox::note_lives(const NodeFacts& event) {
+void WhiteBox::track_nodes(const NodeFacts& event) {
     if (const auto* appended = event.as<model::BatchAppended>()) {
         node_tracker_.note(appended->broker, event);
     } else if (const auto* created = event.as<model::LogCreated>()) {

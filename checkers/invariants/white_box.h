@@ -83,9 +83,9 @@ private:
                               model::BecameLeader, model::BecameFollower, model::KraftStarted>;
 
     void add_checkers();
-    void note_lives(const NodeFacts& event);
+    void track_nodes(const NodeFacts& event);
     void note_losses_of_quorum(const EventOf<WorldFacts>& event);
-    void judge_quorum(const KraftChecker::Events& event);
+    void check_quorum(const KraftChecker::Events& event);
 
     sim::Trace& trace_;
     Violations violations_;

@@ -7,9 +7,9 @@ assize_sources(
   components.h
   dependencies.h
   describe.h
-  judges.h
+  anomaly_checks.h
   logs.h
-  setting.h
+  check_options.h
   SOURCES
   anomaly.cpp
   append_order.cpp
@@ -24,4 +24,4 @@ assize_sources(
   offsets.cpp
   positions.cpp
   reads.cpp
-  setting.cpp)
+  check_options.cpp)

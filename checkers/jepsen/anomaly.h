@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "checkers/history.h"
-#include "checkers/jepsen/setting.h"
+#include "checkers/jepsen/check_options.h"
 
 namespace assize::checkers {
 

@@ -2,8 +2,8 @@
 
 #include <optional>
 
+#include "checkers/jepsen/anomaly_checks.h"
 #include "checkers/jepsen/describe.h"
-#include "checkers/jepsen/judges.h"
 
 namespace assize::checkers {
 
@@ -77,7 +77,7 @@ private:
 
 }  // namespace
 
-void judge_append_order(const Logs& logs, Findings& findings) {
+void check_append_order(const Logs& logs, Findings& findings) {
     if (!logs.history().has_invocations()) return;
     const auto entries = logs.entries();
     Backwards judge(logs, findings);

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checkers/jepsen/judges.h"
+#include "checkers/jepsen/anomaly_checks.h"
 #include "checkers/jepsen/logs.h"
 
 namespace assize::checkers {
@@ -20,18 +20,18 @@ bool was_put_to_the_test(const History& history) {
 HistoryVerdict check_history(const History& history, const Setting& setting) {
     const Logs logs(history);
     Findings findings(setting);
-    judge_inconsistent_offsets(logs, findings);
-    judge_duplicates(logs, findings);
-    judge_aborted_reads(logs, findings);
-    judge_garbage_reads(logs, findings);
-    judge_precommitted_reads(logs, findings);
-    judge_lost_writes(logs, findings);
-    judge_unseen(logs, findings);
-    judge_within_operations(logs, findings);
-    judge_along_processes(logs, findings);
-    judge_groups(logs, findings);
-    judge_append_order(logs, findings);
-    judge_cycles(logs, setting.ww_deps, findings);
+    check_inconsistent_offsets(logs, findings);
+    check_duplicates(logs, findings);
+    check_aborted_reads(logs, findings);
+    check_garbage_reads(logs, findings);
+    check_precommitted_reads(logs, findings);
+    check_lost_writes(logs, findings);
+    check_unseen(logs, findings);
+    check_within_operations(logs, findings);
+    check_along_processes(logs, findings);
+    check_groups(logs, findings);
+    check_append_order(logs, findings);
+    check_cycles(logs, setting.ww_deps, findings);
     const Validity validity = !findings.forbidden().empty()  ? Validity::kInvalid
                               : was_put_to_the_test(history) ? Validity::kValid
                                                              : Validity::kUnknown;

@@ -4,7 +4,7 @@
 
 #include "checkers/history.h"
 #include "checkers/jepsen/anomaly.h"
-#include "checkers/jepsen/setting.h"
+#include "checkers/jepsen/check_options.h"
 
 namespace assize::checkers {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <vector>
 
+#include "checkers/jepsen/anomaly_checks.h"
 #include "checkers/jepsen/components.h"
 #include "checkers/jepsen/describe.h"
-#include "checkers/jepsen/judges.h"
 
 namespace assize::checkers {
 
@@ -56,7 +56,7 @@ Anomaly anomaly_of(const Logs& logs, const DependencyGraph& graph, AnomalyKind k
 }
 
 // A poll that returned before the send began is the plainest cycle, and is told each time.
-std::vector<bool> judge_reads_of_the_future(const Logs& logs, const DependencyGraph& graph,
+std::vector<bool> check_reads_of_the_future(const Logs& logs, const DependencyGraph& graph,
                                             Findings& findings) {
     const History& history = logs.history();
     std::vector<bool> told(graph.nodes());
@@ -79,9 +79,9 @@ std::vector<bool> judge_reads_of_the_future(const Logs& logs, const DependencyGr
     return told;
 }
 
-class CycleJudge {
+class CycleChecker {
 public:
-    CycleJudge(const Logs& logs, const DependencyGraph& graph, Findings& findings)
+    CycleChecker(const Logs& logs, const DependencyGraph& graph, Findings& findings)
         : logs_(logs), graph_(graph), findings_(findings) {}
 
     void judge(WwDeps ww_deps) {
@@ -93,7 +93,7 @@ public:
             for (const auto node : component) on_a_cycle_[node] = true;
         }
         told_.push_back({.counted = {.ww = false, .wr = true, .realtime = true},
-                         .nodes = judge_reads_of_the_future(logs_, graph_, findings_)});
+                         .nodes = check_reads_of_the_future(logs_, graph_, findings_)});
         for (const Search& search : kSearches) {
             if (ww || !search.counted.ww) run(search);
         }
@@ -134,9 +134,9 @@ private:
 
 }  // namespace
 
-void judge_cycles(const Logs& logs, WwDeps ww_deps, Findings& findings) {
+void check_cycles(const Logs& logs, WwDeps ww_deps, Findings& findings) {
     const DependencyGraph graph(logs);
-    CycleJudge(logs, graph, findings).judge(ww_deps);
+    CycleChecker(logs, graph, findings).judge(ww_deps);
 }
 
 }  // namespace assize::checkers

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/jepsen/anomaly_checks.h"
 #include "checkers/jepsen/describe.h"
-#include "checkers/jepsen/judges.h"
 
 namespace assize::checkers {
 
@@ -51,14 +51,14 @@ struct Unknown {
     std::uint32_t finished;
 };
 
-class GroupJudge {
+class GroupHistoryChecker {
 public:
-    GroupJudge(const Logs& logs, Findings& findings)
+    GroupHistoryChecker(const Logs& logs, Findings& findings)
         : logs_(logs), history_(logs.history()), findings_(findings) {}
 
     void judge() {
         for (std::uint32_t at = 0; at < history_.size(); ++at) take(OpId(at));
-        for (auto& [which, key] : keys_) judge_losses(which.first, which.second, key);
+        for (auto& [which, key] : keys_) check_losses(which.first, which.second, key);
     }
 
 private:
@@ -101,7 +101,7 @@ private:
             const KeyId key = history_.key_of(each.message);
             GroupKey& of_group = keys_[{member.group, key}];
             const auto assigned = member.assigned.try_emplace(key, operation.invoked).first;
-            judge_again(op, each, of_group, member.group, assigned->second);
+            check_again(op, each, of_group, member.group, assigned->second);
             of_group.polled.push_back(each.offset);
             std::int64_t& end = next.try_emplace(key, 0).first->second;
             end = std::max(end, each.offset + 1);
@@ -115,7 +115,7 @@ private:
     }
 
     // A consumer begins at the offset that was committed when it was assigned the key, or later.
-    void judge_again(OpId op, const Polled& polled, const GroupKey& key, std::uint32_t group,
+    void check_again(OpId op, const Polled& polled, const GroupKey& key, std::uint32_t group,
                      std::uint32_t assigned) {
         const GroupCommit* before = key.committed_before(assigned);
         if (!before) return;
@@ -171,7 +171,7 @@ private:
 
     // A message that others polled is lost to the group when it lies between two of the group's
     // commits and no member ever polled it.
-    void judge_losses(std::uint32_t group, KeyId key, GroupKey& of_group) {
+    void check_losses(std::uint32_t group, KeyId key, GroupKey& of_group) {
         if (of_group.commits.size() < 2) return;
         std::ranges::sort(of_group.polled);
         std::vector<std::int64_t> highest;  // Of the commits up to each.
@@ -233,8 +233,8 @@ private:
 
 }  // namespace
 
-void judge_groups(const Logs& logs, Findings& findings) {
-    GroupJudge(logs, findings).judge();
+void check_groups(const Logs& logs, Findings& findings) {
+    GroupHistoryChecker(logs, findings).judge();
 }
 
 }  // namespace assize::checkers

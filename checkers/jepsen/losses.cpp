@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
+#include "checkers/jepsen/anomaly_checks.h"
 #include "checkers/jepsen/describe.h"
-#include "checkers/jepsen/judges.h"
 
 namespace assize::checkers {
 
@@ -40,7 +40,7 @@ struct Unseen {
 
 }  // namespace
 
-void judge_lost_writes(const Logs& logs, Findings& findings) {
+void check_lost_writes(const Logs& logs, Findings& findings) {
     const History& history = logs.history();
     const std::vector<std::optional<MaxRead>> reads = max_reads(logs);
     MessageId last(UINT32_MAX);
@@ -74,7 +74,7 @@ void judge_lost_writes(const Logs& logs, Findings& findings) {
     }
 }
 
-void judge_unseen(const Logs& logs, Findings& findings) {
+void check_unseen(const Logs& logs, Findings& findings) {
     const History& history = logs.history();
     std::map<KeyId, Unseen> unseen;
     std::int64_t count = 0;

@@ -4,8 +4,8 @@
 #include <map>
 #include <vector>
 
+#include "checkers/jepsen/anomaly_checks.h"
 #include "checkers/jepsen/describe.h"
-#include "checkers/jepsen/judges.h"
 
 namespace assize::checkers {
 
@@ -27,7 +27,7 @@ std::vector<bool> polled_by_anybody(const History& history) {
 
 }  // namespace
 
-void judge_inconsistent_offsets(const Logs& logs, Findings& findings) {
+void check_inconsistent_offsets(const Logs& logs, Findings& findings) {
     const History& history = logs.history();
     const auto entries = logs.entries();
     std::vector<bool> polled;  // Made when it is first needed.
@@ -62,7 +62,7 @@ void judge_inconsistent_offsets(const Logs& logs, Findings& findings) {
     }
 }
 
-void judge_duplicates(const Logs& logs, Findings& findings) {
+void check_duplicates(const Logs& logs, Findings& findings) {
     const History& history = logs.history();
     // Offsets of the few messages that lie at several, in one pass.
     std::map<MessageId, std::vector<std::int64_t>> offsets;

@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
+#include "checkers/jepsen/anomaly_checks.h"
 #include "checkers/jepsen/describe.h"
-#include "checkers/jepsen/judges.h"
 
 namespace assize::checkers {
 
@@ -146,14 +146,14 @@ public:
             sent_.keep(history.keys_of(op));
             return;
         }
-        judge_polls(op, outcome);
-        if (outcome != Outcome::kFail) judge_sends(op);
+        check_polls(op, outcome);
+        if (outcome != Outcome::kFail) check_sends(op);
     }
 
 private:
     // Operations of any outcome must go on where the last that ended well has stopped: after a
     // failure the client seeks back.
-    void judge_polls(OpId op, Outcome outcome) {
+    void check_polls(OpId op, Outcome outcome) {
         const History& history = logs_.history();
         for (const Polled& polled : history.polled_by(op)) {
             const KeyId key = history.key_of(polled.message);
@@ -176,7 +176,7 @@ private:
         }
     }
 
-    void judge_sends(OpId op) {
+    void check_sends(OpId op) {
         const History& history = logs_.history();
         for (const Sent& sent : history.sent_by(op)) {
             const KeyId key = history.key_of(sent.message);
@@ -205,12 +205,12 @@ private:
 
 }  // namespace
 
-void judge_within_operations(const Logs& logs, Findings& findings) {
+void check_within_operations(const Logs& logs, Findings& findings) {
     WithinOperations judge(logs, findings);
     for (std::uint32_t op = 0; op < logs.history().size(); ++op) judge.judge(OpId(op));
 }
 
-void judge_along_processes(const Logs& logs, Findings& findings) {
+void check_along_processes(const Logs& logs, Findings& findings) {
     const History& history = logs.history();
     std::vector<std::uint32_t> order(history.size());
     std::iota(order.begin(), order.end(), 0);

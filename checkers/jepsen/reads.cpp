@@ -2,12 +2,12 @@
 
 #include <vector>
 
+#include "checkers/jepsen/anomaly_checks.h"
 #include "checkers/jepsen/describe.h"
-#include "checkers/jepsen/judges.h"
 
 namespace assize::checkers {
 
-void judge_aborted_reads(const Logs& logs, Findings& findings) {
+void check_aborted_reads(const Logs& logs, Findings& findings) {
     const History& history = logs.history();
     for (std::uint32_t at = 0; at < history.size(); ++at) {
         const OpId reader(at);
@@ -35,7 +35,7 @@ void judge_aborted_reads(const Logs& logs, Findings& findings) {
     }
 }
 
-void judge_garbage_reads(const Logs& logs, Findings& findings) {
+void check_garbage_reads(const Logs& logs, Findings& findings) {
     const History& history = logs.history();
     std::vector<bool> told(history.messages());
     for (std::uint32_t at = 0; at < history.size(); ++at) {
@@ -59,7 +59,7 @@ void judge_garbage_reads(const Logs& logs, Findings& findings) {
     }
 }
 
-void judge_precommitted_reads(const Logs& logs, Findings& findings) {
+void check_precommitted_reads(const Logs& logs, Findings& findings) {
     const History& history = logs.history();
     constexpr std::uint32_t kNobody = UINT32_MAX;
     std::vector<std::uint32_t> sent_by(history.messages(), kNobody);

@@ -15,7 +15,7 @@ assize_sources(
   group/offsets_survive.h
   group/pipeline_causes.h
   group/pipeline_results.h
-  group/promises.h
+  group/guarantees.h
   group/single_owner.h
   group/skips.h
   ledger_property.h
@@ -53,7 +53,7 @@ assize_sources(
   group/pipeline_causes.cpp
   group/pipeline_results.cpp
   group/pipeline_verdict.cpp
-  group/promises.cpp
+  group/guarantees.cpp
   group/single_owner.cpp
   group/skips.cpp
   ledger_property.cpp

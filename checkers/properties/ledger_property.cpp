@@ -35,42 +35,43 @@ std::vector<std::unique_ptr<PropertyChecker>> ledger_properties(const Ledger& le
 }
 
 bool saw_records(const Ledger& ledger) {
-    return !ledger.logs().written().empty() || ledger.readings().delivered() > 0;
+    return !ledger.logs().written().empty() || ledger.read_spans().delivered() > 0;
 }
 
 PropertyVerdict initial_verdict(std::string_view property, const Contract& contract, bool tested) {
-    Clause clause = contract.of(property);
+    Guarantee guarantee = contract.of(property);
     return {.name = std::string(property),
-            .promise = clause.promise,
-            .reason = std::move(clause.reason),
+            .promise = guarantee.promise,
+            .reason = std::move(guarantee.reason),
             .status = tested ? Status::kHeld : Status::kVacuous};
 }
 
 bool reads_committed(const Contract& contract, const Ledger& ledger,
-                     const ledger::Reading& reading) {
+                     const ledger::ReadSpan& read_span) {
     const ConsumerSetup* consumer =
-        contract.setup().consumer(ledger.readings().reader_name(reading.reader));
+        contract.setup().consumer(ledger.read_spans().reader_name(read_span.reader));
     return consumer && consumer->reads_committed;
 }
 
-Clause clause_for(const Contract& contract, std::string_view property, const Ledger& ledger,
-                  SendRef send) {
+Guarantee guarantee_for(const Contract& contract, std::string_view property, const Ledger& ledger,
+                        SendRef send) {
     const std::string& name = ledger.sends().producer_name(send.producer);
     const ProducerSetup* producer = contract.setup().producer(name);
     return producer ? contract.of(property, *producer) : contract.of(property);
 }
 
-Clause clause_for_place(const Contract& contract, std::string_view property, const Ledger& ledger,
-                        SendRef send, const ledger::Place& place) {
-    auto excuse = contract.excuse_for_loss(ledger.partition_name(place.partition), place.offset,
-                                           epoch_of(ledger, place.written));
+Guarantee guarantee_for_location(const Contract& contract, std::string_view property,
+                                 const Ledger& ledger, SendRef send,
+                                 const ledger::RecordLocation& location) {
+    auto excuse = contract.excuse_for_loss(ledger.partition_name(location.partition),
+                                           location.offset, epoch_of(ledger, location.written));
     if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-    return clause_for(contract, property, ledger, send);
+    return guarantee_for(contract, property, ledger, send);
 }
 
-Clause clause_for_offset(const Contract& contract, std::string_view property, const Ledger& ledger,
-                         std::uint32_t partition, std::int64_t offset,
-                         std::optional<std::int32_t> leader_epoch) {
+Guarantee guarantee_for_offset(const Contract& contract, std::string_view property,
+                               const Ledger& ledger, std::uint32_t partition, std::int64_t offset,
+                               std::optional<std::int32_t> leader_epoch) {
     auto excuse = contract.excuse_for_loss(ledger.partition_name(partition), offset, leader_epoch);
     if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
     return contract.of(property);
@@ -109,13 +110,13 @@ std::optional<std::string> excuse_by_unread_commit(const Contract& contract, con
 }
 
 std::optional<std::string> excuse_for_hidden_record(const Contract& contract, const Ledger& ledger,
-                                                    const ledger::Reading& reading,
+                                                    const ledger::ReadSpan& read_span,
                                                     std::int64_t offset) {
-    if (!reads_committed(contract, ledger, reading)) return std::nullopt;
-    const ledger::OffsetRow* row = ledger.account().offsets(reading.partition).find(offset);
+    if (!reads_committed(contract, ledger, read_span)) return std::nullopt;
+    const ledger::OffsetRow* row = ledger.record_index().offsets(read_span.partition).find(offset);
     const auto next = std::ranges::find_if(
-        reading.deliveries, [&](const ledger::Delivery& each) { return each.offset > offset; });
-    if (!row || next == reading.deliveries.end()) return std::nullopt;
+        read_span.deliveries, [&](const ledger::Delivery& each) { return each.offset > offset; });
+    if (!row || next == read_span.deliveries.end()) return std::nullopt;
     return excuse_by_unread_commit(contract, ledger, *row, next->event);
 }
 

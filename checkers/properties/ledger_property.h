@@ -37,26 +37,28 @@ std::vector<std::unique_ptr<PropertyChecker>> ledger_properties(const ledger::Le
 template <class Case>
 class Cases {
 public:
-    void add(const Clause& clause, const Case& found) {
+    void add(const Guarantee& guarantee, const Case& found) {
         count_ += 1;
-        if (first_ && (clause_.promise == clause.promise || is_promised(clause_))) return;
-        if (first_ && !is_promised(clause)) return;
+        if (first_ && (guarantee_.promise == guarantee.promise || is_promised(guarantee_))) return;
+        if (first_ && !is_promised(guarantee)) return;
         first_ = found;
-        clause_ = clause;
+        guarantee_ = guarantee;
     }
     std::int64_t count() const { return count_; }
     /// Returns nothing if there are no violations.
     const std::optional<Case>& first() const { return first_; }
     std::optional<Case>& first() { return first_; }
     /// Returns the promise that this case breaks, if any, with the reason.
-    const Clause& clause() const { return clause_; }
+    const Guarantee& guarantee() const { return guarantee_; }
 
 private:
-    static bool is_promised(const Clause& clause) { return clause.promise == Promise::kPromised; }
+    static bool is_promised(const Guarantee& guarantee) {
+        return guarantee.promise == Promise::kPromised;
+    }
 
     std::int64_t count_ = 0;
     std::optional<Case> first_;
-    Clause clause_{.promise = Promise::kNone, .reason = ""};
+    Guarantee guarantee_{.promise = Promise::kNone, .reason = ""};
 };
 
 /// Returns true if any record was written or delivered. Otherwise nothing was tested.
@@ -69,28 +71,28 @@ PropertyVerdict initial_verdict(std::string_view property, const Contract& contr
 template <class Case>
 void mark_violated(PropertyVerdict& verdict, const Cases<Case>& cases) {
     verdict.status = Status::kViolated;
-    verdict.promise = cases.clause().promise;
-    verdict.reason = cases.clause().reason;
+    verdict.promise = cases.guarantee().promise;
+    verdict.reason = cases.guarantee().reason;
     verdict.cases = cases.count();
 }
 
 /// Returns true if a reader has isolation.level=read_committed.
 bool reads_committed(const Contract& contract, const ledger::Ledger& ledger,
-                     const ledger::Reading& reading);
+                     const ledger::ReadSpan& read_span);
 
 /// Returns the promise of a property for the sends of one producer.
-Clause clause_for(const Contract& contract, std::string_view property, const ledger::Ledger& ledger,
-                  ledger::SendRef send);
+Guarantee guarantee_for(const Contract& contract, std::string_view property,
+                        const ledger::Ledger& ledger, ledger::SendRef send);
 /// Returns the same for a place: nothing is promised from an allowed loss on.
-Clause clause_for_place(const Contract& contract, std::string_view property,
-                        const ledger::Ledger& ledger, ledger::SendRef send,
-                        const ledger::Place& place);
+Guarantee guarantee_for_location(const Contract& contract, std::string_view property,
+                                 const ledger::Ledger& ledger, ledger::SendRef send,
+                                 const ledger::RecordLocation& location);
 
 /// Returns the promise of a property that always holds, for a record written in that leader epoch:
 /// nothing is promised where such records are an allowed loss.
-Clause clause_for_offset(const Contract& contract, std::string_view property,
-                         const ledger::Ledger& ledger, std::uint32_t partition, std::int64_t offset,
-                         std::optional<std::int32_t> leader_epoch);
+Guarantee guarantee_for_offset(const Contract& contract, std::string_view property,
+                               const ledger::Ledger& ledger, std::uint32_t partition,
+                               std::int64_t offset, std::optional<std::int32_t> leader_epoch);
 
 /// Returns why the leader may have missed, at an event, the marker that ends the transaction of a
 /// written batch of records.
@@ -102,10 +104,10 @@ std::optional<std::string> excuse_by_unread_commit(const Contract& contract,
                                                    const ledger::Ledger& ledger,
                                                    const ledger::OffsetRow& row,
                                                    sim::EventId event);
-/// Returns why a leader may have hidden a committed record from a reading, as an aborted one.
+/// Returns why a leader may have hidden a committed record from a read span, as an aborted one.
 std::optional<std::string> excuse_for_hidden_record(const Contract& contract,
                                                     const ledger::Ledger& ledger,
-                                                    const ledger::Reading& reading,
+                                                    const ledger::ReadSpan& read_span,
                                                     std::int64_t offset);
 /// Returns the leader epoch of a written batch, or nothing for kNoNumber.
 std::optional<std::int32_t> epoch_of(const ledger::Ledger& ledger, std::uint32_t written);

@@ -9,13 +9,13 @@ namespace assize::checkers {
 
 namespace {
 
-using PartitionStory = PartitionEvents::WitnessBuilder;
+using EventsOfPartition = PartitionEvents::OfPartition;
 
 /// Returns the last change before the election that shrank the ISR. An election that removes the
 /// old leader from the ISR is a separate step.
-std::optional<WitnessStep> shrunken_isr(const PartitionStory& story, sim::EventId until) {
+std::optional<WitnessStep> shrunken_isr(const EventsOfPartition& of_partition, sim::EventId until) {
     const PartitionEvents::IsrChange* last = nullptr;
-    for (const auto& change : story.isr_changes) {
+    for (const auto& change : of_partition.isr_changes) {
         if (change.event >= until) break;
         if (!change.elects) last = &change;
     }
@@ -25,11 +25,11 @@ std::optional<WitnessStep> shrunken_isr(const PartitionStory& story, sim::EventI
 }
 
 /// Returns the election that may have lost the record: the first later leader without it.
-const PartitionEvents::Lead* fatal_lead(const PartitionStory& story, const LostRecord& lost,
-                                        const Contract& contract) {
+const PartitionEvents::Lead* fatal_lead(const EventsOfPartition& of_partition,
+                                        const LostRecord& lost, const Contract& contract) {
     const std::int32_t epoch = lost.append ? lost.append->leader_epoch : -1;
     const auto& losses = contract.losses().losses();
-    for (const auto& lead : story.leads) {
+    for (const auto& lead : of_partition.leads) {
         if (lead.event > lost.missed_at || lead.leader_epoch <= epoch) continue;
         if (!lost.append && lead.event < lost.acked_at) continue;
         const bool lacks =
@@ -42,10 +42,11 @@ const PartitionEvents::Lead* fatal_lead(const PartitionStory& story, const LostR
 }
 
 /// Returns the first truncation of the record after its append. Prefers the leader that wrote it.
-const PartitionEvents::Drop* drop_of(const PartitionStory& story, const LostRecord& lost) {
+const PartitionEvents::Drop* drop_of(const EventsOfPartition& of_partition,
+                                     const LostRecord& lost) {
     const sim::EventId since = lost.append ? lost.append->event : lost.acked_at;
     const PartitionEvents::Drop* first = nullptr;
-    for (const auto& drop : story.drops) {
+    for (const auto& drop : of_partition.drops) {
         const bool takes = drop.to <= lost.offset && lost.offset < drop.from;
         if (!takes || drop.event < since || drop.event > lost.missed_at) continue;
         if (lost.append && drop.broker == lost.append->broker) return &drop;
@@ -85,14 +86,15 @@ std::string in_ms(sim::Instant at) {
     return fmt::format("{}.{:03} ms", us / 1000, us % 1000);
 }
 
-std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const PartitionEvents& stories,
+std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
+                                         const PartitionEvents& partition_events,
                                          const Contract& contract) {
-    const PartitionStory& story = stories.find(lost.partition);
+    const EventsOfPartition& of_partition = partition_events.find(lost.partition);
     std::vector<WitnessStep> steps;
-    const auto* lead = fatal_lead(story, lost, contract);
-    const auto* drop = drop_of(story, lost);
+    const auto* lead = fatal_lead(of_partition, lost, contract);
+    const auto* drop = drop_of(of_partition, lost);
     const sim::EventId until = lead ? lead->event : drop ? drop->event : lost.missed_at;
-    if (const auto isr = shrunken_isr(story, until)) steps.push_back(*isr);
+    if (const auto isr = shrunken_isr(of_partition, until)) steps.push_back(*isr);
     if (lost.append) {
         steps.push_back(
             {lost.append->event,
@@ -103,7 +105,8 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const Partition
     if (lost.append) {
         // Finds the end of the leader that had the record, before the next election.
         const std::string leader = contract.setup().node_name(lost.append->broker);
-        for (auto at = stories.deaths().rbegin(); at != stories.deaths().rend(); ++at) {
+        for (auto at = partition_events.deaths().rbegin(); at != partition_events.deaths().rend();
+             ++at) {
             const auto& death = *at;
             if (death.process != leader || death.event > until) continue;
             if (death.event < lost.append->event) break;

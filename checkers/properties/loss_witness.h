@@ -25,7 +25,8 @@ struct LostRecord {
 /// Returns the events that led to the loss, at most seven: the ISR, the append, the
 /// acknowledgement, the crash of the leader, the election of a leader without the record, its
 /// truncation, and the read that misses it.
-std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const PartitionEvents& stories,
+std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
+                                         const PartitionEvents& partition_events,
                                          const Contract& contract);
 
 /// Formats a point in virtual time: "2192.880 ms".

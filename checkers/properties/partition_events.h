@@ -55,7 +55,7 @@ public:
         sim::EventId event;
     };
     /// The events of one partition, each list ordered by time.
-    struct WitnessBuilder {
+    struct OfPartition {
         std::vector<Append> appends = {};
         std::vector<Lead> leads = {};
         std::vector<Drop> drops = {};
@@ -77,17 +77,17 @@ public:
     explicit PartitionEvents(const sim::Trace& trace) : trace_(trace) {}
 
     void on_event(const Events& event);
-    const WitnessBuilder& find(std::string_view partition) const;
+    const OfPartition& find(std::string_view partition) const;
     const std::vector<Death>& deaths() const { return deaths_; }
 
 private:
-    WitnessBuilder* story_of(const sim::Event& event, std::string_view topic_id);
+    OfPartition* events_for(const sim::Event& event, std::string_view topic_id);
     void forget(const model::TopicDeleted& topic);
-    void drop(WitnessBuilder& story, Drop dropped);
+    void drop(OfPartition& of_partition, Drop dropped);
 
     const sim::Trace& trace_;
-    std::map<std::string, WitnessBuilder, std::less<>> stories_;  // By partition: "orders-0".
-    std::set<std::string, std::less<>> deleted_topics_;           // By id.
+    std::map<std::string, OfPartition, std::less<>> by_partition_;  // By partition: "orders-0".
+    std::set<std::string, std::less<>> deleted_topics_;             // By id.
     std::vector<Death> deaths_;
 };
 

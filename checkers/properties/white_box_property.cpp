@@ -148,16 +148,16 @@ PropertyVerdict WhiteBoxProperty::finish(const Contract& contract) {
 
 PropertyVerdict verdict_of(std::string_view property, const WhiteBox& box, const Contract& contract,
                            bool was_tested) {
-    Clause clause = contract.of(property);
+    Guarantee guarantee = contract.of(property);
     PropertyVerdict verdict{.name = std::string(property),
-                            .promise = clause.promise,
-                            .reason = std::move(clause.reason),
+                            .promise = guarantee.promise,
+                            .reason = std::move(guarantee.reason),
                             .status = was_tested ? Status::kHeld : Status::kVacuous};
     const Violation* first = nullptr;
     for (const Violation& violation : box.violations()) {
         if (property_of_invariant(violation.invariant) != property) continue;
         verdict.cases += 1;
-        Clause of_this = contract.of_violation(violation, property);
+        Guarantee of_this = contract.of_violation(violation, property);
         const bool is_promised_at_last =
             first && verdict.promise == Promise::kNone && of_this.promise == Promise::kPromised;
         if (first && !is_promised_at_last) continue;

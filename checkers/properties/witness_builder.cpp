@@ -11,12 +11,12 @@ namespace assize::checkers {
 
 using ledger::kNoEvent;
 using ledger::kNoNumber;
-using ledger::Place;
+using ledger::RecordLocation;
 using ledger::Send;
 using ledger::SendRef;
 using ledger::SentBatch;
 
-std::string WitnessBuilder::place(std::uint32_t partition, std::int64_t offset) const {
+std::string WitnessBuilder::location(std::uint32_t partition, std::int64_t offset) const {
     return fmt::format("{}@{}", ledger_.partition_name(partition), offset);
 }
 
@@ -61,7 +61,7 @@ void WitnessBuilder::ended(SendRef send) {
     step(known.ended, name(send) + (known.ok() ? std::string(how) : " ends: " + outcome(send)));
 }
 
-void WitnessBuilder::written(SendRef send, const Place& at) {
+void WitnessBuilder::written(SendRef send, const RecordLocation& at) {
     if (at.written == kNoNumber) {
         delivered(send, at);
         return;
@@ -70,16 +70,16 @@ void WitnessBuilder::written(SendRef send, const Place& at) {
     step(batch.written, fmt::format("{} is written at {}", name(send), at.offset));
 }
 
-void WitnessBuilder::delivered(SendRef send, const Place& at) {
+void WitnessBuilder::delivered(SendRef send, const RecordLocation& at) {
     const sim::EventId event = at.final_read != kNoEvent ? at.final_read : at.delivered;
     step(event, fmt::format("{} is read at {}", name(send), at.offset));
 }
 
-void WitnessBuilder::lost(SendRef send, const Place& place) {
-    if (place.written == kNoNumber) return;
-    const ledger::WrittenBatch& batch = ledger_.logs().written()[place.written];
-    const auto& log = ledger_.logs().partitions()[place.partition];
-    if (const auto* election = log.election_without(place.offset, batch.leader_epoch)) {
+void WitnessBuilder::lost(SendRef send, const RecordLocation& location) {
+    if (location.written == kNoNumber) return;
+    const ledger::WrittenBatch& batch = ledger_.logs().written()[location.written];
+    const auto& log = ledger_.logs().partitions()[location.partition];
+    if (const auto* election = log.election_without(location.offset, batch.leader_epoch)) {
         step(election->event, fmt::format("broker {} leads, without it", election->leader));
     }
     step(batch.cut, fmt::format("a replica drops {}", name(send)));

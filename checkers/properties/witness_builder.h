@@ -21,17 +21,17 @@ public:
     /// Returns a name such as "producer-1/41".
     std::string name(ledger::SendRef send) const { return ledger_.name_of(send); }
     /// Returns a place such as "orders-0@57".
-    std::string place(std::uint32_t partition, std::int64_t offset) const;
-    std::string place(const ledger::Place& place) const {
-        return this->place(place.partition, place.offset);
+    std::string location(std::uint32_t partition, std::int64_t offset) const;
+    std::string location(const ledger::RecordLocation& location) const {
+        return this->location(location.partition, location.offset);
     }
     const std::string& partition(std::uint32_t partition) const {
         return ledger_.partition_name(partition);
     }
     /// Returns a name such as "orders-0", or "" if unknown.
     std::string partition_of(ledger::SendRef send) const;
-    const std::string& reader(const ledger::Reading& reading) const {
-        return ledger_.readings().reader_name(reading.reader);
+    const std::string& reader(const ledger::ReadSpan& read_span) const {
+        return ledger_.read_spans().reader_name(read_span.reader);
     }
     /// Returns "ok", "fail (NOT_ENOUGH_REPLICAS)", "info (...)" or "not ended".
     std::string outcome(ledger::SendRef send) const;
@@ -47,10 +47,10 @@ public:
     /// Adds the result that the producer returned.
     void ended(ledger::SendRef send);
     /// Adds the append by a leader, or the first delivery if the append is unknown.
-    void written(ledger::SendRef send, const ledger::Place& place);
-    void delivered(ledger::SendRef send, const ledger::Place& place);
+    void written(ledger::SendRef send, const ledger::RecordLocation& location);
+    void delivered(ledger::SendRef send, const ledger::RecordLocation& location);
     /// Adds the events that removed the record from its place.
-    void lost(ledger::SendRef send, const ledger::Place& place);
+    void lost(ledger::SendRef send, const ledger::RecordLocation& location);
     void about(ledger::SendRef send);
     void about(std::uint32_t partition, std::int64_t offset);
     /// Called last. Sorts the witness and limits it to seven steps.

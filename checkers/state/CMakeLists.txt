@@ -7,7 +7,7 @@ assize_sources(
   clients/entries.h
   clients/names.h
   clients/provenance.h
-  clients/readings.h
+  clients/read_spans.h
   clients/segments.h
   clients/sends.h
   clients/transactions.h
@@ -30,7 +30,7 @@ assize_sources(
   SOURCES
   clients/commits.cpp
   clients/provenance.cpp
-  clients/readings.cpp
+  clients/read_spans.cpp
   clients/sends.cpp
   clients/transactions.cpp
   cluster/down_reasons.cpp

@@ -12,11 +12,11 @@
 
 namespace assize::checkers {
 
-/// A part of a reading in which the consumer went on from record to record.
+/// A part of a read span in which the consumer went on from record to record.
 struct Stretch {
-    const ledger::Reading* reading;
-    std::uint32_t reading_index;                  // In PartitionHistory::readings.
-    const ledger::Reading::Turn* turn = nullptr;  // Set its position. Null: that is not known.
+    const ledger::ReadSpan* read_span;
+    std::uint32_t read_span_index;                 // In PartitionHistory::read_spans.
+    const ledger::ReadSpan::Turn* turn = nullptr;  // Set its position. Null: that is not known.
     bool replaces_turn = false;    // Another position was set just before, and was out of range.
     sim::EventId began;            // When it got its position.
     sim::EventId first_delivered;  // `began` if no record was.
@@ -36,10 +36,10 @@ struct PartitionHistory {
     std::uint32_t group;
     std::uint32_t partition;
     const ledger::Commits::OfPartition* commits;
-    std::vector<const ledger::Reading*> readings = {};
+    std::vector<const ledger::ReadSpan*> read_spans = {};
     std::vector<Stretch> stretches = {};
-    std::vector<std::vector<std::uint32_t>> stretches_of = {};  // By the index of the reading.
-    /// The records that its application processed, in order of time; by the index of the reading.
+    std::vector<std::vector<std::uint32_t>> stretches_of = {};  // By the index of the read span.
+    /// The records that its application processed, in order of time; by the index of the read span.
     std::vector<std::span<const ledger::Processing>> processed = {};
     /// The same of a pipeline, if `processed` refers to it.
     std::vector<std::vector<ledger::Processing>> inputs = {};
@@ -48,9 +48,9 @@ struct PartitionHistory {
     /// True if its consumers do not get the records of aborted transactions.
     bool reads_committed = false;
 
-    /// Returns the latest stretch of a reading that has the offset and began before the event, or
-    /// else its first. Null if it has none. `reading` is an index in `readings`.
-    const Stretch* stretch_with(std::size_t reading, std::int64_t offset,
+    /// Returns the latest stretch of a read span that has the offset and began before the event, or
+    /// else its first. Null if it has none. `read_span` is an index in `read_spans`.
+    const Stretch* stretch_with(std::size_t read_span, std::int64_t offset,
                                 sim::EventId before) const;
 };
 

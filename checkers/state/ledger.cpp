@@ -23,27 +23,28 @@ bool hand_over(const EventOf<Facts...>& event, To& to) {
 void Ledger::on_event(const Events& event) {
     if (hand_over(FactsOfLogs(event), logs_)) return;
     if (hand_over(FactsOfSends(event), sends_)) return;
-    if (hand_over(FactsOfReadings(event), readings_)) return;
+    if (hand_over(FactsOfReadSpans(event), read_spans_)) return;
     // The end of a transaction is also one of its commits.
     hand_over(FactsOfTransactions(event), transactions_);
     if (hand_over(FactsOfCommits(event), commits_)) return;
     if (const auto* deleted = event.as<model::TopicDeleted>()) {
         logs_.on(*deleted, event);
     } else if (event.name() == "process_died") {
-        readings_.on_process_died(event);
+        read_spans_.on_process_died(event);
     }
 }
 
-const RecordIndex& Ledger::account() const {
-    if (!account_) {
+const RecordIndex& Ledger::record_index() const {
+    if (!record_index_) {
         logs_.close();
         std::vector<bool> compacted(partitions_.size(), false);
         for (std::uint32_t i = 0; may_compact_ && i < partitions_.size(); ++i) {
             compacted[i] = may_compact_(partitions_[i]);
         }
-        account_ = std::make_unique<RecordIndex>(std::move(compacted), sends_, logs_, readings_);
+        record_index_ =
+            std::make_unique<RecordIndex>(std::move(compacted), sends_, logs_, read_spans_);
     }
-    return *account_;
+    return *record_index_;
 }
 
 TransactionFate Ledger::fate_of(const OffsetRow& row) const {

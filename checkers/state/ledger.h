@@ -13,7 +13,7 @@
 #include "checkers/state/clients/commits.h"
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/names.h"
-#include "checkers/state/clients/readings.h"
+#include "checkers/state/clients/read_spans.h"
 #include "checkers/state/clients/sends.h"
 #include "checkers/state/clients/transactions.h"
 #include "checkers/state/cluster/written_batches.h"
@@ -45,7 +45,7 @@ public:
     using FactsOfSends = EventOf<model::SendInvoked, model::SendEnded, model::ProducerBatchSent,
                                  model::ProducerBatchAcknowledged, model::ProducerBatchRetried,
                                  model::ProducerBatchFailed, model::ProducerBatchSplit>;
-    using FactsOfReadings =
+    using FactsOfReadSpans =
         EventOf<model::RecordDelivered, model::ReaderAssigned, model::ConsumerPositionSet,
                 model::FinalReadEnded, model::RecordProcessed, model::RecordTransformed,
                 model::PartitionAssigned, model::PartitionRevoked>;
@@ -57,7 +57,7 @@ public:
                 model::CommittedOffsetRemoved, model::TransactionOffsetSent,
                 model::TransactionEnded, model::OffsetPending, model::PendingOffsetsDecided,
                 model::CoordinatorLoaded, model::PartitionChanged>;
-    using Events = EventOfAll<FactsOfLogs, FactsOfSends, FactsOfReadings, FactsOfTransactions,
+    using Events = EventOfAll<FactsOfLogs, FactsOfSends, FactsOfReadSpans, FactsOfTransactions,
                               FactsOfCommits, EventOf<WorldFacts, model::TopicDeleted>>;
 
     /// Requires: the trace outlives this.
@@ -80,16 +80,16 @@ public:
 
     const Sends& sends() const { return sends_; }
     const Logs& logs() const { return logs_; }
-    const Readings& readings() const { return readings_; }
+    const ReadSpans& read_spans() const { return read_spans_; }
     const Commits& commits() const { return commits_; }
     const Transactions& transactions() const { return transactions_; }
     /// Added up when it is first asked for: no fact may come afterwards.
-    const RecordIndex& account() const;
+    const RecordIndex& record_index() const;
 
-    /// Returns the outcome of the transaction that a record was in. Requires: as account().
+    /// Returns the outcome of the transaction that a record was in. Requires: as record_index().
     TransactionFate fate_of(const OffsetRow& row) const;
     /// Whether a consumer that reads only committed transactions gets the record of an offset, now
-    /// or later. Requires: as account().
+    /// or later. Requires: as record_index().
     bool is_for_committed_readers(std::uint32_t partition, std::int64_t offset,
                                   const OffsetRow& row) const;
 
@@ -114,10 +114,10 @@ private:
     Transactions transactions_{trace_, words_};
     Sends sends_{trace_, partitions_, words_, transactions_};
     mutable Logs logs_{trace_, partitions_, words_, sends_};
-    Readings readings_{trace_, partitions_, words_, sends_, groups_, readers_};
+    ReadSpans read_spans_{trace_, partitions_, words_, sends_, groups_, readers_};
     Commits commits_{trace_, partitions_, words_, groups_, readers_, transactions_};
     CompactionRule may_compact_;
-    mutable std::unique_ptr<RecordIndex> account_;
+    mutable std::unique_ptr<RecordIndex> record_index_;
 };
 
 }  // namespace assize::checkers::ledger

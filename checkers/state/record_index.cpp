@@ -41,17 +41,17 @@ std::string_view to_string(SendFate fate) {
 }
 
 RecordIndex::RecordIndex(std::vector<bool> compacted, const Sends& sends, const Logs& logs,
-                         const Readings& readings)
+                         const ReadSpans& read_spans)
     : compacted_(std::move(compacted)),
       sends_(sends),
       logs_(logs),
-      readings_(readings),
+      read_spans_(read_spans),
       offsets_(compacted_.size()),
       final_(compacted_.size(), nullptr),
       unattributed_(compacted_.size(), 0) {
     number_sends();
-    for (const Reading& reading : readings_.all()) {
-        if (reading.is_final()) final_[reading.partition] = &reading;
+    for (const ReadSpan& read_span : read_spans_.all()) {
+        if (read_span.is_final()) final_[read_span.partition] = &read_span;
     }
     enter_deliveries();
     enter_final_reads();
@@ -66,7 +66,7 @@ RecordIndex::RecordIndex(std::vector<bool> compacted, const Sends& sends, const 
         settle_offsets(partition);
     }
     settle_aborted_before_loss(lost);
-    settle_places();
+    settle_locations();
 }
 
 void RecordIndex::number_sends() {
@@ -75,41 +75,42 @@ void RecordIndex::number_sends() {
         base_.push_back(count);
         count += sends_.of(producer).size();
     }
-    first_place_.assign(count, kNoNumber);
-    place_count_.assign(count, 0);
+    first_location_.assign(count, kNoNumber);
+    location_count_.assign(count, 0);
     itemises_.assign(sends_.producers(), false);
     for (const SentBatch& batch : sends_.batches()) {
         if (batch.run_count > 0) itemises_[batch.producer] = true;
     }
 }
 
-Place* RecordIndex::place(SendRef send, std::uint32_t partition, std::int64_t offset) {
+RecordLocation* RecordIndex::location(SendRef send, std::uint32_t partition, std::int64_t offset) {
     const std::size_t index = index_of(send);
-    for (std::uint32_t at = first_place_[index]; at != kNoNumber; at = places_[at].next) {
-        Place& known = places_[at];
+    for (std::uint32_t at = first_location_[index]; at != kNoNumber; at = locations_[at].next) {
+        RecordLocation& known = locations_[at];
         if (known.offset == offset && known.partition == partition) return &known;
     }
-    if (place_count_[index] == kMaxPlaces) return nullptr;
-    place_count_[index] += 1;
-    places_.push_back({.partition = partition, .offset = offset, .next = first_place_[index]});
-    first_place_[index] = static_cast<std::uint32_t>(places_.size() - 1);
-    return &places_.back();
+    if (location_count_[index] == kMaxPlaces) return nullptr;
+    location_count_[index] += 1;
+    locations_.push_back(
+        {.partition = partition, .offset = offset, .next = first_location_[index]});
+    first_location_[index] = static_cast<std::uint32_t>(locations_.size() - 1);
+    return &locations_.back();
 }
 
 void RecordIndex::enter_deliveries() {
-    const auto& all = readings_.all();
-    for (std::uint32_t reading = 0; reading < all.size(); ++reading) {
-        for (const Delivery& delivery : all[reading].deliveries) {
-            if (delivery.send.known()) enter_delivery(reading, delivery);
+    const auto& all = read_spans_.all();
+    for (std::uint32_t read_span = 0; read_span < all.size(); ++read_span) {
+        for (const Delivery& delivery : all[read_span].deliveries) {
+            if (delivery.send.known()) enter_delivery(read_span, delivery);
         }
     }
 }
 
-void RecordIndex::enter_delivery(std::uint32_t reading, const Delivery& delivery) {
-    const std::uint32_t partition = readings_.all()[reading].partition;
+void RecordIndex::enter_delivery(std::uint32_t read_span, const Delivery& delivery) {
+    const std::uint32_t partition = read_spans_.all()[read_span].partition;
     OffsetRow& row = offsets_[partition].at(delivery.offset);
     if (row.send == delivery.send) return;
-    if (Place* at = place(delivery.send, partition, delivery.offset)) {
+    if (RecordLocation* at = location(delivery.send, partition, delivery.offset)) {
         if (at->delivered == kNoEvent || delivery.event < at->delivered) {
             at->delivered = delivery.event;
         }
@@ -117,7 +118,7 @@ void RecordIndex::enter_delivery(std::uint32_t reading, const Delivery& delivery
     if (!row.send.known()) {
         row.send = delivery.send;
         row.seen = delivery.event;
-        row.reading = reading;
+        row.read_span = read_span;
         return;
     }
     disagreement_count_ += 1;
@@ -126,21 +127,22 @@ void RecordIndex::enter_delivery(std::uint32_t reading, const Delivery& delivery
                               .offset = delivery.offset,
                               .one = row.send,
                               .one_seen = row.seen,
-                              .one_reading = row.reading,
+                              .one_read_span = row.read_span,
                               .other = delivery.send,
                               .other_seen = delivery.event,
-                              .other_reading = reading});
+                              .other_read_span = read_span});
 }
 
 void RecordIndex::enter_final_reads() {
-    for (const Reading* reading : final_) {
-        if (!reading) continue;
-        for (const Delivery& delivery : reading->deliveries) {
+    for (const ReadSpan* read_span : final_) {
+        if (!read_span) continue;
+        for (const Delivery& delivery : read_span->deliveries) {
             if (!delivery.send.known()) continue;
-            OffsetRow& row = offsets_[reading->partition].at(delivery.offset);
+            OffsetRow& row = offsets_[read_span->partition].at(delivery.offset);
             row.send = delivery.send;
             row.fate = OffsetFate::kRead;
-            if (Place* at = place(delivery.send, reading->partition, delivery.offset)) {
+            if (RecordLocation* at =
+                    location(delivery.send, read_span->partition, delivery.offset)) {
                 at->final_read = delivery.event;
             }
         }
@@ -191,7 +193,7 @@ void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendR
     // Without being told, what the batch holds is what was delivered from there.
     const SendRef whose = send.known() ? send : row.send;
     if (!whose.known() || batch.control) return;
-    Place* at = place(whose, batch.partition, offset);
+    RecordLocation* at = location(whose, batch.partition, offset);
     if (!at) return;
     if (send.known() || !at->was_read_before(batch)) at->written = number;
 }
@@ -204,7 +206,7 @@ void RecordIndex::enter_told() {
             if (!send.ok() || send.offset == kNoOffset || send.partition == kNoNumber) continue;
             OffsetRow& row = offsets_[send.partition].at(send.offset);
             if (!row.send.known()) row.send = {producer, number};
-            if (Place* at = place({producer, number}, send.partition, send.offset)) {
+            if (RecordLocation* at = location({producer, number}, send.partition, send.offset)) {
                 at->told = true;
             }
         }
@@ -223,7 +225,7 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
                logs_.fate_of(logs_.written()[row.written]) == TransactionFate::kAborted;
     };
     // Records behind the end of the log were cut off, and not compacted.
-    const Reading* log = final_[partition];
+    const ReadSpan* log = final_[partition];
     const auto is_behind = [&](std::int64_t offset) { return log && offset >= log->final_end; };
     std::map<std::uint32_t, std::int64_t> last;
     rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
@@ -292,7 +294,7 @@ void RecordIndex::settle_offsets(std::uint32_t partition) {
     static const Logs::Partition kNothing;
     const auto& logs = logs_.partitions();
     const Logs::Partition& log = partition < logs.size() ? logs[partition] : kNothing;
-    const Reading* last = final_[partition];
+    const ReadSpan* last = final_[partition];
     const std::int64_t start = std::max(log.deleted_below(), last ? last->final_from : 0);
     std::int64_t next = last ? last->final_from : 0;
     OffsetMap<OffsetRow>& rows = offsets_[partition];
@@ -313,29 +315,30 @@ void RecordIndex::settle_offsets(std::uint32_t partition) {
     for (const std::int64_t offset : beyond) rows.at(offset).fate = OffsetFate::kNotCommitted;
 }
 
-void RecordIndex::settle_places() {
-    for (Place& place : places_) {
-        const OffsetRow* row = offsets_[place.partition].find(place.offset);
-        const Reading* last = final_[place.partition];
+void RecordIndex::settle_locations() {
+    for (RecordLocation& location : locations_) {
+        const OffsetRow* row = offsets_[location.partition].find(location.offset);
+        const ReadSpan* last = final_[location.partition];
         const WrittenBatch* batch =
-            place.written == kNoNumber ? nullptr : &logs_.written()[place.written];
+            location.written == kNoNumber ? nullptr : &logs_.written()[location.written];
         const bool seen_by_all = batch && batch->committed != kNoEvent;
-        place.deleted = row && row->fate == OffsetFate::kDeleted &&
-                        (place.delivered != kNoEvent || seen_by_all || place.told);
-        place.survives = place.final_read != kNoEvent;
-        if (!last || place.offset >= last->final_end) {
-            place.survives = place.survives || (batch && batch->survives && !place.deleted);
+        location.deleted = row && row->fate == OffsetFate::kDeleted &&
+                           (location.delivered != kNoEvent || seen_by_all || location.told);
+        location.survives = location.final_read != kNoEvent;
+        if (!last || location.offset >= last->final_end) {
+            location.survives =
+                location.survives || (batch && batch->survives && !location.deleted);
         }
     }
 }
 
-std::vector<Place> RecordIndex::places_of(SendRef send) const {
-    std::vector<Place> places;
-    for_each_place(send, [&](const Place& place) { places.push_back(place); });
-    std::ranges::sort(places, [](const Place& a, const Place& b) {
+std::vector<RecordLocation> RecordIndex::locations_of(SendRef send) const {
+    std::vector<RecordLocation> locations;
+    for_each_location(send, [&](const RecordLocation& location) { locations.push_back(location); });
+    std::ranges::sort(locations, [](const RecordLocation& a, const RecordLocation& b) {
         return std::tie(a.partition, a.offset) < std::tie(b.partition, b.offset);
     });
-    return places;
+    return locations;
 }
 
 bool RecordIndex::is_lost(SendRef send) const {
@@ -346,10 +349,10 @@ bool RecordIndex::is_lost(SendRef send) const {
 
 bool RecordIndex::is_duplicated(SendRef send) const {
     int surviving = 0, deleted = 0, delivered = 0;
-    for_each_place(send, [&](const Place& place) {
-        surviving += place.survives ? 1 : 0;
-        deleted += place.deleted && !place.survives ? 1 : 0;
-        delivered += place.delivered != kNoEvent ? 1 : 0;
+    for_each_location(send, [&](const RecordLocation& location) {
+        surviving += location.survives ? 1 : 0;
+        deleted += location.deleted && !location.survives ? 1 : 0;
+        delivered += location.delivered != kNoEvent ? 1 : 0;
     });
     return surviving + deleted > 1 && (surviving > 0 || delivered > 1);
 }
@@ -357,11 +360,11 @@ bool RecordIndex::is_duplicated(SendRef send) const {
 SendRow RecordIndex::row_of(SendRef ref) const {
     const Send& send = sends_.at(ref);
     std::size_t all = 0, surviving = 0, deleted = 0, unknown = 0;
-    for_each_place(ref, [&](const Place& place) {
+    for_each_location(ref, [&](const RecordLocation& location) {
         all += 1;
-        surviving += place.survives ? 1 : 0;
-        deleted += place.deleted ? 1 : 0;
-        const bool looked = place.written != kNoNumber || final_[place.partition] != nullptr;
+        surviving += location.survives ? 1 : 0;
+        deleted += location.deleted ? 1 : 0;
+        const bool looked = location.written != kNoNumber || final_[location.partition] != nullptr;
         unknown += looked ? 0 : 1;
     });
     if (surviving > 0 && surviving + deleted > 1) return {SendFate::kAtSeveral, ""};

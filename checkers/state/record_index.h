@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "checkers/state/clients/entries.h"
-#include "checkers/state/clients/readings.h"
+#include "checkers/state/clients/read_spans.h"
 #include "checkers/state/clients/sends.h"
 #include "checkers/state/cluster/lost_markers.h"
 #include "checkers/state/cluster/written_batches.h"
@@ -14,7 +14,7 @@
 namespace assize::checkers::ledger {
 
 /// An offset at which a send's record is or was, as far as anybody says so.
-struct Place {
+struct RecordLocation {
     std::uint32_t partition;
     std::int64_t offset;
     std::uint32_t written = kNoNumber;   // The last batch that a leader wrote there.
@@ -23,7 +23,7 @@ struct Place {
     bool told = false;                   // The offset was reported to the application.
     bool survives = false;               // The final read has it, or else the last leader's log.
     bool deleted = false;  // By retention, compaction, DeleteRecords or deletion of the topic.
-    std::uint32_t next = kNoNumber;  // The next place of the same send, in places_.
+    std::uint32_t next = kNoNumber;  // The next location of the same send, in locations_.
 
     /// Returns true if the record that was read here came from an earlier batch, which was lost.
     bool was_read_before(const WrittenBatch& batch) const {
@@ -46,7 +46,7 @@ std::string_view to_string(OffsetFate fate);
 struct OffsetRow {
     SendRef send;  // Whose record is there, or was there last; none if that is not known.
     sim::EventId seen = kNoEvent;  // The first delivery of that.
-    std::uint32_t reading = kNoNumber;
+    std::uint32_t read_span = kNoNumber;
     std::uint32_t written = kNoNumber;
     OffsetFate fate = OffsetFate::kCut;
     bool compacted_before_loss = false;  // Compaction deleted it for a batch that was lost later.
@@ -82,10 +82,10 @@ struct Disagreement {
     std::int64_t offset;
     SendRef one;
     sim::EventId one_seen;
-    std::uint32_t one_reading;
+    std::uint32_t one_read_span;
     SendRef other;
     sim::EventId other_seen;
-    std::uint32_t other_reading;
+    std::uint32_t other_read_span;
 };
 
 /// The ledger at the end of a run, added up: every offset of every partition and every send, once.
@@ -94,16 +94,16 @@ public:
     /// Requires: all outlive this, and see no more facts.
     /// `compacted`: by partition, whether records give way to later ones of the same key.
     RecordIndex(std::vector<bool> compacted, const Sends& sends, const Logs& logs,
-                const Readings& readings);
+                const ReadSpans& read_spans);
 
     SendRow row_of(SendRef send) const;
     template <class Visit>
-    void for_each_place(SendRef send, Visit visit) const {
-        std::uint32_t at = first_place_[index_of(send)];
-        for (; at != kNoNumber; at = places_[at].next) visit(places_[at]);
+    void for_each_location(SendRef send, Visit visit) const {
+        std::uint32_t at = first_location_[index_of(send)];
+        for (; at != kNoNumber; at = locations_[at].next) visit(locations_[at]);
     }
     /// In order of partition and offset.
-    std::vector<Place> places_of(SendRef send) const;
+    std::vector<RecordLocation> locations_of(SendRef send) const;
     /// Returns true if a send was acknowledged and its record is in no log, although nothing
     /// deleted it: it was cut off, or never written, which takes acks=0.
     bool is_lost(SendRef send) const;
@@ -117,7 +117,7 @@ public:
     std::uint32_t partitions() const { return static_cast<std::uint32_t>(offsets_.size()); }
 
     static constexpr std::size_t kMaxKept = 100;
-    /// The first of them, in the order in which readings began.
+    /// The first of them, in the order in which read spans began.
     const std::vector<Disagreement>& disagreements() const { return disagreements_; }
     std::int64_t disagreement_count() const { return disagreement_count_; }
 
@@ -130,10 +130,10 @@ public:
 
 private:
     std::size_t index_of(SendRef send) const { return base_[send.producer] + send.number; }
-    Place* place(SendRef send, std::uint32_t partition, std::int64_t offset);
+    RecordLocation* location(SendRef send, std::uint32_t partition, std::int64_t offset);
     void number_sends();
     void enter_deliveries();
-    void enter_delivery(std::uint32_t reading, const Delivery& delivery);
+    void enter_delivery(std::uint32_t read_span, const Delivery& delivery);
     void enter_final_reads();
     void enter_written();
     void enter_written(std::uint32_t number);
@@ -143,18 +143,18 @@ private:
     void settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost);
     void settle_aborted_before_loss(const LostMarkers& lost);
     void settle_offsets(std::uint32_t partition);
-    void settle_places();
+    void settle_locations();
 
     const std::vector<bool> compacted_;  // By partition.
     const Sends& sends_;
     const Logs& logs_;
-    const Readings& readings_;
+    const ReadSpans& read_spans_;
     std::vector<std::size_t> base_;  // By producer: the index of its first send.
-    std::vector<std::uint32_t> first_place_;
-    std::vector<std::uint8_t> place_count_;
-    std::vector<Place> places_;
+    std::vector<std::uint32_t> first_location_;
+    std::vector<std::uint8_t> location_count_;
+    std::vector<RecordLocation> locations_;
     std::vector<OffsetMap<OffsetRow>> offsets_;
-    std::vector<const Reading*> final_;       // By partition.
+    std::vector<const ReadSpan*> final_;      // By partition.
     std::vector<std::int64_t> unattributed_;  // By partition: records that nobody knows.
     std::vector<bool> itemises_;              // By producer: says what is in its batches.
     std::vector<Disagreement> disagreements_;

@@ -5,7 +5,7 @@ namespace assize::checkers {
 using ledger::CommitRequest;
 using ledger::kNoNumber;
 using ledger::Ledger;
-using ledger::Place;
+using ledger::RecordLocation;
 using ledger::SendFate;
 using ledger::SendRef;
 using ledger::TransactionFate;
@@ -13,7 +13,7 @@ using ledger::TransactionFate;
 namespace {
 
 bool is_in_no_log(const Ledger& ledger, SendRef send) {
-    const SendFate fate = ledger.account().row_of(send).fate;
+    const SendFate fate = ledger.record_index().row_of(send).fate;
     return fate == SendFate::kLost || fate == SendFate::kCut || fate == SendFate::kNeverWritten;
 }
 
@@ -49,12 +49,12 @@ void count_offsets(std::vector<TransactionTally>& tallies, const Ledger& ledger)
 
 std::optional<TransactionFate> fate_of_send(const Ledger& ledger, SendRef send) {
     std::optional<TransactionFate> found;
-    ledger.account().for_each_place(send, [&](const Place& place) {
-        if (!place.survives && !place.deleted) return;
+    ledger.record_index().for_each_location(send, [&](const RecordLocation& location) {
+        if (!location.survives && !location.deleted) return;
         if (found == TransactionFate::kCommitted) return;
-        found = place.written == kNoNumber
+        found = location.written == kNoNumber
                     ? TransactionFate::kNone
-                    : ledger.logs().fate_of(ledger.logs().written()[place.written]);
+                    : ledger.logs().fate_of(ledger.logs().written()[location.written]);
     });
     return found;
 }

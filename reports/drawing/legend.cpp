@@ -25,7 +25,7 @@ struct Entry {
     std::optional<FlagStyle> flag = std::nullopt;
 };
 
-std::string_view said_of(Timeline::Fate fate) {
+std::string_view legend_text_of(Timeline::Fate fate) {
     using Fate = Timeline::Fate;
     switch (fate) {
         case Fate::kArrived: return "message";
@@ -45,14 +45,15 @@ std::vector<Entry> entries_of(const Timeline& timeline) {
                               State::kOwner, State::kPaused, State::kDown}) {
         const auto is = [&](const auto& each) { return each.state == state && is_drawn(each); };
         if (!std::ranges::any_of(timeline.states, is)) continue;
-        entries.push_back({.stroke = stroke_of(state), .says = said_of(state)});
+        entries.push_back({.stroke = stroke_of(state), .says = legend_text_of(state)});
     }
     for (const Fate fate :
          {Fate::kArrived, Fate::kChangedNothing, Fate::kLost, Fate::kDelayed, Fate::kRepeated}) {
         const auto is = [&](const auto& each) { return each.fate == fate; };
         if (!std::ranges::any_of(timeline.arrows, is)) continue;
         const ArrowStyle style = style_of(fate);
-        entries.push_back({.stroke = style.stroke, .head = style.head, .says = said_of(fate)});
+        entries.push_back(
+            {.stroke = style.stroke, .head = style.head, .says = legend_text_of(fate)});
     }
     const auto has = [&](Timeline::MarkKind kind) {
         return std::ranges::any_of(timeline.marks,
@@ -76,7 +77,7 @@ std::vector<Entry> entries_of(const Timeline& timeline) {
         if (period == timeline.periods.end()) continue;
         FlagStyle style;
         style.fill = paint_of(*period, 0);
-        entries.push_back({.stroke = {}, .says = said_of(kind), .flag = style});
+        entries.push_back({.stroke = {}, .says = legend_text_of(kind), .flag = style});
     }
     if (!timeline.bands.empty()) {
         FlagStyle style;
@@ -96,7 +97,7 @@ void paint_sample(const Entry& entry, Point at, Picture& picture) {
     }
     picture.lines.push_back(
         {.from = at, .to = {at.x + kSample, at.y}, .stroke = entry.stroke, .head = entry.head});
-    if (entry.says == said_of(Timeline::Fate::kLost)) {
+    if (entry.says == legend_text_of(Timeline::Fate::kLost)) {
         for (const std::int32_t side : {-3, 3}) {
             picture.lines.push_back({.from = {at.x + kSample - 3, at.y - side},
                                      .to = {at.x + kSample + 3, at.y + side},

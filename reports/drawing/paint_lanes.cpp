@@ -68,7 +68,7 @@ void Painter::lanes() {
              .stroke = stroke_of(state.state),
              .tag = {.classes = fmt::format("lane {}", to_string(state.state)),
                      .tooltip = fmt::format("{}: {}", clean(timeline_.lanes[state.lane].name),
-                                            said_of(state.state))}});
+                                            legend_text_of(state.state))}});
     }
 }
 
@@ -90,7 +90,7 @@ void Painter::paint_period(const Timeline::Period& period, std::int32_t half, st
     const std::int32_t bottom =
         period.to >= timeline_.rows.size() ? grid_.lanes_bottom() : grid_.y(period.to, 0);
     const std::string fate =
-        is_of_transaction(period.kind) ? fmt::format(" ({})", said_of(period.kind)) : "";
+        is_of_transaction(period.kind) ? fmt::format(" ({})", legend_text_of(period.kind)) : "";
     picture_.shapes.push_back(
         {.box = {grid_.x(period.lane) - half, top, 2 * half, std::max(bottom - top, 2)},
          .fill = paint_of(period, which),

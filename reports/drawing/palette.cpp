@@ -22,7 +22,7 @@ bool is_drawn(const Timeline::LaneState& state) {
     return state.state != Timeline::LaneStateKind::kDown || state.since.has_value();
 }
 
-std::string_view said_of(Timeline::LaneStateKind state) {
+std::string_view legend_text_of(Timeline::LaneStateKind state) {
     using State = Timeline::LaneStateKind;
     switch (state) {
         case State::kLeader: return "leader";
@@ -53,7 +53,7 @@ Paint paint_of(const Timeline::Period& period, std::size_t which) {
     return {};
 }
 
-std::string_view said_of(Timeline::PeriodKind kind) {
+std::string_view legend_text_of(Timeline::PeriodKind kind) {
     switch (kind) {
         case Timeline::PeriodKind::kGeneration: return "generation of a group";
         case Timeline::PeriodKind::kRebalance: return "rebalance";

@@ -35,12 +35,12 @@ Stroke stroke_of(Timeline::LaneStateKind state);
 /// Returns false for a process that has not started yet.
 bool is_drawn(const Timeline::LaneState& state);
 /// Returns the meaning of a lane's state, for the legend.
-std::string_view said_of(Timeline::LaneStateKind state);
+std::string_view legend_text_of(Timeline::LaneStateKind state);
 
 /// Returns the fill of a period's band. Two consecutive generations differ.
 Paint paint_of(const Timeline::Period& period, std::size_t which);
 /// Returns the meaning of a period's band, for the legend.
-std::string_view said_of(Timeline::PeriodKind kind);
+std::string_view legend_text_of(Timeline::PeriodKind kind);
 
 /// The look of a message.
 struct ArrowStyle {

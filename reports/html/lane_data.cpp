@@ -30,9 +30,9 @@ std::string_view kind_of_phase(GroupHistory::Phase phase) {
 
 // Returns the focus of the timelines of the run.
 Focus focus_of(const EventLog& log, const Describer& describer, const checkers::Verdict& verdict) {
-    const checkers::PropertyVerdict* property = property_told(verdict);
+    const checkers::PropertyVerdict* property = shown_property(verdict);
     return Focus(log, describer.producers(),
-                 property ? subjects_told(log, *property) : std::vector<checkers::SubjectRange>{});
+                 property ? shown_subjects(log, *property) : std::vector<checkers::SubjectRange>{});
 }
 
 /// A list of places in the log, each as the difference to the one before.

@@ -8,10 +8,10 @@ set(page_parts
     page.js
     events.js
     words.js
-    story.js
+    witness.js
     properties.js
-    account.js
-    accounts.js
+    impact.js
+    summaries.js
     group_lag.js
     stable_offset.js
     plots.js

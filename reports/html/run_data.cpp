@@ -34,8 +34,8 @@ std::string partition_of(const checkers::PropertyVerdict& property) {
     return "";
 }
 
-Json story_of(const checkers::PropertyVerdict& about, const EventLog& log,
-              const Describer& describer) {
+Json witness_json(const checkers::PropertyVerdict& about, const EventLog& log,
+                  const Describer& describer) {
     Json steps = Json::array();
     const std::string partition = partition_of(about);
     for (const checkers::WitnessStep& step : about.witness) {
@@ -124,7 +124,7 @@ Json headline_json(const RunSummary& run, const Headline& headline) {
             {"sentence", headline.sentence},
             {"detail", headline.detail},
             {"also", headline.also},
-            {"is_harm", headline.is_harm},
+            {"is_harm", headline.has_impact},
             {"rest", rest_of(run.verdict, headline.about)}};
 }
 
@@ -158,7 +158,7 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
           {"faults_idle", run.stats.faults_idle}}},
         {"headline", headline_json(run, headline)},
         {"partition", headline.about ? partition_of(*headline.about) : ""},
-        {"story", headline.about ? story_of(*headline.about, log, describer) : Json::array()},
+        {"story", headline.about ? witness_json(*headline.about, log, describer) : Json::array()},
         {"slice", slice_of(log, run.verdict)},
         {"properties", properties_of(run.verdict)},
         {"expectations", expectations_of(run.verdict)},

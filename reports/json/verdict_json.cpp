@@ -100,36 +100,36 @@ static void members(JsonMembers& json, checkers::GroupCause& cause) {
     witness_members(json, cause.witness);
 }
 
-static void members(JsonMembers& json, checkers::GroupAccount& account) {
-    json.required("group", account.group);
-    json.required("processed_once", account.processed_once);
-    json.required("repeated", account.repeated);
-    json.required("skipped", account.skipped);
-    json.required("never_seen", account.never_seen);
-    json.required("behind", account.behind);
-    json.required("causes", account.causes);
+static void members(JsonMembers& json, checkers::GroupSummary& summary) {
+    json.required("group", summary.group);
+    json.required("processed_once", summary.processed_once);
+    json.required("repeated", summary.repeated);
+    json.required("skipped", summary.skipped);
+    json.required("never_seen", summary.never_seen);
+    json.required("behind", summary.behind);
+    json.required("causes", summary.causes);
 }
 
-static void members(JsonMembers& json, checkers::PipelineAccount& account) {
-    json.required("group", account.group);
-    json.required("output", account.output);
-    json.required("processed_once", account.processed_once);
-    json.required("repeated", account.repeated);
-    json.required("lost", account.lost);
-    json.required("behind", account.behind);
-    json.required("wrong_folds", account.wrong_folds);
-    json.required("committed", account.committed);
-    json.required("aborted", account.aborted);
-    json.required("causes", account.causes);
+static void members(JsonMembers& json, checkers::PipelineSummary& summary) {
+    json.required("group", summary.group);
+    json.required("output", summary.output);
+    json.required("processed_once", summary.processed_once);
+    json.required("repeated", summary.repeated);
+    json.required("lost", summary.lost);
+    json.required("behind", summary.behind);
+    json.required("wrong_folds", summary.wrong_folds);
+    json.required("committed", summary.committed);
+    json.required("aborted", summary.aborted);
+    json.required("causes", summary.causes);
 }
 
-static void members(JsonMembers& json, checkers::ErrorAccount& account) {
-    json.required("request", account.request);
-    json.required("error", account.error);
-    json.required("outcome", account.outcome);
-    json.required("applied", account.applied);
-    json.required("not_applied", account.not_applied);
-    json.required("undecided", account.undecided);
+static void members(JsonMembers& json, checkers::ErrorSummary& summary) {
+    json.required("request", summary.request);
+    json.required("error", summary.error);
+    json.required("outcome", summary.outcome);
+    json.required("applied", summary.applied);
+    json.required("not_applied", summary.not_applied);
+    json.required("undecided", summary.undecided);
 }
 
 static void members(JsonMembers& json, checkers::Advice& advice) {
@@ -142,8 +142,8 @@ static void members(JsonMembers& json, checkers::Advice& advice) {
 }
 
 static void members(JsonMembers& json, checkers::ImpactTotal& total) {
-    using enum checkers::Harm;
-    json.word("harm", total.harm,
+    using enum checkers::Impact;
+    json.word("harm", total.impact,
               {kLost, kTorn, kSkipped, kRepeated, kWrong, kReordered, kStuck, kRefused, kUnstable});
     json.required("records", total.records);
     json.required("of", total.of);
@@ -175,7 +175,7 @@ static void members(JsonMembers& json, checkers::PartitionOutage& outage) {
     json.required("unclean_elections", outage.unclean_elections);
 }
 
-static void members(JsonMembers& json, checkers::LatencyAccount& latency) {
+static void members(JsonMembers& json, checkers::LatencySummary& latency) {
     using enum checkers::FaultPeriod;
     json.word("period", latency.period, {kBefore, kDuring, kAfter});
     json.required("sends", latency.sends);
@@ -184,20 +184,20 @@ static void members(JsonMembers& json, checkers::LatencyAccount& latency) {
     json.required("worst_ms", latency.worst);
 }
 
-static void members(JsonMembers& json, checkers::RunImpact& account) {
-    json.required("sent", account.sent);
-    json.required("acknowledged", account.acknowledged);
-    json.required("unanswered", account.unanswered);
-    json.required("lost", account.lost);
-    json.required("repeated", account.repeated);
-    json.required("reordered", account.reordered);
-    json.required("skipped", account.skipped);
-    json.required("deleted_unread", account.deleted_unread);
-    json.required("failed", account.failed);
-    json.required("outages", account.outages);
-    json.required("elections", account.elections);
-    json.required("latency", account.latency);
-    json.required("harms", account.harms);
+static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
+    json.required("sent", run_impact.sent);
+    json.required("acknowledged", run_impact.acknowledged);
+    json.required("unanswered", run_impact.unanswered);
+    json.required("lost", run_impact.lost);
+    json.required("repeated", run_impact.repeated);
+    json.required("reordered", run_impact.reordered);
+    json.required("skipped", run_impact.skipped);
+    json.required("deleted_unread", run_impact.deleted_unread);
+    json.required("failed", run_impact.failed);
+    json.required("outages", run_impact.outages);
+    json.required("elections", run_impact.elections);
+    json.required("latency", run_impact.latency);
+    json.required("harms", run_impact.impacts);
 }
 
 static void members(JsonMembers& json, RunStats& stats) {
@@ -229,7 +229,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     run.determinism = is_checked ? Determinism::kChecked : Determinism::kNotChecked;
     json.optional("expectations", run.verdict.expectations);
     json.required("properties", run.verdict.properties);
-    json.optional("account", run.verdict.account);
+    json.optional("account", run.verdict.run_impact);
     json.optional("advice", run.verdict.advice);
     json.optional("groups", run.verdict.groups);
     json.optional("pipelines", run.verdict.pipelines);

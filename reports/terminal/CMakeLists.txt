@@ -2,16 +2,16 @@
 assize_sources(
   reports
   HEADERS
-  account_words.h
+  summary_text.h
   headline.h
-  run_account_words.h
+  run_impact_text.h
   terminal.h
   text_wrapper.h
   witness_lines.h
   SOURCES
-  account_words.cpp
+  summary_text.cpp
   headline.cpp
-  run_account_words.cpp
+  run_impact_text.cpp
   terminal.cpp
   text_wrapper.cpp
   witness_lines.cpp)

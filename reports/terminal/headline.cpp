@@ -14,7 +14,7 @@ namespace assize::reports {
 namespace {
 
 using checkers::Expectation;
-using checkers::Harm;
+using checkers::Impact;
 using checkers::ImpactTotal;
 using checkers::Lead;
 using checkers::Promise;
@@ -51,12 +51,12 @@ std::string upper(std::string_view word) {
 }
 
 // "113 of 205 acknowledged records"
-std::string amount_of(const ImpactTotal& harm) {
-    return fmt::format("{} of {} {}", grouped(harm.records), grouped(harm.of), harm.what);
+std::string amount_of(const ImpactTotal& impact) {
+    return fmt::format("{} of {} {}", grouped(impact.records), grouped(impact.of), impact.what);
 }
 
-std::string in_capitals(const ImpactTotal& harm) {
-    return fmt::format("{} {}", upper(to_string(harm.harm)), amount_of(harm));
+std::string in_capitals(const ImpactTotal& impact) {
+    return fmt::format("{} {}", upper(to_string(impact.impact)), amount_of(impact));
 }
 
 // --- A headline for each kind of lead.
@@ -73,7 +73,7 @@ Headline not_as_expected(const Lead& lead) {
             lead.property->summary};
 }
 
-// With the number of records that were harmed, if there is one.
+// With the number of records that were affected, if there is one.
 Headline violated(const Lead& lead) {
     const bool is_expected = lead.expectation && lead.expectation->met;
     std::string label = "VIOLATED";
@@ -81,21 +81,21 @@ Headline violated(const Lead& lead) {
     if (!is_promised(*lead.property)) label += ", not promised";
     Headline headline{is_expected ? Tone::kGood : Tone::kBad, std::move(label), lead.property,
                       lead.property->summary};
-    if (!lead.harm) return headline;
-    headline.sentence = in_capitals(*lead.harm);
+    if (!lead.impact) return headline;
+    headline.sentence = in_capitals(*lead.impact);
     headline.detail = lead.property->summary;
     return headline;
 }
 
-Headline harmed(const Lead& lead) {
-    const ImpactTotal& harm = *lead.harm;
+Headline affected(const Lead& lead) {
+    const ImpactTotal& impact = *lead.impact;
     const bool is_expected = lead.expectation && lead.expectation->met;
     return {.tone = is_expected ? Tone::kGood : Tone::kUnsure,
-            .label = upper(to_string(harm.harm)),
+            .label = upper(to_string(impact.impact)),
             .about = lead.property,
-            .sentence = amount_of(harm) + (is_expected ? ", as expected" : ""),
-            .detail = lead.property ? lead.property->summary : harm.sentence,
-            .is_harm = true};
+            .sentence = amount_of(impact) + (is_expected ? ", as expected" : ""),
+            .detail = lead.property ? lead.property->summary : impact.sentence,
+            .has_impact = true};
 }
 
 Headline undecided(const Lead& lead) {
@@ -117,22 +117,23 @@ Headline headline_for(const Lead& lead, const Verdict& verdict) {
         case Lead::Kind::kExpected: return violated(lead);
         case Lead::Kind::kNotAsExpected: return not_as_expected(lead);
         case Lead::Kind::kRecords:
-        case Lead::Kind::kHarm: return harmed(lead);
+        case Lead::Kind::kImpact: return affected(lead);
         case Lead::Kind::kUndecided: return undecided(lead);
         case Lead::Kind::kNothing: break;
     }
     return held(verdict);
 }
 
-// Harms that are worse than the one that leads, those that no number of the account shows, and the
-// reason for an exit code that the headline does not give.
+// Impacts that are worse than the one that leads, those that no number of the summary shows, and
+// the reason for an exit code that the headline does not give.
 std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
     std::vector<std::string> also;
-    for (const ImpactTotal& each : verdict.account.harms) {
-        const bool is_worse = !lead.harm || each.harm < lead.harm->harm;
-        const bool is_counted_nowhere = each.harm == Harm::kTorn || each.harm == Harm::kStuck;
+    for (const ImpactTotal& each : verdict.run_impact.impacts) {
+        const bool is_worse = !lead.impact || each.impact < lead.impact->impact;
+        const bool is_counted_nowhere =
+            each.impact == Impact::kTorn || each.impact == Impact::kStuck;
         const bool is_told =
-            &each == lead.harm || (lead.property && each.property == lead.property->name);
+            &each == lead.impact || (lead.property && each.property == lead.property->name);
         if (!is_told && (is_worse || is_counted_nowhere)) also.push_back(in_capitals(each));
     }
     const bool is_undecided = verdict.result == checkers::Result::kUndecided;
@@ -171,7 +172,7 @@ std::vector<std::string> rest_of(const Verdict& verdict, const PropertyVerdict* 
     if (about) {
         phrases.push_back(
             fmt::format("{} other promised guarantee{} held", held, held == 1 ? "" : "s"));
-    } else if (!verdict.account.harms.empty()) {
+    } else if (!verdict.run_impact.impacts.empty()) {
         phrases.push_back(fmt::format("{} promised guarantee{} held", held, held == 1 ? "" : "s"));
     }
     if (const std::int64_t vacuous = count(verdict, about, Status::kVacuous)) {

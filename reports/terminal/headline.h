@@ -19,10 +19,10 @@ struct Headline {
     std::string detail = {};  // The first case: "record p1/41 of orders-0 was acknowledged and ..."
     /// Other findings that a reader must not miss: "LOST 2 of 205 acknowledged records".
     std::vector<std::string> also = {};
-    bool is_harm = false;  // Then label and sentence are read together: "LOST 113 of 205 ...".
+    bool has_impact = false;  // Then label and sentence are read together: "LOST 113 of 205 ...".
 
     /// Returns true if the run needs no explanation.
-    bool is_calm() const { return !about && detail.empty() && also.empty(); }
+    bool needs_no_explanation() const { return !about && detail.empty() && also.empty(); }
 };
 
 /// Requires: the verdict outlives what is returned.

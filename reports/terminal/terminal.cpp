@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/terminal/account_words.h"
 #include "reports/terminal/headline.h"
-#include "reports/terminal/run_account_words.h"
+#include "reports/terminal/run_impact_text.h"
+#include "reports/terminal/summary_text.h"
 #include "reports/terminal/text_wrapper.h"
 #include "reports/terminal/witness_lines.h"
 #include "reports/timeline/make_timeline.h"
@@ -25,7 +25,7 @@ constexpr std::size_t kColumns = 100;
 constexpr std::size_t kTimelineRows = 12;
 constexpr std::size_t kNotes = 3;
 constexpr std::size_t kAdvice = 2;
-constexpr std::size_t kAccountLines = 8;
+constexpr std::size_t kSummaryLines = 8;
 constexpr std::string_view kIndent = "          ";  // As wide as "expected  ".
 constexpr std::size_t kFootMargin = 11;             // As wide as "reproduce  ".
 
@@ -63,17 +63,17 @@ public:
 
     std::string text() {
         write_head();
-        if (headline_.is_calm()) {
+        if (headline_.needs_no_explanation()) {
             write_short_headline();
         } else {
-            paper_.blank();
+            wrapper_.blank();
             write_headline();
-            write_story();
-            paper_.blank();
+            write_lead_witness();
+            wrapper_.blank();
         }
         write_foot();
         std::string text;
-        for (const std::string& line : paper_.lines()) text += line + "\n";
+        for (const std::string& line : wrapper_.lines()) text += line + "\n";
         return text;
     }
 
@@ -82,23 +82,24 @@ private:
     void write_head() {
         std::vector<std::string> phrases{run_.path.empty() ? run_.scenario : run_.path,
                                          fmt::format("seed {}", run_.seed)};
-        if (!headline_.is_calm() && !run_.cluster.empty()) phrases.push_back(run_.cluster);
+        if (!headline_.needs_no_explanation() && !run_.cluster.empty())
+            phrases.push_back(run_.cluster);
         phrases.push_back(fmt::format("faults: {}", run_.faults.empty() ? "none" : run_.faults));
         if (!run_.bug.empty()) phrases.push_back("planted bug: " + run_.bug);
-        paper_.phrases(fmt::format("assize {} ({})  ", run_.version, run_.git), phrases, "  ",
-                       kIndent.size());
+        wrapper_.phrases(fmt::format("assize {} ({})  ", run_.version, run_.git), phrases, "  ",
+                         kIndent.size());
     }
 
     void write_headline() {
-        const std::size_t first = paper_.lines().size();
+        const std::size_t first = wrapper_.lines().size();
         const std::string name = headline_.about ? "  " + headline_.about->name : "";
         std::vector<std::string> phrases{headline_.label + name, headline_.sentence};
-        if (headline_.is_harm) phrases = {headline_.label + " " + headline_.sentence + name};
-        paper_.phrases("", phrases, "   ", kIndent.size());
+        if (headline_.has_impact) phrases = {headline_.label + " " + headline_.sentence + name};
+        wrapper_.phrases("", phrases, "   ", kIndent.size());
         color(first, 0, headline_.label.size(), color_of(headline_.tone));
         write_explanation();
         if (!headline_.also.empty()) {
-            paper_.phrases(padded("also", kIndent.size()), headline_.also, ", ", kIndent.size());
+            wrapper_.phrases(padded("also", kIndent.size()), headline_.also, ", ", kIndent.size());
         }
     }
 
@@ -107,62 +108,63 @@ private:
         const checkers::PropertyVerdict* about = headline_.about;
         const bool is_promised = !about || about->promise == checkers::Promise::kPromised;
         if (!is_promised && !about->reason.empty()) {
-            paper_.text(std::string(kIndent) + "not promised: ", about->reason);
+            wrapper_.text(std::string(kIndent) + "not promised: ", about->reason);
         }
         const bool is_first = about && about->cases > 1;
         if (!headline_.detail.empty()) {
-            paper_.text(std::string(kIndent) + (is_first ? "first     " : ""), headline_.detail);
+            wrapper_.text(std::string(kIndent) + (is_first ? "first     " : ""), headline_.detail);
         }
         if (about && !about->expected.empty()) {
-            paper_.text(std::string(kIndent) + "expected  ", about->expected);
-            paper_.text(std::string(kIndent) + "observed  ", about->observed);
+            wrapper_.text(std::string(kIndent) + "expected  ", about->expected);
+            wrapper_.text(std::string(kIndent) + "observed  ", about->observed);
         }
         if (is_first && headline_.detail.empty() && !about->expected.empty()) {
-            paper_.line(
+            wrapper_.line(
                 fmt::format("{}This is the first of {} cases.", kIndent, grouped(about->cases)));
         }
     }
 
     void write_short_headline() {
-        const std::size_t first = paper_.lines().size();
+        const std::size_t first = wrapper_.lines().size();
         std::vector<std::string> phrases{headline_.sentence};
         std::ranges::copy(rest_of(run_.verdict, nullptr), std::back_inserter(phrases));
         phrases.push_back(run_in_numbers());
-        paper_.phrases(padded(headline_.label, kIndent.size()), phrases, "   ", kIndent.size());
+        wrapper_.phrases(padded(headline_.label, kIndent.size()), phrases, "   ", kIndent.size());
         color(first, 0, headline_.label.size(), color_of(headline_.tone));
     }
 
     // The steps and the picture. Where the picture would have no room, each step takes one line;
     // where that does not help, there is none.
-    void write_story() {
-        const TextWrapper before = paper_;
+    void write_lead_witness() {
+        const TextWrapper before = wrapper_;
         for (const StepLines lines : {StepLines::kAsItTakes, StepLines::kOneEach}) {
-            paper_ = before;
+            wrapper_ = before;
             write_witness(lines);
             if (write_timeline()) return;
         }
-        paper_ = before;
+        wrapper_ = before;
         write_witness(StepLines::kAsItTakes);
     }
 
     void write_witness(StepLines lines) {
         if (!headline_.about || headline_.about->witness.empty()) return;
         const auto& witness = headline_.about->witness;
-        paper_.blank();
-        const std::size_t heading = paper_.lines().size();
-        paper_.line(fmt::format("How it happened   ({} of {} events; details: assize show {} <#>)",
-                                witness.size(), grouped(run_.stats.events), folder()));
+        wrapper_.blank();
+        const std::size_t heading = wrapper_.lines().size();
+        wrapper_.line(
+            fmt::format("How it happened   ({} of {} events; details: assize show {} <#>)",
+                        witness.size(), grouped(run_.stats.events), folder()));
         color(heading, 0, 15, kBoldCode);
-        write_witness_steps(paper_, witness, log_, lines);
+        write_witness_steps(wrapper_, witness, log_, lines);
     }
 
     // The number of lines that a text takes if it is written next.
     template <class Write>
     std::size_t lines_of(const Write& write) {
-        const TextWrapper before = paper_;
+        const TextWrapper before = wrapper_;
         write();
-        const std::size_t lines = paper_.lines().size() - before.lines().size();
-        paper_ = before;
+        const std::size_t lines = wrapper_.lines().size() - before.lines().size();
+        wrapper_ = before;
         return lines;
     }
 
@@ -171,16 +173,16 @@ private:
         constexpr std::size_t kAround = 3;  // A heading, and blank lines above and below.
         const std::size_t steps = headline_.about ? headline_.about->witness.size() : 0;
         const std::size_t taken =
-            paper_.lines().size() + kAround + lines_of([this] { write_foot(); });
+            wrapper_.lines().size() + kAround + lines_of([this] { write_foot(); });
         if (steps == 0 || log_.empty() || taken > options_.lines) return false;
         const std::size_t room = options_.lines - taken;
         const std::vector<std::string> lines = timeline_within(room, steps);
         if (lines.empty()) return false;
-        paper_.blank();
-        paper_.line(run_.folder.empty() ? "Timeline (folded)"
-                                        : "Timeline (folded; full: report.html)");
-        color(paper_.lines().size() - 1, 0, 8, kBoldCode);
-        for (const std::string& line : lines) paper_.line(line);
+        wrapper_.blank();
+        wrapper_.line(run_.folder.empty() ? "Timeline (folded)"
+                                          : "Timeline (folded; full: report.html)");
+        color(wrapper_.lines().size() - 1, 0, 8, kBoldCode);
+        for (const std::string& line : lines) wrapper_.line(line);
         return true;
     }
 
@@ -213,43 +215,44 @@ private:
     }
 
     // What the users saw of the run, in numbers.
-    void write_run_account() {
-        for (const AccountLine& line : in_lines(run_.verdict.account)) {
-            paper_.phrases(padded(line.of, kIndent.size()), line.phrases, ", ", kIndent.size());
+    void write_run_impact() {
+        for (const ImpactLine& line : in_lines(run_.verdict.run_impact)) {
+            wrapper_.phrases(padded(line.of, kIndent.size()), line.phrases, ", ", kIndent.size());
         }
     }
 
     // The records that each group and pipeline processed, repeated and missed, in the lines left.
-    void write_accounts() {
+    void write_summaries() {
         const std::size_t taken =
-            paper_.lines().size() + lines_of([this] { write_rest_of_foot(); });
+            wrapper_.lines().size() + lines_of([this] { write_rest_of_foot(); });
         const std::size_t room = options_.lines > taken ? options_.lines - taken : 0;
-        const auto lines = accounts_in_lines(accounts_of(run_.verdict), kIndent.size(), kColumns,
-                                             std::clamp<std::size_t>(room, 2, kAccountLines));
-        for (const std::string& line : lines) paper_.line(line);
+        const auto lines = summaries_in_lines(summaries_of(run_.verdict), kIndent.size(), kColumns,
+                                              std::clamp<std::size_t>(room, 2, kSummaryLines));
+        for (const std::string& line : lines) wrapper_.line(line);
     }
 
     void write_foot() {
-        write_run_account();
+        write_run_impact();
         write_some("advice", in_words(run_.verdict.advice), kAdvice, kIndent.size());
-        write_accounts();
+        write_summaries();
         write_rest_of_foot();
     }
 
     void write_rest_of_foot() {
-        if (!headline_.is_calm()) {
+        if (!headline_.needs_no_explanation()) {
             std::vector<std::string> phrases = rest_of(run_.verdict, headline_.about);
             phrases.push_back(trace_in_words());
-            paper_.phrases("", phrases, "   ", kIndent.size());
+            wrapper_.phrases("", phrases, "   ", kIndent.size());
         }
         write_some("note", run_.notes, kNotes, kFootMargin);
         const std::string reproduce = "reproduce  " + run_.reproduce;
         if (!run_.folder.empty()) {
             const std::string wrote = fmt::format("wrote      {}/", run_.folder);
-            if (headline_.is_calm() && columns_of(wrote) + 3 + columns_of(reproduce) <= kColumns) {
+            if (headline_.needs_no_explanation() &&
+                columns_of(wrote) + 3 + columns_of(reproduce) <= kColumns) {
                 return write_command(wrote + "   " + reproduce);
             }
-            paper_.line(with_files(wrote));
+            wrapper_.line(with_files(wrote));
         }
         write_command(reproduce);
     }
@@ -272,17 +275,17 @@ private:
     void write_some(std::string_view word, const std::vector<std::string>& texts, std::size_t most,
                     std::size_t margin) {
         const std::size_t shown = std::min(texts.size(), most);
-        for (std::size_t i = 0; i < shown; ++i) paper_.text(padded(word, margin), texts[i]);
+        for (std::size_t i = 0; i < shown; ++i) wrapper_.text(padded(word, margin), texts[i]);
         if (const std::size_t more = texts.size() - shown; more > 0) {
-            paper_.text(padded(word, margin), fmt::format("and {} more in verdict.json", more));
+            wrapper_.text(padded(word, margin), fmt::format("and {} more in verdict.json", more));
         }
     }
 
     // Whole, whatever its length: it is there to be copied.
     void write_command(std::string line) {
         const std::size_t from = line.size() - run_.reproduce.size();
-        paper_.lines().push_back(std::move(line));
-        color(paper_.lines().size() - 1, from, run_.reproduce.size(), kBoldCode);
+        wrapper_.lines().push_back(std::move(line));
+        color(wrapper_.lines().size() - 1, from, run_.reproduce.size(), kBoldCode);
     }
 
     std::string trace_in_words() const {
@@ -302,14 +305,14 @@ private:
     std::string folder() const { return run_.folder.empty() ? "RUN" : run_.folder; }
 
     void color(std::size_t line, std::size_t from, std::size_t length, std::string_view how) {
-        if (options_.color == Color::kYes) paint(paper_.lines()[line], from, length, how);
+        if (options_.color == Color::kYes) paint(wrapper_.lines()[line], from, length, how);
     }
 
     const RunSummary& run_;
     const EventLog& log_;
     const TerminalOptions& options_;
     const Headline headline_;
-    TextWrapper paper_{kColumns};
+    TextWrapper wrapper_{kColumns};
 };
 
 }  // namespace

@@ -73,16 +73,16 @@ std::string shortened(const std::string& text, std::size_t columns) {
 }
 
 // Leaves out of what happened what its role needs room for: that is what it means for the story.
-void shorten(const TextWrapper& paper, std::vector<Step>& steps) {
+void shorten(const TextWrapper& wrapper, std::vector<Step>& steps) {
     for (Step& step : steps) {
         const std::size_t role = step.role.empty() ? 0 : kGap + columns_of(step.role);
         const std::size_t taken = columns_of(step.head) + role;
-        if (taken + columns_of(step.what) <= paper.columns()) continue;
+        if (taken + columns_of(step.what) <= wrapper.columns()) continue;
         constexpr std::size_t kLeast = 12;  // Less than this says nothing.
-        if (taken + kLeast <= paper.columns()) {
-            step.what = shortened(step.what, paper.columns() - taken);
+        if (taken + kLeast <= wrapper.columns()) {
+            step.what = shortened(step.what, wrapper.columns() - taken);
         } else {
-            step.what = shortened(step.role, paper.columns() - columns_of(step.head));
+            step.what = shortened(step.role, wrapper.columns() - columns_of(step.head));
             step.role.clear();
         }
     }
@@ -90,35 +90,35 @@ void shorten(const TextWrapper& paper, std::vector<Step>& steps) {
 
 // The roles stand in a column of their own; where a line has no room for that, right after it, or
 // below.
-void write_steps(TextWrapper& paper, const std::vector<Step>& steps) {
+void write_steps(TextWrapper& wrapper, const std::vector<Step>& steps) {
     const auto end = [](const Step& step) { return columns_of(step.head) + columns_of(step.what); };
     std::size_t column = 0;
     for (const Step& step : steps) {
-        if (end(step) + kGap + columns_of(step.role) <= paper.columns()) {
+        if (end(step) + kGap + columns_of(step.role) <= wrapper.columns()) {
             column = std::max(column, end(step));
         }
     }
     for (const Step& step : steps) {
         const std::string line = step.head + step.what;
         const std::size_t role = columns_of(step.role);
-        if (end(step) <= column && column + kGap + role <= paper.columns()) {
-            paper.line(padded(line, role == 0 ? 0 : column + kGap) + step.role);
-        } else if (end(step) + kGap + role <= paper.columns()) {
-            paper.line(line + "   " + step.role);
+        if (end(step) <= column && column + kGap + role <= wrapper.columns()) {
+            wrapper.line(padded(line, role == 0 ? 0 : column + kGap) + step.role);
+        } else if (end(step) + kGap + role <= wrapper.columns()) {
+            wrapper.line(line + "   " + step.role);
         } else {
-            paper.text(step.head, step.what);
-            paper.text(std::string(columns_of(step.head), ' '), step.role);
+            wrapper.text(step.head, step.what);
+            wrapper.text(std::string(columns_of(step.head), ' '), step.role);
         }
     }
 }
 
 }  // namespace
 
-void write_witness_steps(TextWrapper& paper, const std::vector<checkers::WitnessStep>& witness,
+void write_witness_steps(TextWrapper& wrapper, const std::vector<checkers::WitnessStep>& witness,
                          const EventLog& log, StepLines lines) {
     std::vector<Step> steps = steps_of(witness, log);
-    if (lines == StepLines::kOneEach) shorten(paper, steps);
-    write_steps(paper, steps);
+    if (lines == StepLines::kOneEach) shorten(wrapper, steps);
+    write_steps(wrapper, steps);
 }
 
 }  // namespace assize::reports

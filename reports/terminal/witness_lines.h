@@ -14,7 +14,7 @@ enum class StepLines : std::uint8_t { kAsItTakes, kOneEach };
 
 /// Writes the steps of a witness, each with its number, time, event and process, and its role in a
 /// column of its own. A step that is not in the log has its id only.
-void write_witness_steps(TextWrapper& paper, const std::vector<checkers::WitnessStep>& witness,
+void write_witness_steps(TextWrapper& wrapper, const std::vector<checkers::WitnessStep>& witness,
                          const EventLog& log, StepLines lines);
 
 }  // namespace assize::reports

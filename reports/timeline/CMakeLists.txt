@@ -14,10 +14,10 @@ assize_sources(
   messages.h
   pages.h
   periods.h
-  remarks.h
+  reassignment_remark.h
   rows.h
   selection.h
-  starts.h
+  failed_starts.h
   text.h
   text_rows.h
   shown_transactions.h
@@ -37,11 +37,11 @@ assize_sources(
   messages.cpp
   pages.cpp
   periods.cpp
-  remarks.cpp
+  reassignment_remark.cpp
   rows.cpp
   selection.cpp
   selection_room.cpp
-  starts.cpp
+  failed_starts.cpp
   text.cpp
   text_rows.cpp
   shown_transactions.cpp)

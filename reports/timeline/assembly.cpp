@@ -11,7 +11,7 @@
 #include "reports/timeline/lane_states.h"
 #include "reports/timeline/lanes.h"
 #include "reports/timeline/periods.h"
-#include "reports/timeline/remarks.h"
+#include "reports/timeline/reassignment_remark.h"
 #include "reports/words/fill.h"
 
 namespace assize::reports {

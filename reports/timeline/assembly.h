@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
+#include "reports/timeline/failed_starts.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/rows.h"
 #include "reports/timeline/selection.h"
-#include "reports/timeline/starts.h"
 #include "reports/trace/group_history.h"
 #include "reports/trace/timeline.h"
 #include "reports/trace/transaction_history.h"
@@ -70,7 +70,7 @@ private:
     const Selection& selection_;
     std::vector<RowParts> rows_;
     std::map<std::string, std::size_t, std::less<>> lanes_;  // By process.
-    std::map<std::size_t, Sends> sends_;    // By place in the log. Only for a story of faults.
+    std::map<std::size_t, Sends> sends_;    // By place in the log. Only for a timeline of faults.
     std::vector<std::size_t> last_of_row_;  // In the log.
     std::vector<bool> shown_;               // By place in the window.
     std::set<std::uint64_t> drawn_;         // Messages that have an arrow.

@@ -13,16 +13,16 @@ namespace assize::reports {
 namespace {
 
 /// A fault, with the places in the log where it began and ended.
-struct Lasting {
+struct FaultInterval {
     std::size_t began;
     std::optional<std::size_t> ended = {};
 };
 
-std::vector<Lasting> lasting_faults(const EventLog& log, std::string_view begins,
-                                    std::string_view ends, std::string_view number) {
+std::vector<FaultInterval> lasting_faults(const EventLog& log, std::string_view begins,
+                                          std::string_view ends, std::string_view number) {
     const auto begin = log.name_of(begins);
     const auto end = log.name_of(ends);
-    std::vector<Lasting> faults;
+    std::vector<FaultInterval> faults;
     std::map<std::int64_t, std::size_t> open;  // Index in `faults`, by number.
     for (std::size_t i = 0; begin && i < log.size(); ++i) {
         const std::int64_t which =
@@ -45,7 +45,7 @@ std::vector<Lasting> lasting_faults(const EventLog& log, std::string_view begins
 std::vector<Timeline::Band> bands_of(const EventLog& log, const Describer& describer,
                                      const std::vector<Timeline::Lane>& lanes,
                                      const std::vector<std::size_t>& last_of_row) {
-    std::vector<Lasting> faults = lasting_faults(log, "fault_began", "fault_ended", "fault");
+    std::vector<FaultInterval> faults = lasting_faults(log, "fault_began", "fault_ended", "fault");
     const bool by_plan = log.name_of("fault_began").has_value();
     if (!by_plan) faults = lasting_faults(log, "rule_installed", "rule_removed", "rule");
     const auto row_of = [&](std::size_t index) {
@@ -53,7 +53,7 @@ std::vector<Timeline::Band> bands_of(const EventLog& log, const Describer& descr
                                         last_of_row.begin());
     };
     std::vector<Timeline::Band> bands;
-    for (const Lasting& fault : faults) {
+    for (const FaultInterval& fault : faults) {
         Timeline::Band band{
             .from = row_of(fault.began),
             .to = fault.ended ? row_of(*fault.ended) : last_of_row.size(),

@@ -48,14 +48,14 @@ void add_named(const EventLog& log, std::size_t index, std::string_view field,
 
 }  // namespace
 
-const checkers::PropertyVerdict* property_told(const checkers::Verdict& verdict) {
+const checkers::PropertyVerdict* shown_property(const checkers::Verdict& verdict) {
     const checkers::PropertyVerdict* leading = verdict.leading();
     if (!leading || (leading->witness.empty() && leading->subjects.empty())) return nullptr;
     return leading;
 }
 
-std::vector<checkers::SubjectRange> subjects_told(const EventLog& log,
-                                                  const checkers::PropertyVerdict& property) {
+std::vector<checkers::SubjectRange> shown_subjects(const EventLog& log,
+                                                   const checkers::PropertyVerdict& property) {
     std::vector<checkers::SubjectRange> subjects = property.subjects;
     for (const checkers::WitnessStep& step : property.witness) {
         const auto index = log.find(step.event);

@@ -12,11 +12,11 @@ namespace assize::reports {
 
 /// Returns the property that the timelines of a run explain: the one that leads the verdict. Null
 /// if there is none, or if it has neither witness nor subjects.
-const checkers::PropertyVerdict* property_told(const checkers::Verdict& verdict);
+const checkers::PropertyVerdict* shown_property(const checkers::Verdict& verdict);
 
 /// Returns the subjects of a property, and the groups and transactions that its witness tells of.
-std::vector<checkers::SubjectRange> subjects_told(const EventLog& log,
-                                                  const checkers::PropertyVerdict& property);
+std::vector<checkers::SubjectRange> shown_subjects(const EventLog& log,
+                                                   const checkers::PropertyVerdict& property);
 
 /// The subject of a timeline: a few records or sends, the partitions they belong to, consumer
 /// groups, and the transactions of transactional ids.

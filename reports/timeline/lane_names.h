@@ -17,7 +17,7 @@ namespace assize::reports {
 /// these have lanes of their own, whatever the broker is, and so have the ends of their messages:
 ///     "group billing"       the coordinator of a consumer group
 ///     "transaction ledger"  the coordinator of a transactional id
-///     "partition orders-0"  the leader of a partition, in a story about transactions
+///     "partition orders-0"  the leader of a partition, in a timeline about transactions
 /// Requires: all of it outlives this.
 class LaneNames {
 public:

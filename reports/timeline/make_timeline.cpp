@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "reports/timeline/assembly.h"
+#include "reports/timeline/failed_starts.h"
 #include "reports/timeline/focus.h"
 #include "reports/timeline/messages.h"
 #include "reports/timeline/pages.h"
 #include "reports/timeline/selection.h"
-#include "reports/timeline/starts.h"
 #include "reports/trace/group_history.h"
 #include "reports/trace/transaction_history.h"
 #include "reports/words/describe.h"
@@ -36,9 +36,9 @@ std::string title_of(const checkers::PropertyVerdict* property, const Focus& foc
 std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdict& verdict,
                                      const TimelineOptions& options) {
     const bool as_asked = !options.subjects.empty();
-    const checkers::PropertyVerdict* property = property_told(verdict);
+    const checkers::PropertyVerdict* property = shown_property(verdict);
     std::vector<checkers::SubjectRange> subjects = options.subjects;
-    if (!as_asked && property) subjects = subjects_told(log, *property);
+    if (!as_asked && property) subjects = shown_subjects(log, *property);
 
     const Describer describer(log);
     const Messages messages(log, describer);

@@ -31,7 +31,8 @@ Messages::Messages(const EventLog& log, const Describer& describer)
         if (kind == sent) learn_sent(i);
         if (kind == received) learn_received(i);
         if (kind == batch_sent) learn_batch(i);
-        if (kind == started || kind == died) lives_[std::string(log.process_of(i))].push_back(i);
+        if (kind == started || kind == died)
+            starts_and_deaths_[std::string(log.process_of(i))].push_back(i);
         if (std::ranges::find(faults, kind) != faults.end()) learn_fault(i);
         if (std::ranges::find(leaders, kind) != leaders.end()) learn_leader(i);
     }
@@ -125,15 +126,15 @@ std::optional<sim::Duration> Messages::delay_of(const Message& message) const {
 }
 
 bool Messages::is_down(std::string_view process, std::size_t index) const {
-    const auto lives = lives_.find(process);
-    if (lives == lives_.end()) return false;
-    const auto next = std::ranges::upper_bound(lives->second, index);
+    const auto incarnations = starts_and_deaths_.find(process);
+    if (incarnations == starts_and_deaths_.end()) return false;
+    const auto next = std::ranges::upper_bound(incarnations->second, index);
     const auto is_death = [&](std::size_t i) { return log_.kind_of(i) == "process_died"; };
-    if (next != lives->second.end() && is_death(*next) &&
+    if (next != incarnations->second.end() && is_death(*next) &&
         log_[*next].at - log_[index].at < kRightAfter) {
         return true;
     }
-    return next != lives->second.begin() && is_death(*std::prev(next));
+    return next != incarnations->second.begin() && is_death(*std::prev(next));
 }
 
 std::string_view Messages::leader_for(std::size_t index) const {

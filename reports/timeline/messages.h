@@ -93,7 +93,8 @@ private:
     std::map<std::uint64_t, std::int64_t> delays_;              // By frame, in ns.
     std::set<std::uint64_t> held_;
     std::set<std::uint64_t> struck_;
-    std::map<std::string, std::vector<std::size_t>, std::less<>> lives_;  // Deaths and starts.
+    std::map<std::string, std::vector<std::size_t>, std::less<>>
+        starts_and_deaths_;  // Deaths and starts.
     Leaders controllers_;
     /// By the process that believes it (empty: the leader itself) and partition.
     std::map<std::pair<std::string, std::string>, Leaders> leaders_;

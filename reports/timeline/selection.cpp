@@ -50,7 +50,7 @@ Selection Selector::select() {
     find_window(selection);
     choose(selection);
     if (!options_.all) choose_struck_messages(selection);
-    if (tells_of_a_witness() && !options_.all) choose_lost_messages(selection);
+    if (shows_witness() && !options_.all) choose_lost_messages(selection);
     if (!options_.all) make_room(selection);
     add_causes(selection);
     return selection;
@@ -62,15 +62,15 @@ void Selector::find_window(Selection& selection) const {
     const EventLog& log = known_.log;
     std::size_t first = log.size();
     std::size_t last = 0;
-    if (tells_of_a_witness()) {
+    if (shows_witness()) {
         for (const auto& [index, step] : steps_) {
             first = std::min(first, index);
             last = std::max(last, index);
         }
         const bool begins_with_witness =
-            (tells_of_groups() || tells_of_transactions()) && !steps_.empty();
-        if (tells_of_transactions()) first = told_.begin(first);
-        if (begins_with_witness && tells_of_groups()) first = last_commit_before(first);
+            (shows_groups() || shows_transactions()) && !steps_.empty();
+        if (shows_transactions()) first = told_.begin(first);
+        if (begins_with_witness && shows_groups()) first = last_commit_before(first);
         for (std::size_t i = 0; i < log.size() && !begins_with_witness; ++i) {
             if (!known_.focus.is_about_records(i)) continue;
             first = std::min(first, i);
@@ -152,8 +152,8 @@ Weight Selector::weight_of_records(std::size_t index, Weight weight) const {
     if (!known_.focus.is_about_records(index)) return Weight::kNone;
     // Events of the logs do not explain why a group repeats a record, and replication does not
     // explain why a transaction is torn: they matter less here.
-    const bool is_aside = (tells_of_groups() && !known_.log.text(index, "group")) ||
-                          (tells_of_transactions() && known_.messages.is_by_follower(index));
+    const bool is_aside = (shows_groups() && !known_.log.text(index, "group")) ||
+                          (shows_transactions() && known_.messages.is_by_follower(index));
     return is_aside ? Weight::kLow : weight;
 }
 
@@ -181,10 +181,10 @@ bool Selector::is_restart(std::size_t index) const {
 }
 
 void Selector::choose(Selection& selection) const {
-    const Weight least = options_.all                                   ? Weight::kNone
-                         : !tells_of_a_witness()                        ? Weight::kHigh
-                         : tells_of_groups() || tells_of_transactions() ? Weight::kMiddle
-                                                                        : Weight::kLow;
+    const Weight least = options_.all                             ? Weight::kNone
+                         : !shows_witness()                       ? Weight::kHigh
+                         : shows_groups() || shows_transactions() ? Weight::kMiddle
+                                                                  : Weight::kLow;
     for (std::size_t i = selection.begin; i < selection.end; ++i) {
         const Weight weight = weigh(i);
         if (weight < least) continue;
@@ -220,17 +220,18 @@ void Selector::choose_struck_messages(Selection& selection) const {
 
 // Adds lost messages. The first of several equal ones stands for all of them.
 void Selector::choose_lost_messages(Selection& selection) const {
-    std::set<std::string_view> cast;
+    std::set<std::string_view> participants;
     for (const Shown& shown : selection.events) {
-        if (shown.weight >= Weight::kMiddle) cast.insert(known_.log.process_of(shown.index));
+        if (shown.weight >= Weight::kMiddle)
+            participants.insert(known_.log.process_of(shown.index));
     }
-    cast.erase("");
+    participants.erase("");
     using Flow = std::tuple<std::string_view, std::string_view, std::string_view, bool>;
     std::map<Flow, std::size_t> losing;  // Index in `lost`.
     std::vector<Shown> lost;
     for (const Message& message : known_.messages.all()) {
         if (message.sent < selection.begin || message.sent >= selection.end) continue;
-        if (!cast.contains(message.from) || !cast.contains(message.to)) continue;
+        if (!participants.contains(message.from) || !participants.contains(message.to)) continue;
         if (known_.messages.was_struck(message)) continue;
         if (is_group_api(message.api) && !known_.focus.names_groups()) continue;
         const Flow flow{message.from, message.to, message.api, message.is_request};

@@ -8,11 +8,11 @@
 #include <vector>
 
 #include "checkers/verdict.h"
+#include "reports/timeline/failed_starts.h"
 #include "reports/timeline/focus.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/messages.h"
 #include "reports/timeline/shown_transactions.h"
-#include "reports/timeline/starts.h"
 #include "reports/trace/event_log.h"
 #include "reports/trace/transaction_history.h"
 #include "reports/words/event_words.h"
@@ -68,9 +68,9 @@ private:
     };
     using Steps = std::map<std::size_t, Step>;  // By where in the log.
 
-    bool tells_of_a_witness() const { return !steps_.empty() || known_.focus.has_records(); }
-    bool tells_of_groups() const { return known_.focus.names_groups(); }
-    bool tells_of_transactions() const { return known_.focus.names_transactions(); }
+    bool shows_witness() const { return !steps_.empty() || known_.focus.has_records(); }
+    bool shows_groups() const { return known_.focus.names_groups(); }
+    bool shows_transactions() const { return known_.focus.names_transactions(); }
     static Steps steps_of(const Known& known);
     static std::vector<std::size_t> places_of(const Steps& steps);
     void find_window(Selection& selection) const;

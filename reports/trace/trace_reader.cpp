@@ -217,9 +217,9 @@ tl::unexpected<TraceReadError> cannot_open(int system_error) {
 }
 
 /// Unpacks a file piece by piece.
-class TraceReading {
+class TraceParser {
 public:
-    explicit TraceReading(EventLog& log) : lines_(log) {}
+    explicit TraceParser(EventLog& log) : lines_(log) {}
 
     Read read(std::FILE* file) {
         std::size_t got = 0;
@@ -265,7 +265,7 @@ tl::expected<EventLog, TraceReadError> read_trace(const std::filesystem::path& p
     const std::unique_ptr<std::FILE, CloseFile> file(std::fopen(path.c_str(), "rb"));
     if (!file) return cannot_open(errno);
     EventLog log;
-    TraceReading reading(log);
+    TraceParser reading(log);
     if (Read read = reading.read(file.get()); !read) return tl::unexpected(read.error());
     return log;
 }

@@ -43,7 +43,7 @@ add_library(
   examined_run.cpp
   exit_status.cpp
   failing_plan.cpp
-  health.cpp
+  machine_info.cpp
   interrupt.cpp
   limits.cpp
   live_run.cpp
@@ -53,7 +53,7 @@ add_library(
   options/hunt_settings.cpp
   options/limit_options.cpp
   options/load_plan.cpp
-  options/moment.cpp
+  options/time_option.cpp
   options/plan_options.cpp
   options/scenario_library.cpp
   options/seed.cpp

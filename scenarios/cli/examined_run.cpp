@@ -54,12 +54,12 @@ sim::Result<ExaminedRun, LoadError> examine(const std::string& path, const Commo
     auto plan = load_plan({.path = plan_path});
     if (!plan) return sim::Failure(std::move(plan.error()));
     if (!fs::exists(fs::path(path) / kTraceFile, ignored)) return examine(*plan, plan_path, common);
-    auto kept = read_kept_run(path);
-    if (!kept) return sim::Failure(LoadError{ExitCode::kBadInput, std::move(kept.error())});
+    auto saved = read_saved_run(path);
+    if (!saved) return sim::Failure(LoadError{ExitCode::kBadInput, std::move(saved.error())});
     return ExaminedRun{.path = path,
                        .plan = std::move(*plan),
-                       .summary = std::move(kept->summary),
-                       .log = std::move(kept->log)};
+                       .summary = std::move(saved->summary),
+                       .log = std::move(saved->log)};
 }
 
 }  // namespace assize::scenarios

@@ -51,8 +51,8 @@ ExitCode exit_code_of(const Plan& plan, const RunResult& result, Strictness stri
     if (result.interrupted) return ExitCode::kInterrupted;
     if (result.lacks_verdict()) return ExitCode::kBadInput;
     if (!has_work(plan, result)) return ExitCode::kNothingRan;
-    const bool is_harmed = checkers::has_harm_beyond_refusals(result.verdict.account);
-    if (strictness == Strictness::kStrict && is_harmed) return ExitCode::kViolated;
+    const bool is_affected = checkers::has_impact_beyond_refusals(result.verdict.run_impact);
+    if (strictness == Strictness::kStrict && is_affected) return ExitCode::kViolated;
     const ExitCode code = exit_code_of(result.verdict.result);
     return code == ExitCode::kHeld && !result.errors.empty() ? ExitCode::kBadInput : code;
 }

@@ -35,13 +35,13 @@ sim::Result<Plan, LoadError> read_only_plan(const std::string& path) {
 
 Outcome run_once(const Plan& plan, Judged judged) {
     const InterruptGuard interrupt_guard;
-    return run_in_worker(
-        plan, {.limits = {.judged = judged}, .interrupted = InterruptGuard::asked_to_leave_off});
+    return run_in_worker(plan, {.limits = {.judged = judged},
+                                .interrupted = InterruptGuard::is_interrupt_requested});
 }
 
 /// Explains why there is no failure to work with.
 LoadError no_failure(const std::string& path, const std::string& property, const Outcome& outcome) {
-    if (InterruptGuard::asked_to_leave_off()) return {ExitCode::kInterrupted, "interrupted"};
+    if (InterruptGuard::is_interrupt_requested()) return {ExitCode::kInterrupted, "interrupted"};
     if (outcome.ending == Outcome::Ending::kNoVerdict) {
         return {ExitCode::kBadInput, fmt::format("{}: {}", path, outcome.why)};
     }

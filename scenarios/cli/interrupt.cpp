@@ -63,7 +63,7 @@ void survive_closed_output() {
     set(SIGPIPE, &on_broken_pipe, SA_RESTART);
 }
 
-bool InterruptGuard::asked_to_leave_off() {
+bool InterruptGuard::is_interrupt_requested() {
     return asked != 0;
 }
 

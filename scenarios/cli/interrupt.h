@@ -11,7 +11,7 @@ public:
     InterruptGuard(const InterruptGuard&) = delete;
     InterruptGuard& operator=(const InterruptGuard&) = delete;
 
-    static bool asked_to_leave_off();
+    static bool is_interrupt_requested();
 };
 
 /// Lets writes to a pipe without a reader fail from now on, instead of ending the program.

@@ -98,7 +98,7 @@ void LimitGuard::on_tick(int) {
     guard->check_memory();
     guard->check_wall();
     const bool is_stuck = ++guard->ticks_since_step_ >= kTicksOfStuckRun;
-    if (is_stuck && (InterruptGuard::asked_to_leave_off() || guard->reached_ != nullptr))
+    if (is_stuck && (InterruptGuard::is_interrupt_requested() || guard->reached_ != nullptr))
         guard->end_program();
     errno = errno_before;
 }
@@ -118,7 +118,7 @@ void LimitGuard::check_wall() {
 }
 
 void LimitGuard::end_program() const {
-    const bool is_interrupted = InterruptGuard::asked_to_leave_off();
+    const bool is_interrupted = InterruptGuard::is_interrupt_requested();
     print_from_handler(is_interrupted ? "assize: interrupted" : "assize: the run reached ");
     if (!is_interrupted) print_from_handler(*reached_.load());
     print_from_handler(last_words_);

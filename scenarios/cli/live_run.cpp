@@ -39,7 +39,7 @@ void note_limit(RunResult& result, const std::string& limit) {
     print_error(ExitCode::kUndecided, note);
     result.notes.insert(result.notes.begin(), note);
     if (result.stopped_early) {
-        checkers::judge_as_incomplete(result.verdict);
+        checkers::mark_incomplete(result.verdict);
     } else if (result.verdict.result == checkers::Result::kHeld) {
         result.verdict.result = checkers::Result::kUndecided;
     }
@@ -48,26 +48,28 @@ void note_limit(RunResult& result, const std::string& limit) {
 }  // namespace
 
 LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptions& common) {
-    LiveRun kept;
+    LiveRun live_run;
     ProgressLine progress(common, fmt::format("running {}", plan.scenario));
     RunOptions run_options{.reproduce = options.reproduce,
                            .trace_file = options.trace_file,
-                           .outside = options.outside};
-    if (options.outside) run_options.max_time = sim::Duration::max();
+                           .external_clients = options.external_clients};
+    if (options.external_clients) run_options.max_time = sim::Duration::max();
     run_options.observers.push_back([&](sim::Trace& trace) {
-        return std::make_unique<reports::EventRecorder>(trace, kept.log);
+        return std::make_unique<reports::EventRecorder>(trace, live_run.log);
     });
-    run_options.observers.push_back(
-        [&](sim::Trace& trace) { return std::make_unique<HistoryKeeper>(trace, kept.history); });
+    run_options.observers.push_back([&](sim::Trace& trace) {
+        return std::make_unique<HistoryKeeper>(trace, live_run.history);
+    });
     run_options.interrupted = [&] {
         if (options.ends_itself) return false;
         progress.show([&] {
-            const auto at = kept.log.empty() ? sim::Duration::zero()
-                                             : kept.log[kept.log.size() - 1].at.since_origin();
-            return fmt::format("{} events, {} s of virtual time", kept.log.size(),
+            const auto at = live_run.log.empty()
+                                ? sim::Duration::zero()
+                                : live_run.log[live_run.log.size() - 1].at.since_origin();
+            return fmt::format("{} events, {} s of virtual time", live_run.log.size(),
                                at / sim::Duration::seconds(1));
         });
-        return InterruptGuard::asked_to_leave_off();
+        return InterruptGuard::is_interrupt_requested();
     };
 
     const std::string half_written = options.trace_file.empty() ? "" : options.trace_file + ".part";
@@ -81,14 +83,14 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         return limit_guard.step(events) && !options.ends_itself;
     };
     run_options.on_last_event = [&] { limit_guard.stop_timer(); };
-    kept.result = run(plan, run_options);
+    live_run.result = run(plan, run_options);
 
-    const auto limit = kept.result.livelock ? kept.result.livelock : limit_guard.reached();
-    if (kept.result.stopped_early || (limit && options.ends_itself)) {
-        note_limit(kept.result,
+    const auto limit = live_run.result.livelock ? live_run.result.livelock : limit_guard.reached();
+    if (live_run.result.stopped_early || (limit && options.ends_itself)) {
+        note_limit(live_run.result,
                    limit.value_or(file::to_text(run_options.max_time) + " of virtual time"));
     }
-    return kept;
+    return live_run;
 }
 
 }  // namespace assize::scenarios

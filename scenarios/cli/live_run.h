@@ -18,10 +18,11 @@ struct LiveRun {
 };
 
 struct LiveOptions {
-    std::string reproduce;               // The command that repeats this run.
-    std::string trace_file = {};         // File for all facts. Empty: no file.
-    ExternalClients* outside = nullptr;  // See RunOptions.
-    bool ends_itself = false;  // `outside` reacts to Ctrl-C and limits, and reports progress.
+    std::string reproduce;                        // The command that repeats this run.
+    std::string trace_file = {};                  // File for all facts. Empty: no file.
+    ExternalClients* external_clients = nullptr;  // See RunOptions.
+    bool ends_itself =
+        false;  // `external_clients` reacts to Ctrl-C and limits, and reports progress.
     Limits limits = {};
 };
 

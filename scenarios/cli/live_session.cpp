@@ -86,7 +86,7 @@ bool LiveSession::is_over(sim::Duration elapsed) {
 }
 
 bool LiveSession::is_asked_to_end(sim::Duration elapsed) const {
-    return LimitGuard::is_at_limit() || InterruptGuard::asked_to_leave_off() || file_error_ ||
+    return LimitGuard::is_at_limit() || InterruptGuard::is_interrupt_requested() || file_error_ ||
            (options_.length && elapsed >= *options_.length);
 }
 

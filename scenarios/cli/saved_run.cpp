@@ -36,7 +36,7 @@ std::string why_no_trace(const fs::path& path, const reports::TraceReadError& er
 
 }  // namespace
 
-sim::Result<SavedRun, std::string> read_kept_run(const std::string& folder) {
+sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder) {
     std::error_code ignored;
     if (!fs::is_directory(folder, ignored)) return sim::Failure(why_no_folder(folder));
     const fs::path path(folder);

@@ -18,6 +18,6 @@ struct SavedRun {
 
 /// Reads verdict.json, trace.jsonl.zst and plan.toml of a run folder, such as out/latest.
 /// Fails: with a message that has the file, the error, and a solution.
-sim::Result<SavedRun, std::string> read_kept_run(const std::string& folder);
+sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder);
 
 }  // namespace assize::scenarios

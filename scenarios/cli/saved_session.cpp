@@ -101,8 +101,8 @@ sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::stri
     serve::Recording recording(*session);
     serve::RealClients clients(session->header, recording);
     const std::string reproduce = "assize replay " + for_shell(plan_path);
-    LiveRun again =
-        run_live(*served, {.reproduce = reproduce, .outside = &clients, .limits = limits}, common);
+    LiveRun again = run_live(
+        *served, {.reproduce = reproduce, .external_clients = &clients, .limits = limits}, common);
     if (!session->is_whole()) again.result.notes.emplace_back("the recording has no end");
     if (as_plan.empty() || again.result.stopped_early || !has_verdict(plan, again.result))
         return again;

@@ -19,7 +19,7 @@ namespace {
 Effect of_faults(const FaultTools& tools, Names targets, std::string what,
                  std::vector<sim::DiskFault> faults) {
     const World& world = tools.world;
-    DownCounts& lives = tools.lives;
+    DownCounts& down_counts = tools.down_counts;
     struct Installed {
         std::vector<sim::DiskFaultGuard> guards;
         std::uint64_t struck = 0;  // By faults that have ended.
@@ -42,10 +42,10 @@ Effect of_faults(const FaultTools& tools, Names targets, std::string what,
                 }
             },
         .revert =
-            [&lives, installed, hits, targets] {
+            [&down_counts, installed, hits, targets] {
                 installed->struck = hits();
                 installed->guards.clear();
-                for (const std::string& name : targets) lives.revive_if_dead(name);
+                for (const std::string& name : targets) down_counts.revive_if_dead(name);
             },
         .hits = hits};
 }

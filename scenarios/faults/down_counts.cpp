@@ -46,7 +46,7 @@ void DownCounts::thaw(const std::string& name) {
 }
 
 void DownCounts::revive_if_dead(const std::string& name) {
-    if (has_no_reason_to_be_dead(name) && !world_.is_alive(name)) world_.revive(name);
+    if (should_be_running(name) && !world_.is_alive(name)) world_.revive(name);
 }
 
 void DownCounts::restart(const std::string& name) {
@@ -54,7 +54,7 @@ void DownCounts::restart(const std::string& name) {
     world_.cluster().shut_down(name);
 }
 
-bool DownCounts::has_no_reason_to_be_dead(const std::string& name) const {
+bool DownCounts::should_be_running(const std::string& name) const {
     const auto found = reasons_to_be_dead_.find(name);
     return found == reasons_to_be_dead_.end() || found->second == 0;
 }
@@ -87,7 +87,7 @@ void DownCounts::heal(const std::set<std::string>& living) {
 void DownCounts::await_shutdowns() {
     tend();
     const bool awaits = std::ranges::any_of(
-        shutting_down_, [this](const std::string& name) { return has_no_reason_to_be_dead(name); });
+        shutting_down_, [this](const std::string& name) { return should_be_running(name); });
     if (!awaits) return;
     sim::Simulation& simulation = world_.simulation();
     simulation.at(simulation.now() + kLookAgainAfter, [this] { await_shutdowns(); });
@@ -100,7 +100,7 @@ void DownCounts::tend() {
             continue;
         }
         revive_if_dead(*it);
-        it = has_no_reason_to_be_dead(*it) ? shutting_down_.erase(it) : std::next(it);
+        it = should_be_running(*it) ? shutting_down_.erase(it) : std::next(it);
     }
 }
 

@@ -43,7 +43,7 @@ private:
     /// Calls tend() until each node that is to run again has ended its orderly shutdown and
     /// restarted.
     void await_shutdowns();
-    bool has_no_reason_to_be_dead(const std::string& name) const;
+    bool should_be_running(const std::string& name) const;
 
     World& world_;
     std::map<std::string, int> reasons_to_be_dead_;

@@ -20,7 +20,7 @@ namespace assize::scenarios {
 /// Objects that faults use.
 struct FaultTools {
     World& world;
-    DownCounts& lives;
+    DownCounts& down_counts;
     Operator& by_operator;
     const ResponseWatch* answers;  // Null if no fault of the plan needs it.
 };

@@ -29,9 +29,9 @@ void NodeRestarts::tend(const std::set<std::string>& living) {
         if (now < next.at) continue;
         next = {.at = now + next.pause, .pause = std::min(next.pause * 2, kLongestPause)};
         if (world_.is_alive(name)) {
-            lives_.restart(name);
+            down_counts_.restart(name);
         } else {
-            lives_.revive_if_dead(name);
+            down_counts_.revive_if_dead(name);
         }
     }
 }

@@ -17,7 +17,8 @@ namespace assize::scenarios {
 class NodeRestarts {
 public:
     /// Requires: the arguments outlive this object.
-    NodeRestarts(World& world, DownCounts& lives) : world_(world), lives_(lives) {}
+    NodeRestarts(World& world, DownCounts& down_counts)
+        : world_(world), down_counts_(down_counts) {}
 
     /// Called repeatedly while the cluster recovers. `living`: the nodes that must run.
     void tend(const std::set<std::string>& living);
@@ -31,7 +32,7 @@ private:
     bool needs_start(const std::string& name) const;
 
     World& world_;
-    DownCounts& lives_;
+    DownCounts& down_counts_;
     std::map<std::string, NextStart> next_starts_;
 };
 

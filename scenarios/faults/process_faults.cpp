@@ -13,16 +13,16 @@ EffectResult death(const Target& target, DownCounts::Death how, std::string_view
                    const FaultTools& tools) {
     const auto names = resolve(tools.world, target);
     if (!names) return sim::Failure(names.error());
-    DownCounts& lives = tools.lives;
+    DownCounts& down_counts = tools.down_counts;
     return Effect{.targets = *names,
                   .what = fmt::format("{} {}", verb, in_words(*names)),
                   .act =
-                      [&lives, names = *names, how] {
-                          for (const std::string& name : names) lives.bring_down(name, how);
+                      [&down_counts, names = *names, how] {
+                          for (const std::string& name : names) down_counts.bring_down(name, how);
                       },
                   .revert =
-                      [&lives, names = *names] {
-                          for (const std::string& name : names) lives.bring_up(name);
+                      [&down_counts, names = *names] {
+                          for (const std::string& name : names) down_counts.bring_up(name);
                       }};
 }
 
@@ -45,16 +45,16 @@ EffectResult make_effect(const fault::ShutDown& shut_down, const FaultTools& too
 EffectResult make_effect(const fault::Pause& pause, const FaultTools& tools) {
     const auto names = resolve(tools.world, pause.target);
     if (!names) return sim::Failure(names.error());
-    DownCounts& lives = tools.lives;
+    DownCounts& down_counts = tools.down_counts;
     return Effect{.targets = *names,
                   .what = fmt::format("pause {}", in_words(*names)),
                   .act =
-                      [&lives, names = *names] {
-                          for (const std::string& name : names) lives.freeze(name);
+                      [&down_counts, names = *names] {
+                          for (const std::string& name : names) down_counts.freeze(name);
                       },
                   .revert =
-                      [&lives, names = *names] {
-                          for (const std::string& name : names) lives.thaw(name);
+                      [&down_counts, names = *names] {
+                          for (const std::string& name : names) down_counts.thaw(name);
                       }};
 }
 

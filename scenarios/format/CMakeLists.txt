@@ -3,20 +3,20 @@ assize_sources(
   scenarios
   HEADERS
   fault_tables.h
-  features_form.h
+  features_codec.h
   fields.h
   file_error.h
-  forms.h
+  codecs.h
   java_properties.h
   language.h
-  member_forms.h
+  member_codecs.h
   overrides.h
   plan_file.h
   read_file.h
   read_scenario.h
-  reading.h
+  parse_context.h
   schema.h
-  settings_form.h
+  settings_codec.h
   tables.h
   toml_text.h
   units.h
@@ -27,24 +27,24 @@ assize_sources(
   cluster_tables.cpp
   consumer_tables.cpp
   fault_tables.cpp
-  features_form.cpp
+  features_codec.cpp
   fields.cpp
   file_error.cpp
-  forms.cpp
+  codecs.cpp
   java_properties.cpp
-  latency_form.cpp
-  member_forms.cpp
-  name_forms.cpp
+  latency_codec.cpp
+  member_codecs.cpp
+  name_codecs.cpp
   overrides.cpp
   pipeline_tables.cpp
   plan_file.cpp
   random_tables.cpp
   read_file.cpp
   read_toml.cpp
-  reading.cpp
+  parse_context.cpp
   scenario_tables.cpp
   schema.cpp
-  settings_form.cpp
+  settings_codec.cpp
   units.cpp
   value.cpp
   varied_values.cpp

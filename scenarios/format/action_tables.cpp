@@ -5,8 +5,8 @@
 
 #include "model/wire/api_key.h"
 #include "scenarios/format/fault_tables.h"
-#include "scenarios/format/member_forms.h"
-#include "scenarios/format/settings_form.h"
+#include "scenarios/format/member_codecs.h"
+#include "scenarios/format/settings_codec.h"
 
 namespace assize::scenarios::file {
 
@@ -23,12 +23,12 @@ const std::vector<std::string>& api_names() {
     return kNames;
 }
 
-struct ApiForm {
+struct ApiCodec {
     using type = std::string;
-    static std::optional<type> read(Reading& reading, const Value& value) {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
         if (text && std::ranges::find(api_names(), *text) != api_names().end()) return *text;
-        reading.expect(value, "one of Kafka's requests, such as \"Produce\"",
+        context.expect(value, "one of Kafka's requests, such as \"Produce\"",
                        text ? did_you_mean(*text, api_names()) : "");
         return std::nullopt;
     }
@@ -43,11 +43,11 @@ struct ApiForm {
 };
 
 /// The transactional id of a client in the scenario.
-struct UsedTransactionalIdForm : TransactionalIdForm {
-    static std::optional<std::string> read(Reading& reading, const Value& value) {
-        const auto id = TransactionalIdForm::read(reading, value);
+struct UsedTransactionalIdCodec : TransactionalIdCodec {
+    static std::optional<std::string> read(ParseContext& context, const Value& value) {
+        const auto id = TransactionalIdCodec::read(context, value);
         if (!id) return std::nullopt;
-        reading.validate_later(value.place, [name = *id](const Scenario& scenario) {
+        context.validate_later(value.location, [name = *id](const Scenario& scenario) {
             return validate_transactional_id(name, scenario);
         });
         return id;
@@ -64,34 +64,34 @@ struct EnumeratorWords {
     }
 };
 
-/// The form for each type of key is the return type of its overload.
-struct KeyForms {
-    static TargetForm of(fault::as::Target) { return {}; }
-    static TargetsForm of(fault::as::Targets) { return {}; }
-    static ListForm<TargetsForm, 2> of(fault::as::TargetGroups) { return {}; }
-    static BrokerForm of(fault::as::Broker) { return {}; }
-    static ListForm<BrokerForm, 1> of(fault::as::Brokers) { return {}; }
-    static TopicForm of(fault::as::Topic) { return {}; }
-    static PartitionForm of(fault::as::Partition) { return {}; }
-    static GroupForm of(fault::as::Group) { return {}; }
-    static UsedTransactionalIdForm of(fault::as::TransactionalId) { return {}; }
-    static FlagForm of(fault::as::Flag) { return {}; }
-    static ApiForm of(fault::as::Api) { return {}; }
+/// The codec for each type of key is the return type of its overload.
+struct KeyCodecs {
+    static TargetCodec of(fault::as::Target) { return {}; }
+    static TargetsCodec of(fault::as::Targets) { return {}; }
+    static ListCodec<TargetsCodec, 2> of(fault::as::TargetGroups) { return {}; }
+    static BrokerCodec of(fault::as::Broker) { return {}; }
+    static ListCodec<BrokerCodec, 1> of(fault::as::Brokers) { return {}; }
+    static TopicCodec of(fault::as::Topic) { return {}; }
+    static PartitionCodec of(fault::as::Partition) { return {}; }
+    static GroupCodec of(fault::as::Group) { return {}; }
+    static UsedTransactionalIdCodec of(fault::as::TransactionalId) { return {}; }
+    static FlagCodec of(fault::as::Flag) { return {}; }
+    static ApiCodec of(fault::as::Api) { return {}; }
     static PartitionCount of(fault::as::PartitionCount) { return {}; }
     template <class Integer, std::int64_t... limits>
-    static NumberForm<Integer, limits...> of(fault::as::Number<Integer, limits...>) {
+    static NumberCodec<Integer, limits...> of(fault::as::Number<Integer, limits...>) {
         return {};
     }
     template <std::int64_t... limits>
-    static DurationForm<limits...> of(fault::as::Duration<limits...>) {
+    static DurationCodec<limits...> of(fault::as::Duration<limits...>) {
         return {};
     }
     template <class Enum, const auto& words>
-    static WordForm<EnumeratorWords<Enum, words>> of(fault::as::Word<Enum, words>) {
+    static WordCodec<EnumeratorWords<Enum, words>> of(fault::as::Word<Enum, words>) {
         return {};
     }
     template <class Config>
-    static SettingsForm<Config> of(fault::as::Settings<Config>) {
+    static SettingsCodec<Config> of(fault::as::Settings<Config>) {
         return {};
     }
 };
@@ -104,7 +104,7 @@ const std::vector<Field<S>>& fields() {
     static const auto kFields = [] {
         std::vector<Field<S>> made;
         S::keys([&]<auto member, class Type>(fault::Key<member, Type> key) {
-            made.push_back(field<member, decltype(KeyForms::of(Type()))>(
+            made.push_back(field<member, decltype(KeyCodecs::of(Type()))>(
                 key.name, key.documentation,
                 key.is_required ? Presence::kRequired : Presence::kOptional));
         });
@@ -115,10 +115,10 @@ const std::vector<Field<S>>& fields() {
 
 template <class A>
 requires std::is_same_v<decltype(std::declval<A>().errors()), fault::KeyErrors>
-struct Whole<A> {
-    static void validate(Reading& reading, const Value& value, A& action) {
+struct StructValidator<A> {
+    static void validate(ParseContext& context, const Value& value, A& action) {
         for (const fault::KeyError& error : action.errors()) {
-            reading.refuse(place_of(value, error.key), error.message);
+            context.refuse(location_of(value, error.key), error.message);
         }
     }
 };
@@ -126,11 +126,11 @@ struct Whole<A> {
 namespace {
 
 template <class A>
-struct ActionForm : ShortForm<A> {};
+struct ActionCodec : ShortCodec<A> {};
 template <>
-struct ActionForm<fault::Disk> : DiskForm {};
+struct ActionCodec<fault::Disk> : DiskCodec {};
 template <>
-struct ActionForm<fault::CreateTopic> : CreateTopicForm {};
+struct ActionCodec<fault::CreateTopic> : CreateTopicCodec {};
 
 template <class A>
 Field<FaultTable> action() {
@@ -138,12 +138,12 @@ Field<FaultTable> action() {
         .name = A::kKind.name,
         .documentation = A::kKind.meaning,
         .read =
-            [](Reading& reading, const Value& value, FaultTable& fault) {
-                auto read = ActionForm<A>::read(reading, value);
+            [](ParseContext& context, const Value& value, FaultTable& fault) {
+                auto read = ActionCodec<A>::read(context, value);
                 if (!read) read.emplace();  // Avoids a second error about a missing action.
                 if (fault.action) {
-                    reading.refuse(
-                        value.place,
+                    context.refuse(
+                        value.location,
                         fmt::format("a fault has one action, and this one already has '{}'",
                                     name_of(*fault.action)));
                     return;
@@ -153,9 +153,9 @@ Field<FaultTable> action() {
         .write = [](const FaultTable& fault, const FaultTable*) -> std::optional<Value> {
             const A* mine = std::get_if<A>(&*fault.action);
             if (!mine) return std::nullopt;
-            return ActionForm<A>::write(*mine);
+            return ActionCodec<A>::write(*mine);
         },
-        .schema = [](Language language) { return ActionForm<A>::schema(language); },
+        .schema = [](Language language) { return ActionCodec<A>::schema(language); },
     };
 }
 

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <array>
 
-#include "scenarios/format/features_form.h"
-#include "scenarios/format/settings_form.h"
+#include "scenarios/format/features_codec.h"
+#include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/topology.h"
 #include "sim/clock.h"
@@ -23,11 +23,11 @@ constexpr std::int32_t kControllersMost = 25;
 constexpr std::int64_t kPebibyte = 1ll << 50;
 
 // Offset of a wall clock when the simulation begins.
-struct AheadForm {
+struct AheadCodec {
     using type = sim::WallInstant;
-    using Ahead = DurationForm<-24 * 3650 * kHour, 24 * 3650 * kHour>;
-    static std::optional<type> read(Reading& reading, const Value& value) {
-        const auto ahead = Ahead::read(reading, value);
+    using Ahead = DurationCodec<-24 * 3650 * kHour, 24 * 3650 * kHour>;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const auto ahead = Ahead::read(context, value);
         if (!ahead) return std::nullopt;
         return sim::kWallEpoch + *ahead;
     }
@@ -35,11 +35,11 @@ struct AheadForm {
     static Table schema(Language language) { return Ahead::schema(language); }
 };
 
-struct DriftForm {
+struct DriftCodec {
     using type = sim::Drift;
-    using Parts = NumberForm<std::int64_t, -999'999'999, 1'000'000'000>;
-    static std::optional<type> read(Reading& reading, const Value& value) {
-        const auto parts = Parts::read(reading, value);
+    using Parts = NumberCodec<std::int64_t, -999'999'999, 1'000'000'000>;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const auto parts = Parts::read(context, value);
         if (!parts) return std::nullopt;
         return sim::Drift::parts_per_billion(*parts);
     }
@@ -88,11 +88,11 @@ struct TimeoutWords {
 };
 
 // Requires that 'config' was read before: its keys take precedence.
-void read_timeouts(Reading& reading, const Value& value, ClusterScenario& cluster) {
-    if (auto keys = WordForm<TimeoutWords>::read(reading, value)) cluster.config.merge(*keys);
+void read_timeouts(ParseContext& context, const Value& value, ClusterScenario& cluster) {
+    if (auto keys = WordCodec<TimeoutWords>::read(context, value)) cluster.config.merge(*keys);
 }
 
-using StartUp = DurationForm<0, kHour>;
+using StartUp = DurationCodec<0, kHour>;
 
 NodeScenario base_of(const ClusterScenario& cluster) {
     return {.disk = cluster.disk,
@@ -101,14 +101,14 @@ NodeScenario base_of(const ClusterScenario& cluster) {
             .start_up = cluster.start_up};
 }
 
-void validate_name(Reading& reading, const Entry& entry, const NodeScenario& node,
+void validate_name(ParseContext& context, const Entry& entry, const NodeScenario& node,
                    const ClusterScenario& cluster) {
     const auto name = parse_node_name(entry.key);
-    if (reading.is_plan()) {
+    if (context.is_plan()) {
         const bool is_broker = node.roles != ProcessRoles::kController;
         if (name && name->is_broker == is_broker) return;
-        reading.refuse(
-            entry.place,
+        context.refuse(
+            entry.location,
             fmt::format("expected {}, found '{}'",
                         is_broker ? "broker-N for a broker" : "controller-N", entry.key));
         return;
@@ -118,20 +118,20 @@ void validate_name(Reading& reading, const Entry& entry, const NodeScenario& nod
     counted.nodes.clear();
     for (const model::NodeConfig& each : cluster_of(counted).nodes) names.push_back(each.name());
     if (std::ranges::find(names, entry.key) != names.end()) return;
-    reading.refuse(entry.place, fmt::format("there is no node '{}'; there are {}", entry.key,
-                                            fmt::join(names, ", ")));
+    context.refuse(entry.location, fmt::format("there is no node '{}'; there are {}", entry.key,
+                                               fmt::join(names, ", ")));
 }
 
 // Nodes start with the settings of the cluster.
-void read_nodes(Reading& reading, const Value& value, ClusterScenario& cluster) {
+void read_nodes(ParseContext& context, const Value& value, ClusterScenario& cluster) {
     const Table* table = value.table();
-    if (!table) return reading.expect(value, "a table of nodes by name");
+    if (!table) return context.expect(value, "a table of nodes by name");
     for (const Entry& each : table->entries) {
         NodeScenario node = base_of(cluster);
-        reading.node = each.key;
-        read_onto(reading, each.value, node);
-        reading.node = "";
-        validate_name(reading, each, node, cluster);
+        context.node = each.key;
+        read_onto(context, each.value, node);
+        context.node = "";
+        validate_name(context, each, node, cluster);
         cluster.nodes.insert_or_assign(each.key, std::move(node));
     }
 }
@@ -152,16 +152,16 @@ template <>
 const std::vector<Field<LinkProfile>>& fields() {
     using L = LinkProfile;
     static const std::vector<Field<L>> kFields{
-        field<&L::latency, LatencyForm>("latency", "the latency of a message"),
-        field<&L::bytes_per_second, BandwidthForm<1'000'000'000'000>>(
+        field<&L::latency, LatencyCodec>("latency", "the latency of a message"),
+        field<&L::bytes_per_second, BandwidthCodec<1'000'000'000'000>>(
             "bandwidth", "the bandwidth of each direction"),
-        field<&L::buffer_bytes, BytesForm<1024, 1ll << 30>>(
+        field<&L::buffer_bytes, BytesCodec<1024, 1ll << 30>>(
             "buffer", "the maximum number of sent and unread bytes; the sender waits above it"),
-        field<&L::retransmit_first, DurationForm<1'000, kHour>>(
+        field<&L::retransmit_first, DurationCodec<1'000, kHour>>(
             "retransmit_first", "the time until a lost packet is first retransmitted"),
-        field<&L::retransmit_most, DurationForm<1'000, kHour>>(
+        field<&L::retransmit_most, DurationCodec<1'000, kHour>>(
             "retransmit_most", "the maximum retransmission interval; it doubles up to that"),
-        field<&L::give_up_after, DurationForm<1'000>>(
+        field<&L::give_up_after, DurationCodec<1'000>>(
             "give_up_after", "the time until a connection without acknowledgements is aborted"),
     };
     return kFields;
@@ -171,36 +171,36 @@ template <>
 const std::vector<Field<DiskProfile>>& fields() {
     using D = DiskProfile;
     static const std::vector<Field<D>> kFields{
-        field<&D::capacity_bytes, BytesForm<1 << 20, kPebibyte>>("capacity", "the capacity"),
-        field<&D::read_latency, LatencyForm>("read",
-                                             "the latency of reading data that is not in memory"),
-        field<&D::sync_latency, LatencyForm>("sync", "the latency of a sync"),
-        field<&D::bytes_per_second, BandwidthForm<9'000'000'000>>(
+        field<&D::capacity_bytes, BytesCodec<1 << 20, kPebibyte>>("capacity", "the capacity"),
+        field<&D::read_latency, LatencyCodec>("read",
+                                              "the latency of reading data that is not in memory"),
+        field<&D::sync_latency, LatencyCodec>("sync", "the latency of a sync"),
+        field<&D::bytes_per_second, BandwidthCodec<9'000'000'000>>(
             "bandwidth", "the bandwidth of reads and writes"),
-        field<&D::nothing_unsynced_survives, ChanceForm>(
+        field<&D::nothing_unsynced_survives, ChanceCodec>(
             "nothing_survives", "the chance that a power loss destroys all unsynced data"),
-        field<&D::everything_unsynced_survives, ChanceForm>(
+        field<&D::everything_unsynced_survives, ChanceCodec>(
             "everything_survives", "the chance that a power loss destroys nothing"),
-        field<&D::unsynced_page_survives, ChanceForm>(
+        field<&D::unsynced_page_survives, ChanceCodec>(
             "page_survives", "otherwise: the chance that an unsynced page survives"),
-        field<&D::unsynced_page_is_torn, ChanceForm>(
+        field<&D::unsynced_page_is_torn, ChanceCodec>(
             "page_torn", "otherwise: the chance that an unsynced page survives in part"),
     };
     return kFields;
 }
 
 template <>
-struct Whole<LinkProfile> {
-    static void validate(Reading& reading, const Value& value, LinkProfile& link) {
+struct StructValidator<LinkProfile> {
+    static void validate(ParseContext& context, const Value& value, LinkProfile& link) {
         if (link.retransmit_first <= link.retransmit_most) return;
-        reading.refuse(place_of(value, "retransmit_first"),
+        context.refuse(location_of(value, "retransmit_first"),
                        "'retransmit_first' is longer than 'retransmit_most'");
     }
 };
 
 template <>
-struct Whole<DiskProfile> {
-    static void validate(Reading& reading, const Value& value, DiskProfile& disk) {
+struct StructValidator<DiskProfile> {
+    static void validate(ParseContext& context, const Value& value, DiskProfile& disk) {
         const auto sum = [](sim::Chance a, sim::Chance b) {
             return a.per_million() + b.per_million();
         };
@@ -211,12 +211,12 @@ struct Whole<DiskProfile> {
             } else if (disk.everything_unsynced_survives == sim::Chance::always()) {
                 disk.nothing_unsynced_survives = sim::Chance::never();
             } else {
-                reading.refuse(place_of(value, "nothing_survives"),
+                context.refuse(location_of(value, "nothing_survives"),
                                "'nothing_survives' and 'everything_survives' are more than 100%");
             }
         }
         if (sum(disk.unsynced_page_survives, disk.unsynced_page_is_torn) > 1'000'000) {
-            reading.refuse(place_of(value, "page_survives"),
+            context.refuse(location_of(value, "page_survives"),
                            "'page_survives' and 'page_torn' are more than 100%");
         }
     }
@@ -226,11 +226,11 @@ template <>
 const std::vector<Field<CpuProfile>>& fields() {
     using C = CpuProfile;
     static const std::vector<Field<C>> kFields{
-        field<&C::cores, NumberForm<std::size_t, 1, 1024>>("cores", "the number of cores"),
-        field<&C::per_request, DurationForm<0, kHour>>("per_request",
-                                                       "the CPU time of each request"),
-        field<&C::per_kib, DurationForm<0, kHour>>("per_kib",
-                                                   "the CPU time of each KiB of a request"),
+        field<&C::cores, NumberCodec<std::size_t, 1, 1024>>("cores", "the number of cores"),
+        field<&C::per_request, DurationCodec<0, kHour>>("per_request",
+                                                        "the CPU time of each request"),
+        field<&C::per_kib, DurationCodec<0, kHour>>("per_kib",
+                                                    "the CPU time of each KiB of a request"),
     };
     return kFields;
 }
@@ -239,11 +239,11 @@ template <>
 const std::vector<Field<ClockOptions>>& fields() {
     using C = ClockOptions;
     static const std::vector<Field<C>> kFields{
-        field<&C::wall_at_start, AheadForm>("ahead", "the initial offset of the wall clock"),
-        field<&C::wall_drift, DriftForm>("wall_drift_ppb",
-                                         "the drift of the wall clock in parts per billion"),
-        field<&C::monotonic_drift, DriftForm>("monotonic_drift_ppb",
-                                              "the drift of timers in parts per billion"),
+        field<&C::wall_at_start, AheadCodec>("ahead", "the initial offset of the wall clock"),
+        field<&C::wall_drift, DriftCodec>("wall_drift_ppb",
+                                          "the drift of the wall clock in parts per billion"),
+        field<&C::monotonic_drift, DriftCodec>("monotonic_drift_ppb",
+                                               "the drift of timers in parts per billion"),
     };
     return kFields;
 }
@@ -252,10 +252,10 @@ template <>
 const std::vector<Field<NodeScenario>>& fields() {
     using N = NodeScenario;
     static const std::vector<Field<N>> kFields{
-        field<&N::roles, WordForm<RoleWords>>("roles", "the roles of the node", Presence::kRequired,
-                                              In::kPlans),
-        field<&N::rack, TextForm>("rack", "Kafka's broker.rack"),
-        field<&N::config, SettingsForm<BrokerConfig>>("config", "Kafka's keys for this node only"),
+        field<&N::roles, WordCodec<RoleWords>>("roles", "the roles of the node",
+                                               Presence::kRequired, In::kPlans),
+        field<&N::rack, TextCodec>("rack", "Kafka's broker.rack"),
+        field<&N::config, SettingsCodec<BrokerConfig>>("config", "Kafka's keys for this node only"),
         field_onto<&N::clock>("clock", "its clocks"),
         field_onto<&N::disk>("disk", "the disk, if different from the cluster's"),
         field_onto<&N::cpu>("cpu", "the CPU, if different from the cluster's"),
@@ -270,24 +270,24 @@ template <>
 const std::vector<Field<ClusterScenario>>& fields() {
     using C = ClusterScenario;
     static const std::vector<Field<C>> kFields{
-        field<&C::cluster_id, TextForm>("cluster_id", "Kafka's cluster.id"),
-        field<&C::defaults, WordForm<ReleaseWords>>(
+        field<&C::cluster_id, TextCodec>("cluster_id", "Kafka's cluster.id"),
+        field<&C::defaults, WordCodec<ReleaseWords>>(
             "defaults", "the release whose default values apply, for nodes and clients",
             Presence::kOptional, In::kScenarios),
-        field<&C::brokers, NumberForm<std::int32_t, 1, kBrokersMost>>(
+        field<&C::brokers, NumberCodec<std::int32_t, 1, kBrokersMost>>(
             "brokers", "the number of brokers: broker-1, broker-2 ...; default: 3",
             Presence::kOptional, In::kScenarios),
-        field<&C::controllers, NumberForm<std::int32_t, 1, kControllersMost>>(
+        field<&C::controllers, NumberCodec<std::int32_t, 1, kControllersMost>>(
             "controllers",
             "the number of controllers: controller-101, controller-102 ...; default: 3",
             Presence::kOptional, In::kScenarios),
-        field<&C::roles, WordForm<LayoutWords>>("roles",
-                                                "\"combined\": each broker is also a controller",
-                                                Presence::kOptional, In::kScenarios),
-        field<&C::racks, ListForm<TextForm, 1>>("racks",
-                                                "the racks, assigned to the brokers in turn",
-                                                Presence::kOptional, In::kScenarios),
-        field<&C::config, SettingsForm<BrokerConfig>>("config", "Kafka's keys for all nodes"),
+        field<&C::roles, WordCodec<LayoutWords>>("roles",
+                                                 "\"combined\": each broker is also a controller",
+                                                 Presence::kOptional, In::kScenarios),
+        field<&C::racks, ListCodec<TextCodec, 1>>("racks",
+                                                  "the racks, assigned to the brokers in turn",
+                                                  Presence::kOptional, In::kScenarios),
+        field<&C::config, SettingsCodec<BrokerConfig>>("config", "Kafka's keys for all nodes"),
         Field<C>{.name = "timeouts",
                  .documentation =
                      "\"short\": broker.heartbeat.interval.ms=500, broker.session.timeout.ms=2000, "
@@ -296,8 +296,8 @@ const std::vector<Field<ClusterScenario>>& fields() {
                  .in = In::kScenarios,
                  .read = read_timeouts,
                  .write = nullptr,  // Plans have the keys in 'config'.
-                 .schema = WordForm<TimeoutWords>::schema},
-        field<&C::features, FeaturesForm>("features", "levels of Kafka's features (KIP-584)"),
+                 .schema = WordCodec<TimeoutWords>::schema},
+        field<&C::features, FeaturesCodec>("features", "levels of Kafka's features (KIP-584)"),
         field_onto<&C::link>("link", "the network between any two hosts"),
         field_onto<&C::disk>("disk", "the disk of each node"),
         field_onto<&C::cpu>("cpu", "the CPU of each node"),
@@ -320,37 +320,38 @@ const std::vector<Field<ClusterScenario>>& fields() {
     return kFields;
 }
 
-void Whole<ClusterScenario>::validate(Reading& reading, const Value& value,
-                                      ClusterScenario& cluster) {
-    if (reading.is_plan() && cluster.nodes.empty()) {
-        reading.refuse(value.place, "the key 'nodes' is missing: a plan lists all nodes");
+void StructValidator<ClusterScenario>::validate(ParseContext& context, const Value& value,
+                                                ClusterScenario& cluster) {
+    if (context.is_plan() && cluster.nodes.empty()) {
+        context.refuse(value.location, "the key 'nodes' is missing: a plan lists all nodes");
     }
     if (cluster.roles == Layout::kCombined && cluster.controllers) {
-        reading.refuse(place_of(value, "controllers"),
+        context.refuse(location_of(value, "controllers"),
                        "'controllers' and roles = \"combined\" contradict each other: there each "
                        "broker is a controller");
     }
 }
 
-void validate_cluster(Reading& reading, const Value& file, const Scenario& scenario) {
+void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario) {
     const model::ClusterConfig cluster = cluster_of(scenario.cluster);
-    const auto place_of_key = [&](const std::string& node, const std::string& key) {
+    const auto location_of_key = [&](const std::string& node, const std::string& key) {
         for (const std::string& whose : {node, std::string()}) {
-            for (const Reading::NodeKey& each : reading.node_keys) {
-                if (each.node == whose && each.key == key) return each.place;
+            for (const ParseContext::NodeKey& each : context.node_keys) {
+                if (each.node == whose && each.key == key) return each.location;
             }
         }
-        return place_of(file, "cluster");
+        return location_of(file, "cluster");
     };
-    if (reading.has_forgiven()) return;  // These errors were already reported.
+    if (context.has_discounted_errors()) return;  // These errors were already reported.
     for (const model::NodeConfig& node : cluster.nodes) {
         if (const auto config = model::config_of(cluster, node); !config) {
-            reading.refuse(place_of_key(node.name(), config.error().key), config.error().message);
+            context.refuse(location_of_key(node.name(), config.error().key),
+                           config.error().message);
         }
     }
-    if (reading.has_failed()) return;
+    if (context.has_failed()) return;
     if (const auto error = model::check(cluster)) {
-        reading.refuse(place_of(file, "cluster"), error->message);
+        context.refuse(location_of(file, "cluster"), error->message);
     }
 }
 

@@ -5,8 +5,8 @@
 #include <set>
 
 #include "model/group/modern/topic_pattern.h"
-#include "scenarios/format/member_forms.h"
-#include "scenarios/format/settings_form.h"
+#include "scenarios/format/member_codecs.h"
+#include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
 
 namespace assize::scenarios::file {
@@ -24,12 +24,12 @@ struct CommitsWords {
     }
 };
 
-struct ExpressionForm {
+struct ExpressionCodec {
     using type = std::string;
-    static std::optional<type> read(Reading& reading, const Value& value) {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
         if (text && model::group::is_valid_expression(*text)) return *text;
-        reading.expect(value, "a regular expression, such as \"orders.*\"");
+        context.expect(value, "a regular expression, such as \"orders.*\"");
         return std::nullopt;
     }
     static Value write(const type& expression) { return Value::of(expression); }
@@ -42,37 +42,37 @@ template <>
 const std::vector<Field<ConsumerScenario>>& fields() {
     using C = ConsumerScenario;
     static const std::vector<Field<C>> kFields{
-        field<&C::name, TextForm>("name", "the name: consumer-1, consumer-2 ...",
-                                  Presence::kRequired, In::kPlans),
-        field<&C::count, NumberForm<std::int32_t, 1, kClientsMost>>(
+        field<&C::name, TextCodec>("name", "the name: consumer-1, consumer-2 ...",
+                                   Presence::kRequired, In::kPlans),
+        field<&C::count, NumberCodec<std::int32_t, 1, kClientsMost>>(
             "count", "the number of clients; default: 1", Presence::kOptional, In::kScenarios),
-        field<&C::group, GroupNameForm>(
+        field<&C::group, GroupNameCodec>(
             "group", "Kafka's group.id; default: none, and each reads all partitions"),
-        field<&C::topics, ListForm<TopicForm, 1>>(
+        field<&C::topics, ListCodec<TopicCodec, 1>>(
             "topics",
             "the topics of which each reads all partitions, or to which its group subscribes"),
-        field<&C::pattern, ExpressionForm>(
+        field<&C::pattern, ExpressionCodec>(
             "pattern",
             "instead of 'topics', for members of a group: a regular expression of their names"),
-        field<&C::commits, WordForm<CommitsWords>>(
+        field<&C::commits, WordCodec<CommitsWords>>(
             "commit",
             "when the application commits offsets: \"before\" it processes the records of a poll, "
             "\"after\" that, \"async\" (after that, without waiting), \"auto\" "
             "(enable.auto.commit) or \"none\"; default: \"auto\""),
-        field<&C::processing, DurationForm<0>>("processing",
-                                               "the processing time of each record; default: 0s"),
-        field<&C::concurrent, FlagForm>(
+        field<&C::processing, DurationCodec<0>>("processing",
+                                                "the processing time of each record; default: 0s"),
+        field<&C::concurrent, FlagCodec>(
             "concurrent",
             "a worker processes the records while the application polls on; default: false"),
-        field<&C::joins, TimesForm>(
+        field<&C::joins, TimesCodec>(
             "joins",
             "the start time, from the beginning of the faults phase; an array has one time for "
             "each of 'count'; default: with the warm-up"),
-        field<&C::leaves, TimesForm>(
+        field<&C::leaves, TimesCodec>(
             "leaves",
             "the time when it leaves and closes its consumer, in the same form; default: never"),
-        field<&C::config, SettingsForm<model::config::ConsumerConfig>>("config",
-                                                                       "Kafka's keys of consumers"),
+        field<&C::config, SettingsCodec<model::config::ConsumerConfig>>(
+            "config", "Kafka's keys of consumers"),
         field_onto<&C::host>("host", "the host that it runs on"),
     };
     return kFields;
@@ -84,29 +84,30 @@ bool has_key(const Value& table, std::string_view key) {
     return table.table()->find(key) != nullptr;
 }
 
-void validate_subscription(Reading& reading, const Value& value) {
+void validate_subscription(ParseContext& context, const Value& value) {
     const bool has_topics = has_key(value, "topics");
     const bool has_pattern = has_key(value, "pattern");
     if (has_topics && has_pattern) {
-        reading.refuse(place_of(value, "pattern"),
+        context.refuse(location_of(value, "pattern"),
                        "'topics' and 'pattern' contradict each other: a member subscribes to "
                        "names, or to all topics that match");
     }
     if (has_topics || has_pattern) return;
-    reading.refuse(value.place, has_key(value, "group")
-                                    ? "a member of a group needs 'topics' (an array of names) or "
-                                      "'pattern' (a regular expression)"
-                                    : "the key 'topics' is missing: each reads all partitions of "
-                                      "these");
+    context.refuse(value.location,
+                   has_key(value, "group")
+                       ? "a member of a group needs 'topics' (an array of names) or "
+                         "'pattern' (a regular expression)"
+                       : "the key 'topics' is missing: each reads all partitions of "
+                         "these");
 }
 
-void validate_keys_of_members(Reading& reading, const Value& value) {
+void validate_keys_of_members(ParseContext& context, const Value& value) {
     if (has_key(value, "group")) return;
     for (const std::string_view key :
          {"pattern", "commit", "processing", "concurrent", "joins", "leaves"}) {
         if (!has_key(value, key)) continue;
-        reading.refuse(
-            place_of(value, key),
+        context.refuse(
+            location_of(value, key),
             fmt::format("'{}' is only allowed for members of a group: the key 'group' is missing",
                         key));
     }
@@ -114,17 +115,17 @@ void validate_keys_of_members(Reading& reading, const Value& value) {
 
 }  // namespace
 
-void Whole<ConsumerScenario>::validate(Reading& reading, const Value& value,
-                                       ConsumerScenario& consumer) {
-    validate_client_name(reading, value, consumer.name, "consumer");
+void StructValidator<ConsumerScenario>::validate(ParseContext& context, const Value& value,
+                                                 ConsumerScenario& consumer) {
+    validate_client_name(context, value, consumer.name, "consumer");
     const std::set<std::string> distinct(consumer.topics.begin(), consumer.topics.end());
     if (distinct.size() != consumer.topics.size()) {
-        reading.refuse(place_of(value, "topics"), "a topic is listed twice");
+        context.refuse(location_of(value, "topics"), "a topic is listed twice");
     }
-    validate_subscription(reading, value);
-    validate_keys_of_members(reading, value);
-    validate_lives(reading, value, consumer.joins, consumer.leaves,
-                   {.count = consumer.count, .noun = "consumer", .key = "count"});
+    validate_subscription(context, value);
+    validate_keys_of_members(context, value);
+    validate_joins_and_leaves(context, value, consumer.joins, consumer.leaves,
+                              {.count = consumer.count, .noun = "consumer", .key = "count"});
 }
 
 }  // namespace assize::scenarios::file

@@ -67,48 +67,49 @@ template <>
 const std::vector<Field<DiskTable>>& fields() {
     using D = DiskTable;
     static const std::vector<Field<D>> kFields{
-        field<&D::target, TargetForm>("target", "the node with that disk", Presence::kRequired),
-        field<&D::operation, WordForm<OperationWords>>("operation", "the affected operation",
-                                                       Presence::kRequired),
-        field<&D::path, TextForm>(
+        field<&D::target, TargetCodec>("target", "the node with that disk", Presence::kRequired),
+        field<&D::operation, WordCodec<OperationWords>>("operation", "the affected operation",
+                                                        Presence::kRequired),
+        field<&D::path, TextCodec>(
             "path", "the affected files; * matches any text, also slashes; default: *"),
-        field<&D::effect, WordForm<EffectWords>>("effect", "the effect; default: \"fails\""),
-        field<&D::error, WordForm<DiskErrorWords>>("error", "the returned error; default: \"io\""),
-        field<&D::by, DurationForm<1'000>>("by", "the additional time of a slow operation"),
-        field<&D::onto, TextForm>(
+        field<&D::effect, WordCodec<EffectWords>>("effect", "the effect; default: \"fails\""),
+        field<&D::error, WordCodec<DiskErrorWords>>("error", "the returned error; default: \"io\""),
+        field<&D::by, DurationCodec<1'000>>("by", "the additional time of a slow operation"),
+        field<&D::onto, TextCodec>(
             "onto", "for misdirects: the files written instead; default: the same file"),
-        field<&D::nth, NumberForm<std::uint64_t, 1, 1'000'000'000>>(
+        field<&D::nth, NumberCodec<std::uint64_t, 1, 1'000'000'000>>(
             "nth", "only the nth operation since the fault began, from 1; default: all"),
-        field<&D::chance, ChanceForm>("chance",
-                                      "the chance that an operation is affected; default: 100%"),
+        field<&D::chance, ChanceCodec>("chance",
+                                       "the chance that an operation is affected; default: 100%"),
     };
     return kFields;
 }
 
-void Whole<DiskTable>::validate(Reading& reading, const Value& value, DiskTable& disk) {
+void StructValidator<DiskTable>::validate(ParseContext& context, const Value& value,
+                                          DiskTable& disk) {
     const auto only_for = [&](bool given, std::string_view key, std::string_view effect) {
         if (!given || disk.effect == effect) return;
-        reading.refuse(place_of(value, key),
+        context.refuse(location_of(value, key),
                        fmt::format("'{}' is only allowed with effect = \"{}\"", key, effect));
     };
     only_for(disk.error.has_value(), "error", "fails");
     only_for(disk.by.has_value(), "by", "slow");
     only_for(disk.onto.has_value(), "onto", "misdirects");
     if (disk.effect == "slow" && !disk.by) {
-        reading.refuse(value.place, "the key 'by' is missing: the additional time");
+        context.refuse(value.location, "the key 'by' is missing: the additional time");
     }
     if (disk.nth && disk.chance) {
-        reading.refuse(place_of(value, "chance"), "'nth' and 'chance' contradict each other");
+        context.refuse(location_of(value, "chance"), "'nth' and 'chance' contradict each other");
     }
     if (!suits(effect_of(disk), disk.operation)) {
-        reading.refuse(place_of(value, "effect"),
+        context.refuse(location_of(value, "effect"),
                        fmt::format("the effect '{}' is not possible for the operation '{}'",
                                    disk.effect, to_string(disk.operation)));
     }
 }
 
-std::optional<fault::Disk> DiskForm::read(Reading& reading, const Value& value) {
-    const auto disk = StructForm<DiskTable>::read(reading, value);
+std::optional<fault::Disk> DiskCodec::read(ParseContext& context, const Value& value) {
+    const auto disk = StructCodec<DiskTable>::read(context, value);
     if (!disk) return std::nullopt;
     sim::FaultTiming when = sim::FaultTiming::always();
     if (disk->nth) when = sim::FaultTiming::nth(*disk->nth);
@@ -120,7 +121,7 @@ std::optional<fault::Disk> DiskForm::read(Reading& reading, const Value& value) 
                                  .effect = effect_of(*disk)}};
 }
 
-Value DiskForm::write(const fault::Disk& from) {
+Value DiskCodec::write(const fault::Disk& from) {
     const sim::DiskFault& fault = from.fault;
     DiskTable disk{.target = from.target,
                    .path = fault.path,
@@ -143,14 +144,14 @@ Value DiskForm::write(const fault::Disk& from) {
 
 namespace {
 
-struct EventNameForm {
+struct EventNameCodec {
     using type = std::string;
-    static std::optional<type> read(Reading& reading, const Value& value) {
-        auto name = TextForm::read(reading, value);
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        auto name = TextCodec::read(context, value);
         if (!name) return std::nullopt;
         if (find_event_kind(*name)) return name;
         const std::string meant = did_you_mean(*name, names_of_event_kinds());
-        reading.refuse(value.place,
+        context.refuse(value.location,
                        fmt::format("there is no event '{}'{}", *name,
                                    meant.empty() ? "; assize list events names all" : meant));
         return std::nullopt;
@@ -166,7 +167,7 @@ struct EventNameForm {
 };
 
 struct AnyKey {
-    static void validate(Reading&, const Entry&) {}
+    static void validate(ParseContext&, const Entry&) {}
     static Table schema(Table of) { return map_schema(std::move(of)); }
 };
 
@@ -176,36 +177,37 @@ template <>
 const std::vector<Field<EventPattern>>& fields() {
     using E = EventPattern;
     static const std::vector<Field<E>> kFields{
-        field<&E::event, EventNameForm>("event", "the type of the event: see assize list events",
-                                        Presence::kRequired),
-        field<&E::by, TargetForm>("by", "the process of the event; default: any"),
-        field<&E::partition, TextForm>("partition", "a partition such as orders-0; default: any"),
-        field<&E::offset, NumberForm<std::int64_t, 0>>(
+        field<&E::event, EventNameCodec>("event", "the type of the event: see assize list events",
+                                         Presence::kRequired),
+        field<&E::by, TargetCodec>("by", "the process of the event; default: any"),
+        field<&E::partition, TextCodec>("partition", "a partition such as orders-0; default: any"),
+        field<&E::offset, NumberCodec<std::int64_t, 0>>(
             "offset", "an offset in the event's range; default: any"),
-        field<&E::fields, MapForm<ScalarForm, AnyKey>>(
+        field<&E::fields, MapCodec<ScalarCodec, AnyKey>>(
             "fields", "the values of its fields: see assize list events"),
-        field<&E::nth, NumberForm<std::uint64_t, 1, 1'000'000'000>>(
+        field<&E::nth, NumberCodec<std::uint64_t, 1, 1'000'000'000>>(
             "nth", "the nth matching event, from 1; default: 1"),
     };
     return kFields;
 }
 
-void Whole<EventPattern>::validate(Reading& reading, const Value& value, EventPattern& pattern) {
+void StructValidator<EventPattern>::validate(ParseContext& context, const Value& value,
+                                             EventPattern& pattern) {
     if (const sim::LegendEntry* kind = find_event_kind(pattern.event)) {
         std::vector<std::string> known;
         for (const auto& field : kind->fields) known.emplace_back(field.name);
         const Entry* fields = value.table()->find("fields");
         for (const auto& [name, text] : pattern.fields) {
             if (std::ranges::find(known, name) != known.end()) continue;
-            reading.refuse(
-                fields->value.table()->find(name)->place,
+            context.refuse(
+                fields->value.table()->find(name)->location,
                 fmt::format("the event {} has no field '{}'{}; its fields are {}", pattern.event,
                             name, did_you_mean(name, known), fmt::join(known, ", ")));
         }
     }
     // Only topics of the scenario are checked, not internal ones and other names.
     if (pattern.partition && !pattern.partition->starts_with("__")) {
-        reading.validate_later(place_of(value, "partition"),
+        context.validate_later(location_of(value, "partition"),
                                [name = *pattern.partition](const Scenario& scenario) {
                                    return validate_partition(name, scenario);
                                });
@@ -219,32 +221,34 @@ const std::vector<Field<FaultTable>>& fields() {
     using F = FaultTable;
     static const std::vector<Field<F>> kFields = [] {
         std::vector<Field<F>> made{
-            field<&F::at, DurationForm<0>>(
+            field<&F::at, DurationCodec<0>>(
                 "at", "the start time, from the beginning of the faults phase"),
-            field<&F::when, StructForm<EventPattern>>(
+            field<&F::when, StructCodec<EventPattern>>(
                 "when", "instead of 'at': the event at which the fault begins"),
-            field<&F::before, StructForm<EventPattern>>(
+            field<&F::before, StructCodec<EventPattern>>(
                 "before", "an event after which the fault does not begin any more"),
-            field<&F::then, DurationForm<0>>("then", "the delay after the event; default: 0s"),
-            field<&F::since, DurationForm<0>>(
+            field<&F::then, DurationCodec<0>>("then", "the delay after the event; default: 0s"),
+            field<&F::since, DurationCodec<0>>(
                 "since", "with 'when': earlier events do not count; default: 0s"),
         };
         std::ranges::copy(action_fields(), std::back_inserter(made));
-        made.push_back(field<&F::lasts, DurationForm<1'000>>(
+        made.push_back(field<&F::lasts, DurationCodec<1'000>>(
             "for", "the duration; default: until the healing phase"));
-        made.push_back(field<&F::drawn, FlagForm>("drawn",
-                                                  "true for a fault of [[random_faults]], which is "
-                                                  "allowed to affect nothing; default: false",
-                                                  Presence::kOptional, In::kPlans));
-        made.push_back(field<&F::optional, FlagForm>(
+        made.push_back(
+            field<&F::drawn, FlagCodec>("drawn",
+                                        "true for a fault of [[random_faults]], which is "
+                                        "allowed to affect nothing; default: false",
+                                        Presence::kOptional, In::kPlans));
+        made.push_back(field<&F::optional, FlagCodec>(
             "optional", "true: a note, and no error, if it has no effect; default: false"));
-        made.push_back(field<&F::note, TextForm>("note", "a comment that the report shows"));
+        made.push_back(field<&F::note, TextCodec>("note", "a comment that the report shows"));
         return made;
     }();
     return kFields;
 }
 
-void Whole<FaultTable>::validate(Reading& reading, const Value& value, FaultTable& fault) {
+void StructValidator<FaultTable>::validate(ParseContext& context, const Value& value,
+                                           FaultTable& fault) {
     if (!fault.action) {
         std::vector<std::string_view> names;
         for (const FaultKind& each : fault_kinds()) names.push_back(each.name);
@@ -252,30 +256,32 @@ void Whole<FaultTable>::validate(Reading& reading, const Value& value, FaultTabl
             return find_field<FaultTable>(entry.key) == nullptr;
         });
         if (!misspelt) {
-            reading.refuse(value.place, fmt::format("the fault has no action; expected one of {}",
-                                                    fmt::join(names, ", ")));
+            context.refuse(
+                value.location,
+                fmt::format("the fault has no action; expected one of {}", fmt::join(names, ", ")));
         }
     }
     const bool has_at = value.table()->find("at");
     const bool has_when = value.table()->find("when");
     if (has_at == has_when) {
-        reading.refuse(value.place,
+        context.refuse(value.location,
                        has_at ? "'at' and 'when' contradict each other: a fault begins once"
                               : "a fault needs 'at' (a time) or 'when' (an event)");
     }
     for (const std::string_view key : {"before", "then", "since"}) {
         if (has_when || !value.table()->find(key)) continue;
-        reading.refuse(place_of(value, key), fmt::format("'{}' is only allowed with 'when'", key));
+        context.refuse(location_of(value, key),
+                       fmt::format("'{}' is only allowed with 'when'", key));
     }
     if (fault.action && fault.lasts && kind_of(*fault.action).lasting == model::Lasting::kAtOnce) {
-        reading.refuse(
-            place_of(value, "for"),
+        context.refuse(
+            location_of(value, "for"),
             fmt::format("'{}' ends at once: 'for' is not allowed", name_of(*fault.action)));
     }
     for (const std::string_view key : {"at", "since"}) {
         const auto time = key == "at" ? fault.at : fault.since;
         if (!time) continue;
-        reading.validate_later(place_of(value, key), [at = *time](const Scenario& scenario) {
+        context.validate_later(location_of(value, key), [at = *time](const Scenario& scenario) {
             if (at < scenario.phases.faults) return std::string();
             return fmt::format("the faults phase lasts {}: a fault at {} would never begin",
                                to_text(scenario.phases.faults), to_text(at));
@@ -283,8 +289,8 @@ void Whole<FaultTable>::validate(Reading& reading, const Value& value, FaultTabl
     }
 }
 
-std::optional<FaultPlan> FaultForm::read(Reading& reading, const Value& value) {
-    auto table = StructForm<FaultTable>::read(reading, value);
+std::optional<FaultPlan> FaultCodec::read(ParseContext& context, const Value& value) {
+    auto table = StructCodec<FaultTable>::read(context, value);
     if (!table || !table->action) return std::nullopt;
     FaultPlan fault{.action = std::move(*table->action),
                     .begins = AtTime{table->at.value_or(sim::Duration::zero())},
@@ -292,7 +298,7 @@ std::optional<FaultPlan> FaultForm::read(Reading& reading, const Value& value) {
                     .drawn = table->drawn.value_or(false),
                     .optional = table->optional.value_or(false),
                     .note = std::move(table->note),
-                    .line = value.place.line};
+                    .line = value.location.line};
     if (table->when) {
         fault.begins = AtEvent{.when = std::move(*table->when),
                                .before = std::move(table->before),
@@ -302,7 +308,7 @@ std::optional<FaultPlan> FaultForm::read(Reading& reading, const Value& value) {
     return fault;
 }
 
-Value FaultForm::write(const FaultPlan& fault) {
+Value FaultCodec::write(const FaultPlan& fault) {
     FaultTable table{.action = fault.action, .lasts = fault.lasts, .note = fault.note};
     if (fault.drawn) table.drawn = true;
     if (fault.optional) table.optional = true;
@@ -318,7 +324,7 @@ Value FaultForm::write(const FaultPlan& fault) {
     return Value::of(write_fields(table));
 }
 
-Table FaultForm::schema(Language language) {
+Table FaultCodec::schema(Language language) {
     Table schema = schema_of_fields<FaultTable>(language);
     const auto one_of = [](const std::vector<std::string_view>& names) {
         Array choices;

@@ -22,30 +22,30 @@ struct DiskTable {
     std::optional<std::uint64_t> nth = std::nullopt;
     std::optional<sim::Chance> chance = std::nullopt;
 };
-struct DiskForm {
+struct DiskCodec {
     using type = fault::Disk;
-    static std::optional<type> read(Reading& reading, const Value& value);
+    static std::optional<type> read(ParseContext& context, const Value& value);
     static Value write(const type& disk);
     static Table schema(Language language) { return schema_of_fields<DiskTable>(language); }
 };
 
 /// The keys of a [[topic]].
-struct CreateTopicForm {
+struct CreateTopicCodec {
     using type = fault::CreateTopic;
-    static std::optional<type> read(Reading& reading, const Value& value) {
-        auto topic = ExplicitForm<TopicPlan>::read(reading, value);
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        auto topic = ExplicitCodec<TopicPlan>::read(context, value);
         if (!topic) return std::nullopt;
         return type{std::move(*topic)};
     }
-    static Value write(const type& create) { return ExplicitForm<TopicPlan>::write(create.topic); }
-    static Table schema(Language language) { return ExplicitForm<TopicPlan>::schema(language); }
+    static Value write(const type& create) { return ExplicitCodec<TopicPlan>::write(create.topic); }
+    static Table schema(Language language) { return ExplicitCodec<TopicPlan>::schema(language); }
 };
 
 template <>
 const std::vector<Field<DiskTable>>& fields();
 template <>
-struct Whole<DiskTable> {
-    static void validate(Reading& reading, const Value& value, DiskTable& disk);
+struct StructValidator<DiskTable> {
+    static void validate(ParseContext& context, const Value& value, DiskTable& disk);
 };
 
 /// Returns a key of [[fault]] for each action, in the order of FaultAction.

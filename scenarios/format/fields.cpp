@@ -6,7 +6,7 @@ namespace assize::scenarios::file {
 
 namespace field_detail {
 
-bool stands_in(In in, Language language) {
+bool is_allowed_in(In in, Language language) {
     if (in == In::kBoth) return true;
     return (in == In::kPlans) == (language == Language::kPlan);
 }

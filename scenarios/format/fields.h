@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/format/forms.h"
-#include "scenarios/format/reading.h"
+#include "scenarios/format/codecs.h"
+#include "scenarios/format/parse_context.h"
 #include "scenarios/format/value.h"
 
 namespace assize::scenarios::file {
@@ -26,7 +26,7 @@ struct Field {
     std::string_view documentation;
     Presence presence = Presence::kOptional;
     In in = In::kBoth;
-    void (*read)(Reading& reading, const Value& value, S& into);
+    void (*read)(ParseContext& context, const Value& value, S& into);
     /// Returns none if there is no value, or if it is equal to that in `base` (if not null).
     std::optional<Value> (*write)(const S& from, const S* base);
     Table (*schema)(Language language);
@@ -38,8 +38,8 @@ const std::vector<Field<S>>& fields();
 
 /// Checks of a struct as a whole, called after its fields were read. Can be specialized.
 template <class S>
-struct Whole {
-    static void validate(Reading&, const Value&, S&) {}
+struct StructValidator {
+    static void validate(ParseContext&, const Value&, S&) {}
 };
 
 namespace field_detail {
@@ -65,14 +65,14 @@ bool is_empty(const T& value) {
     }
 }
 
-bool stands_in(In in, Language language);
+bool is_allowed_in(In in, Language language);
 /// Returns a message such as "unknown key 'brokrs'; did you mean 'brokers'?".
 std::string unknown_key(std::string_view key, const std::vector<std::string>& known);
 std::string wrong_language(std::string_view key, In in);
 
 }  // namespace field_detail
 
-template <auto member, class Form>
+template <auto member, class Codec>
 constexpr auto field(std::string_view name, std::string_view documentation,
                      Presence presence = Presence::kOptional, In in = In::kBoth) {
     using S = decltype(field_detail::struct_of(member));
@@ -83,20 +83,20 @@ constexpr auto field(std::string_view name, std::string_view documentation,
         .presence = presence,
         .in = in,
         .read =
-            [](Reading& reading, const Value& value, S& into) {
-                if (auto read = Form::read(reading, value)) into.*member = std::move(*read);
+            [](ParseContext& context, const Value& value, S& into) {
+                if (auto read = Codec::read(context, value)) into.*member = std::move(*read);
             },
         .write = [](const S& from, const S* base) -> std::optional<Value> {
             const T& mine = from.*member;
             if (field_detail::is_empty(mine)) return std::nullopt;
             if (base && mine == base->*member) return std::nullopt;
             if constexpr (field_detail::IsOptional<T>::value) {
-                return Form::write(*mine);
+                return Codec::write(*mine);
             } else {
-                return Form::write(mine);
+                return Codec::write(mine);
             }
         },
-        .schema = [](Language language) { return Form::schema(language); },
+        .schema = [](Language language) { return Codec::schema(language); },
     };
 }
 
@@ -109,7 +109,7 @@ template <class S>
 std::vector<std::string> names_of_fields(Language language) {
     std::vector<std::string> names;
     for (const Field<S>& each : fields<S>()) {
-        if (field_detail::stands_in(each.in, language)) names.emplace_back(each.name);
+        if (field_detail::is_allowed_in(each.in, language)) names.emplace_back(each.name);
     }
     return names;
 }
@@ -124,28 +124,28 @@ const Field<S>* find_field(std::string_view name) {
 
 /// Reads a table into `into`. Missing keys leave their members unchanged.
 template <class S>
-void read_onto(Reading& reading, const Value& value, S& into) {
+void read_onto(ParseContext& context, const Value& value, S& into) {
     const Table* table = value.table();
-    if (!table) return reading.expect(value, "a table");
+    if (!table) return context.expect(value, "a table");
     for (const Entry& each : table->entries) {
         const Field<S>* known = find_field<S>(each.key);
         if (!known) {
-            reading.refuse(each.place, field_detail::unknown_key(
-                                           each.key, names_of_fields<S>(reading.language())));
-        } else if (!field_detail::stands_in(known->in, reading.language())) {
-            reading.refuse(each.place, field_detail::wrong_language(each.key, known->in));
+            context.refuse(each.location, field_detail::unknown_key(
+                                              each.key, names_of_fields<S>(context.language())));
+        } else if (!field_detail::is_allowed_in(known->in, context.language())) {
+            context.refuse(each.location, field_detail::wrong_language(each.key, known->in));
         }
     }
     for (const Field<S>& each : fields<S>()) {
-        if (!field_detail::stands_in(each.in, reading.language())) continue;
+        if (!field_detail::is_allowed_in(each.in, context.language())) continue;
         if (const Entry* entry = table->find(each.name)) {
-            each.read(reading, entry->value, into);
+            each.read(context, entry->value, into);
         } else if (each.presence == Presence::kRequired) {
-            reading.refuse(value.place, fmt::format("the key '{}' is missing: {}", each.name,
-                                                    each.documentation));
+            context.refuse(value.location, fmt::format("the key '{}' is missing: {}", each.name,
+                                                       each.documentation));
         }
     }
-    Whole<S>::validate(reading, value, into);
+    StructValidator<S>::validate(context, value, into);
 }
 
 /// Writes the fields that differ from `base`; all fields if that is null. Always in the language of
@@ -154,7 +154,7 @@ template <class S>
 Table write_fields(const S& from, const S* base = nullptr) {
     Table table;
     for (const Field<S>& each : fields<S>()) {
-        if (!field_detail::stands_in(each.in, Language::kPlan)) continue;
+        if (!field_detail::is_allowed_in(each.in, Language::kPlan)) continue;
         // Required keys are always written.
         const bool must = each.presence == Presence::kRequired;
         if (auto value = each.write(from, must ? nullptr : base)) {
@@ -169,7 +169,7 @@ Table schema_of_fields(Language language) {
     Table properties;
     Array required;
     for (const Field<S>& each : fields<S>()) {
-        if (!field_detail::stands_in(each.in, language)) continue;
+        if (!field_detail::is_allowed_in(each.in, language)) continue;
         Table schema;
         schema.add("description", Value::of(each.documentation));
         for (Entry& entry : each.schema(language).entries) schema.entries.push_back(entry);
@@ -190,8 +190,8 @@ constexpr auto field_onto(std::string_view name, std::string_view documentation)
     return Field<S>{
         .name = name,
         .documentation = documentation,
-        .read = [](Reading& reading, const Value& value,
-                   S& into) { read_onto(reading, value, into.*member); },
+        .read = [](ParseContext& context, const Value& value,
+                   S& into) { read_onto(context, value, into.*member); },
         .write = [](const S& from, const S* base) -> std::optional<Value> {
             Table table = write_fields(from.*member, base ? &(base->*member) : nullptr);
             if (table.entries.empty()) return std::nullopt;
@@ -203,11 +203,11 @@ constexpr auto field_onto(std::string_view name, std::string_view documentation)
 
 /// A table for a struct that starts as S{}; members with these default values are not written.
 template <class S>
-struct StructForm {
+struct StructCodec {
     using type = S;
-    static std::optional<S> read(Reading& reading, const Value& value) {
+    static std::optional<S> read(ParseContext& context, const Value& value) {
         S read{};
-        read_onto(reading, value, read);
+        read_onto(context, value, read);
         return read;
     }
     static Value write(const S& from) {
@@ -217,35 +217,35 @@ struct StructForm {
     static Table schema(Language language) { return schema_of_fields<S>(language); }
 };
 
-/// Like StructForm, but all members are written.
+/// Like StructCodec, but all members are written.
 template <class S>
-struct ExplicitForm : StructForm<S> {
+struct ExplicitCodec : StructCodec<S> {
     static Value write(const S& from) { return Value::of(write_fields(from)); }
 };
 
 /// Returns {"anyOf": [a, b]}.
 Table either(Table a, Table b);
 
-/// Like StructForm, or only the value of the first field if the others have default values.
+/// Like StructCodec, or only the value of the first field if the others have default values.
 template <class S>
-struct ShortForm {
+struct ShortCodec {
     using type = S;
-    static std::optional<S> read(Reading& reading, const Value& value) {
-        if (value.table()) return StructForm<S>::read(reading, value);
+    static std::optional<S> read(ParseContext& context, const Value& value) {
+        if (value.table()) return StructCodec<S>::read(context, value);
         for (std::size_t i = 1; i < fields<S>().size(); ++i) {
             const Field<S>& each = fields<S>()[i];
             if (each.presence != Presence::kRequired) continue;
-            reading.refuse(value.place,
+            context.refuse(value.location,
                            fmt::format("expected a table with '{}' and '{}', found {}",
                                        fields<S>().front().name, each.name, describe(value)));
             return std::nullopt;
         }
         S read{};
-        fields<S>().front().read(reading, value, read);
+        fields<S>().front().read(context, value, read);
         return read;
     }
     static Value write(const S& from) {
-        Value table = StructForm<S>::write(from);
+        Value table = StructCodec<S>::write(from);
         const std::vector<Entry>& entries = table.table()->entries;
         if (entries.size() == 1 && entries[0].key == fields<S>().front().name) {
             return entries[0].value;

@@ -41,15 +41,15 @@ std::optional<std::vector<std::string>> path_of(std::string_view key) {
     }
 }
 
-void put_place(Value& value, Place place) {
-    value.place = place;
+void put_location(Value& value, SourceLocation location) {
+    value.location = location;
     if (Table* table = value.table()) {
         for (Entry& each : table->entries) {
-            each.place = place;
-            put_place(each.value, place);
+            each.location = location;
+            put_location(each.value, location);
         }
     } else if (auto* array = std::get_if<Array>(&value.is)) {
-        for (Value& each : *array) put_place(each, place);
+        for (Value& each : *array) put_location(each, location);
     }
 }
 
@@ -69,52 +69,54 @@ std::optional<std::size_t> index_of(std::string_view name) {
 }
 
 // Goes one step down the path, and creates missing entries. Returns null after an error.
-Value* step(Reading& reading, Place place, Value& at, const std::string& name,
+Value* step(ParseContext& context, SourceLocation location, Value& at, const std::string& name,
             const std::string& so_far) {
     const auto index = index_of(name);
     // Creates a new array in an empty table.
     if (index && at.table() && at.table()->entries.empty()) at.is = Array{};
     if (auto* array = std::get_if<Array>(&at.is)) {
         if (!index || *index > array->size()) {
-            reading.refuse(place, fmt::format("'{}' has {} elements, counted from 0: there is no "
-                                              "'{}'",
-                                              so_far, array->size(), name));
+            context.refuse(location,
+                           fmt::format("'{}' has {} elements, counted from 0: there is no "
+                                       "'{}'",
+                                       so_far, array->size(), name));
             return nullptr;
         }
-        if (*index == array->size()) array->push_back({.is = Table{}, .place = place});
+        if (*index == array->size()) array->push_back({.is = Table{}, .location = location});
         return &(*array)[*index];
     }
     Table* table = at.table();
     if (!table) {
-        reading.refuse(place,
+        context.refuse(location,
                        fmt::format("'{}' is {}, and has no '{}'", so_far, describe(at), name));
         return nullptr;
     }
     if (Entry* entry = table->find(name)) return &entry->value;
     table->entries.push_back(
-        Entry{.key = name, .place = place, .value = {.is = Table{}, .place = place}});
+        Entry{.key = name, .location = location, .value = {.is = Table{}, .location = location}});
     return &table->entries.back().value;
 }
 
-void apply(Reading& reading, Place place, const std::string& setting, Value& file) {
+void apply(ParseContext& context, SourceLocation location, const std::string& setting,
+           Value& file) {
     const std::size_t equals = find_outside_quotes(setting, '=', 0);
     const auto path = equals == std::string::npos
                           ? std::nullopt
                           : path_of(std::string_view(setting).substr(0, equals));
     if (!path) {
-        return reading.refuse(place,
+        return context.refuse(location,
                               "expected key=value, such as cluster.brokers=5 or "
                               "topic.0.config.min.insync.replicas=1");
     }
     Value* at = &file;
     std::string so_far;
     for (const std::string& name : *path) {
-        at = step(reading, place, *at, name, so_far);
+        at = step(context, location, *at, name, so_far);
         if (!at) return;
         so_far += (so_far.empty() ? "" : ".") + name;
     }
     *at = value_of(setting.substr(equals + 1));
-    put_place(*at, place);
+    put_location(*at, location);
 }
 
 // `path` is the names from the top of the file down to a value, joined by dots.
@@ -160,10 +162,10 @@ bool hide_passwords_at(const std::string& path, Value& value) {
 
 }  // namespace
 
-void apply_settings(Reading& reading, std::span<const std::string> settings, std::size_t before,
-                    Value& file) {
+void apply_settings(ParseContext& context, std::span<const std::string> settings,
+                    std::size_t before, Value& file) {
     for (std::size_t i = 0; i < settings.size(); ++i) {
-        apply(reading, {.option = static_cast<int>(before + i) + 1}, settings[i], file);
+        apply(context, {.option = static_cast<int>(before + i) + 1}, settings[i], file);
     }
 }
 
@@ -178,9 +180,10 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file) {
     if (!at->table()) return;
     int option = 0;
     for (const BrokerFile::Property& each : broker_file.properties) {
-        const Place place{.option = ++option};
-        at->table()->entries.push_back(
-            {.key = each.key, .place = place, .value = {.is = each.value, .place = place}});
+        const SourceLocation location{.option = ++option};
+        at->table()->entries.push_back({.key = each.key,
+                                        .location = location,
+                                        .value = {.is = each.value, .location = location}});
     }
 }
 
@@ -199,7 +202,7 @@ std::string without_passwords(const std::string& setting) {
     if (equals == std::string::npos) return setting;
     std::string path = "." + setting.substr(0, equals);
     std::erase_if(path, [](char c) { return c == '"' || c == ' '; });
-    Entry entry{.key = "value", .place = {}, .value = value_of(setting.substr(equals + 1))};
+    Entry entry{.key = "value", .location = {}, .value = value_of(setting.substr(equals + 1))};
     if (!hide_passwords_at(path, entry.value)) return setting;
     const std::string* text = entry.value.text();
     const std::string line = write_line(entry);

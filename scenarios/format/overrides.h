@@ -5,17 +5,17 @@
 #include <string>
 
 #include "scenarios/format/java_properties.h"
-#include "scenarios/format/reading.h"
+#include "scenarios/format/parse_context.h"
 #include "scenarios/format/value.h"
 
 namespace assize::scenarios::file {
 
 /// Applies the settings of the command line to the tables of a file. Each setting is "key=value".
 /// The key is a path of names and, for arrays, indexes from 0 (one beyond the last appends); the
-/// value is TOML or plain text. Errors are added to `reading`, with the positions of the options
+/// value is TOML or plain text. Errors are added to `context`, with the positions of the options
 /// after the first `before` ones.
-void apply_settings(Reading& reading, std::span<const std::string> settings, std::size_t before,
-                    Value& file);
+void apply_settings(ParseContext& context, std::span<const std::string> settings,
+                    std::size_t before, Value& file);
 
 /// Copies the keys of the user's server.properties to [cluster.config]. Their positions are the
 /// first options.

@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
-#include "scenarios/format/member_forms.h"
-#include "scenarios/format/settings_form.h"
+#include "scenarios/format/member_codecs.h"
+#include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/topology.h"
 
@@ -27,12 +27,12 @@ constexpr std::array kTakenNames = {std::string_view("broker"),   std::string_vi
                                     std::string_view("producer"), std::string_view("consumer"),
                                     std::string_view("reader"),   std::string_view("operator")};
 
-struct PipelineNameForm {
+struct PipelineNameCodec {
     using type = std::string;
-    static std::optional<type> read(Reading& reading, const Value& value) {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
         if (text && is_valid(*text)) return *text;
-        reading.expect(value,
+        context.expect(value,
                        "a name of letters, digits, '_' and '-' that no other kind of process has");
         return std::nullopt;
     }
@@ -56,43 +56,43 @@ template <>
 const std::vector<Field<PipelinePlan>>& fields() {
     using P = PipelinePlan;
     static const std::vector<Field<P>> kFields{
-        field<&P::name, PipelineNameForm>("name", "the name; the workers are NAME-1, NAME-2 ...",
-                                          Presence::kRequired),
-        field<&P::group, GroupNameForm>("group", "Kafka's group.id; default: the name"),
-        field<&P::from, ListForm<TopicForm, 1>>("from", "the input topics", Presence::kRequired),
-        field<&P::to, TopicForm>("to", "the output topic", Presence::kRequired),
-        field<&P::workers, NumberForm<std::int32_t, 1, kClientsMost>>(
+        field<&P::name, PipelineNameCodec>("name", "the name; the workers are NAME-1, NAME-2 ...",
+                                           Presence::kRequired),
+        field<&P::group, GroupNameCodec>("group", "Kafka's group.id; default: the name"),
+        field<&P::from, ListCodec<TopicCodec, 1>>("from", "the input topics", Presence::kRequired),
+        field<&P::to, TopicCodec>("to", "the output topic", Presence::kRequired),
+        field<&P::workers, NumberCodec<std::int32_t, 1, kClientsMost>>(
             "workers", "the number of workers; default: 1"),
-        field<&P::transactional_id, TransactionalIdForm>(
+        field<&P::transactional_id, TransactionalIdCodec>(
             "transactional_id",
             "the transactional id, to which the number of each worker is appended; default: the "
             "name"),
-        field<&P::records_per_transaction, NumberForm<std::int32_t, 1, 1'000'000>>(
+        field<&P::records_per_transaction, NumberCodec<std::int32_t, 1, 1'000'000>>(
             "records_per_transaction",
             "the maximum number of inputs in a transaction; default: 100"),
-        field<&P::abort_ratio, ChanceForm>(
+        field<&P::abort_ratio, ChanceCodec>(
             "abort_ratio",
             "the share of transactions that the application aborts and repeats; default: 0%"),
-        field<&P::offsets, WordForm<PipelineOffsetsWords>>(
+        field<&P::offsets, WordCodec<PipelineOffsetsWords>>(
             "offsets",
             "the way to commit input offsets: \"in_transaction\" with the outputs, or "
             "\"by_consumer\" after the transaction; default: \"in_transaction\""),
-        field<&P::group_metadata, FlagForm>(
+        field<&P::group_metadata, FlagCodec>(
             "group_metadata",
             "a transaction says by which member of the group its offsets come (KIP-447); default: "
             "true"),
-        field<&P::processing, DurationForm<0>>("processing",
-                                               "the processing time of each record; default: 0s"),
-        field<&P::joins, TimesForm>(
+        field<&P::processing, DurationCodec<0>>("processing",
+                                                "the processing time of each record; default: 0s"),
+        field<&P::joins, TimesCodec>(
             "joins",
             "the start time of a worker, from the beginning of the faults phase; an array has one "
             "time for each of 'workers'; default: with the warm-up"),
-        field<&P::leaves, TimesForm>(
+        field<&P::leaves, TimesCodec>(
             "leaves",
             "the time when it leaves and closes its clients, in the same form; default: never"),
-        field<&P::consumer_config, SettingsForm<model::config::ConsumerConfig>>(
+        field<&P::consumer_config, SettingsCodec<model::config::ConsumerConfig>>(
             "consumer_config", "Kafka's keys of its consumers"),
-        field<&P::producer_config, SettingsForm<model::config::ProducerConfig>>(
+        field<&P::producer_config, SettingsCodec<model::config::ProducerConfig>>(
             "producer_config", "Kafka's keys of its producers"),
         field_onto<&P::host>("host", "the host that each worker runs on"),
     };
@@ -152,32 +152,33 @@ std::string validate_members(const PipelinePlan& pipeline, const Scenario& scena
 
 }  // namespace
 
-void Whole<PipelinePlan>::validate(Reading& reading, const Value& value, PipelinePlan& pipeline) {
+void StructValidator<PipelinePlan>::validate(ParseContext& context, const Value& value,
+                                             PipelinePlan& pipeline) {
     if (pipeline.group.empty()) pipeline.group = pipeline.name;
     if (pipeline.transactional_id.empty()) pipeline.transactional_id = pipeline.name;
     if (std::ranges::find(pipeline.from, pipeline.to) != pipeline.from.end()) {
-        reading.refuse(place_of(value, "to"), "a pipeline cannot write to its input topic");
+        context.refuse(location_of(value, "to"), "a pipeline cannot write to its input topic");
     }
     if (pipeline.abort_ratio == sim::Chance::always()) {
-        reading.refuse(place_of(value, "abort_ratio"),
+        context.refuse(location_of(value, "abort_ratio"),
                        "a pipeline that aborts all transactions makes no progress");
     }
     if (pipeline.offsets == PipelineOffsets::kByConsumer && !pipeline.group_metadata) {
-        reading.refuse(place_of(value, "group_metadata"),
+        context.refuse(location_of(value, "group_metadata"),
                        "'group_metadata' is only allowed with offsets = \"in_transaction\"");
     }
-    validate_idempotence(reading, value, "producer_config", pipeline.producer_config);
-    validate_lives(reading, value, pipeline.joins, pipeline.leaves,
-                   {.count = pipeline.workers, .noun = "worker", .key = "workers"});
-    reading.validate_later(place_of(value, "name"),
+    validate_idempotence(context, value, "producer_config", pipeline.producer_config);
+    validate_joins_and_leaves(context, value, pipeline.joins, pipeline.leaves,
+                              {.count = pipeline.workers, .noun = "worker", .key = "workers"});
+    context.validate_later(location_of(value, "name"),
                            [name = pipeline.name](const Scenario& scenario) {
                                return validate_pipeline_name(name, scenario);
                            });
-    reading.validate_later(place_of(value, "to"), [pipeline](const Scenario& scenario) {
+    context.validate_later(location_of(value, "to"), [pipeline](const Scenario& scenario) {
         const std::string wrong = validate_outputs(pipeline, scenario);
         return wrong.empty() ? validate_cycle(pipeline, scenario) : wrong;
     });
-    reading.validate_later(value.place, [pipeline](const Scenario& scenario) {
+    context.validate_later(value.location, [pipeline](const Scenario& scenario) {
         return validate_members(pipeline, scenario);
     });
 }

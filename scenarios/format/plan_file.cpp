@@ -119,7 +119,7 @@ std::string to_toml(const Plan& plan, Defaults defaults) {
 }
 
 std::string action_line(const FaultPlan& fault) {
-    const file::Value table = file::FaultForm::write(fault);
+    const file::Value table = file::FaultCodec::write(fault);
     return file::write_line(*table.table()->find(name_of(fault.action)));
 }
 

@@ -9,39 +9,39 @@ namespace assize::scenarios::file {
 namespace {
 
 // "3s", or ["1s", "4s"].
-struct DurationRangeForm {
+struct DurationRangeCodec {
     using type = DurationRange;
-    using One = DurationForm<1'000'000, 24 * kHour>;
-    static std::optional<type> read(Reading& reading, const Value& value) {
+    using One = DurationCodec<1'000'000, 24 * kHour>;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
         if (!value.array()) {
-            const auto one = One::read(reading, value);
+            const auto one = One::read(context, value);
             if (!one) return std::nullopt;
             return type{*one, *one};
         }
-        const auto both = ListForm<One, 2>::read(reading, value);
+        const auto both = ListCodec<One, 2>::read(context, value);
         if (!both || both->size() < 2) return std::nullopt;
         if (both->size() > 2 || (*both)[0] > (*both)[1]) {
-            reading.refuse(value.place, "expected [minimum, maximum]");
+            context.refuse(value.location, "expected [minimum, maximum]");
             return std::nullopt;
         }
         return type{(*both)[0], (*both)[1]};
     }
     static Value write(const type& range) {
-        return ListForm<One>::write({range.least, range.most});
+        return ListCodec<One>::write({range.least, range.most});
     }
     static Table schema(Language language) {
-        return either(One::schema(language), ListForm<One, 2>::schema(language));
+        return either(One::schema(language), ListCodec<One, 2>::schema(language));
     }
 };
 
 // One of the names that a function returns.
 template <const std::vector<std::string>& (*names)()>
-struct NameForm {
+struct NameCodec {
     using type = std::string;
-    static std::optional<type> read(Reading& reading, const Value& value) {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
         if (text && std::ranges::find(names(), *text) != names().end()) return *text;
-        reading.expect(value, fmt::format("one of {}", fmt::join(names(), ", ")),
+        context.expect(value, fmt::format("one of {}", fmt::join(names(), ", ")),
                        text ? did_you_mean(*text, names()) : "");
         return std::nullopt;
     }
@@ -54,8 +54,8 @@ struct NameForm {
         return schema;
     }
 };
-using RandomKindForm = NameForm<random_fault_kinds>;
-using RandomMomentForm = NameForm<random_moment_names>;
+using RandomKindCodec = NameCodec<random_fault_kinds>;
+using RandomMomentCodec = NameCodec<random_moment_names>;
 
 struct ReadyOrderWords {
     using type = sim::kernel::ReadyOrder;
@@ -68,7 +68,7 @@ struct ReadyOrderWords {
 
 // A key of --set, such as "cluster.brokers".
 struct SettingKeyRule {
-    static void validate(Reading&, const Entry&) {}
+    static void validate(ParseContext&, const Entry&) {}
     static Table schema(Table of) { return map_schema(std::move(of)); }
 };
 
@@ -78,35 +78,36 @@ template <>
 const std::vector<Field<RandomFaults>>& fields() {
     using R = RandomFaults;
     static const std::vector<Field<R>> kFields{
-        field<&R::every, DurationForm<10'000'000, 24 * kHour>>(
+        field<&R::every, DurationCodec<10'000'000, 24 * kHour>>(
             "every",
             "the mean interval between two faults; intervals are random (exponential); default: "
             "5s"),
-        field<&R::kinds, ListForm<RandomKindForm, 1>>(
+        field<&R::kinds, ListCodec<RandomKindCodec, 1>>(
             "kinds", "the types of faults, one of which is drawn each time", Presence::kRequired),
-        field<&R::targets, TargetsForm>(
+        field<&R::targets, TargetsCodec>(
             "targets",
             "the targets, one of which is drawn each time; default: [\"random broker\"]"),
-        field<&R::lasts, DurationRangeForm>(
+        field<&R::lasts, DurationRangeCodec>(
             "for", "the duration: [minimum, maximum]; default: [\"1s\", \"4s\"]"),
-        field<&R::at_once, NumberForm<std::int32_t, 1, 100>>(
+        field<&R::at_once, NumberCodec<std::int32_t, 1, 100>>(
             "at_once", "the maximum number of simultaneous faults; default: 1"),
-        field<&R::moments, ListForm<RandomMomentForm, 1>>(
+        field<&R::moments, ListCodec<RandomMomentCodec, 1>>(
             "moments",
             "each fault begins shortly after one of these moments; default: at random times"),
     };
     return kFields;
 }
 
-void Whole<RandomFaults>::validate(Reading& reading, const Value& value, RandomFaults& faults) {
-    reading.validate_later(place_of(value, "every"),
+void StructValidator<RandomFaults>::validate(ParseContext& context, const Value& value,
+                                             RandomFaults& faults) {
+    context.validate_later(location_of(value, "every"),
                            [every = faults.every](const Scenario& scenario) -> std::string {
                                const std::int64_t count = scenario.phases.faults / every;
                                if (count <= kRandomFaultsMost) return "";
                                return fmt::format("these would be {} faults; a run has at most {}",
                                                   count, kRandomFaultsMost);
                            });
-    reading.validate_later(place_of(value, "kinds"),
+    context.validate_later(location_of(value, "kinds"),
                            [kinds = faults.kinds](const Scenario& scenario) -> std::string {
                                return scenario.topics.empty() && need_a_topic(kinds)
                                           ? "some of these kinds need a [[topic]]"
@@ -118,11 +119,11 @@ template <>
 const std::vector<Field<SchedulePlan>>& fields() {
     using S = SchedulePlan;
     static const std::vector<Field<S>> kFields{
-        field<&S::order, WordForm<ReadyOrderWords>>(
+        field<&S::order, WordCodec<ReadyOrderWords>>(
             "order",
             "\"fifo\" (the default), \"random\", or \"priority\": the fiber with the highest "
             "random priority runs first"),
-        field<&S::changes, ListForm<NumberForm<std::uint64_t, 0, 1'000'000'000'000>>>(
+        field<&S::changes, ListCodec<NumberCodec<std::uint64_t, 0, 1'000'000'000'000>>>(
             "changes",
             "for \"priority\": the steps of the scheduler at which the next fiber gets the lowest "
             "priority"),
@@ -130,13 +131,14 @@ const std::vector<Field<SchedulePlan>>& fields() {
     return kFields;
 }
 
-void Whole<SchedulePlan>::validate(Reading& reading, const Value& value, SchedulePlan& schedule) {
+void StructValidator<SchedulePlan>::validate(ParseContext& context, const Value& value,
+                                             SchedulePlan& schedule) {
     if (!schedule.changes.empty() && schedule.order != sim::kernel::ReadyOrder::kPriority) {
-        reading.refuse(place_of(value, "changes"),
+        context.refuse(location_of(value, "changes"),
                        "'changes' is only allowed with order = \"priority\"");
     }
     if (!std::ranges::is_sorted(schedule.changes)) {
-        reading.refuse(place_of(value, "changes"), "the steps are not in ascending order");
+        context.refuse(location_of(value, "changes"), "the steps are not in ascending order");
     }
 }
 
@@ -144,15 +146,15 @@ template <>
 const std::vector<Field<HuntScenario>>& fields() {
     using H = HuntScenario;
     static const std::vector<Field<H>> kFields{
-        field<&H::faults, ListForm<RandomKindForm>>(
+        field<&H::faults, ListCodec<RandomKindCodec>>(
             "faults",
             "types of random faults that a hunt adds, as in [[random_faults]]; each run has some "
             "of them; default: none"),
-        field<&H::vary, MapForm<ListForm<ScalarForm, 1>, SettingKeyRule>>(
+        field<&H::vary, MapCodec<ListCodec<ScalarCodec, 1>, SettingKeyRule>>(
             "vary", "keys as for --set, each with a list of values, one of which is drawn"),
-        field<&H::schedule, FlagForm>(
+        field<&H::schedule, FlagCodec>(
             "schedule", "false: the order of ready fibers is not drawn; default: true"),
-        field<&H::in_runs, FlagForm>(
+        field<&H::in_runs, FlagCodec>(
             "in_runs", "true: assize run also adds the drawn faults and order; default: false"),
     };
     return kFields;

@@ -25,29 +25,29 @@ std::string name_of_file(std::string_view path) {
 }
 
 // Returns true if the rest of the file can be checked.
-bool validate_language(Reading& reading, const Table& table) {
+bool validate_language(ParseContext& context, const Table& table) {
     const Entry* version = table.find("plan");
     if (table.entries.empty()) {
-        reading.refuse({.line = 1, .column = 1},
-                       reading.is_plan() ? "the file is empty; expected a plan"
+        context.refuse({.line = 1, .column = 1},
+                       context.is_plan() ? "the file is empty; expected a plan"
                                          : "the file says nothing; expected a scenario: [cluster], "
                                            "[[topic]], [[producer]], [[fault]] and so on");
         return false;
     }
-    if (!reading.is_plan()) {
+    if (!context.is_plan()) {
         if (!version) return true;
-        reading.refuse(version->place, "this is a plan, not a scenario");
+        context.refuse(version->location, "this is a plan, not a scenario");
         return false;
     }
     if (!version) {
-        reading.refuse(
+        context.refuse(
             {.line = 1, .column = 1},
             fmt::format("this is not a plan: the line 'plan = {}' is missing", kPlanVersion));
         return false;
     }
     const std::int64_t* number = version->value.number();
     if (number && *number == kPlanVersion) return true;
-    reading.refuse(version->value.place,
+    context.refuse(version->value.location,
                    fmt::format("this plan has version {}, but this program reads version {}; "
                                "generate it again from its scenario and seed",
                                describe(version->value), kPlanVersion));
@@ -74,21 +74,21 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     auto table = read_toml(text, path);
     if (!table) return sim::Failure(std::vector{std::move(table.error())});
     const std::size_t lines = broker_file.properties.size();
-    Reading reading(language, std::string(path), options_of(settings, broker_file), lines);
-    if (!validate_language(reading, *table)) return sim::Failure(reading.errors());
+    ParseContext context(language, std::string(path), options_of(settings, broker_file), lines);
+    if (!validate_language(context, *table)) return sim::Failure(context.errors());
 
-    Value all{.is = std::move(*table), .place = {.line = 1, .column = 1}};
+    Value all{.is = std::move(*table), .location = {.line = 1, .column = 1}};
     apply_broker_file(broker_file, all);
-    apply_settings(reading, settings, lines, all);
+    apply_settings(context, settings, lines, all);
     hide_passwords(all);
     Scenario scenario{.name = name_of_file(path)};
-    read_onto(reading, all, scenario);
-    reading.validate(scenario);
-    if (reading.names_are_certain()) {
-        validate_cluster(reading, all, scenario);
-        validate_amounts(reading, all, scenario);
+    read_onto(context, all, scenario);
+    context.validate(scenario);
+    if (context.names_are_certain()) {
+        validate_cluster(context, all, scenario);
+        validate_amounts(context, all, scenario);
     }
-    if (reading.has_failed()) return sim::Failure(reading.errors());
+    if (context.has_failed()) return sim::Failure(context.errors());
     return scenario;
 }
 

@@ -9,7 +9,7 @@ namespace assize::scenarios::file {
 
 namespace {
 
-Place place_of(const toml::source_region& source) {
+SourceLocation location_of(const toml::source_region& source) {
     return {.line = static_cast<int>(source.begin.line),
             .column = static_cast<int>(source.begin.column)};
 }
@@ -20,11 +20,11 @@ Table table_of(const toml::table& from) {
     Table table;
     for (const auto& [key, node] : from) {
         table.entries.push_back(Entry{.key = std::string(key.str()),
-                                      .place = place_of(key.source()),
+                                      .location = location_of(key.source()),
                                       .value = value_of(node)});
     }
     // Restores the order of the file: toml++ sorts by name.
-    std::ranges::stable_sort(table.entries, {}, &Entry::place);
+    std::ranges::stable_sort(table.entries, {}, &Entry::location);
     return table;
 }
 
@@ -42,7 +42,7 @@ std::string text_of(double number) {
 }
 
 Value value_of(const toml::node& node) {
-    Value value{.is = false, .place = place_of(node.source())};
+    Value value{.is = false, .location = location_of(node.source())};
     if (const auto* table = node.as_table()) {
         value.is = table_of(*table);
     } else if (const auto* array = node.as_array()) {
@@ -74,10 +74,10 @@ sim::Result<Table, FileError> read_toml(std::string_view text, std::string_view 
     try {
         return table_of(toml::parse(text, path));
     } catch (const toml::parse_error& error) {
-        const Place place = place_of(error.source());
+        const SourceLocation location = location_of(error.source());
         return sim::Failure(FileError{.path = std::string(path),
-                                      .line = place.line,
-                                      .column = place.column,
+                                      .line = location.line,
+                                      .column = location.column,
                                       .message = std::string(error.description())});
     }
 }

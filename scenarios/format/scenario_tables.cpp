@@ -31,10 +31,10 @@ struct BugWords {
 };
 
 struct PropertyRule {
-    static void validate(Reading& reading, const Entry& entry) {
+    static void validate(ParseContext& context, const Entry& entry) {
         const std::vector<std::string>& known = property_names();
         if (std::ranges::find(known, entry.key) != known.end()) return;
-        reading.refuse(entry.place,
+        context.refuse(entry.location,
                        fmt::format("there is no property '{}'{}; assize list properties names all",
                                    entry.key, did_you_mean(entry.key, known)));
     }
@@ -55,50 +55,50 @@ void add_flat(const Table& table, const std::string& prefix, Table& flat) {
         if (const Table* below = each.value.table()) {
             add_flat(*below, key + ".", flat);
         } else {
-            flat.entries.push_back({.key = key, .place = each.place, .value = each.value});
+            flat.entries.push_back({.key = key, .location = each.location, .value = each.value});
         }
     }
 }
 
 /// The expected results by property. The quotes of `durability.acked-survives` are optional:
 /// without them TOML and `--set` read it as nested tables.
-struct ExpectationsForm {
-    using Flat = MapForm<WordForm<StatusWords>, PropertyRule>;
+struct ExpectationsCodec {
+    using Flat = MapCodec<WordCodec<StatusWords>, PropertyRule>;
     using type = Flat::type;
-    static std::optional<type> read(Reading& reading, const Value& value) {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
         const Table* table = value.table();
-        if (!table) return Flat::read(reading, value);
+        if (!table) return Flat::read(context, value);
         Table flat;
         add_flat(*table, "", flat);
-        return Flat::read(reading, {.is = std::move(flat), .place = value.place});
+        return Flat::read(context, {.is = std::move(flat), .location = value.location});
     }
     static Value write(const type& expectations) { return Flat::write(expectations); }
     static Table schema(Language language) { return Flat::schema(language); }
 };
 
 // "all", "random core", or the nodes of the core.
-struct HealForm {
+struct HealCodec {
     using type = HealingScenario;
     using What = HealingScenario::What;
-    static std::optional<type> read(Reading& reading, const Value& value) {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
         if (const std::string* text = value.text()) {
             if (*text == "all") return type{};
-            if (*text == "random core" && !reading.is_plan())
+            if (*text == "random core" && !context.is_plan())
                 return type{.what = What::kRandomCore};
         }
         if (value.array()) {
-            auto core = ListForm<TargetForm, 1>::read(reading, value);
+            auto core = ListCodec<TargetCodec, 1>::read(context, value);
             if (!core) return std::nullopt;
             return type{.what = What::kCore, .core = std::move(*core)};
         }
-        reading.expect(value, reading.is_plan() ? "\"all\" or an array of nodes"
+        context.expect(value, context.is_plan() ? "\"all\" or an array of nodes"
                                                 : "\"all\", \"random core\" or an array of nodes");
         return std::nullopt;
     }
     static Value write(const type& healing) {
         switch (healing.what) {
             case What::kEverything: return Value::of("all");
-            case What::kCore: return ListForm<TargetForm>::write(healing.core);
+            case What::kCore: return ListCodec<TargetCodec>::write(healing.core);
             case What::kRandomCore: return Value::of("random core");
         }
         return Value::of("all");
@@ -109,7 +109,7 @@ struct HealForm {
         if (language == Language::kScenario) words.push_back(Value::of("random core"));
         Table word;
         word.add("enum", Value::of(std::move(words)));
-        return either(std::move(word), ListForm<TargetForm, 1>::schema(language));
+        return either(std::move(word), ListCodec<TargetCodec, 1>::schema(language));
     }
 };
 
@@ -118,22 +118,23 @@ Table version_schema(Language) {
 }
 
 // Marks a field that defines names to which other fields refer.
-Field<Scenario> defining(Field<Scenario> made, void (*read)(Reading&, const Value&, Scenario&)) {
+Field<Scenario> defining(Field<Scenario> made,
+                         void (*read)(ParseContext&, const Value&, Scenario&)) {
     made.read = read;
     return made;
 }
 
-void read_cluster(Reading& reading, const Value& value, Scenario& scenario) {
-    const std::size_t before = reading.grave_error_count();
-    read_onto(reading, value, scenario.cluster);
-    if (reading.grave_error_count() > before) reading.doubt_names();
+void read_cluster(ParseContext& context, const Value& value, Scenario& scenario) {
+    const std::size_t before = context.grave_error_count();
+    read_onto(context, value, scenario.cluster);
+    if (context.grave_error_count() > before) context.mark_names_uncertain();
 }
 
-void read_topics(Reading& reading, const Value& value, Scenario& scenario) {
-    const std::size_t before = reading.grave_error_count();
-    auto topics = ListForm<ExplicitForm<TopicPlan>>::read(reading, value);
+void read_topics(ParseContext& context, const Value& value, Scenario& scenario) {
+    const std::size_t before = context.grave_error_count();
+    auto topics = ListCodec<ExplicitCodec<TopicPlan>>::read(context, value);
     if (topics) scenario.topics = std::move(*topics);
-    if (reading.grave_error_count() > before) reading.doubt_names();
+    if (context.grave_error_count() > before) context.mark_names_uncertain();
 }
 
 }  // namespace
@@ -142,15 +143,15 @@ template <>
 const std::vector<Field<PhaseScenario>>& fields() {
     using P = PhaseScenario;
     static const std::vector<Field<P>> kFields{
-        field<&P::warm_up, DurationForm<0, kHour>>("warm_up",
-                                                   "the time before the first fault; default: 2s"),
-        field<&P::faults, DurationForm<1'000'000, 24 * kHour>>(
+        field<&P::warm_up, DurationCodec<0, kHour>>("warm_up",
+                                                    "the time before the first fault; default: 2s"),
+        field<&P::faults, DurationCodec<1'000'000, 24 * kHour>>(
             "faults", "the time in which faults occur and clients send; default: 20s"),
-        field<&P::heal, HealForm>(
+        field<&P::heal, HealCodec>(
             "heal",
             "what is healed then: \"all\" (the default), an array of the nodes that are to live, "
             "or \"random core\": just enough for the promises, drawn by the seed"),
-        field<&P::within, DurationForm<1'000'000, 24 * kHour>>(
+        field<&P::within, DurationCodec<1'000'000, 24 * kHour>>(
             "within", "the maximum time until the cluster has recovered; default: 120s"),
     };
     return kFields;
@@ -160,10 +161,10 @@ template <>
 const std::vector<Field<ReseedPlan>>& fields() {
     using R = ReseedPlan;
     static const std::vector<Field<R>> kFields{
-        field<&R::at, DurationForm<0, 24 * kHour>>("at", "the time since the start of the run",
-                                                   Presence::kRequired),
-        field<&R::seed, SeedForm>("seed", "the seed of all random numbers after that time",
-                                  Presence::kRequired),
+        field<&R::at, DurationCodec<0, 24 * kHour>>("at", "the time since the start of the run",
+                                                    Presence::kRequired),
+        field<&R::seed, SeedCodec>("seed", "the seed of all random numbers after that time",
+                                   Presence::kRequired),
     };
     return kFields;
 }
@@ -176,45 +177,45 @@ const std::vector<Field<Scenario>>& fields() {
                  .documentation = "the version of the plan format",
                  .presence = Presence::kRequired,
                  .in = In::kPlans,
-                 .read = [](Reading&, const Value&, S&) {},  // Checked before all other keys.
+                 .read = [](ParseContext&, const Value&, S&) {},  // Checked before all other keys.
                  .write = [](const S&, const S*) -> std::optional<Value> {
                      return Value::of(std::int64_t{kPlanVersion});
                  },
                  .schema = version_schema},
-        field<&S::name, TextForm>("scenario", "the scenario that the plan was generated from",
-                                  Presence::kRequired, In::kPlans),
-        field<&S::title, TextForm>("title", "the title, one line"),
-        field<&S::seed, SeedForm>(
+        field<&S::name, TextCodec>("scenario", "the scenario that the plan was generated from",
+                                   Presence::kRequired, In::kPlans),
+        field<&S::title, TextCodec>("title", "the title, one line"),
+        field<&S::seed, SeedCodec>(
             "seed", "the seed of all random numbers; --seed overrides it; default: 1"),
-        field<&S::reseed, ExplicitForm<ReseedPlan>>(
+        field<&S::reseed, ExplicitCodec<ReseedPlan>>(
             "reseed", "other random numbers from a time on: the events before it stay the same",
             Presence::kOptional, In::kPlans),
-        field<&S::bug, WordForm<BugWords>>(
+        field<&S::bug, WordCodec<BugWords>>(
             "variant",
             "the bug that is planted in the cluster, unless --bug says another: assize list "
             "variants"),
         defining(field_onto<&S::cluster>("cluster", "the cluster"), read_cluster),
-        field<&S::phases, ExplicitForm<PhaseScenario>>("phases",
-                                                       "the phases of the run and their durations"),
-        defining(field<&S::topics, ListForm<ExplicitForm<TopicPlan>>>(
+        field<&S::phases, ExplicitCodec<PhaseScenario>>(
+            "phases", "the phases of the run and their durations"),
+        defining(field<&S::topics, ListCodec<ExplicitCodec<TopicPlan>>>(
                      "topic", "a topic that exists from the start"),
                  read_topics),
-        field<&S::producers, ListForm<ExplicitForm<ProducerScenario>>>(
+        field<&S::producers, ListCodec<ExplicitCodec<ProducerScenario>>>(
             "producer", "clients with the same settings"),
-        field<&S::consumers, ListForm<ExplicitForm<ConsumerScenario>>>(
+        field<&S::consumers, ListCodec<ExplicitCodec<ConsumerScenario>>>(
             "consumer", "clients with the same settings"),
-        field<&S::pipelines, ListForm<ExplicitForm<PipelinePlan>>>(
+        field<&S::pipelines, ListCodec<ExplicitCodec<PipelinePlan>>>(
             "pipeline", "an application that reads, transforms and writes records"),
-        field<&S::faults, ListForm<FaultForm>>("fault", "a fault and its time"),
-        field<&S::random_faults, ListForm<StructForm<RandomFaults>>>(
+        field<&S::faults, ListCodec<FaultCodec>>("fault", "a fault and its time"),
+        field<&S::random_faults, ListCodec<StructCodec<RandomFaults>>>(
             "random_faults", "random faults, drawn by the seed", Presence::kOptional,
             In::kScenarios),
-        field<&S::schedule, StructForm<SchedulePlan>>(
+        field<&S::schedule, StructCodec<SchedulePlan>>(
             "schedule", "the order of the fibers that are ready at the same instant"),
-        field<&S::hunt, StructForm<HuntScenario>>(
+        field<&S::hunt, StructCodec<HuntScenario>>(
             "hunt", "the random parts that a hunt adds to the scenario", Presence::kOptional,
             In::kScenarios),
-        field<&S::expect, ExpectationsForm>(
+        field<&S::expect, ExpectationsCodec>(
             "expect", "the expected results of properties; all other promises must hold"),
     };
     return kFields;

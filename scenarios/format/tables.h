@@ -11,60 +11,60 @@
 namespace assize::scenarios::file {
 
 /// A target such as "broker-1" or "leader(orders-0)": see TargetText.
-struct TargetForm {
+struct TargetCodec {
     using type = Target;
-    static std::optional<type> read(Reading& reading, const Value& value);
+    static std::optional<type> read(ParseContext& context, const Value& value);
     static Value write(const type& target) { return Value::of(target); }
     static Table schema(Language) { return schema_of_type("string"); }
 };
 
 /// One target or an array of them.
-struct TargetsForm {
+struct TargetsCodec {
     using type = std::vector<Target>;
-    static std::optional<type> read(Reading& reading, const Value& value);
-    static Value write(const type& targets) { return ListForm<TargetForm>::write(targets); }
+    static std::optional<type> read(ParseContext& context, const Value& value);
+    static Value write(const type& targets) { return ListCodec<TargetCodec>::write(targets); }
     static Table schema(Language language);
 };
 
 /// The name of a [[topic]].
-struct TopicForm {
+struct TopicCodec {
     using type = std::string;
-    static std::optional<type> read(Reading& reading, const Value& value);
+    static std::optional<type> read(ParseContext& context, const Value& value);
     static Value write(const type& topic) { return Value::of(topic); }
     static Table schema(Language) { return schema_of_type("string"); }
 };
 
 /// The group of a [[consumer]] or a [[pipeline]].
-struct GroupForm {
+struct GroupCodec {
     using type = std::string;
-    static std::optional<type> read(Reading& reading, const Value& value);
+    static std::optional<type> read(ParseContext& context, const Value& value);
     static Value write(const type& group) { return Value::of(group); }
     static Table schema(Language) { return schema_of_type("string"); }
 };
 
 /// "orders-0"; in scenarios also "random partition" and "random partition of orders".
-struct PartitionForm {
+struct PartitionCodec {
     using type = std::string;
-    static std::optional<type> read(Reading& reading, const Value& value);
+    static std::optional<type> read(ParseContext& context, const Value& value);
     static Value write(const type& partition) { return Value::of(partition); }
     static Table schema(Language) { return schema_of_type("string"); }
 };
 /// The id of a broker.
-struct BrokerForm {
+struct BrokerCodec {
     using type = std::int32_t;
-    static std::optional<type> read(Reading& reading, const Value& value);
+    static std::optional<type> read(ParseContext& context, const Value& value);
     static Value write(type id) { return Value::of(std::int64_t{id}); }
     static Table schema(Language) { return number_schema(0, 1 << 30); }
 };
 
 inline constexpr std::int32_t kPartitionsMost = 1000;
-using PartitionCount = NumberForm<std::int32_t, 1, kPartitionsMost>;
+using PartitionCount = NumberCodec<std::int32_t, 1, kPartitionsMost>;
 
 /// The maximum number of clients in one table.
 inline constexpr std::int32_t kClientsMost = 100;
 
 /// The bandwidth of a host's network interface.
-using HostBandwidth = BandwidthForm<1'000'000'000'000>;
+using HostBandwidth = BandwidthCodec<1'000'000'000'000>;
 
 /// A [[fault]]: an action and its time.
 struct FaultTable {
@@ -79,9 +79,9 @@ struct FaultTable {
     std::optional<bool> optional = std::nullopt;
     std::string note = {};
 };
-struct FaultForm {
+struct FaultCodec {
     using type = FaultPlan;
-    static std::optional<type> read(Reading& reading, const Value& value);
+    static std::optional<type> read(ParseContext& context, const Value& value);
     static Value write(const type& fault);
     static Table schema(Language language);
 };
@@ -122,52 +122,52 @@ template <>
 const std::vector<Field<Scenario>>& fields();
 
 template <>
-struct Whole<ClusterScenario> {
-    static void validate(Reading& reading, const Value& value, ClusterScenario& cluster);
+struct StructValidator<ClusterScenario> {
+    static void validate(ParseContext& context, const Value& value, ClusterScenario& cluster);
 };
 template <>
-struct Whole<TopicPlan> {
-    static void validate(Reading& reading, const Value& value, TopicPlan& topic);
+struct StructValidator<TopicPlan> {
+    static void validate(ParseContext& context, const Value& value, TopicPlan& topic);
 };
 template <>
-struct Whole<ProducerScenario> {
-    static void validate(Reading& reading, const Value& value, ProducerScenario& producer);
+struct StructValidator<ProducerScenario> {
+    static void validate(ParseContext& context, const Value& value, ProducerScenario& producer);
 };
 template <>
-struct Whole<ConsumerScenario> {
-    static void validate(Reading& reading, const Value& value, ConsumerScenario& consumer);
+struct StructValidator<ConsumerScenario> {
+    static void validate(ParseContext& context, const Value& value, ConsumerScenario& consumer);
 };
 template <>
-struct Whole<PipelinePlan> {
-    static void validate(Reading& reading, const Value& value, PipelinePlan& pipeline);
+struct StructValidator<PipelinePlan> {
+    static void validate(ParseContext& context, const Value& value, PipelinePlan& pipeline);
 };
 template <>
-struct Whole<FaultTable> {
-    static void validate(Reading& reading, const Value& value, FaultTable& fault);
+struct StructValidator<FaultTable> {
+    static void validate(ParseContext& context, const Value& value, FaultTable& fault);
 };
 template <>
-struct Whole<SchedulePlan> {
-    static void validate(Reading& reading, const Value& value, SchedulePlan& schedule);
+struct StructValidator<SchedulePlan> {
+    static void validate(ParseContext& context, const Value& value, SchedulePlan& schedule);
 };
 template <>
-struct Whole<RandomFaults> {
-    static void validate(Reading& reading, const Value& value, RandomFaults& faults);
+struct StructValidator<RandomFaults> {
+    static void validate(ParseContext& context, const Value& value, RandomFaults& faults);
 };
 template <>
-struct Whole<EventPattern> {
-    static void validate(Reading& reading, const Value& value, EventPattern& pattern);
+struct StructValidator<EventPattern> {
+    static void validate(ParseContext& context, const Value& value, EventPattern& pattern);
 };
 
 /// Returns the position of a key, or of the table if the key is missing.
-Place place_of(const Value& table, std::string_view key);
+SourceLocation location_of(const Value& table, std::string_view key);
 
 /// Rejects a client in a plan without a unique name such as "producer-1".
-void validate_client_name(Reading& reading, const Value& client,
+void validate_client_name(ParseContext& context, const Value& client,
                           const std::optional<std::string>& name, std::string_view kind);
 
 /// Check a scenario whose parts are valid: the cluster like Cluster::make(), and the amount of
 /// work.
-void validate_cluster(Reading& reading, const Value& file, const Scenario& scenario);
-void validate_amounts(Reading& reading, const Value& file, const Scenario& scenario);
+void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario);
+void validate_amounts(ParseContext& context, const Value& file, const Scenario& scenario);
 
 }  // namespace assize::scenarios::file

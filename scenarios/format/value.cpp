@@ -40,7 +40,7 @@ Entry* Table::find(std::string_view key) {
 }
 
 void Table::add(std::string key, Value value) {
-    entries.push_back(Entry{.key = std::move(key), .place = {}, .value = std::move(value)});
+    entries.push_back(Entry{.key = std::move(key), .location = {}, .value = std::move(value)});
 }
 
 std::string describe(const Value& value) {

@@ -10,12 +10,12 @@
 namespace assize::scenarios::file {
 
 /// Position in the file, or number of the option (from 1).
-struct Place {
+struct SourceLocation {
     int line = 0;
     int column = 0;
     int option = 0;  // 0: in the file.
 
-    auto operator<=>(const Place&) const = default;
+    auto operator<=>(const SourceLocation&) const = default;
 };
 
 /// A number with a decimal point, as text. It is never used for arithmetic.
@@ -46,7 +46,7 @@ struct Table {
 /// No initializers and function bodies here: clang 14 would need the complete type Entry.
 struct Value {
     std::variant<bool, std::int64_t, Fraction, std::string, Moment, Array, Table> is;
-    Place place;
+    SourceLocation location;
 
     static Value of(bool flag);
     static Value of(std::int64_t number);
@@ -65,18 +65,18 @@ struct Value {
 
 struct Entry {
     std::string key;
-    Place place;  // Position of the key.
+    SourceLocation location;  // Position of the key.
     Value value;
 };
 
 inline Value Value::of(bool flag) {
-    return {.is = flag, .place = {}};
+    return {.is = flag, .location = {}};
 }
 inline Value Value::of(std::int64_t number) {
-    return {.is = number, .place = {}};
+    return {.is = number, .location = {}};
 }
 inline Value Value::of(std::string text) {
-    return {.is = std::move(text), .place = {}};
+    return {.is = std::move(text), .location = {}};
 }
 inline Value Value::of(std::string_view text) {
     return of(std::string(text));
@@ -85,10 +85,10 @@ inline Value Value::of(const char* text) {
     return of(std::string(text));
 }
 inline Value Value::of(Array values) {
-    return {.is = std::move(values), .place = {}};
+    return {.is = std::move(values), .location = {}};
 }
 inline Value Value::of(Table table) {
-    return {.is = std::move(table), .place = {}};
+    return {.is = std::move(table), .location = {}};
 }
 
 inline const std::string* Value::text() const {

@@ -13,7 +13,8 @@ namespace assize::scenarios {
 namespace {
 
 /// Returns no position if the key is not in the file, but in an option.
-file::Place place_of_varied(std::string_view key, std::string_view text, std::string_view path) {
+file::SourceLocation location_of_varied(std::string_view key, std::string_view text,
+                                        std::string_view path) {
     const auto whole = file::read_toml(text, path);
     const file::Table* table = whole ? &*whole : nullptr;
     const file::Entry* entry = nullptr;
@@ -21,7 +22,7 @@ file::Place place_of_varied(std::string_view key, std::string_view text, std::st
         entry = table ? table->find(name) : nullptr;
         table = entry ? entry->value.table() : nullptr;
     }
-    return entry ? entry->place : file::Place{};
+    return entry ? entry->location : file::SourceLocation{};
 }
 
 }  // namespace
@@ -44,11 +45,11 @@ std::vector<FileError> check_varied_values(const HuntScenario& hunt, std::string
             return other.first != each.first && read_with({each.second, other.second});
         };
         if (alone || std::ranges::any_of(all, makes_it_valid)) continue;
-        const file::Place place = place_of_varied(each.first, text, path);
+        const file::SourceLocation location = location_of_varied(each.first, text, path);
         errors.push_back(
             {.path = std::string(path),
-             .line = place.line,
-             .column = place.column,
+             .line = location.line,
+             .column = location.column,
              .message = fmt::format("{}: {}", each.second, alone.error().front().message)});
     }
     return errors;

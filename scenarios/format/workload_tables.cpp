@@ -3,8 +3,8 @@
 
 #include "model/cluster.h"
 #include "model/metadata/topic_name.h"
-#include "scenarios/format/member_forms.h"
-#include "scenarios/format/settings_form.h"
+#include "scenarios/format/member_codecs.h"
+#include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/format/units.h"
 #include "scenarios/plan/topology.h"
@@ -23,8 +23,8 @@ constexpr std::int32_t kValueBytesMost = 1 << 20;
 constexpr std::int64_t kSendsMost = 200'000;
 constexpr std::int64_t kSentBytesMost = 1ll << 30;
 
-using PartitionNumber = NumberForm<std::int32_t, 0, kPartitionsMost - 1>;
-using ValueBytes = NumberForm<std::int32_t, 0, kValueBytesMost>;
+using PartitionNumber = NumberCodec<std::int32_t, 0, kPartitionsMost - 1>;
+using ValueBytes = NumberCodec<std::int32_t, 0, kValueBytesMost>;
 
 // --- Topics.
 
@@ -64,52 +64,53 @@ std::string validate_uniqueness(const std::string& name, const Scenario& scenari
 // --- Sends.
 
 // An array [at_us, "topic", partition or -1, "key" or "", value bytes].
-struct SendForm {
+struct SendCodec {
     using type = SendPlan;
     static constexpr std::string_view kShape =
         "[microseconds, \"topic\", partition or -1, \"key\" or \"\", bytes]";
-    static std::optional<type> read(Reading& reading, const Value& value);
+    static std::optional<type> read(ParseContext& context, const Value& value);
     static Value write(const type& send);
     static Table schema(Language) { return schema_of_type("array"); }
 };
 
-std::optional<sim::Duration> read_send_time(Reading& reading, const Value& value) {
+std::optional<sim::Duration> read_send_time(ParseContext& context, const Value& value) {
     constexpr std::int64_t kMicrosecondsMost = 48 * kHour / 1000;
-    if (value.text()) return DurationForm<0, 48 * kHour>::read(reading, value);
-    const auto at = read_number(reading, value, 0, kMicrosecondsMost);
+    if (value.text()) return DurationCodec<0, 48 * kHour>::read(context, value);
+    const auto at = read_number(context, value, 0, kMicrosecondsMost);
     if (!at) return std::nullopt;
     return sim::Duration::microseconds(*at);
 }
 
-void validate_send(Reading& reading, const Value& value, const SendPlan& send) {
+void validate_send(ParseContext& context, const Value& value, const SendPlan& send) {
     const model::TopicPartition partition{send.topic, send.partition.value_or(0)};
-    reading.validate_once(to_string(partition), value.place, [partition](const Scenario& scenario) {
-        std::string wrong = validate_topic(partition.topic, scenario);
-        return wrong.empty() ? validate_partition(to_string(partition), scenario) : wrong;
-    });
+    context.validate_once(
+        to_string(partition), value.location, [partition](const Scenario& scenario) {
+            std::string wrong = validate_topic(partition.topic, scenario);
+            return wrong.empty() ? validate_partition(to_string(partition), scenario) : wrong;
+        });
 }
 
-std::optional<SendPlan> SendForm::read(Reading& reading, const Value& value) {
+std::optional<SendPlan> SendCodec::read(ParseContext& context, const Value& value) {
     const Array* parts = value.array();
     if (!parts || parts->size() != 5) {
-        reading.expect(value, kShape);
+        context.expect(value, kShape);
         return std::nullopt;
     }
-    const auto at = read_send_time(reading, (*parts)[0]);
-    auto topic = TextForm::read(reading, (*parts)[1]);
+    const auto at = read_send_time(context, (*parts)[0]);
+    auto topic = TextCodec::read(context, (*parts)[1]);
     const auto partition =
-        NumberForm<std::int32_t, -1, kPartitionsMost - 1>::read(reading, (*parts)[2]);
-    auto key = TextForm::read(reading, (*parts)[3]);
-    const auto bytes = ValueBytes::read(reading, (*parts)[4]);
+        NumberCodec<std::int32_t, -1, kPartitionsMost - 1>::read(context, (*parts)[2]);
+    auto key = TextCodec::read(context, (*parts)[3]);
+    const auto bytes = ValueBytes::read(context, (*parts)[4]);
     if (!at || !topic || !partition || !key || !bytes) return std::nullopt;
     SendPlan send{.at = *at, .topic = std::move(*topic), .value_bytes = *bytes};
     if (*partition >= 0) send.partition = *partition;
     if (!key->empty()) send.key = std::move(*key);
-    validate_send(reading, value, send);
+    validate_send(context, value, send);
     return send;
 }
 
-Value SendForm::write(const SendPlan& send) {
+Value SendCodec::write(const SendPlan& send) {
     const std::int64_t nanoseconds = send.at.nanoseconds();
     Array parts;
     parts.push_back(nanoseconds % 1000 == 0 ? Value::of(nanoseconds / 1000)
@@ -124,22 +125,22 @@ Value SendForm::write(const SendPlan& send) {
 // --- Clients.
 
 /// An offset from the clock of the producer's host ("-2h"), or milliseconds since 1970.
-struct TimestampForm {
+struct TimestampCodec {
     using type = RecordTimestamp;
-    using Distance = DurationForm<-24 * 3650 * kHour, 24 * 3650 * kHour>;
-    using Milliseconds = NumberForm<std::int64_t, 0, 9'000'000'000'000>;
-    static std::optional<type> read(Reading& reading, const Value& value) {
+    using Distance = DurationCodec<-24 * 3650 * kHour, 24 * 3650 * kHour>;
+    using Milliseconds = NumberCodec<std::int64_t, 0, 9'000'000'000'000>;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
         if (const std::int64_t* number = value.number()) {
-            if (!Milliseconds::read(reading, value)) return std::nullopt;
+            if (!Milliseconds::read(context, value)) return std::nullopt;
             return type{type::Origin::kUnixEpoch, sim::Duration::milliseconds(*number)};
         }
         if (!value.text()) {
-            reading.expect(value,
+            context.expect(value,
                            "a distance from the producer's clock such as \"-2h\", or a number of "
                            "milliseconds since 1970");
             return std::nullopt;
         }
-        const auto distance = Distance::read(reading, value);
+        const auto distance = Distance::read(context, value);
         if (!distance) return std::nullopt;
         return type{type::Origin::kWallClock, *distance};
     }
@@ -153,60 +154,62 @@ struct TimestampForm {
 };
 
 /// One timestamp, or an array of them.
-struct TimestampsForm {
+struct TimestampsCodec {
     using type = std::vector<RecordTimestamp>;
-    static std::optional<type> read(Reading& reading, const Value& value) {
-        if (value.array()) return ListForm<TimestampForm, 1>::read(reading, value);
-        const auto one = TimestampForm::read(reading, value);
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        if (value.array()) return ListCodec<TimestampCodec, 1>::read(context, value);
+        const auto one = TimestampCodec::read(context, value);
         if (!one) return std::nullopt;
         return type{*one};
     }
     static Value write(const type& all) {
-        return all.size() == 1 ? TimestampForm::write(all[0]) : ListForm<TimestampForm>::write(all);
+        return all.size() == 1 ? TimestampCodec::write(all[0])
+                               : ListCodec<TimestampCodec>::write(all);
     }
     static Table schema(Language language) {
-        return either(TimestampForm::schema(language),
-                      ListForm<TimestampForm, 1>::schema(language));
+        return either(TimestampCodec::schema(language),
+                      ListCodec<TimestampCodec, 1>::schema(language));
     }
 };
 
-void validate_pace(Reading& reading, const Value& value, const ProducerScenario& producer) {
+void validate_pace(ParseContext& context, const Value& value, const ProducerScenario& producer) {
     const auto has = [&](std::string_view key) { return value.table()->find(key) != nullptr; };
     const int paces = int{has("rate")} + int{has("every")} + int{has("sends")};
     if (paces == 0) {
-        reading.refuse(value.place,
+        context.refuse(value.location,
                        "a producer needs 'rate' (records a second), 'every' (the gap between "
                        "two) or 'sends' (a list)");
     }
     if (paces > 1) {
-        reading.refuse(value.place,
+        context.refuse(value.location,
                        "'rate', 'every' and 'sends' contradict each other: a producer "
                        "has one of them");
     }
     if (has("sends")) {
         if (producer.count > 1) {
-            reading.refuse(place_of(value, "count"),
+            context.refuse(location_of(value, "count"),
                            "'sends' is for one producer: 'count' is not allowed");
         }
     } else if (!has("topic")) {
-        reading.refuse(value.place, "the key 'topic' is missing: the topic to send to");
+        context.refuse(value.location, "the key 'topic' is missing: the topic to send to");
     }
 }
 
 }  // namespace
 
-void validate_client_name(Reading& reading, const Value& value,
+void validate_client_name(ParseContext& context, const Value& value,
                           const std::optional<std::string>& name, std::string_view kind) {
-    if (!reading.is_plan()) return;
+    if (!context.is_plan()) return;
     const bool good = name && name->starts_with(kind) && name->size() > kind.size() + 1 &&
                       (*name)[kind.size()] == '-' &&
                       std::all_of(name->begin() + static_cast<std::ptrdiff_t>(kind.size()) + 1,
                                   name->end(), [](char c) { return c >= '0' && c <= '9'; });
     if (!good) {
-        reading.refuse(place_of(value, "name"), fmt::format("expected a name such as {}-1", kind));
+        context.refuse(location_of(value, "name"),
+                       fmt::format("expected a name such as {}-1", kind));
     }
-    reading.validate_later(
-        place_of(value, "name"), [name](const Scenario& scenario) -> std::string {
+    context.validate_later(
+        location_of(value, "name"), [name](const Scenario& scenario) -> std::string {
             const auto is_it = [&](const auto& client) { return client.name == name; };
             const auto count = std::ranges::count_if(scenario.producers, is_it) +
                                std::ranges::count_if(scenario.consumers, is_it);
@@ -218,20 +221,21 @@ template <>
 const std::vector<Field<TopicPlan>>& fields() {
     using T = TopicPlan;
     static const std::vector<Field<T>> kFields{
-        field<&T::name, TextForm>("name", "the name, such as orders", Presence::kRequired),
+        field<&T::name, TextCodec>("name", "the name, such as orders", Presence::kRequired),
         field<&T::partitions, PartitionCount>(
             "partitions", "the number of partitions; default: 1, or that of 'assignment'"),
-        field<&T::replication_factor, NumberForm<std::int16_t, 1, kReplicasMost>>(
+        field<&T::replication_factor, NumberCodec<std::int16_t, 1, kReplicasMost>>(
             "replication_factor", "the number of replicas; default: 3, or that of 'assignment'"),
-        field<&T::assignment, ListForm<ListForm<BrokerForm, 1>>>(
+        field<&T::assignment, ListCodec<ListCodec<BrokerCodec, 1>>>(
             "assignment",
             "the brokers of each partition, the preferred leader first: [[1, 2, 3], [2, 3, 1]]"),
-        field<&T::config, SettingsForm<TopicConfig>>("config", "Kafka's keys of topics"),
+        field<&T::config, SettingsCodec<TopicConfig>>("config", "Kafka's keys of topics"),
     };
     return kFields;
 }
 
-void Whole<TopicPlan>::validate(Reading& reading, const Value& value, TopicPlan& topic) {
+void StructValidator<TopicPlan>::validate(ParseContext& context, const Value& value,
+                                          TopicPlan& topic) {
     if (!topic.assignment.empty()) {
         const Table& table = *value.table();
         if (!table.find("partitions")) {
@@ -243,19 +247,19 @@ void Whole<TopicPlan>::validate(Reading& reading, const Value& value, TopicPlan&
                 std::min<std::size_t>(topic.assignment.front().size(), kReplicasMost));
         }
         if (std::string wrong = validate_assignment(topic); !wrong.empty()) {
-            reading.refuse(place_of(value, "assignment"), std::move(wrong));
+            context.refuse(location_of(value, "assignment"), std::move(wrong));
         }
     }
     if (!topic.name.empty() && (!model::metadata::is_valid_topic_name(topic.name) ||
                                 model::metadata::is_internal_topic(topic.name))) {
-        reading.refuse(place_of(value, "name"),
+        context.refuse(location_of(value, "name"),
                        fmt::format("'{}' is not a valid topic name: expected 1 to 249 letters, "
                                    "digits, '.', '_' and '-', and no internal topic of Kafka",
                                    topic.name));
     }
-    reading.validate_later(place_of(value, "replication_factor"),
+    context.validate_later(location_of(value, "replication_factor"),
                            [topic](const Scenario& all) { return validate_factor(topic, all); });
-    reading.validate_later(place_of(value, "name"), [name = topic.name](const Scenario& all) {
+    context.validate_later(location_of(value, "name"), [name = topic.name](const Scenario& all) {
         return validate_uniqueness(name, all);
     });
 }
@@ -264,8 +268,8 @@ template <>
 const std::vector<Field<ResendPlan>>& fields() {
     using R = ResendPlan;
     static const std::vector<Field<R>> kFields{
-        field<&R::after, DurationForm<0, 24 * kHour>>("after", "the pause before it; default: 1s"),
-        field<&R::times, NumberForm<std::int32_t, 1, 1000>>(
+        field<&R::after, DurationCodec<0, 24 * kHour>>("after", "the pause before it; default: 1s"),
+        field<&R::times, NumberCodec<std::int32_t, 1, 1000>>(
             "times", "the maximum number of repetitions for each record; default: 3"),
     };
     return kFields;
@@ -287,26 +291,26 @@ template <>
 const std::vector<Field<ProducerScenario>>& fields() {
     using P = ProducerScenario;
     static const std::vector<Field<P>> kFields{
-        field<&P::name, TextForm>("name", "the name: producer-1, producer-2 ...",
-                                  Presence::kRequired, In::kPlans),
-        field<&P::count, NumberForm<std::int32_t, 1, kClientsMost>>(
+        field<&P::name, TextCodec>("name", "the name: producer-1, producer-2 ...",
+                                   Presence::kRequired, In::kPlans),
+        field<&P::count, NumberCodec<std::int32_t, 1, kClientsMost>>(
             "count", "the number of clients; default: 1", Presence::kOptional, In::kScenarios),
-        field<&P::topic, TopicForm>("topic", "the topic to send to", Presence::kOptional,
-                                    In::kScenarios),
-        field<&P::rate, NumberForm<std::int64_t, 1, kRateMost>>(
+        field<&P::topic, TopicCodec>("topic", "the topic to send to", Presence::kOptional,
+                                     In::kScenarios),
+        field<&P::rate, NumberCodec<std::int64_t, 1, kRateMost>>(
             "rate",
             "the average number of records per second, for each producer; intervals are random "
             "(exponential)",
             Presence::kOptional, In::kScenarios),
-        field<&P::every, DurationForm<10'000, 24 * kHour>>(
+        field<&P::every, DurationCodec<10'000, 24 * kHour>>(
             "every", "instead of 'rate': the interval between two records", Presence::kOptional,
             In::kScenarios),
-        field<&P::records, NumberForm<std::int64_t, 1, kSendsMost>>(
+        field<&P::records, NumberCodec<std::int64_t, 1, kSendsMost>>(
             "records",
             "the maximum number of records, for each producer; default: no limit until the faults "
             "phase ends",
             Presence::kOptional, In::kScenarios),
-        field<&P::keys, NumberForm<std::int32_t, 0, 1'000'000'000>>(
+        field<&P::keys, NumberCodec<std::int32_t, 0, 1'000'000'000>>(
             "keys", "the number of different keys; default: 0, records without keys",
             Presence::kOptional, In::kScenarios),
         field<&P::value_bytes, ValueBytes>("value_bytes", "the size of a value; default: 100",
@@ -314,28 +318,28 @@ const std::vector<Field<ProducerScenario>>& fields() {
         field<&P::partition, PartitionNumber>(
             "partition", "the partition to send to; default: chosen by the partitioner",
             Presence::kOptional, In::kScenarios),
-        field<&P::config, SettingsForm<ProducerConfig>>("config", "Kafka's keys of producers"),
+        field<&P::config, SettingsCodec<ProducerConfig>>("config", "Kafka's keys of producers"),
         field_onto<&P::host>("host", "the host that it runs on"),
-        field<&P::starts, DurationForm<0>>("starts",
-                                           "the start time of its process, from the beginning of "
-                                           "the faults phase; default: with the warm-up"),
-        field<&P::transactional_id, TransactionalIdForm>(
+        field<&P::starts, DurationCodec<0>>("starts",
+                                            "the start time of its process, from the beginning of "
+                                            "the faults phase; default: with the warm-up"),
+        field<&P::transactional_id, TransactionalIdCodec>(
             "transactional_id",
             "it writes in transactions; with a 'count', each has its number appended; default: "
             "none"),
-        field<&P::records_per_transaction, NumberForm<std::int32_t, 1, 1'000'000>>(
+        field<&P::records_per_transaction, NumberCodec<std::int32_t, 1, 1'000'000>>(
             "records_per_transaction", "the number of records in a transaction; default: 10"),
-        field<&P::abort_ratio, ChanceForm>(
+        field<&P::abort_ratio, ChanceCodec>(
             "abort_ratio", "the share of transactions that the application aborts; default: 0%"),
-        field<&P::timestamps, TimestampsForm>(
+        field<&P::timestamps, TimestampsCodec>(
             "timestamps",
             "of its records: a distance from its clock such as \"-2h\", or milliseconds since "
             "1970; several are taken in turn; default: its clock"),
-        field<&P::sends, ListForm<SendForm>>(
+        field<&P::sends, ListCodec<SendCodec>>(
             "sends",
             "each record since the warm-up began: [microseconds, \"topic\", partition or -1, "
             "\"key\" or \"\", bytes of its value]"),
-        field<&P::resend, ExplicitForm<ResendPlan>>(
+        field<&P::resend, ExplicitCodec<ResendPlan>>(
             "resend",
             "the application sends a record again when its send has failed: {} or { after = "
             "\"1s\", times = 3 }; default: it gives the record up"),
@@ -345,11 +349,12 @@ const std::vector<Field<ProducerScenario>>& fields() {
 
 namespace {
 
-void validate_transactions(Reading& reading, const Value& value, const ProducerScenario& producer) {
+void validate_transactions(ParseContext& context, const Value& value,
+                           const ProducerScenario& producer) {
     if (producer.transactional_id) {
-        validate_idempotence(reading, value, "config", producer.config);
+        validate_idempotence(context, value, "config", producer.config);
         if (producer.resend) {
-            reading.refuse(place_of(value, "resend"),
+            context.refuse(location_of(value, "resend"),
                            "'resend' is for producers without transactions: one that fails is "
                            "aborted as a whole");
         }
@@ -357,7 +362,7 @@ void validate_transactions(Reading& reading, const Value& value, const ProducerS
     }
     for (const std::string_view key : {"records_per_transaction", "abort_ratio"}) {
         if (!value.table()->find(key)) continue;
-        reading.refuse(place_of(value, key),
+        context.refuse(location_of(value, key),
                        fmt::format("'{}' is for transactions: the key 'transactional_id' is "
                                    "missing",
                                    key));
@@ -366,22 +371,23 @@ void validate_transactions(Reading& reading, const Value& value, const ProducerS
 
 }  // namespace
 
-void Whole<ProducerScenario>::validate(Reading& reading, const Value& value,
-                                       ProducerScenario& producer) {
-    validate_client_name(reading, value, producer.name, "producer");
-    validate_transactions(reading, value, producer);
-    if (producer.starts) validate_time(reading, place_of(value, "starts"), *producer.starts);
-    if (!reading.is_plan()) validate_pace(reading, value, producer);
+void StructValidator<ProducerScenario>::validate(ParseContext& context, const Value& value,
+                                                 ProducerScenario& producer) {
+    validate_client_name(context, value, producer.name, "producer");
+    validate_transactions(context, value, producer);
+    if (producer.starts) validate_time(context, location_of(value, "starts"), *producer.starts);
+    if (!context.is_plan()) validate_pace(context, value, producer);
     if (!std::ranges::is_sorted(producer.sends, {}, &SendPlan::at)) {
-        reading.refuse(place_of(value, "sends"), "'sends' must be in the order of time");
+        context.refuse(location_of(value, "sends"), "'sends' must be in the order of time");
     }
     if (producer.partition && !producer.topic.empty()) {
         const model::TopicPartition partition{producer.topic, *producer.partition};
-        reading.validate_later(place_of(value, "partition"), [partition](const Scenario& scenario) {
-            // An unknown topic is reported separately.
-            if (!find_topic(scenario, partition.topic)) return std::string();
-            return validate_partition(to_string(partition), scenario);
-        });
+        context.validate_later(location_of(value, "partition"),
+                               [partition](const Scenario& scenario) {
+                                   // An unknown topic is reported separately.
+                                   if (!find_topic(scenario, partition.topic)) return std::string();
+                                   return validate_partition(to_string(partition), scenario);
+                               });
     }
 }
 
@@ -401,7 +407,7 @@ std::int64_t sends_of_one(const ProducerScenario& producer, sim::Duration time) 
 }
 
 // Checks the configuration of all topics together with that of the cluster.
-void validate_topic_configs(Reading& reading, const Value& file, const Scenario& scenario) {
+void validate_topic_configs(ParseContext& context, const Value& file, const Scenario& scenario) {
     const model::ClusterConfig cluster = cluster_of(scenario.cluster);
     const auto node = std::ranges::find_if(cluster.nodes, &model::NodeConfig::is_broker);
     if (node == cluster.nodes.end()) return;  // A plan can list controllers only.
@@ -412,14 +418,14 @@ void validate_topic_configs(Reading& reading, const Value& file, const Scenario&
         const auto config = model::config::parse_onto(model::config::topic_defaults(*broker),
                                                       scenario.topics[i].config);
         if (config) continue;
-        reading.refuse(place_of((*topics->value.array())[i], "config"), config.error().message);
+        context.refuse(location_of((*topics->value.array())[i], "config"), config.error().message);
     }
 }
 
 }  // namespace
 
-void validate_amounts(Reading& reading, const Value& file, const Scenario& scenario) {
-    if (!reading.has_forgiven()) validate_topic_configs(reading, file, scenario);
+void validate_amounts(ParseContext& context, const Value& file, const Scenario& scenario) {
+    if (!context.has_discounted_errors()) validate_topic_configs(context, file, scenario);
     if (scenario.producers.empty()) return;
     const Array& values = *file.table()->find("producer")->value.array();
     if (values.size() != scenario.producers.size()) return;
@@ -432,19 +438,20 @@ void validate_amounts(Reading& reading, const Value& file, const Scenario& scena
         sends += more;
         bytes += more * producer.value_bytes;
         const Value& value = values[i];
-        const Place place = place_of(value, producer.rate    ? "rate"
-                                            : producer.every ? "every"
-                                                             : "sends");
+        const SourceLocation location = location_of(value, producer.rate    ? "rate"
+                                                           : producer.every ? "every"
+                                                                            : "sends");
         if (sends > kSendsMost) {
-            return reading.refuse(
-                place, fmt::format("a run sends at most {} records in all; with these it would be "
-                                   "more, in {} of warm-up and faults",
-                                   kSendsMost, to_text(time)));
+            return context.refuse(
+                location,
+                fmt::format("a run sends at most {} records in all; with these it would be "
+                            "more, in {} of warm-up and faults",
+                            kSendsMost, to_text(time)));
         }
         if (bytes > kSentBytesMost) {
-            return reading.refuse(
-                place, fmt::format("a run sends at most {} in all; with these it would be {}",
-                                   bytes_to_text(kSentBytesMost), bytes_to_text(bytes)));
+            return context.refuse(
+                location, fmt::format("a run sends at most {} in all; with these it would be {}",
+                                      bytes_to_text(kSentBytesMost), bytes_to_text(bytes)));
         }
     }
 }

@@ -7,7 +7,7 @@ assize_sources(
   hunt.h
   outcome.h
   probes.h
-  probes/past.h
+  probes/probe_state.h
   probes/rule.h
   results/corpus.h
   results/failure_json.h
@@ -48,7 +48,7 @@ assize_sources(
   probes/controller.cpp
   probes/groups.cpp
   probes/log.cpp
-  probes/past.cpp
+  probes/probe_state.cpp
   probes/replication.cpp
   probes/transactions.cpp
   results/corpus.cpp

@@ -36,7 +36,7 @@ public:
         : options_(options), replays_(options.shard.index == 0 ? options.corpus.size() : 0) {}
 
     bool is_replay(std::uint64_t job) const { return job < replays_; }
-    const KeptFailure& kept(std::uint64_t job) const { return options_.corpus.at(job); }
+    const CorpusEntry& corpus_entry(std::uint64_t job) const { return options_.corpus.at(job); }
     /// Requires: `job` is no replay.
     std::uint64_t run(std::uint64_t job) const { return job - replays_; }
     std::uint64_t seed(std::uint64_t job) const {
@@ -45,7 +45,7 @@ public:
     /// The plans of the corpus expect their failures, which count here all the same.
     Plan plan(std::uint64_t job) const {
         if (!is_replay(job)) return options_.source.plan(seed(job));
-        Plan plan = kept(job).plan;
+        Plan plan = corpus_entry(job).plan;
         plan.expect.clear();
         return plan;
     }
@@ -152,7 +152,7 @@ void Hunt::add(std::uint64_t job, Outcome outcome) {
         return;
     }
     if (jobs_.is_replay(job)) {
-        findings_.add_replayed(jobs_.kept(job), outcome);
+        findings_.add_replayed(jobs_.corpus_entry(job), outcome);
     } else {
         findings_.add_fresh(jobs_.seed(job), outcome);
     }
@@ -163,7 +163,8 @@ void Hunt::add(std::uint64_t job, Outcome outcome) {
 
 bool Hunt::deserves_second_run(std::uint64_t job, const Outcome& outcome) const {
     if (!outcome.failures.empty()) return true;
-    if (jobs_.is_replay(job)) return jobs_.kept(job).failure.property == kDeterminismProperty;
+    if (jobs_.is_replay(job))
+        return jobs_.corpus_entry(job).failure.property == kDeterminismProperty;
     return jobs_.run(job) % kRepeatEvery == 0;
 }
 

@@ -42,7 +42,7 @@ struct HuntOptions {
     Ranks* ranks = nullptr;  // Other processes that run seeds, too: see assist_hunt().
     AttemptLimits of_run = {};
     int wall_seconds_of_run = 60;
-    std::vector<KeptFailure> corpus = {};  // Run first, by the shard with index 0.
+    std::vector<CorpusEntry> corpus = {};  // Run first, by the shard with index 0.
     std::string keep_in = {};              // The corpus folder for new failures.
     std::string git = {};                  // Noted in their files.
     std::function<Shrunk(const Plan&, const Failure&, const ShrinkOptions&)> shrink = {};

@@ -44,11 +44,11 @@ void ProbeRecorder::on_event(const sim::Event& event) {
         if (watch.kind != &event.kind) continue;
         // Rules compare the event with the past, so they come before it is remembered.
         std::erase_if(watch.rules, [&](const probes::Rule* rule) {
-            if (!rule->holds(event, past_)) return false;
+            if (!rule->holds(event, probe_state_)) return false;
             reached_.emplace_back(rule->name);
             return true;
         });
-        for (const probes::Memory* memory : watch.memories) memory->add(event, past_);
+        for (const probes::Memory* memory : watch.memories) memory->add(event, probe_state_);
     }
 }
 

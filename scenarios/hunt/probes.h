@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/hunt/probes/past.h"
+#include "scenarios/hunt/probes/probe_state.h"
 #include "scenarios/hunt/probes/rule.h"
 #include "sim/trace.h"
 
@@ -50,7 +50,7 @@ private:
     Watch& watch_of(const sim::FactKind& kind);
 
     sim::Trace& trace_;
-    probes::ProbeState past_;
+    probes::ProbeState probe_state_;
     std::array<std::vector<Watch>, kSlots> watches_;  // By the hash of the kind's name.
     std::vector<std::string> reached_;                // In the order of time.
 };

@@ -37,7 +37,7 @@ std::string WitnessShapes::shape_of(const std::vector<checkers::WitnessStep>& wi
     for (const checkers::WitnessStep& step : witness) {
         const std::uint64_t id = step.event.value();
         if (id == 0 || id > places_.size()) continue;
-        const Place& place = places_[id - 1];
+        const EventSource& place = places_[id - 1];
         std::string text(place.kind->name);
         if (place.process >= 0) {
             const sim::ProcessId process(static_cast<std::uint32_t>(place.process));

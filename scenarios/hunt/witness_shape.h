@@ -27,13 +27,13 @@ public:
                           const std::vector<checkers::WitnessStep>& witness) const;
 
 private:
-    struct Place {
+    struct EventSource {
         const sim::FactKind* kind;
         std::int64_t process;  // -1: a host or the network.
     };
 
     sim::Trace& trace_;
-    std::vector<Place> places_;  // By id of the event, from 1.
+    std::vector<EventSource> places_;  // By id of the event, from 1.
 };
 
 }  // namespace assize::scenarios

@@ -56,7 +56,7 @@ model::wire::Bytes ClientSocket::take_frame() {
         const auto rest = std::span(in_).subspan(std::exchange(taken_, 0));
         in_ = std::vector(rest.begin(), rest.end());
     }
-    has_spoken_ = true;
+    has_received_frame_ = true;
     return frame;
 }
 

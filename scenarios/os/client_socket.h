@@ -35,7 +35,7 @@ public:
     bool has_half_frame() const { return unread() > 0 && !has_frame(); }
     bool has_unsent() const { return !out_.empty(); }
     /// True once a frame was taken.
-    bool has_spoken() const { return has_spoken_; }
+    bool has_received_frame() const { return has_received_frame_; }
     /// True if the client has closed or reset the connection.
     bool has_ended() const { return has_ended_; }
     std::size_t buffered() const;
@@ -52,7 +52,7 @@ private:
     std::vector<std::byte> in_;
     std::size_t taken_ = 0;  // Bytes at the front of in_.
     std::deque<model::wire::Bytes> out_;
-    bool has_spoken_ = false;
+    bool has_received_frame_ = false;
     bool has_ended_ = false;
 };
 

@@ -35,9 +35,9 @@ bool needs_answers(const FaultPlan& plan) {
 FaultDriver::FaultDriver(World& world, Operator& by)
     : world_(world),
       operator_(by),
-      lives_(world),
-      node_restarts_(world, lives_),
-      tools_{world, lives_, by, nullptr} {
+      down_counts_(world),
+      node_restarts_(world, down_counts_),
+      tools_{world, down_counts_, by, nullptr} {
     if (watches_answers(world.plan())) watch_answers();
 }
 
@@ -64,13 +64,13 @@ void FaultDriver::watch_answers() {
 // --- Start of faults.
 
 void FaultDriver::begin() {
-    for (Course& course : courses_) arm(course);
-    listening_ =
-        std::ranges::any_of(courses_, [](const Course& each) { return each.when.has_value(); });
+    for (FaultProgress& course : courses_) arm(course);
+    listening_ = std::ranges::any_of(
+        courses_, [](const FaultProgress& each) { return each.when.has_value(); });
     if (listening_) world_.simulation().trace().subscribe(*this);
 }
 
-void FaultDriver::arm(Course& course) {
+void FaultDriver::arm(FaultProgress& course) {
     if (const auto* event = std::get_if<AtEvent>(&course.plan->begins)) {
         course.when.emplace(event->when, world_);
         if (event->before) course.before.emplace(*event->before, world_);
@@ -85,37 +85,37 @@ void FaultDriver::arm(Course& course) {
 void FaultDriver::on_event(const sim::Event& event) {
     if (healed_) return;
     const sim::Instant now = world_.simulation().now();
-    for (Course& course : courses_) {
-        if (!course.when || course.state != Course::State::kToCome) continue;
+    for (FaultProgress& course : courses_) {
+        if (!course.when || course.state != FaultProgress::State::kToCome) continue;
         if (now >= course.since) look_at(course, event);
     }
 }
 
-void FaultDriver::look_at(Course& course, const sim::Event& event) {
+void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {
     if (course.before && course.before->is_it(event)) {
-        course.state = Course::State::kForbidden;
+        course.state = FaultProgress::State::kForbidden;
         return;
     }
     if (!course.when->is_it(event)) return;
-    course.state = Course::State::kTrying;
+    course.state = FaultProgress::State::kTrying;
     // The current event is still being handled, so the fault begins right after it.
     sim::Simulation& simulation = world_.simulation();
     simulation.at(simulation.now() + std::get<AtEvent>(course.plan->begins).then,
                   [this, &course, id = event.id] { try_to_begin(course, id); });
 }
 
-void FaultDriver::try_to_begin(Course& course, std::optional<sim::EventId> cause) {
+void FaultDriver::try_to_begin(FaultProgress& course, std::optional<sim::EventId> cause) {
     if (healed_) return;
     auto effect = effect_of(course.plan->action, tools_);
     if (effect && kind_of(course.plan->action).area != model::FaultArea::kNetwork &&
-        std::ranges::count(effect->targets, kOutside) > 0) {
+        std::ranges::count(effect->targets, kExternalClients) > 0) {
         effect = sim::Failure(std::string("only faults of the network affect real clients"));
     }
     if (effect) {
         course.effect = std::move(*effect);
         return begin(course, cause);
     }
-    course.state = Course::State::kTrying;
+    course.state = FaultProgress::State::kTrying;
     course.why_not = effect.error();
     sim::Simulation& simulation = world_.simulation();
     simulation.at(simulation.now() + kRetry,
@@ -124,7 +124,7 @@ void FaultDriver::try_to_begin(Course& course, std::optional<sim::EventId> cause
 
 // --- Effects of faults.
 
-void FaultDriver::begin(Course& course, std::optional<sim::EventId> cause) {
+void FaultDriver::begin(FaultProgress& course, std::optional<sim::EventId> cause) {
     sim::Simulation& simulation = world_.simulation();
     const FaultKind& kind = kind_of(course.plan->action);
     const bool lasts = kind.lasting == model::Lasting::kUntilEnd;
@@ -143,25 +143,25 @@ void FaultDriver::begin(Course& course, std::optional<sim::EventId> cause) {
                                       .sides = std::move(sides)},
                     {.changed = sim::Changed::kYes, .causes = causes});
     begun_ += 1;
-    course.state = Course::State::kBegun;
+    course.state = FaultProgress::State::kBegun;
     if (course.effect->ask) return ask(course);
     course.effect->act();
     if (!lasts) return end(course);
     last(course);
 }
 
-void FaultDriver::ask(Course& course) {
-    course.state = Course::State::kAsked;
+void FaultDriver::ask(FaultProgress& course) {
+    course.state = FaultProgress::State::kAsked;
     operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
         state_answer(fiber, course, course.effect->what, course.effect->ask(fiber, admin));
-        course.state = Course::State::kBegun;
+        course.state = FaultProgress::State::kBegun;
         if (healed_ || !course.effect->ask_back) return end(course);
         last(course);
     });
 }
 
-void FaultDriver::state_answer(sim::Fiber& fiber, const Course& course, const std::string& what,
-                               const Effect::Answer& answer) {
+void FaultDriver::state_answer(sim::Fiber& fiber, const FaultProgress& course,
+                               const std::string& what, const Effect::Answer& answer) {
     fiber.incarnation().emit(
         model::OperatorAnswered{.fault = course.number,
                                 .action = std::string(name_of(course.plan->action)),
@@ -174,22 +174,22 @@ void FaultDriver::state_answer(sim::Fiber& fiber, const Course& course, const st
 }
 
 /// Schedules the end of the fault, unless it lasts until the healing.
-void FaultDriver::last(Course& course) {
+void FaultDriver::last(FaultProgress& course) {
     if (!course.plan->lasts) return;
     sim::Simulation& simulation = world_.simulation();
     simulation.at(simulation.now() + *course.plan->lasts, [this, &course] { end(course); });
 }
 
-void FaultDriver::end(Course& course) {
-    if (course.state != Course::State::kBegun) return;
-    course.state = Course::State::kOver;
+void FaultDriver::end(FaultProgress& course) {
+    if (course.state != FaultProgress::State::kBegun) return;
+    course.state = FaultProgress::State::kOver;
     if (course.effect->ask_back) return ask_back(course);
     state_end(course);
     if (course.effect->revert) course.effect->revert();
 }
 
 /// Repeats the operator's request until it succeeds. After healing has begun, one failure ends it.
-void FaultDriver::ask_back(Course& course) {
+void FaultDriver::ask_back(FaultProgress& course) {
     operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
         Effect::Answer answer;
         while (true) {
@@ -203,7 +203,7 @@ void FaultDriver::ask_back(Course& course) {
     });
 }
 
-void FaultDriver::state_end(const Course& course) {
+void FaultDriver::state_end(const FaultProgress& course) {
     const FaultKind& kind = kind_of(course.plan->action);
     world_.simulation().emit(model::FaultEnded{.fault = course.number,
                                                .action = std::string(kind.name),
@@ -216,44 +216,45 @@ void FaultDriver::state_end(const Course& course) {
 
 void FaultDriver::heal(const std::set<std::string>& living) {
     healed_ = true;
-    lives_.crash_all_but(living);
-    for (Course& course : courses_) {
+    down_counts_.crash_all_but(living);
+    for (FaultProgress& course : courses_) {
         end(course);
     }
-    lives_.heal(living);
+    down_counts_.heal(living);
     answer_rule_.reset();
 }
 
 void FaultDriver::tend(const std::set<std::string>& living) {
-    lives_.tend();
+    down_counts_.tend();
     node_restarts_.tend(living);
 }
 
 // --- Faults without effect.
 
-bool FaultDriver::began(const Course& course) {
-    using enum Course::State;
+bool FaultDriver::began(const FaultProgress& course) {
+    using enum FaultProgress::State;
     return course.state == kAsked || course.state == kBegun || course.state == kOver;
 }
 
 /// Returns the reason for which a fault had no effect, or nothing if it had one.
-std::optional<std::string> FaultDriver::why_idle(const Course& course) {
+std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) {
     constexpr auto kTooLate = "the phase of faults ended before it could begin";
     const auto* event = std::get_if<AtEvent>(&course.plan->begins);
     switch (course.state) {
-        case Course::State::kToCome: {
+        case FaultProgress::State::kToCome: {
             if (!event) return kTooLate;
             const auto matches = course.when ? course.when->matches() : 0;
             return fmt::format("no {} occurred in the phase of faults{}", to_words(event->when),
                                matches > 0 ? fmt::format(" (only {})", matches) : "");
         }
-        case Course::State::kForbidden:
+        case FaultProgress::State::kForbidden:
             return fmt::format("{} came before {}", to_words(*event->before),
                                to_words(event->when));
-        case Course::State::kTrying: return course.why_not.empty() ? kTooLate : course.why_not;
-        case Course::State::kAsked:
-        case Course::State::kBegun:
-        case Course::State::kOver: break;
+        case FaultProgress::State::kTrying:
+            return course.why_not.empty() ? kTooLate : course.why_not;
+        case FaultProgress::State::kAsked:
+        case FaultProgress::State::kBegun:
+        case FaultProgress::State::kOver: break;
     }
     const bool is_idle = course.effect->hits && course.effect->hits() == 0;
     if (!is_idle) return std::nullopt;
@@ -262,7 +263,7 @@ std::optional<std::string> FaultDriver::why_idle(const Course& course) {
 
 std::vector<RunError> FaultDriver::errors() const {
     std::vector<RunError> errors;
-    for (const Course& course : courses_) {
+    for (const FaultProgress& course : courses_) {
         const auto why = may_be_idle(*course.plan) ? std::nullopt : why_idle(course);
         if (!why) continue;
         errors.push_back({.what = fmt::format("fault {} ({}) never fired: {}", course.number + 1,
@@ -275,7 +276,7 @@ std::vector<RunError> FaultDriver::errors() const {
 
 std::vector<std::string> FaultDriver::idle() const {
     std::vector<std::string> idle;
-    for (const Course& course : courses_) {
+    for (const FaultProgress& course : courses_) {
         const auto why = may_be_idle(*course.plan) ? why_idle(course) : std::nullopt;
         if (!why) continue;
         idle.push_back(fmt::format("fault {} ({}), {}, {}: {}", course.number + 1,
@@ -287,7 +288,7 @@ std::vector<std::string> FaultDriver::idle() const {
 }
 
 std::int64_t FaultDriver::begun_idle() const {
-    return std::ranges::count_if(courses_, [](const Course& course) {
+    return std::ranges::count_if(courses_, [](const FaultProgress& course) {
         return may_be_idle(*course.plan) && began(course) && why_idle(course);
     });
 }

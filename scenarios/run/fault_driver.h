@@ -60,7 +60,7 @@ public:
 
 private:
     /// A fault of the plan and its progress.
-    struct Course {
+    struct FaultProgress {
         enum class State : std::uint8_t {
             kToCome,
             kForbidden,  // The event in `before` came first.
@@ -80,27 +80,27 @@ private:
     };
 
     void watch_answers();
-    void arm(Course& course);
-    void look_at(Course& course, const sim::Event& event);
-    void try_to_begin(Course& course, std::optional<sim::EventId> cause);
-    void begin(Course& course, std::optional<sim::EventId> cause);
-    void ask(Course& course);
-    void last(Course& course);
-    void end(Course& course);
-    void ask_back(Course& course);
-    void state_answer(sim::Fiber& fiber, const Course& course, const std::string& what,
+    void arm(FaultProgress& course);
+    void look_at(FaultProgress& course, const sim::Event& event);
+    void try_to_begin(FaultProgress& course, std::optional<sim::EventId> cause);
+    void begin(FaultProgress& course, std::optional<sim::EventId> cause);
+    void ask(FaultProgress& course);
+    void last(FaultProgress& course);
+    void end(FaultProgress& course);
+    void ask_back(FaultProgress& course);
+    void state_answer(sim::Fiber& fiber, const FaultProgress& course, const std::string& what,
                       const Effect::Answer& answer);
-    void state_end(const Course& course);
-    static std::optional<std::string> why_idle(const Course& course);
-    static bool began(const Course& course);
+    void state_end(const FaultProgress& course);
+    static std::optional<std::string> why_idle(const FaultProgress& course);
+    static bool began(const FaultProgress& course);
 
     World& world_;
     Operator& operator_;
-    DownCounts lives_;
+    DownCounts down_counts_;
     NodeRestarts node_restarts_;
     std::optional<sim::RuleGuard> answer_rule_;
     FaultTools tools_;
-    std::vector<Course> courses_;
+    std::vector<FaultProgress> courses_;
     std::vector<std::string> refusals_;
     std::int64_t begun_ = 0;
     bool listening_ = false;

@@ -64,7 +64,7 @@ void FinalRead::read(sim::Fiber& fiber, Spans spans) {
         consumer.seek(partition, span.begin);
         emit_assigned(fiber.incarnation(), partition, span.begin);
     }
-    drop_what_is_read(fiber, consumer, spans);
+    drop_finished_spans(fiber, consumer, spans);
     while (!spans.empty()) {
         const auto polled = consumer.poll(fiber, 200_ms);
         if (!polled) {
@@ -73,21 +73,21 @@ void FinalRead::read(sim::Fiber& fiber, Spans spans) {
         }
         for (const model::client::PartitionRecords& some : *polled) {
             for (const model::wire::Record& record : some.records) {
-                if (const ExternalClients* outside = world_.outside()) {
+                if (const ExternalClients* external_clients = world_.external_clients()) {
                     emit_delivered(fiber.incarnation(), some.partition,
-                                   outside->labelled(some.partition, record));
+                                   external_clients->labelled(some.partition, record));
                 } else {
                     emit_delivered(fiber.incarnation(), some.partition, record);
                 }
             }
         }
-        drop_what_is_read(fiber, consumer, spans);
+        drop_finished_spans(fiber, consumer, spans);
     }
 }
 
 /// Emits a fact for each partition that was read to its end, and removes it from `spans`.
-void FinalRead::drop_what_is_read(sim::Fiber& fiber, model::client::Consumer& consumer,
-                                  Spans& spans) {
+void FinalRead::drop_finished_spans(sim::Fiber& fiber, model::client::Consumer& consumer,
+                                    Spans& spans) {
     for (auto it = spans.begin(); it != spans.end();) {
         const auto& [partition, span] = *it;
         const auto position = consumer.position(fiber, partition, fiber.after(1_s));

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/core/setup.h"
+#include "checkers/core/run_config.h"
 #include "model/client/admin.h"
 #include "model/client/consumer.h"
 #include "model/types.h"
@@ -39,7 +39,7 @@ private:
     void read(sim::Fiber& fiber);
     Spans ask_leaders(sim::Fiber& fiber);
     void read(sim::Fiber& fiber, Spans spans);
-    void drop_what_is_read(sim::Fiber& fiber, model::client::Consumer& consumer, Spans& spans);
+    void drop_finished_spans(sim::Fiber& fiber, model::client::Consumer& consumer, Spans& spans);
 
     World& world_;
     std::map<model::TopicPartition, model::Offset> ends_;

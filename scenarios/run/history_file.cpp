@@ -212,10 +212,11 @@ std::string HistoryRecorder::name_of(const sim::Event& event) const {
 }
 
 HistoryRecorder::Reader& HistoryRecorder::reader_of(const sim::Event& event) {
-    const Life life{name_of(event), event.emitter ? event.emitter->incarnation.value() : 0};
-    const auto found = readers_.find(life);
+    const Incarnation incarnation{name_of(event),
+                                  event.emitter ? event.emitter->incarnation.value() : 0};
+    const auto found = readers_.find(incarnation);
     if (found != readers_.end()) return found->second;
-    return readers_.emplace(life, Reader{.process = next_process_++}).first->second;
+    return readers_.emplace(incarnation, Reader{.process = next_process_++}).first->second;
 }
 
 void HistoryRecorder::begin_poll(const sim::Event& event, Reader& reader) {
@@ -260,8 +261,8 @@ std::string HistoryRecorder::to_json_lines() const {
 }
 
 std::optional<std::int64_t> HistoryRecorder::process_of(std::string_view consumer) const {
-    for (const auto& [life, reader] : readers_) {
-        if (life.first == consumer) return reader.process;
+    for (const auto& [incarnation, reader] : readers_) {
+        if (incarnation.first == consumer) return reader.process;
     }
     return std::nullopt;
 }

@@ -93,7 +93,7 @@ private:
         sim::Instant at = sim::Instant::origin();          // Time of that operation.
         std::set<std::string> owned = {};                  // Assigned by its group.
     };
-    using Life = std::pair<std::string, std::uint32_t>;
+    using Incarnation = std::pair<std::string, std::uint32_t>;
 
     void on(const sim::Event& event, const model::SendInvoked& fact);
     void on(const sim::Event& event, const model::SendEnded& fact);
@@ -136,7 +136,7 @@ private:
     std::map<std::tuple<std::string, std::int64_t, std::string>, std::size_t> open_commits_;
     std::map<std::string, std::size_t, std::less<>> sends_by_value_;
     std::map<std::string, std::vector<std::int64_t>> free_processes_;  // By producer.
-    std::map<Life, Reader> readers_;
+    std::map<Incarnation, Reader> readers_;
     std::int64_t next_process_ = 0;
 };
 

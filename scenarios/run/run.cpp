@@ -82,7 +82,9 @@ public:
                        .priority_changes = plan.schedule.changes,
                        .link = plan.link,
                        .reproduce = options.reproduce,
-                       .date_shift = options.outside ? options.outside->date_shift() : 0_s}),
+                       .date_shift = options.external_clients
+                                         ? options.external_clients->date_shift()
+                                         : 0_s}),
           checkers_(run_config(plan), simulation_.trace(),
                     {.on_violation = [this](std::string_view) { violated_ = true; }}) {}
     /// Ends the fibers first: in a run that was stopped, they still use the objects below.
@@ -106,7 +108,9 @@ private:
     void finish();
 
     void begin(model::Phase phase);
-    bool is_serving() const { return options_.outside && options_.outside->is_open(); }
+    bool is_serving() const {
+        return options_.external_clients && options_.external_clients->is_open();
+    }
     bool spend_phase(sim::Duration duration);
     bool go_on(sim::Duration duration);
     template <class Predicate>
@@ -194,8 +198,8 @@ bool Run::boot() {
         return false;
     }
     topics_ = std::make_unique<Topics>(*world_, *operator_);
-    const bool there =
-        await(kBootLimit, [&] { return topics_->are_there() || !topics_->errors().empty(); });
+    const bool there = await(
+        kBootLimit, [&] { return topics_->are_topics_ready() || !topics_->errors().empty(); });
     for (const std::string& error : topics_->errors()) give_up(error);
     if (!there && !result_.stopped_early) give_up("the topics were not created in time");
     return there && result_.errors.empty();
@@ -203,7 +207,7 @@ bool Run::boot() {
 
 bool Run::warm_up() {
     begin(model::Phase::kWarmUp);
-    if (options_.outside) options_.outside->open(*world_, checkers_.setup());
+    if (options_.external_clients) options_.external_clients->open(*world_, checkers_.setup());
     auto workload = Workloads::start(*world_);
     if (!workload) {
         give_up(workload.error());
@@ -243,26 +247,26 @@ bool Run::heal() {
     if (!find_living()) return false;
     faults_->heal(living_);
     while (is_serving() && go_on(kStep)) faults_->tend(living_);
-    const RecoveryCheck wholeness(*world_, living_);
+    const RecoveryCheck recovery_check(*world_, living_);
     const bool whole = await(plan_.phases.healing.within, [&] {
         faults_->tend(living_);
-        return wholeness.is_whole();
+        return recovery_check.is_whole();
     });
     // A wait that was cut short says nothing about the cluster or its clients.
     if (has_to_stop()) return false;
-    const std::string missing = whole ? wholeness.stuck_moves() : wholeness.missing();
+    const std::string missing = whole ? recovery_check.stuck_moves() : recovery_check.missing();
     if (whole && !missing.empty()) result_.notes.push_back(missing);
     state(model::HealingEnded{
-        .whole = whole, .excused = !whole && wholeness.is_excused(), .lacks = missing});
+        .whole = whole, .excused = !whole && recovery_check.is_excused(), .lacks = missing});
     await(kOperatorLimit, [&] { return operator_->jobs() == 0; });
     const bool ended =
         await(workload_->longest_send(), [&] { return workload_->sends_have_ended(); });
     if (has_to_stop()) return false;
     state(model::SendsAwaited{.ended = ended});
-    if (!plan_.pipelines.empty() && !options_.outside) drain_pipelines();
+    if (!plan_.pipelines.empty() && !options_.external_clients) drain_pipelines();
     if (!go_on(kSettling)) return false;
     // A late effect of a fault, such as an election, must not make the final read miss partitions.
-    if (whole) await(plan_.phases.healing.within, [&] { return wholeness.is_whole(); });
+    if (whole) await(plan_.phases.healing.within, [&] { return recovery_check.is_whole(); });
     return !has_to_stop();
 }
 
@@ -280,7 +284,7 @@ bool Run::final_check() {
     final_read_ = std::make_unique<FinalRead>(*world_);
     await(plan_.phases.healing.within, [&] { return final_read_->is_done(); });
     const bool has_late_input = !workload_->pipelines_have_read(final_read_->ends());
-    if (has_transactions(plan_) && !options_.outside) {
+    if (has_transactions(plan_) && !options_.external_clients) {
         committed_read_ = std::make_unique<CommittedRead>(*world_);
     }
     await(plan_.phases.healing.within + longest_join(checkers_.contract().setup()),
@@ -321,7 +325,7 @@ void Run::finish() {
         result_.stats.records_acked = workload_->acknowledged();
         result_.stats.records_delivered = workload_->delivered();
     }
-    if (options_.outside) options_.outside->report(result_);
+    if (options_.external_clients) options_.external_clients->report(result_);
     result_.verdict = checkers_.finish(expectations(plan_));
     if (options_.on_verdict) options_.on_verdict(result_.verdict);
     observers_.clear();
@@ -335,7 +339,7 @@ void Run::begin(model::Phase phase) {
 
 /// Like go_on(), but ends when real clients have finished.
 bool Run::spend_phase(sim::Duration duration) {
-    if (!options_.outside) return go_on(duration);
+    if (!options_.external_clients) return go_on(duration);
     await(duration, [&] { return !is_serving(); });
     return !has_to_stop();
 }
@@ -347,7 +351,7 @@ bool Run::go_on(sim::Duration duration) {
         if (has_to_stop()) return false;
         const sim::Instant next = std::min(simulation_.now() + kStep, limit);
         if (is_serving()) {
-            options_.outside->run_until(next);
+            options_.external_clients->run_until(next);
         } else {
             simulation_.run_until(next);
         }

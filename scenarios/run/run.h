@@ -17,7 +17,8 @@ namespace assize::scenarios {
 
 class ExternalClients;
 
-/// Options of a run. Except for `outside` they do not change its events, only when it is stopped.
+/// Options of a run. Except for `external_clients` they do not change its events, only when it is
+/// stopped.
 struct RunOptions {
     std::string reproduce = {};   // The command that repeats this run, for messages.
     std::string trace_file = {};  // File for all facts, zstd-compressed. Empty: no file.
@@ -33,7 +34,8 @@ struct RunOptions {
     std::function<bool()> interrupted = {};
     bool stop_at_violation = false;                              // Of a white-box invariant.
     sim::Duration max_time = sim::Duration::seconds(24 * 3600);  // Virtual.
-    ExternalClients* outside = nullptr;  // Real clients. Null: the clients of the plan run.
+    ExternalClients* external_clients =
+        nullptr;  // Real clients. Null: the clients of the plan run.
     /// Called periodically with the number of events. Returns true at a limit of the caller.
     std::function<bool(std::uint64_t)> over_limit = {};
     /// Called after the last event, before the run is judged.

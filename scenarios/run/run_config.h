@@ -1,6 +1,6 @@
 #pragma once
 
-#include "checkers/core/setup.h"
+#include "checkers/core/run_config.h"
 #include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {

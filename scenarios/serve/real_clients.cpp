@@ -38,7 +38,7 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     if (const auto* image = world.cluster().image()) {
         for (const auto& [name, id] : image->topics.ids_by_name()) names.add(to_string(id), name);
     }
-    sim::Process& process = world.add_outside(*this);
+    sim::Process& process = world.add_external_clients(*this);
     recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names));
     gateway_ = std::make_unique<Gateway>(process, std::move(brokers), *recorder_);
     source_.on_ready(*gateway_);

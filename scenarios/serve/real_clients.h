@@ -11,7 +11,7 @@
 
 namespace assize::scenarios::serve {
 
-/// The real clients of one run, live or recorded: see RunOptions::outside.
+/// The real clients of one run, live or recorded: see RunOptions::external_clients.
 /// Requires: the plan of the run comes from with_listeners(); this object outlives the run.
 class RealClients final : public ExternalClients {
 public:

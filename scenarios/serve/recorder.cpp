@@ -129,13 +129,14 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
     ObservedProducer*& known =
         producer_of_[{id ? id->value() : -1, id ? "" : client, request.acks}];
     if (known || processes_.is_full()) return known;
-    const sim::Incarnation life = processes_.add_producer(exchange.header->client_id.value_or(""));
-    setup_.producers.push_back({.name = life.process().name(),
+    const sim::Incarnation incarnation =
+        processes_.add_producer(exchange.header->client_id.value_or(""));
+    setup_.producers.push_back({.name = incarnation.process().name(),
                                 .acks = request.acks,
                                 .enable_idempotence = id.has_value(),
                                 .transactional_id = request.transactional_id.value_or(""),
                                 .is_real = true});
-    known = &producers_.emplace_back(life, setup_.producers.back(), names_);
+    known = &producers_.emplace_back(incarnation, setup_.producers.back(), names_);
     return known;
 }
 
@@ -146,11 +147,11 @@ void Recorder::on_fetch(Exchange& exchange, model::wire::Reader& body) {
     const bool reads_committed = request->isolation_level == 1;
     ObservedConsumer*& known = consumer_of_[{exchange.client.process().name(), reads_committed}];
     if (!known) {
-        const sim::Incarnation life =
+        const sim::Incarnation incarnation =
             processes_.add_consumer(exchange.header->client_id.value_or(""));
         setup_.consumers.push_back(
-            {.name = life.process().name(), .reads_committed = reads_committed});
-        known = &consumers_.emplace_back(life, setup_.consumers.back(), names_, topics_);
+            {.name = incarnation.process().name(), .reads_committed = reads_committed});
+        known = &consumers_.emplace_back(incarnation, setup_.consumers.back(), names_, topics_);
     }
     exchange.client = known->incarnation();
     exchange.consumer = known;

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "checkers/core/setup.h"
+#include "checkers/core/run_config.h"
 #include "model/types.h"
 #include "model/wire/record.h"
 #include "sim/time.h"
@@ -13,7 +13,7 @@ class World;
 struct RunResult;
 
 /// The name of the host of all real clients, and of the process that has their connections.
-inline constexpr std::string_view kOutside = "outside";
+inline constexpr std::string_view kExternalClients = "outside";
 
 /// Returns false for the topics whose records checkers ignore: all with an internal name.
 constexpr bool is_checked_topic(std::string_view name) {

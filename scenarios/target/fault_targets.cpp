@@ -99,7 +99,7 @@ NamesResult member_of(const World& world, std::string_view group, std::size_t nu
     if (number >= members.size()) {
         return nobody(fmt::format("{} has {} members", group, members.size()));
     }
-    if (world.outside()) return world.clients();
+    if (world.external_clients()) return world.clients();
     const std::string& name = members[number];
     if (!world.is_client(name)) return nobody(fmt::format("{} has not joined {}", name, group));
     return Names{name};
@@ -132,7 +132,7 @@ NamesResult by_group(const World& world, std::string_view target) {
         if (!active) return nobody("there is no active controller");
         return Names{world.name_of(*active)};
     }
-    if (world.outside()) return world.clients();  // They replace each client of the plan.
+    if (world.external_clients()) return world.clients();  // They replace each client of the plan.
     return nobody(fmt::format("there is no '{}'", target));
 }
 

@@ -29,7 +29,7 @@ std::vector<model::TopicPartition> all_partitions(const World& world) {
 RecoveryCheck::RecoveryCheck(const World& world, std::set<std::string> living)
     : world_(world), living_(std::move(living)) {}
 
-bool RecoveryCheck::is_to_live(model::BrokerId broker) const {
+bool RecoveryCheck::must_be_alive(model::BrokerId broker) const {
     return living_.contains(world_.name_of(broker));
 }
 
@@ -44,8 +44,9 @@ bool RecoveryCheck::has_a_quorum() const {
 bool RecoveryCheck::is_whole() const {
     const auto* image = world_.cluster().image();
     return has_a_quorum() && image && brokers_missing(*image).empty() &&
-           std::ranges::all_of(all_partitions(world_),
-                               [&](const auto& partition) { return lacks_of(partition).empty(); });
+           std::ranges::all_of(all_partitions(world_), [&](const auto& partition) {
+               return missing_in(partition).empty();
+           });
 }
 
 std::string RecoveryCheck::missing() const {
@@ -55,7 +56,8 @@ std::string RecoveryCheck::missing() const {
     if (!image) return "there is no controller";
     std::vector<std::string> lacks = brokers_missing(*image);
     for (const model::TopicPartition& partition : all_partitions(world_)) {
-        if (std::string lack = lacks_of(partition); !lack.empty()) lacks.push_back(std::move(lack));
+        if (std::string lack = missing_in(partition); !lack.empty())
+            lacks.push_back(std::move(lack));
     }
     return fmt::format("{}", fmt::join(lacks, ", "));
 }
@@ -76,7 +78,7 @@ std::vector<std::string> RecoveryCheck::brokers_missing(
     return missing;
 }
 
-std::string RecoveryCheck::lacks_of(const model::TopicPartition& partition) const {
+std::string RecoveryCheck::missing_in(const model::TopicPartition& partition) const {
     const auto* state = world_.registration(partition);
     if (!state) return to_string(partition) + " does not exist";
     if (!state->leader) {
@@ -84,12 +86,12 @@ std::string RecoveryCheck::lacks_of(const model::TopicPartition& partition) cons
                            in_braces(state->isr),
                            state->elr.empty() ? "" : ", its ELR " + in_braces(state->elr));
     }
-    if (!is_to_live(*state->leader)) {
+    if (!must_be_alive(*state->leader)) {
         return fmt::format("{} is led by {}, which is down", to_string(partition),
                            world_.name_of(*state->leader));
     }
     const bool in_sync = std::ranges::all_of(state->replicas, [&](model::BrokerId replica) {
-        return !is_to_live(replica) || model::metadata::contains(state->isr, replica);
+        return !must_be_alive(replica) || model::metadata::contains(state->isr, replica);
     });
     if (!in_sync) {
         return fmt::format("the ISR of {} is {} of {}", to_string(partition), in_braces(state->isr),
@@ -105,7 +107,7 @@ std::vector<std::string> RecoveryCheck::names_of_dead(
     const model::metadata::BrokerIds& brokers) const {
     std::vector<std::string> names;
     for (const model::BrokerId broker : brokers) {
-        if (!is_to_live(broker)) names.push_back(world_.name_of(broker));
+        if (!must_be_alive(broker)) names.push_back(world_.name_of(broker));
     }
     return names;
 }
@@ -131,7 +133,7 @@ bool RecoveryCheck::is_excused() const {
     const auto* image = world_.cluster().image();
     if (!image || !brokers_missing(*image).empty()) return false;
     return std::ranges::all_of(all_partitions(world_), [&](const auto& partition) {
-        return lacks_of(partition).empty() || cannot_be_led(partition);
+        return missing_in(partition).empty() || cannot_be_led(partition);
     });
 }
 
@@ -140,7 +142,7 @@ bool RecoveryCheck::cannot_be_led(const model::TopicPartition& partition) const 
     const auto* state = world_.registration(partition);
     if (!state || state->leader) return false;
     const auto nobody = [&](const model::metadata::BrokerIds& brokers) {
-        return std::ranges::none_of(brokers, [&](auto broker) { return is_to_live(broker); });
+        return std::ranges::none_of(brokers, [&](auto broker) { return must_be_alive(broker); });
     };
     return nobody(state->isr) && nobody(state->elr);
 }

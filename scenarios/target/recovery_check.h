@@ -27,10 +27,10 @@ public:
     std::string stuck_moves() const;
 
 private:
-    bool is_to_live(model::BrokerId broker) const;
+    bool must_be_alive(model::BrokerId broker) const;
     bool has_a_quorum() const;
     std::vector<std::string> brokers_missing(const model::metadata::MetadataImage& image) const;
-    std::string lacks_of(const model::TopicPartition& partition) const;
+    std::string missing_in(const model::TopicPartition& partition) const;
     std::vector<std::string> names_of_dead(const model::metadata::BrokerIds& brokers) const;
     bool cannot_be_led(const model::TopicPartition& partition) const;
 

@@ -66,9 +66,9 @@ sim::Process& World::add_helper(const std::string& name, sim::FiberBody body,
     return process;
 }
 
-sim::Process& World::add_outside(const ExternalClients& outside) {
-    outside_ = &outside;
-    const std::string& name = clients_.emplace_back(kOutside);
+sim::Process& World::add_external_clients(const ExternalClients& external_clients) {
+    external_clients_ = &external_clients;
+    const std::string& name = clients_.emplace_back(kExternalClients);
     return add_helper(name, [](sim::Fiber& fiber) { fiber.wait(nullptr, sim::Deadline::never()); });
 }
 
@@ -112,7 +112,7 @@ Workload* World::user_of(std::string_view client) const {
 }
 
 std::vector<model::TopicPartition> World::partitions() const {
-    if (const auto* image = outside_ ? cluster_->image() : nullptr) {
+    if (const auto* image = external_clients_ ? cluster_->image() : nullptr) {
         std::vector<model::TopicPartition> existing;
         for (const auto& [name, id] : image->topics.ids_by_name()) {
             if (!is_checked_topic(name)) continue;

@@ -54,10 +54,11 @@ public:
     sim::Process& add_helper(const std::string& name, sim::FiberBody body,
                              const ClientHost& host = {});
 
-    /// Adds the host of real clients as the only client. Requires: `outside` outlives this object.
-    sim::Process& add_outside(const ExternalClients& outside);
+    /// Adds the host of real clients as the only client. Requires: `external_clients` outlives this
+    /// object.
+    sim::Process& add_external_clients(const ExternalClients& external_clients);
     /// Returns null if the run has no real clients.
-    const ExternalClients* outside() const { return outside_; }
+    const ExternalClients* external_clients() const { return external_clients_; }
 
     /// Requires, for all functions below: a process has that name.
     sim::Process& process(std::string_view name) const;
@@ -98,7 +99,7 @@ private:
 
     sim::Simulation& simulation_;
     const Plan& plan_;
-    const ExternalClients* outside_ = nullptr;
+    const ExternalClients* external_clients_ = nullptr;
     std::unique_ptr<model::Cluster> cluster_;
     std::vector<std::string> brokers_;
     std::vector<std::string> controllers_;

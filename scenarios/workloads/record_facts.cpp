@@ -10,9 +10,9 @@ namespace assize::scenarios {
 
 namespace {
 
-sim::Subject subject_of(const sim::Incarnation& life, const std::string& partition,
+sim::Subject subject_of(const sim::Incarnation& incarnation, const std::string& partition,
                         model::Offset offset) {
-    sim::Trace& trace = life.process().simulation().trace();
+    sim::Trace& trace = incarnation.process().simulation().trace();
     return {"records", trace.intern(partition), offset.value(), offset.value() + 1};
 }
 
@@ -30,19 +30,19 @@ std::string_view text_of(const model::wire::Record& record) {
     return value.substr(space + 1, value.find(' ', space + 1) - space - 1);
 }
 
-void emit_assigned(const sim::Incarnation& life, const model::TopicPartition& partition,
+void emit_assigned(const sim::Incarnation& incarnation, const model::TopicPartition& partition,
                    std::optional<model::Offset> from) {
     const std::string name = to_string(partition);
     model::ReaderAssigned fact{.partition = name, .from = std::nullopt};
     std::vector<sim::Subject> subjects;
     if (from) {
         fact.from = from->value();
-        subjects.push_back(subject_of(life, name, *from));
+        subjects.push_back(subject_of(incarnation, name, *from));
     }
-    life.emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
+    incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
 }
 
-void emit_delivered(const sim::Incarnation& life, const model::TopicPartition& partition,
+void emit_delivered(const sim::Incarnation& incarnation, const model::TopicPartition& partition,
                     const model::wire::Record& record) {
     const std::string name = to_string(partition);
     model::RecordDelivered fact{.partition = name,
@@ -50,34 +50,34 @@ void emit_delivered(const sim::Incarnation& life, const model::TopicPartition& p
                                 .key = std::nullopt,
                                 .value = identity(record)};
     if (record.key) fact.key = std::string(record.key->text());
-    life.emit(fact,
-              {.changed = sim::Changed::kYes, .subjects = {subject_of(life, name, record.offset)}});
+    incarnation.emit(fact, {.changed = sim::Changed::kYes,
+                            .subjects = {subject_of(incarnation, name, record.offset)}});
 }
 
-void emit_processed(const sim::Incarnation& life, std::string_view group,
+void emit_processed(const sim::Incarnation& incarnation, std::string_view group,
                     const model::TopicPartition& partition, model::Offset offset,
                     std::string_view value) {
     const std::string name = to_string(partition);
-    life.emit(
+    incarnation.emit(
         model::RecordProcessed{
             .group = group, .partition = name, .offset = offset.value(), .value = value},
-        {.changed = sim::Changed::kYes, .subjects = {subject_of(life, name, offset)}});
+        {.changed = sim::Changed::kYes, .subjects = {subject_of(incarnation, name, offset)}});
 }
 
-void emit_transformed(const sim::Incarnation& life, const Transformation& made) {
+void emit_transformed(const sim::Incarnation& incarnation, const Transformation& made) {
     const std::string name = to_string(made.partition);
-    sim::Trace& trace = life.process().simulation().trace();
-    life.emit(
-        model::RecordTransformed{.group = made.group,
-                                 .partition = name,
-                                 .offset = made.record.offset.value(),
-                                 .value = identity(made.record),
-                                 .output = made.output,
-                                 .send = made.send,
-                                 .transaction = made.transaction},
-        {.changed = sim::Changed::kYes,
-         .subjects = {subject_of(life, name, made.record.offset),
-                      {"send", trace.intern(life.process().name()), made.send, made.send + 1}}});
+    sim::Trace& trace = incarnation.process().simulation().trace();
+    incarnation.emit(model::RecordTransformed{.group = made.group,
+                                              .partition = name,
+                                              .offset = made.record.offset.value(),
+                                              .value = identity(made.record),
+                                              .output = made.output,
+                                              .send = made.send,
+                                              .transaction = made.transaction},
+                     {.changed = sim::Changed::kYes,
+                      .subjects = {subject_of(incarnation, name, made.record.offset),
+                                   {"send", trace.intern(incarnation.process().name()), made.send,
+                                    made.send + 1}}});
 }
 
 }  // namespace assize::scenarios

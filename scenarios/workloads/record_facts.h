@@ -20,13 +20,13 @@ std::string_view text_of(const model::wire::Record& record);
 
 /// Emits that an application assigns a partition to its consumer, which starts at `from`, or if
 /// unset as auto.offset.reset requires.
-void emit_assigned(const sim::Incarnation& life, const model::TopicPartition& partition,
+void emit_assigned(const sim::Incarnation& incarnation, const model::TopicPartition& partition,
                    std::optional<model::Offset> from);
 /// Emits that a consumer returned a record to its application.
-void emit_delivered(const sim::Incarnation& life, const model::TopicPartition& partition,
+void emit_delivered(const sim::Incarnation& incarnation, const model::TopicPartition& partition,
                     const model::wire::Record& record);
 /// Emits that the application of a group has processed a record. `value`: its identity().
-void emit_processed(const sim::Incarnation& life, std::string_view group,
+void emit_processed(const sim::Incarnation& incarnation, std::string_view group,
                     const model::TopicPartition& partition, model::Offset offset,
                     std::string_view value);
 
@@ -39,6 +39,6 @@ struct Transformation {
     std::int64_t send;
     std::optional<std::int64_t> transaction;
 };
-void emit_transformed(const sim::Incarnation& life, const Transformation& made);
+void emit_transformed(const sim::Incarnation& incarnation, const Transformation& made);
 
 }  // namespace assize::scenarios

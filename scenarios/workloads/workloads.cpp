@@ -36,7 +36,7 @@ std::vector<model::TopicPartition> partitions_of(const World& world, const Consu
 
 sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& world) {
     std::unique_ptr<Workloads> workload(new Workloads(world));
-    if (world.outside()) return workload;
+    if (world.external_clients()) return workload;
     for (const ConsumerPlan& plan : world.plan().consumers) {
         if (auto added = workload->add_consumer(plan); !added) return sim::Failure(added.error());
     }
@@ -225,7 +225,7 @@ Topics::Topics(World& world, Operator& by) : world_(world) {
     }
 }
 
-bool Topics::are_there() const {
+bool Topics::are_topics_ready() const {
     if (made_ < world_.plan().topics.size()) return false;
     return std::ranges::all_of(world_.partitions(), [&](const auto& partition) {
         const auto* state = world_.registration(partition);

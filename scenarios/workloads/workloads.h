@@ -82,7 +82,7 @@ public:
     Topics(World& world, Operator& by);
 
     /// Returns true if all topics exist, and all their replicas are in sync.
-    bool are_there() const;
+    bool are_topics_ready() const;
     /// Returns the errors of topics that could not be created.
     const std::vector<std::string>& errors() const { return errors_; }
 

@@ -15,8 +15,8 @@ PropertyVerdict judged(std::string name, Status status, Promise promise = Promis
     return {.name = std::move(name), .promise = promise, .reason = "", .status = status};
 }
 
-ImpactTotal harm(Harm kind, std::string property = "") {
-    return {.harm = kind,
+ImpactTotal impact(Impact kind, std::string property = "") {
+    return {.impact = kind,
             .records = 3,
             .of = 10,
             .what = "records",
@@ -26,10 +26,10 @@ ImpactTotal harm(Harm kind, std::string property = "") {
 
 /// The kind of the lead, and the property that explains it.
 std::pair<Lead::Kind, std::string> lead(std::vector<PropertyVerdict> properties,
-                                        std::vector<ImpactTotal> harms,
+                                        std::vector<ImpactTotal> impacts,
                                         std::vector<Expectation> expectations = {}) {
     Verdict verdict = sum_up(std::move(properties), std::move(expectations));
-    verdict.account.harms = std::move(harms);
+    verdict.run_impact.impacts = std::move(impacts);
     const Lead found = lead_of(verdict);
     EXPECT_EQ(verdict.leading(), found.property);
     return {found.kind, found.property ? found.property->name : ""};
@@ -45,16 +45,16 @@ TEST(Lead, IsTheBrokenPromiseThatDidTheWorstHarm) {
     const std::vector<PropertyVerdict> broken{judged("control", Status::kViolated),
                                               judged("loss", Status::kViolated),
                                               judged("order", Status::kViolated)};
-    EXPECT_EQ(lead(broken, {harm(Harm::kLost, "loss"), harm(Harm::kReordered, "order")}),
+    EXPECT_EQ(lead(broken, {impact(Impact::kLost, "loss"), impact(Impact::kReordered, "order")}),
               Found(Lead::Kind::kBroken, "loss"));
     EXPECT_EQ(lead(broken, {}), Found(Lead::Kind::kBroken, "control"));
 }
 
 TEST(Lead, IsALossThatNothingPromisedToPrevent) {
     const auto loss = judged("loss", Status::kViolated, Promise::kNone);
-    EXPECT_EQ(lead({loss, judged("a", Status::kHeld)}, {harm(Harm::kLost, "loss")}),
+    EXPECT_EQ(lead({loss, judged("a", Status::kHeld)}, {impact(Impact::kLost, "loss")}),
               Found(Lead::Kind::kRecords, "loss"));
-    EXPECT_EQ(lead({loss, judged("a", Status::kViolated)}, {harm(Harm::kLost, "loss")}),
+    EXPECT_EQ(lead({loss, judged("a", Status::kViolated)}, {impact(Impact::kLost, "loss")}),
               Found(Lead::Kind::kBroken, "a"));
 }
 
@@ -62,18 +62,18 @@ TEST(Lead, IsWhatTheScenarioExpectsUnlessRecordsWereLost) {
     const std::vector<PropertyVerdict> broken{judged("once", Status::kViolated, Promise::kNone),
                                               judged("order", Status::kViolated, Promise::kNone)};
     const std::vector<Expectation> expected{{"order", Status::kViolated}};
-    const ImpactTotal repeated = harm(Harm::kRepeated, "once");
-    const ImpactTotal reordered = harm(Harm::kReordered, "order");
+    const ImpactTotal repeated = impact(Impact::kRepeated, "once");
+    const ImpactTotal reordered = impact(Impact::kReordered, "order");
     EXPECT_EQ(lead(broken, {repeated, reordered}), Found(Lead::Kind::kRecords, "once"));
     EXPECT_EQ(lead(broken, {repeated, reordered}, expected), Found(Lead::Kind::kRecords, "order"));
     EXPECT_EQ(lead(broken, {repeated}, expected), Found(Lead::Kind::kExpected, "order"));
-    EXPECT_EQ(lead(broken, {harm(Harm::kLost), reordered}, expected),
+    EXPECT_EQ(lead(broken, {impact(Impact::kLost), reordered}, expected),
               Found(Lead::Kind::kRecords, ""));
 }
 
 TEST(Lead, IsAnExpectationThatIsNotMet) {
     EXPECT_EQ(
-        lead({judged("a", Status::kHeld)}, {harm(Harm::kRefused)}, {{"a", Status::kViolated}}),
+        lead({judged("a", Status::kHeld)}, {impact(Impact::kRefused)}, {{"a", Status::kViolated}}),
         Found(Lead::Kind::kNotAsExpected, "a"));
     EXPECT_EQ(lead({judged("a", Status::kHeld)}, {}, {{"b", Status::kViolated}}),
               Found(Lead::Kind::kNotAsExpected, ""));
@@ -81,18 +81,18 @@ TEST(Lead, IsAnExpectationThatIsNotMet) {
 
 TEST(Lead, IsAnOpenQuestionBeforeWhatIsStuckOrRefused) {
     const auto open = judged("a", Status::kUndecided);
-    EXPECT_EQ(lead({open}, {harm(Harm::kStuck, "a"), harm(Harm::kRefused)}),
+    EXPECT_EQ(lead({open}, {impact(Impact::kStuck, "a"), impact(Impact::kRefused)}),
               Found(Lead::Kind::kUndecided, "a"));
-    EXPECT_EQ(lead({open}, {harm(Harm::kRepeated)}), Found(Lead::Kind::kRecords, ""));
-    EXPECT_EQ(lead({}, {harm(Harm::kRefused)}), Found(Lead::Kind::kHarm, ""));
+    EXPECT_EQ(lead({open}, {impact(Impact::kRepeated)}), Found(Lead::Kind::kRecords, ""));
+    EXPECT_EQ(lead({}, {impact(Impact::kRefused)}), Found(Lead::Kind::kImpact, ""));
 }
 
 TEST(Strictness, AcceptsRefusalsAndElectionsAlone) {
-    EXPECT_FALSE(has_harm_beyond_refusals({}));
-    EXPECT_FALSE(
-        has_harm_beyond_refusals({.harms = {harm(Harm::kRefused), harm(Harm::kUnstable)}}));
-    EXPECT_TRUE(has_harm_beyond_refusals({.harms = {harm(Harm::kStuck)}}));
-    EXPECT_TRUE(has_harm_beyond_refusals({.harms = {harm(Harm::kLost)}}));
+    EXPECT_FALSE(has_impact_beyond_refusals({}));
+    EXPECT_FALSE(has_impact_beyond_refusals(
+        {.impacts = {impact(Impact::kRefused), impact(Impact::kUnstable)}}));
+    EXPECT_TRUE(has_impact_beyond_refusals({.impacts = {impact(Impact::kStuck)}}));
+    EXPECT_TRUE(has_impact_beyond_refusals({.impacts = {impact(Impact::kLost)}}));
 }
 
 }  // namespace

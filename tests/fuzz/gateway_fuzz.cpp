@@ -50,7 +50,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                     .topics = {{.name = "orders", .replication_factor = 1}}};
     serve::Recording recording(session);
     serve::RealClients clients(session.header, recording);
-    const RunResult result = run(*with_listeners(plan, session.header), {.outside = &clients});
+    const RunResult result =
+        run(*with_listeners(plan, session.header), {.external_clients = &clients});
     INVARIANT(!result.crash && result.errors.empty(), "the cluster survives any request");
     INVARIANT(result.verdict.result == checkers::Result::kHeld, "no request breaks a promise");
     return 0;

@@ -8,13 +8,13 @@ assize_test(
   reports_pages_test
   LABEL reports
   SOURCES
-  terminal/account_words_test.cpp
+  terminal/summary_text_test.cpp
   words/describe_test.cpp
   trace/event_filter_test.cpp
   trace/group_history_test.cpp
   html/html_report_test.cpp
   trace/replica_state_test.cpp
-  terminal/run_account_words_test.cpp
+  terminal/run_impact_text_test.cpp
   terminal/terminal_test.cpp
   trace/transaction_history_test.cpp
   json/verdict_json_test.cpp

@@ -125,7 +125,7 @@ sim::EventId tell_of_the_rebalance(GroupTeller& story) {
     return taken;
 }
 
-checkers::GroupAccount account_of_billing(const std::vector<checkers::WitnessStep>& witness) {
+checkers::GroupSummary account_of_billing(const std::vector<checkers::WitnessStep>& witness) {
     return {
         .group = std::string(kBilling),
         .processed_once = 812,

@@ -71,7 +71,7 @@ RunSummary quiet_run() {
                                 held("durability.acked-survives", {{"acknowledged", 42}}),
                                 held("order.partition", {{"records", 41}}),
                             },
-                        .account = {.sent = 42, .acknowledged = 42}}};
+                        .run_impact = {.sent = 42, .acknowledged = 42}}};
 }
 
 RunSummary losing_run(int sends_before) {
@@ -79,13 +79,13 @@ RunSummary losing_run(int sends_before) {
     run.stats.events = 39 + 7 * (sends_before - 2);
     run.verdict.result = checkers::Result::kViolated;
     run.verdict.properties[1] = lost_record(sends_before);
-    run.verdict.account.lost = 1;
-    run.verdict.account.harms = {{.harm = checkers::Harm::kLost,
-                                  .records = 1,
-                                  .of = 42,
-                                  .what = "acknowledged records",
-                                  .property = "durability.acked-survives",
-                                  .sentence = ""}};
+    run.verdict.run_impact.lost = 1;
+    run.verdict.run_impact.impacts = {{.impact = checkers::Impact::kLost,
+                                       .records = 1,
+                                       .of = 42,
+                                       .what = "acknowledged records",
+                                       .property = "durability.acked-survives",
+                                       .sentence = ""}};
     return run;
 }
 

@@ -216,7 +216,7 @@ checkers::PropertyVerdict torn_transaction(const std::vector<checkers::WitnessSt
 }
 
 /// The account of a pipeline that ran beside it.
-checkers::PipelineAccount account_of_enrich(const std::vector<checkers::WitnessStep>& witness) {
+checkers::PipelineSummary account_of_enrich(const std::vector<checkers::WitnessStep>& witness) {
     return {
         .group = "enrich",
         .output = "totals",

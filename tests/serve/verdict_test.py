@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """The verdict about a real client is true, even if all its records are equal.
-ASSIZE_REWRITE=1 records the session in kept/ anew, after a change of the trace that is meant.
+ASSIZE_REWRITE=1 records the session in recorded/ anew, after a change of the trace that is meant.
 
     verdict_test.py PROGRAM
 """
@@ -16,7 +16,7 @@ from own_client import DELETE_TOPICS, Client, batch, fetch, produce, request, wr
 from serving import HERE, Server, ServeTest, assize, property_of, violated
 
 SURVIVES = "durability.acked-survives"
-KEPT = HERE / "kept"
+RECORDED = HERE / "recorded"
 
 # The leader is cut off while it writes its first batch, and crashes soon after.
 LOSS = """
@@ -127,11 +127,11 @@ class Verdict(ServeTest):
     def test_a_kept_session_replays_to_its_hash(self):
         if os.environ.get("ASSIZE_REWRITE"):
             server = self.lose_three(1)
-            (KEPT / "trace_hash").write_text(server.stop()["trace_hash"] + "\n")
+            (RECORDED / "trace_hash").write_text(server.stop()["trace_hash"] + "\n")
             for name in "plan.toml", "session.bin":
-                shutil.copy(server.run / name, KEPT)
-        verdict = json.loads(assize("replay", KEPT, "--json").stdout)
-        self.assertEqual(verdict["trace_hash"], (KEPT / "trace_hash").read_text().strip())
+                shutil.copy(server.run / name, RECORDED)
+        verdict = json.loads(assize("replay", RECORDED, "--json").stdout)
+        self.assertEqual(verdict["trace_hash"], (RECORDED / "trace_hash").read_text().strip())
         self.assertIn(SURVIVES, violated(verdict))
 
 

@@ -1,8 +1,8 @@
 #include <array>
 
 #include "checkers/contract/property.h"
+#include "checkers/explain/advice/advice_row.h"
 #include "checkers/explain/advice/changes.h"
-#include "checkers/explain/advice/situation.h"
 
 namespace assize::checkers {
 
@@ -15,74 +15,74 @@ namespace topics = changes_of_topics;
 
 constexpr auto kAdviceTable = std::to_array<AdviceRow>({
     // --- Lost: acknowledged, and in no log.
-    {Harm::kLost, property::kAckedSurvives, "acks",
+    {Impact::kLost, property::kAckedSurvives, "acks",
      "a send waits until all replicas in sync have the record", producers::acks_for_lost},
-    {Harm::kLost, property::kAckedSurvives, "unclean.leader.election.enable",
+    {Impact::kLost, property::kAckedSurvives, "unclean.leader.election.enable",
      "a partition has no leader until a replica in sync is back", topics::unclean_election},
-    {Harm::kLost, property::kAckedSurvives, "replication.factor",
+    {Impact::kLost, property::kAckedSurvives, "replication.factor",
      "another copy of each record: disk space and network traffic",
      topics::replication_factor_for_lost},
-    {Harm::kLost, property::kAckedSurvives, "min.insync.replicas",
+    {Impact::kLost, property::kAckedSurvives, "min.insync.replicas",
      "with fewer replicas in sync, sends with acks=all fail (NOT_ENOUGH_REPLICAS)",
      topics::min_insync_replicas},
-    {Harm::kLost, property::kAckedSurvives, "eligible.leader.replicas.version",
+    {Impact::kLost, property::kAckedSurvives, "eligible.leader.replicas.version",
      "brokers and controllers of Kafka 4.0 or later", cluster::eligible_leader_replicas},
 
     // --- Torn transactions, and records of aborted ones.
-    {Harm::kTorn, property::kReadCommitted, "isolation.level",
+    {Impact::kTorn, property::kReadCommitted, "isolation.level",
      "consumers get the records of a transaction only after it has ended",
      consumers::isolation_level},
-    {Harm::kTorn, property::kAtomicity, "transaction.version",
+    {Impact::kTorn, property::kAtomicity, "transaction.version",
      "brokers and producers of Kafka 4.0 or later", cluster::transaction_version},
 
     // --- Skipped: passed by a consumer, or deleted before it came to them.
-    {Harm::kSkipped, property::kAtLeastOnce, "auto.offset.reset",
+    {Impact::kSkipped, property::kAtLeastOnce, "auto.offset.reset",
      "a consumer without a valid position reads all records that the log still has",
      consumers::auto_offset_reset},
-    {Harm::kSkipped, property::kAtLeastOnce, "commitSync()",
+    {Impact::kSkipped, property::kAtLeastOnce, "commitSync()",
      "after a crash, records since the last commit are processed again", consumers::commit_time},
-    {Harm::kSkipped, property::kAtLeastOnce, "enable.auto.commit",
+    {Impact::kSkipped, property::kAtLeastOnce, "enable.auto.commit",
      "the application has to commit the offsets of the records that it has processed",
      consumers::auto_commit},
-    {Harm::kSkipped, "", "retention.ms", "disk space for the records of that time",
+    {Impact::kSkipped, "", "retention.ms", "disk space for the records of that time",
      topics::retention_ms},
-    {Harm::kSkipped, "", "retention.bytes", "disk space, which only retention.ms limits then",
+    {Impact::kSkipped, "", "retention.bytes", "disk space, which only retention.ms limits then",
      topics::retention_bytes},
 
     // --- Repeated: in the log twice, or with two results.
-    {Harm::kRepeated, property::kAtMostOnce, "enable.idempotence",
+    {Impact::kRepeated, property::kAtMostOnce, "enable.idempotence",
      "it needs acks=all, and at most 5 requests in flight", producers::idempotence},
-    {Harm::kRepeated, property::kAtMostOnce, "acks",
+    {Impact::kRepeated, property::kAtMostOnce, "acks",
      "a send waits until all replicas in sync have the record", producers::acks_for_idempotence},
-    {Harm::kRepeated, property::kExactlyOnce, "sendOffsetsToTransaction()",
+    {Impact::kRepeated, property::kExactlyOnce, "sendOffsetsToTransaction()",
      "offsets are committed only when the transaction is", consumers::offsets_in_transaction},
-    {Harm::kRepeated, property::kExactlyOnce, "ConsumerGroupMetadata",
+    {Impact::kRepeated, property::kExactlyOnce, "ConsumerGroupMetadata",
      "a worker that lost its partition has to abort its transaction", consumers::group_metadata},
 
     // --- Reordered.
-    {Harm::kReordered, property::kOrderProducer, "max.in.flight.requests.per.connection",
+    {Impact::kReordered, property::kOrderProducer, "max.in.flight.requests.per.connection",
      "lower throughput: a producer waits for each answer", producers::max_in_flight},
 
     // --- Stuck.
-    {Harm::kStuck, property::kClusterRecovers, "replication.factor",
+    {Impact::kStuck, property::kClusterRecovers, "replication.factor",
      "another copy of each record: disk space and network traffic",
      topics::replication_factor_for_stuck},
-    {Harm::kStuck, property::kTransactionsClose, "transaction.partition.verification.enable",
+    {Impact::kStuck, property::kTransactionsClose, "transaction.partition.verification.enable",
      "a request more for the first record of a transaction in each partition",
      cluster::transaction_verification},
 
     // --- Refused although nothing was wrong with the cluster.
-    {Harm::kRefused, "", "max.request.size", "more memory for each request",
+    {Impact::kRefused, "", "max.request.size", "more memory for each request",
      producers::max_request_size},
-    {Harm::kRefused, "", "max.message.bytes",
+    {Impact::kRefused, "", "max.message.bytes",
      "more memory for each request, also of followers and consumers", topics::max_message_bytes},
-    {Harm::kRefused, "", "delivery.timeout.ms",
+    {Impact::kRefused, "", "delivery.timeout.ms",
      "the application hears of a failure only after that time", producers::delivery_timeout},
-    {Harm::kRefused, "", "request.timeout.ms",
+    {Impact::kRefused, "", "request.timeout.ms",
      "a producer notices later that a broker does not answer", producers::request_timeout},
 
     // --- Elections although nothing was wrong with the cluster.
-    {Harm::kUnstable, "", "broker.heartbeat.interval.ms", "more requests to the controller",
+    {Impact::kUnstable, "", "broker.heartbeat.interval.ms", "more requests to the controller",
      cluster::heartbeat_interval},
 });
 

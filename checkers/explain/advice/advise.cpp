@@ -4,20 +4,20 @@
 #include <string>
 #include <utility>
 
-#include "checkers/explain/advice/situation.h"
+#include "checkers/explain/advice/advice_row.h"
 
 namespace assize::checkers {
 
 std::vector<Advice> advise(const Verdict& verdict, const RunConfig& setup,
-                           const HarmedSends& harmed) {
+                           const AffectedSends& affected) {
     std::vector<Advice> all;
     std::set<std::pair<std::string, std::string_view>> given;
-    std::set<Harm> treated;
-    for (const ImpactTotal& harm : verdict.account.harms) {
-        if (!treated.insert(harm.harm).second) continue;
+    std::set<Impact> treated;
+    for (const ImpactTotal& impact : verdict.run_impact.impacts) {
+        if (!treated.insert(impact.impact).second) continue;
         for (const AdviceRow& row : advice_table()) {
-            if (row.harm != harm.harm) continue;
-            for (Change& change : row.find({verdict, setup, harmed})) {
+            if (row.impact != impact.impact) continue;
+            for (Change& change : row.find({verdict, setup, affected})) {
                 if (!given.emplace(change.where, row.key).second) continue;
                 all.push_back({.property = std::string(row.property),
                                .where = std::move(change.where),

@@ -4,11 +4,12 @@
 #include <vector>
 
 #include <string>
-#include "checkers/explain/advice/situation.h"
+#include "checkers/explain/advice/advice_row.h"
 
 namespace assize::checkers {
 
-// The configurations that made a harm possible, each with the value that would have prevented it.
+// The configurations that made an impact possible, each with the value that would have prevented
+// it.
 
 /// Returns a duration as the value of a key that ends in ".ms".
 inline std::string in_milliseconds(sim::Duration duration) {

@@ -20,7 +20,7 @@ bool is_in_pipeline(const Situation& run, const ConsumerSetup& consumer) {
 /// Returns whether a group skipped records for a cause.
 bool has_cause(const Situation& run, const std::string& group, std::string_view kind) {
     const auto& groups = run.verdict.groups;
-    const auto found = std::ranges::find(groups, group, &GroupAccount::group);
+    const auto found = std::ranges::find(groups, group, &GroupSummary::group);
     return found != groups.end() && std::ranges::any_of(found->causes, [&](const GroupCause& each) {
                return each.anomaly == GroupAnomaly::kSkipped && each.kind == kind;
            });
@@ -44,7 +44,7 @@ std::vector<Change> members_that_commit(const Situation& run, CommitTime commits
         if (is_in_pipeline(run, consumer)) continue;
         const auto& groups = run.verdict.groups;
         const auto group =
-            std::ranges::find(groups, consumer.membership->group, &GroupAccount::group);
+            std::ranges::find(groups, consumer.membership->group, &GroupSummary::group);
         if (group == groups.end() || group->skipped == 0) continue;
         changes.push_back({consumer.name, change.present, change.proposed});
     }

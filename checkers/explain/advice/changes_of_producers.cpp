@@ -32,17 +32,17 @@ std::optional<Change> all_acks(const ProducerSetup& producer) {
 }  // namespace
 
 std::vector<Change> acks_for_lost(const Situation& run) {
-    return for_each(run, run.harmed.lost.producers, all_acks);
+    return for_each(run, run.affected.lost.producers, all_acks);
 }
 
 std::vector<Change> acks_for_idempotence(const Situation& run) {
-    return for_each(run, run.harmed.repeated.producers, [](const ProducerSetup& producer) {
+    return for_each(run, run.affected.repeated.producers, [](const ProducerSetup& producer) {
         return producer.enable_idempotence ? std::nullopt : all_acks(producer);
     });
 }
 
 std::vector<Change> idempotence(const Situation& run) {
-    return for_each(run, run.harmed.repeated.producers,
+    return for_each(run, run.affected.repeated.producers,
                     [](const ProducerSetup& producer) -> std::optional<Change> {
                         if (producer.enable_idempotence) return std::nullopt;
                         return Change{producer.name, "false", "true"};
@@ -61,7 +61,7 @@ std::vector<Change> max_in_flight(const Situation& run) {
 }
 
 std::vector<Change> max_request_size(const Situation& run) {
-    return for_each(run, run.harmed.too_large_to_send.producers,
+    return for_each(run, run.affected.too_large_to_send.producers,
                     [](const ProducerSetup& producer) -> std::optional<Change> {
                         return Change{producer.name, std::to_string(producer.max_request_size),
                                       std::to_string(size_for(producer.largest_value,
@@ -70,7 +70,7 @@ std::vector<Change> max_request_size(const Situation& run) {
 }
 
 std::vector<Change> delivery_timeout(const Situation& run) {
-    return for_each(run, run.harmed.timed_out.producers,
+    return for_each(run, run.affected.timed_out.producers,
                     [](const ProducerSetup& producer) -> std::optional<Change> {
                         if (producer.delivery_timeout >= kDefaultDeliveryTimeout) {
                             return std::nullopt;
@@ -81,7 +81,7 @@ std::vector<Change> delivery_timeout(const Situation& run) {
 }
 
 std::vector<Change> request_timeout(const Situation& run) {
-    return for_each(run, run.harmed.timed_out.producers,
+    return for_each(run, run.affected.timed_out.producers,
                     [](const ProducerSetup& producer) -> std::optional<Change> {
                         if (producer.request_timeout >= kDefaultRequestTimeout) {
                             return std::nullopt;

@@ -49,7 +49,7 @@ Values more_replicas(const TopicSetup& topic) {
 
 /// Returns those of the topics from which a consumer got too late for some records.
 std::set<std::string> read_too_late(const Situation& run, const std::set<std::string>& expired) {
-    std::set<std::string> topics = run.harmed.unread;
+    std::set<std::string> topics = run.affected.unread;
     const PropertyVerdict* delivery = run.verdict.find(property::kAtLeastOnce);
     if (delivery && delivery->exposure.contains("expired_for_consumers")) {
         for (const ConsumerSetup& consumer : run.setup.consumers) {
@@ -64,9 +64,9 @@ std::set<std::string> read_too_late(const Situation& run, const std::set<std::st
 
 std::vector<Change> unclean_election(const Situation& run) {
     std::set<std::string> topics;
-    for (const PartitionOutage& outage : run.verdict.account.outages) {
+    for (const PartitionOutage& outage : run.verdict.run_impact.outages) {
         const std::string topic(topic_of(outage.partition));
-        if (outage.unclean_elections > 0 && run.harmed.lost.topics.contains(topic)) {
+        if (outage.unclean_elections > 0 && run.affected.lost.topics.contains(topic)) {
             topics.insert(topic);
         }
     }
@@ -77,19 +77,19 @@ std::vector<Change> unclean_election(const Situation& run) {
 }
 
 std::vector<Change> replication_factor_for_lost(const Situation& run) {
-    return for_each(run, run.harmed.lost.topics, more_replicas);
+    return for_each(run, run.affected.lost.topics, more_replicas);
 }
 
 std::vector<Change> replication_factor_for_stuck(const Situation& run) {
     std::set<std::string> topics;
-    for (const PartitionOutage& outage : run.verdict.account.outages) {
+    for (const PartitionOutage& outage : run.verdict.run_impact.outages) {
         topics.emplace(topic_of(outage.partition));
     }
     return for_each(run, topics, more_replicas);
 }
 
 std::vector<Change> min_insync_replicas(const Situation& run) {
-    return for_each(run, run.harmed.lost.topics, [](const TopicSetup& topic) -> Values {
+    return for_each(run, run.affected.lost.topics, [](const TopicSetup& topic) -> Values {
         if (topic.min_insync_replicas >= kInSync) return std::nullopt;
         return std::pair(std::to_string(topic.min_insync_replicas), std::to_string(kInSync));
     });
@@ -97,11 +97,11 @@ std::vector<Change> min_insync_replicas(const Situation& run) {
 
 std::vector<Change> max_message_bytes(const Situation& run) {
     // A record that its producer refused may exceed the limit of the topic, too.
-    NamesOfHarmed names = run.harmed.too_large;
-    names.producers.insert(run.harmed.too_large_to_send.producers.begin(),
-                           run.harmed.too_large_to_send.producers.end());
-    names.topics.insert(run.harmed.too_large_to_send.topics.begin(),
-                        run.harmed.too_large_to_send.topics.end());
+    AffectedNames names = run.affected.too_large;
+    names.producers.insert(run.affected.too_large_to_send.producers.begin(),
+                           run.affected.too_large_to_send.producers.end());
+    names.topics.insert(run.affected.too_large_to_send.topics.begin(),
+                        run.affected.too_large_to_send.topics.end());
     std::int64_t largest = 0;
     for (const std::string& name : names.producers) {
         const ProducerSetup* producer = run.setup.producer(name);
@@ -109,24 +109,25 @@ std::vector<Change> max_message_bytes(const Situation& run) {
     }
     return for_each(run, names.topics, [&](const TopicSetup& topic) -> Values {
         const bool fits = size_for(largest, 0) <= topic.max_message_bytes;
-        if (fits && !run.harmed.too_large.topics.contains(topic.name)) return std::nullopt;
+        if (fits && !run.affected.too_large.topics.contains(topic.name)) return std::nullopt;
         return std::pair(std::to_string(topic.max_message_bytes),
                          std::to_string(size_for(largest, topic.max_message_bytes)));
     });
 }
 
 std::vector<Change> retention_ms(const Situation& run) {
-    return for_each(
-        run, read_too_late(run, run.harmed.expired_by_time), [](const TopicSetup& topic) -> Values {
-            if (!topic.retention_ms) return std::nullopt;
-            const bool is_short = *topic.retention_ms < kDefaultRetentionMs;
-            return std::pair(std::to_string(*topic.retention_ms),
-                             is_short ? std::to_string(kDefaultRetentionMs) : std::string("-1"));
-        });
+    return for_each(run, read_too_late(run, run.affected.expired_by_time),
+                    [](const TopicSetup& topic) -> Values {
+                        if (!topic.retention_ms) return std::nullopt;
+                        const bool is_short = *topic.retention_ms < kDefaultRetentionMs;
+                        return std::pair(
+                            std::to_string(*topic.retention_ms),
+                            is_short ? std::to_string(kDefaultRetentionMs) : std::string("-1"));
+                    });
 }
 
 std::vector<Change> retention_bytes(const Situation& run) {
-    return for_each(run, read_too_late(run, run.harmed.expired_by_size),
+    return for_each(run, read_too_late(run, run.affected.expired_by_size),
                     [](const TopicSetup& topic) -> Values {
                         if (!topic.retention_bytes) return std::nullopt;
                         return std::pair(std::to_string(*topic.retention_bytes), "-1");

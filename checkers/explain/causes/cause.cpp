@@ -6,21 +6,21 @@
 
 namespace assize::checkers {
 
-std::vector<WitnessStep> causes_among(std::span<const Cause> precursors, sim::EventId harm) {
-    const std::span earlier(precursors.begin(),
-                            std::ranges::upper_bound(precursors, harm, {}, &Cause::effect));
+std::vector<WitnessStep> causes_among(std::span<const Cause> causes, sim::EventId impact) {
+    const std::span earlier(causes.begin(),
+                            std::ranges::upper_bound(causes, impact, {}, &Cause::effect));
     if (earlier.empty()) return {};
     std::vector<WitnessStep> steps;
     int taken = 0;
     for (auto each = earlier.rbegin(); each != earlier.rend() && taken < 2; ++each) {
-        if (each->kind == Cause::Kind::kTruncation && each->effect != harm) continue;
+        if (each->kind == Cause::Kind::kTruncation && each->effect != impact) continue;
         if (steps.size() + each->steps.size() > kMaxCauses) break;
         steps.insert(steps.begin(), each->steps.begin(), each->steps.end());
         taken += 1;
         if (each->kind == Cause::Kind::kElectionAfterTruncation) break;  // The whole cause.
     }
     if (steps.empty()) return earlier.back().steps;
-    keep_few(steps);  // Two precursors can share a step.
+    keep_few(steps);  // Two causes can share a step.
     return steps;
 }
 

@@ -10,7 +10,7 @@
 
 namespace assize::checkers {
 
-/// The most steps of a witness that show its causes. The others show the harm.
+/// The most steps of a witness that show its causes. The others show the impact.
 inline constexpr std::size_t kMaxCauses = 4;
 
 /// A few steps that often precede a broken promise. Invariant: 1 to kMaxCauses steps, in order.
@@ -22,9 +22,9 @@ struct Cause {
     sim::EventId effect = steps.back().event;  // The event at which it changes the state.
 };
 
-/// Returns the steps of the last two precursors up to the harm. A truncation alone counts only if
-/// it is the harm, or if there is nothing else: all followers make one after an election, which
-/// would hide the cause. Requires: precursors are sorted by their effects.
-std::vector<WitnessStep> causes_among(std::span<const Cause> precursors, sim::EventId harm);
+/// Returns the steps of the last two causes up to the impact. A truncation alone counts only if
+/// it is the impact, or if there is nothing else: all followers make one after an election, which
+/// would hide the cause. Requires: causes are sorted by their effects.
+std::vector<WitnessStep> causes_among(std::span<const Cause> causes, sim::EventId impact);
 
 }  // namespace assize::checkers

@@ -17,8 +17,8 @@ bool is_about_controllers(const PropertyVerdict& verdict) {
     return verdict.name.starts_with("control.");
 }
 
-/// Returns the event at which the harm is done. A record is lost before a reader misses it.
-sim::EventId harm_of(const std::vector<WitnessStep>& witness) {
+/// Returns the event at which the impact occurs. A record is lost before a reader misses it.
+sim::EventId impact_of(const std::vector<WitnessStep>& witness) {
     const auto promise = std::ranges::find(witness, kThePromise, &WitnessStep::role);
     const bool shows_loss = witness.end() - promise > 2;
     return witness[witness.size() - (shows_loss ? 2 : 1)].event;
@@ -58,11 +58,11 @@ void Causes::add_to(Router& router) {
     router.add(transactions_);
 }
 
-std::vector<WitnessStep> Causes::precursors_of(const PropertyVerdict& verdict) const {
-    const sim::EventId harm = harm_of(verdict.witness);
-    if (is_about_controllers(verdict)) return causes_among(metadata_.all(), harm);
-    auto causes = causes_among(transactions_.all(), harm);
-    return causes.empty() ? causes_among(replication_.about(verdict.subjects), harm) : causes;
+std::vector<WitnessStep> Causes::find_causes_of(const PropertyVerdict& verdict) const {
+    const sim::EventId impact = impact_of(verdict.witness);
+    if (is_about_controllers(verdict)) return causes_among(metadata_.all(), impact);
+    auto causes = causes_among(transactions_.all(), impact);
+    return causes.empty() ? causes_among(replication_.about(verdict.subjects), impact) : causes;
 }
 
 void Causes::explain(std::vector<PropertyVerdict>& properties) const {
@@ -74,8 +74,8 @@ void Causes::explain(std::vector<PropertyVerdict>& properties) const {
         breaches, {}, [](const PropertyVerdict* each) { return each->witness.back().event; });
     for (PropertyVerdict* each : breaches) {
         const PropertyVerdict& first = *breaches.front();
-        auto causes = precursors_of(*each);
-        const bool is_later = first.witness.back().event < harm_of(each->witness);
+        auto causes = find_causes_of(*each);
+        const bool is_later = first.witness.back().event < impact_of(each->witness);
         if (is_later && (causes.empty() || is_about_controllers(first))) causes = as_causes(first);
         add_causes(each->witness, std::move(causes));
     }

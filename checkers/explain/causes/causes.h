@@ -10,11 +10,11 @@
 
 namespace assize::checkers {
 
-/// Adds causes to the witnesses of broken promises, which otherwise show only the harm.
+/// Adds causes to the witnesses of broken promises, which otherwise show only the impact.
 ///
-/// The causes are precursors of the harm: a late EndTxn, or those in its partition. A promise that
-/// has none gets the steps of the first violation of the run: one bug often breaks several promises
-/// in turn. A first violation of a `control.` promise replaces the precursors, too.
+/// The causes are events that precede the impact: a late EndTxn, or those in its partition. A
+/// promise that has none gets the steps of the first violation of the run: one bug often breaks
+/// several promises in turn. A first violation of a `control.` promise replaces the causes, too.
 class Causes {
 public:
     /// Requires: the arguments outlive this object.
@@ -30,7 +30,7 @@ public:
     void explain(std::vector<PropertyVerdict>& properties) const;
 
 private:
-    std::vector<WitnessStep> precursors_of(const PropertyVerdict& verdict) const;
+    std::vector<WitnessStep> find_causes_of(const PropertyVerdict& verdict) const;
 
     ReplicationCauses replication_;
     MetadataCauses metadata_;

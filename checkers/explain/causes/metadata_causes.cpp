@@ -43,7 +43,7 @@ void MetadataCauses::on_restart(std::int32_t id, std::int64_t log_end, sim::Even
         node.loss.push_back({node.committed_at, fmt::format("node {} has not synced that", id)});
     }
     node.loss.push_back({event, "has lost metadata"});
-    precursors_.push_back({.steps = node.loss});
+    causes_.push_back({.steps = node.loss});
 }
 
 void MetadataCauses::on(const model::KraftHighWatermarkAdvanced& fact, sim::EventId event) {
@@ -64,7 +64,7 @@ void MetadataCauses::on(const model::KraftElectionWon& fact, sim::EventId event)
     }
     if (steps.empty()) return;
     steps.push_back({event, "elected after that loss"});
-    precursors_.push_back({.steps = std::move(steps)});
+    causes_.push_back({.steps = std::move(steps)});
 }
 
 }  // namespace assize::checkers

@@ -12,7 +12,7 @@
 
 namespace assize::checkers {
 
-/// Collects the precursors in the metadata log:
+/// Collects the causes in the metadata log:
 /// - a node loses records in a restart, which may have been committed before it had synced them
 ///   (KAFKA-10533);
 /// - a controller is elected after such a loss.
@@ -27,7 +27,7 @@ public:
 
     void on_event(const Events& event);
 
-    std::span<const Cause> all() const { return precursors_; }
+    std::span<const Cause> all() const { return causes_; }
 
 private:
     struct Node {
@@ -45,7 +45,7 @@ private:
 
     const sim::Trace& trace_;
     std::map<std::int32_t, Node> nodes_;
-    std::vector<Cause> precursors_;
+    std::vector<Cause> causes_;
 };
 
 }  // namespace assize::checkers

@@ -92,11 +92,11 @@ void ReplicationCauses::on(const model::FollowerStateUpdated& fact, sim::EventId
     const EpochRuns& of_leader = shadows_.log_of(partition.name, fact.broker.value());
     const EpochRuns& of_follower = shadows_.log_of(partition.name, id);
     if (follower.leader_epoch < epoch) {
-        partition.precursors.push_back(
+        partition.causes.push_back(
             {.steps = {{event, fmt::format("a fetch of epoch {} is served in epoch {}",
                                            follower.leader_epoch, epoch)}}});
     } else if (of_leader.first_conflict_with(of_follower, fact.end_offset.value())) {
-        partition.precursors.push_back(
+        partition.causes.push_back(
             {.steps = {{event, "the logs differ, but nothing is truncated"}}});
     }
 }
@@ -124,10 +124,10 @@ void ReplicationCauses::on(const model::HighWatermarkMoved& fact, sim::EventId e
     const auto passed = std::ranges::find_if(
         leader.leaving, [&](std::int32_t member) { return leader.fetched[member] < fact.to; });
     if (passed == leader.leaving.end()) return;
-    partition.precursors.push_back(
+    partition.causes.push_back(
         {.steps = {{leader.shrinks_since, "not confirmed by the controller yet"},
                    {event, fmt::format("does not wait for broker {}", *passed)}}});
-    leader.leaving.clear();  // One precursor for each request.
+    leader.leaving.clear();  // One cause for each request.
 }
 
 void ReplicationCauses::on(const model::TruncationDecided& fact, sim::EventId event,
@@ -138,7 +138,7 @@ void ReplicationCauses::on(const model::TruncationDecided& fact, sim::EventId ev
     Replica& replica = partition.replicas[fact.broker.value()];
     replica.shortened = step;
     replica.has_truncated = true;
-    partition.precursors.push_back({.steps = {step}, .kind = Cause::Kind::kTruncation});
+    partition.causes.push_back({.steps = {step}, .kind = Cause::Kind::kTruncation});
 }
 
 void ReplicationCauses::on(const model::LogTruncated& fact, sim::EventId event,
@@ -146,7 +146,7 @@ void ReplicationCauses::on(const model::LogTruncated& fact, sim::EventId event,
     Replica& replica = partition.replicas[fact.broker];
     replica.log_end = fact.to;
     if (!replica.shortened || !replica.has_truncated) return;
-    Cause& last = partition.precursors.back();
+    Cause& last = partition.causes.back();
     if (last.effect == replica.shortened->event) last.effect = event;
 }
 
@@ -157,7 +157,7 @@ void ReplicationCauses::on(const model::PartitionChanged& fact, sim::EventId eve
         const bool joins =
             fact.reason == "alter_partition" && fact.partition_epoch == member.proposed_in + 1;
         if (!joins || fact.isr_broker_epochs[i] <= member.proposed_as) continue;
-        partition.precursors.push_back(
+        partition.causes.push_back(
             {.steps = {
                  {member.proposed_at, fmt::format("for broker epoch {}", member.proposed_as)},
                  {event, fmt::format("accepted, but broker {} has restarted", fact.isr[i])}}});
@@ -167,9 +167,8 @@ void ReplicationCauses::on(const model::PartitionChanged& fact, sim::EventId eve
     const auto shortened = std::exchange(leader.shortened, std::nullopt);
     if (!shortened) return;
     using enum Cause::Kind;
-    partition.precursors.push_back(
-        {.steps = {*shortened, {event, "elected with that log"}},
-         .kind = leader.has_truncated ? kElectionAfterTruncation : kOther});
+    partition.causes.push_back({.steps = {*shortened, {event, "elected with that log"}},
+                                .kind = leader.has_truncated ? kElectionAfterTruncation : kOther});
 }
 
 void ReplicationCauses::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {
@@ -179,7 +178,7 @@ void ReplicationCauses::on(const model::ConsumerPositionSet& fact, sim::ProcessI
     Partition& partition = find(fact.partition);
     for (const auto& [broker, replica] : partition.replicas) {
         if (!replica.follows || replica.process != answer->second.sender) continue;
-        partition.precursors.push_back(
+        partition.causes.push_back(
             {.steps = {
                  {answer->second.event, fmt::format("serves the fetch as a follower of epoch {}",
                                                     replica.leader_epoch)}}});
@@ -189,8 +188,8 @@ void ReplicationCauses::on(const model::ConsumerPositionSet& fact, sim::ProcessI
 std::span<const Cause> ReplicationCauses::about(const std::vector<SubjectRange>& subjects) const {
     for (const SubjectRange& subject : subjects) {
         const auto found = partitions_.find(subject.name);
-        if (found == partitions_.end() || found->second.precursors.empty()) continue;
-        return found->second.precursors;
+        if (found == partitions_.end() || found->second.causes.empty()) continue;
+        return found->second.causes;
     }
     return {};
 }

@@ -17,7 +17,7 @@
 
 namespace assize::checkers {
 
-/// Collects the precursors in the replication of each partition:
+/// Collects the causes in the replication of each partition:
 /// - a follower truncates its log to its own high watermark (KIP-101);
 /// - a leader counts the fetch of a follower whose log differs from its own (KIP-279);
 /// - a leader counts a fetch of an older leader epoch (KIP-320);
@@ -40,7 +40,7 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns the precursors in the first partition among the subjects that has any.
+    /// Returns the causes in the first partition among the subjects that has any.
     std::span<const Cause> about(const std::vector<SubjectRange>& subjects) const;
 
 private:
@@ -64,7 +64,7 @@ private:
     struct Partition {
         std::string name;
         std::map<std::int32_t, Replica> replicas = {};
-        std::vector<Cause> precursors = {};
+        std::vector<Cause> causes = {};
     };
     /// A response with OFFSET_OUT_OF_RANGE.
     struct OutOfRange {

@@ -23,7 +23,7 @@ void TransactionCauses::on_event(const EventOf<model::TransactionStateChanged>& 
     }
     if (!late) return;
     const std::int64_t epoch = transactions[late->transaction].producer_epoch;
-    precursors_.push_back(
+    causes_.push_back(
         {.steps = {{late->sent, fmt::format("the EndTxn of producer epoch {}", epoch)},
                    {event.id, fmt::format("accepted in epoch {}", owner.second)}}});
 }

@@ -40,11 +40,11 @@ bool is_unread(const ledger::Ledger& ledger, const OffsetRow& row) {
 
 std::vector<DeletedUnread> find_deleted_unread(const ledger::Ledger& ledger) {
     std::map<ledger::Logs::DeletedBy, std::int64_t> records;
-    const ledger::RecordIndex& account = ledger.account();
+    const ledger::RecordIndex& record_index = ledger.record_index();
     const auto& logs = ledger.logs().partitions();
-    for (std::uint32_t i = 0; i < account.partitions() && i < logs.size(); ++i) {
+    for (std::uint32_t i = 0; i < record_index.partitions() && i < logs.size(); ++i) {
         if (logs[i].deletions.empty()) continue;
-        account.offsets(i).for_each([&](std::int64_t offset, const OffsetRow& row) {
+        record_index.offsets(i).for_each([&](std::int64_t offset, const OffsetRow& row) {
             if (!is_unread(ledger, row)) return;
             if (const ledger::Logs::Deletion* deletion = logs[i].deletion_of(offset)) {
                 records[deletion->by] += 1;
@@ -65,19 +65,19 @@ std::vector<ImpactTotal> find_expired(const std::vector<GroupDelivery::Part>& pa
         expired += part.skips.expired;
         all += part.repeats.records + part.skips.skipped + part.skips.never_seen;
     }
-    std::vector<ImpactTotal> harms;
+    std::vector<ImpactTotal> impacts;
     for (const auto& [group, counts] : groups) {
         const auto& [expired, all] = counts;
         if (expired == 0) continue;
-        harms.push_back(
-            {.harm = Harm::kSkipped,
+        impacts.push_back(
+            {.impact = Impact::kSkipped,
              .records = expired,
              .of = all,
              .what = fmt::format("records that group {} had to process", group),
              .property = {},
              .sentence = fmt::format("retention deleted them before group {} read them", group)});
     }
-    return harms;
+    return impacts;
 }
 
 }  // namespace assize::checkers

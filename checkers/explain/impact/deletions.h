@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "checkers/core/run_account.h"
+#include "checkers/core/run_impact.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/state/ledger.h"
 

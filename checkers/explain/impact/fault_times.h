@@ -5,7 +5,7 @@
 #include <set>
 
 #include "checkers/core/event_of.h"
-#include "checkers/core/run_account.h"
+#include "checkers/core/run_impact.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "checkers/explain/impact/deletions.h"
-#include "checkers/explain/impact/impacts.h"
+#include "checkers/explain/impact/impact_totals.h"
 #include "checkers/explain/impact/refusals.h"
 
 namespace assize::checkers {
@@ -21,24 +21,24 @@ namespace {
 using ledger::Ledger;
 using ledger::Send;
 
-void count_sends(RunImpact& account, const Ledger& ledger) {
+void count_sends(RunImpact& run_impact, const Ledger& ledger) {
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
             const Send& send = sends[number];
             if (!send.invoked_at_all()) continue;
-            account.sent += 1;
-            account.acknowledged += send.ok() ? 1 : 0;
-            account.unanswered += send.outcome ? 0 : 1;
-            account.lost += ledger.account().is_lost({producer, number}) ? 1 : 0;
-            account.repeated += ledger.account().is_duplicated({producer, number}) ? 1 : 0;
+            run_impact.sent += 1;
+            run_impact.acknowledged += send.ok() ? 1 : 0;
+            run_impact.unanswered += send.outcome ? 0 : 1;
+            run_impact.lost += ledger.record_index().is_lost({producer, number}) ? 1 : 0;
+            run_impact.repeated += ledger.record_index().is_duplicated({producer, number}) ? 1 : 0;
         }
     }
 }
 
-std::vector<FailedSends> failed_sends(const std::vector<ErrorAccount>& errors) {
+std::vector<FailedSends> failed_sends(const std::vector<ErrorSummary>& errors) {
     std::map<std::string, FailedSends> by_error;
-    for (const ErrorAccount& each : errors) {
+    for (const ErrorSummary& each : errors) {
         if (each.request != "send" || each.outcome == "ok") continue;
         FailedSends& failed = by_error[each.error];
         failed.error = each.error;
@@ -60,26 +60,27 @@ void ImpactCollector::on_event(const Events& event) {
 }
 
 RunImpact ImpactCollector::add_up(const Verdict& verdict, const Contract& contract) const {
-    RunImpact account;
-    count_sends(account, ledger_);
-    account.failed = failed_sends(verdict.errors);
-    account.outages = outages_.account();
-    account.elections = outages_.elections();
-    account.latency = latencies_.account(faults_);
-    account.deleted_unread = find_deleted_unread(ledger_);
-    count_by_verdict(account, verdict);
-    account.harms = harms_of(account, verdict);
-    std::ranges::move(find_expired(groups_.parts(contract)), std::back_inserter(account.harms));
-    std::ranges::move(find_refusals(ledger_, faults_, contract.setup(), account.sent),
-                      std::back_inserter(account.harms));
+    RunImpact run_impact;
+    count_sends(run_impact, ledger_);
+    run_impact.failed = failed_sends(verdict.errors);
+    run_impact.outages = outages_.summarize();
+    run_impact.elections = outages_.elections();
+    run_impact.latency = latencies_.summarize(faults_);
+    run_impact.deleted_unread = find_deleted_unread(ledger_);
+    count_by_verdict(run_impact, verdict);
+    run_impact.impacts = impacts_of(run_impact, verdict);
+    std::ranges::move(find_expired(groups_.parts(contract)),
+                      std::back_inserter(run_impact.impacts));
+    std::ranges::move(find_refusals(ledger_, faults_, contract.setup(), run_impact.sent),
+                      std::back_inserter(run_impact.impacts));
     if (auto refused = find_refused_producers(contract)) {
-        account.harms.push_back(std::move(*refused));
+        run_impact.impacts.push_back(std::move(*refused));
     }
     if (auto unstable = instability(contract.setup())) {
-        account.harms.push_back(std::move(*unstable));
+        run_impact.impacts.push_back(std::move(*unstable));
     }
-    sort_worst_first(account.harms);
-    return account;
+    sort_worst_first(run_impact.impacts);
+    return run_impact;
 }
 
 /// Elections before the first fault come from brokers that the controller takes for dead.
@@ -88,7 +89,7 @@ std::optional<ImpactTotal> ImpactCollector::instability(const RunConfig& setup) 
     if (elections == 0) return std::nullopt;
     const ClusterSetup& cluster = setup.cluster;
     return ImpactTotal{
-        .harm = Harm::kUnstable,
+        .impact = Impact::kUnstable,
         .records = elections,
         .of = outages_.elections(),
         .what = "elections without any fault",

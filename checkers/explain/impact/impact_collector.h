@@ -4,8 +4,8 @@
 
 #include "checkers/contract/contract.h"
 #include "checkers/core/event_of.h"
-#include "checkers/core/run_account.h"
 #include "checkers/core/run_clock.h"
+#include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
 #include "checkers/explain/impact/latencies.h"
 #include "checkers/explain/impact/outages.h"
@@ -30,7 +30,7 @@ public:
     /// It must see the run from its first fact on.
     void on_event(const Events& event);
 
-    /// Returns the account of the run, with its harms. Requires: the verdict has all properties,
+    /// Returns the impact of the run, with its totals. Requires: the verdict has all properties,
     /// groups, pipelines and errors, and no fact comes afterwards.
     RunImpact add_up(const Verdict& verdict, const Contract& contract) const;
 

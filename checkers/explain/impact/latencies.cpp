@@ -33,20 +33,20 @@ void Latencies::on_event(const Events& event) {
     }
 }
 
-std::vector<LatencyAccount> Latencies::account(const FaultTimes& faults) const {
+std::vector<LatencySummary> Latencies::summarize(const FaultTimes& faults) const {
     std::map<FaultPeriod, std::vector<sim::Duration>> by_period;
     for (const Acknowledged& each : acknowledged_) {
         by_period[faults.period_of(each.sent)].push_back(each.took);
     }
-    std::vector<LatencyAccount> accounts;
+    std::vector<LatencySummary> summaries;
     for (auto& [period, values] : by_period) {
-        accounts.push_back({.period = period,
-                            .sends = std::ssize(values),
-                            .median = percentile(values, 50),
-                            .p99 = percentile(values, 99),
-                            .worst = percentile(values, 100)});
+        summaries.push_back({.period = period,
+                             .sends = std::ssize(values),
+                             .median = percentile(values, 50),
+                             .p99 = percentile(values, 99),
+                             .worst = percentile(values, 100)});
     }
-    return accounts;
+    return summaries;
 }
 
 }  // namespace assize::checkers

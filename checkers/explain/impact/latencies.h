@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
-#include "checkers/core/run_account.h"
+#include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
 #include "model/facts.h"
 #include "sim/trace.h"
@@ -22,7 +22,7 @@ public:
     void on_event(const Events& event);
 
     /// Returns the exact percentiles of each period, by nearest rank.
-    std::vector<LatencyAccount> account(const FaultTimes& faults) const;
+    std::vector<LatencySummary> summarize(const FaultTimes& faults) const;
 
 private:
     struct Acknowledged {

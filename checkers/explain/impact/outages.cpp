@@ -155,7 +155,7 @@ bool Outages::is_led(const Partition& partition) const {
                                [&](sim::ProcessId process) { return !paused_.contains(process); });
 }
 
-std::vector<PartitionOutage> Outages::account() const {
+std::vector<PartitionOutage> Outages::summarize() const {
     std::vector<PartitionOutage> outages;
     for (const auto& [label, partition] : partitions_) {
         Stopwatch without_leader = partition.without_leader;

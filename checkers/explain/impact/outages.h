@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
-#include "checkers/core/run_account.h"
 #include "checkers/core/run_clock.h"
+#include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
 #include "model/facts.h"
 #include "sim/trace.h"
@@ -37,7 +37,7 @@ public:
 
     /// Returns the partitions that were without a leader for longer than it takes to pass the lead
     /// on, or below min.insync.replicas, or that had elections. The longest outage comes first.
-    std::vector<PartitionOutage> account() const;
+    std::vector<PartitionOutage> summarize() const;
     /// Returns the number of elections in all partitions.
     std::int64_t elections() const;
     /// Returns the same before the first fault, if a controller took a broker for dead by then.

@@ -74,34 +74,34 @@ std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& f
             refusal.records += 1;
         }
     }
-    std::vector<ImpactTotal> harms;
+    std::vector<ImpactTotal> impacts;
     for (const auto& [error, refusal] : by_error) {
         const Send& first = ledger.sends().at(refusal.first);
         const std::string& name = ledger.sends().producer_name(refusal.first.producer);
         std::string sentence = fmt::format("{} was told {}", name, error);
         if (error == kTooLarge) sentence += ": " + too_large(ledger, setup, first, name);
-        harms.push_back({.harm = Harm::kRefused,
-                         .records = refusal.records,
-                         .of = sent,
-                         .what = "records sent",
-                         .property = {},
-                         .sentence = std::move(sentence)});
+        impacts.push_back({.impact = Impact::kRefused,
+                           .records = refusal.records,
+                           .of = sent,
+                           .what = "records sent",
+                           .property = {},
+                           .sentence = std::move(sentence)});
     }
-    return harms;
+    return impacts;
 }
 
 std::optional<ImpactTotal> find_refused_producers(const Contract& contract) {
-    ImpactTotal harm{.harm = Harm::kRefused,
-                     .records = 0,
-                     .of = std::ssize(contract.setup().producers),
-                     .what = "producers",
-                     .property = {},
-                     .sentence = {}};
+    ImpactTotal impact{.impact = Impact::kRefused,
+                       .records = 0,
+                       .of = std::ssize(contract.setup().producers),
+                       .what = "producers",
+                       .property = {},
+                       .sentence = {}};
     for (const ProducerSetup& producer : contract.setup().producers) {
         auto why = contract.stuck_producers().excuse_for_refused_producer(producer.name);
-        if (why && ++harm.records == 1) harm.sentence = std::move(*why);
+        if (why && ++impact.records == 1) impact.sentence = std::move(*why);
     }
-    return harm.records > 0 ? std::optional(harm) : std::nullopt;
+    return impact.records > 0 ? std::optional(impact) : std::nullopt;
 }
 
 }  // namespace assize::checkers

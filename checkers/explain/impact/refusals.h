@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "checkers/contract/contract.h"
-#include "checkers/core/run_account.h"
-#include "checkers/core/setup.h"
+#include "checkers/core/run_config.h"
+#include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
 #include "checkers/state/ledger.h"
 

@@ -17,7 +17,7 @@ using ledger::CommittedOffset;
 using ledger::kNoEvent;
 using ledger::kNoNumber;
 using ledger::Ledger;
-using ledger::Place;
+using ledger::RecordLocation;
 using ledger::Send;
 using ledger::SendRef;
 using ledger::Transaction;
@@ -29,16 +29,16 @@ using Applied = std::optional<bool>;
 
 Applied was_written(const Ledger& ledger, SendRef ref) {
     bool is_known = false, is_there = false;
-    ledger.account().for_each_place(ref, [&](const Place& place) {
-        const bool is_aborted = place.written != kNoNumber &&
-                                ledger.logs().fate_of(ledger.logs().written()[place.written]) ==
+    ledger.record_index().for_each_location(ref, [&](const RecordLocation& location) {
+        const bool is_aborted = location.written != kNoNumber &&
+                                ledger.logs().fate_of(ledger.logs().written()[location.written]) ==
                                     ledger::TransactionFate::kAborted;
-        const bool is_committed = place.written != kNoNumber &&
-                                  ledger.logs().written()[place.written].committed != kNoEvent;
+        const bool is_committed = location.written != kNoNumber &&
+                                  ledger.logs().written()[location.written].committed != kNoEvent;
         is_known = true;
         if (is_aborted) return;
-        is_there = is_there || place.survives || place.deleted || is_committed ||
-                   place.delivered != kNoEvent;
+        is_there = is_there || location.survives || location.deleted || is_committed ||
+                   location.delivered != kNoEvent;
     });
     if (is_known) return is_there;
     const Send& send = ledger.sends().at(ref);
@@ -82,13 +82,13 @@ class ErrorTable {
 public:
     explicit ErrorTable(const Ledger& ledger) : ledger_(ledger) {}
 
-    std::vector<ErrorAccount> fill() {
+    std::vector<ErrorSummary> fill() {
         add_sends();
         add_transactions();
         add_offsets();
-        std::vector<ErrorAccount> all;
-        for (auto& [key, account] : accounts_) all.push_back(std::move(account));
-        std::ranges::sort(all, {}, [](const ErrorAccount& each) {
+        std::vector<ErrorSummary> all;
+        for (auto& [key, summary] : summaries_) all.push_back(std::move(summary));
+        std::ranges::sort(all, {}, [](const ErrorSummary& each) {
             return std::tie(each.request, each.outcome, each.error);
         });
         return all;
@@ -99,16 +99,16 @@ private:
 
     void add(std::string_view request, std::string_view outcome, std::uint32_t error,
              Applied applied) {
-        const auto [found, is_new] = accounts_.try_emplace(Key{request, outcome, error});
-        ErrorAccount& account = found->second;
+        const auto [found, is_new] = summaries_.try_emplace(Key{request, outcome, error});
+        ErrorSummary& summary = found->second;
         if (is_new) {
-            account.request = request;
-            account.outcome = outcome;
-            if (error != kNoNumber) account.error = ledger_.word(error);
+            summary.request = request;
+            summary.outcome = outcome;
+            if (error != kNoNumber) summary.error = ledger_.word(error);
         }
-        std::int64_t& count = !applied   ? account.undecided
-                              : *applied ? account.applied
-                                         : account.not_applied;
+        std::int64_t& count = !applied   ? summary.undecided
+                              : *applied ? summary.applied
+                                         : summary.not_applied;
         count += 1;
     }
 
@@ -148,12 +148,12 @@ private:
     }
 
     const Ledger& ledger_;
-    std::map<Key, ErrorAccount> accounts_;
+    std::map<Key, ErrorSummary> summaries_;
 };
 
 }  // namespace
 
-std::vector<ErrorAccount> errors_of(const Ledger& ledger) {
+std::vector<ErrorSummary> errors_of(const Ledger& ledger) {
     return ErrorTable(ledger).fill();
 }
 

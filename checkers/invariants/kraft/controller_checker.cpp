@@ -225,8 +225,8 @@ void ControllerChecker::check_epochs(const Partition& before, const PartitionCha
 void ControllerChecker::check_reassignment(const Partition& before, const PartitionChanged& now,
                                            sim::EventId at) {
     const PartitionChanged& old = before.state;
-    const bool was_under_way = !old.adding.empty() || !old.removing.empty();
-    if (!was_under_way || !now.adding.empty() || !now.removing.empty()) return;
+    const bool was_in_flight = !old.adding.empty() || !old.removing.empty();
+    if (!was_in_flight || !now.adding.empty() || !now.removing.empty()) return;
     const bool completed =
         are_apart(now.replicas, old.removing) && includes(now.replicas, old.adding);
     if (!completed) return;

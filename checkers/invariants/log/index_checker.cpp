@@ -13,12 +13,12 @@ void IndexChecker::on_event(const Events& event) {
                    LogLoaded, LogTruncated, LogTruncationFlushed, LogRestarted, SegmentRolled,
                    SegmentDeleted, LogCleaned, LogSetAside>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, Place(partition, fact.broker));
+            on(fact, ReplicaRef(partition, fact.broker));
         });
 }
 
-IndexChecker::Log* IndexChecker::find(const Place& place) {
-    const auto found = logs_.find(place.key);
+IndexChecker::Log* IndexChecker::find(const ReplicaRef& replica_ref) {
+    const auto found = logs_.find(replica_ref.key);
     return found == logs_.end() ? nullptr : &found->second;
 }
 
@@ -35,32 +35,34 @@ std::optional<LogFiles::Sum> IndexChecker::sum(const ReplicaKey& replica,
     return log == logs_.end() ? std::nullopt : log->second.files.sum(range);
 }
 
-bool IndexChecker::is_judged(const Place& place) const {
-    return node_tracker_.node(place.broker).disk_erred_at == 0;
+bool IndexChecker::is_judged(const ReplicaRef& replica_ref) const {
+    return node_tracker_.node(replica_ref.broker).disk_erred_at == 0;
 }
 
-void IndexChecker::violate(const Place& place, std::string_view what, const WrongMark& wrong) {
-    violations_.add(Invariant::kL4,
-                    {.partition = place.partition.label,
-                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
-                     .expected = fmt::format("{}: {}", what, wrong.expected),
-                     .observed = wrong.observed,
-                     .witnesses = {place.replica ? place.replica->appended_at : sim::EventId(0)}});
+void IndexChecker::violate(const ReplicaRef& replica_ref, std::string_view what,
+                           const WrongMark& wrong) {
+    violations_.add(
+        Invariant::kL4,
+        {.partition = replica_ref.partition.label,
+         .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
+         .expected = fmt::format("{}: {}", what, wrong.expected),
+         .observed = wrong.observed,
+         .witnesses = {replica_ref.replica ? replica_ref.replica->appended_at : sim::EventId(0)}});
 }
 
 // --- Content of the files ------------------------------------------------------------------
 
-void IndexChecker::on(const LogCreated& fact, const Place& place) {
-    logs_.insert_or_assign(place.key, Log{.files = LogFiles(fact.log_start)});
+void IndexChecker::on(const LogCreated& fact, const ReplicaRef& replica_ref) {
+    logs_.insert_or_assign(replica_ref.key, Log{.files = LogFiles(fact.log_start)});
 }
 
-void IndexChecker::on(const LogSetAside&, const Place& place) {
-    logs_.erase(place.key);
+void IndexChecker::on(const LogSetAside&, const ReplicaRef& replica_ref) {
+    logs_.erase(replica_ref.key);
 }
 
-void IndexChecker::on(const BatchAppended& fact, const Place& place) {
+void IndexChecker::on(const BatchAppended& fact, const ReplicaRef& replica_ref) {
     const auto found =
-        logs_.try_emplace(place.key, Log{.files = LogFiles::unknown_below(fact.base)}).first;
+        logs_.try_emplace(replica_ref.key, Log{.files = LogFiles::unknown_below(fact.base)}).first;
     Log& log = found->second;
     log.taken.reset();
     log.is_loading = false;
@@ -70,24 +72,24 @@ void IndexChecker::on(const BatchAppended& fact, const Place& place) {
                       .bytes = static_cast<std::int32_t>(fact.bytes)});
 }
 
-void IndexChecker::on(const SegmentRolled& fact, const Place& place) {
-    Log* const log = find(place);
+void IndexChecker::on(const SegmentRolled& fact, const ReplicaRef& replica_ref) {
+    Log* const log = find(replica_ref);
     if (!log) return;
     log->is_loading = false;
     log->files.roll(fact.base);
     log->last_indexed = log->last_timestamp = -1;
 }
 
-void IndexChecker::on(const SegmentDeleted& fact, const Place& place) {
-    if (Log* const log = find(place)) log->files.forget(fact.end);
+void IndexChecker::on(const SegmentDeleted& fact, const ReplicaRef& replica_ref) {
+    if (Log* const log = find(replica_ref)) log->files.forget(fact.end);
 }
 
-void IndexChecker::on(const LogCleaned& fact, const Place& place) {
-    if (Log* const log = find(place)) log->files.compact(fact.base, fact.end);
+void IndexChecker::on(const LogCleaned& fact, const ReplicaRef& replica_ref) {
+    if (Log* const log = find(replica_ref)) log->files.compact(fact.base, fact.end);
 }
 
-void IndexChecker::on(const LogTruncated& fact, const Place& place) {
-    Log* const log = find(place);
+void IndexChecker::on(const LogTruncated& fact, const ReplicaRef& replica_ref) {
+    Log* const log = find(replica_ref);
     if (!log) return;
     const std::int64_t known_from = log->files.known_from();
     log->taken = Taken{.batches = log->files.cut(fact.to), .known_from = known_from};
@@ -95,12 +97,12 @@ void IndexChecker::on(const LogTruncated& fact, const Place& place) {
     log->last_indexed = log->last_timestamp = -1;  // Reported by segment_indexed.
 }
 
-void IndexChecker::on(const LogTruncationFlushed&, const Place& place) {
-    if (Log* const log = find(place)) log->taken.reset();
+void IndexChecker::on(const LogTruncationFlushed&, const ReplicaRef& replica_ref) {
+    if (Log* const log = find(replica_ref)) log->taken.reset();
 }
 
-void IndexChecker::on(const LogRestarted& fact, const Place& place) {
-    Log* const log = find(place);
+void IndexChecker::on(const LogRestarted& fact, const ReplicaRef& replica_ref) {
+    Log* const log = find(replica_ref);
     if (!log) return;
     Log anew{.files = LogFiles(fact.at)};
     const std::int64_t known_from = log->files.known_from();
@@ -108,11 +110,12 @@ void IndexChecker::on(const LogRestarted& fact, const Place& place) {
     *log = std::move(anew);
 }
 
-void IndexChecker::on(const LogLoaded& fact, const Place& place) {
+void IndexChecker::on(const LogLoaded& fact, const ReplicaRef& replica_ref) {
     const auto found =
-        logs_.try_emplace(place.key, Log{.files = LogFiles::unknown_below(fact.log_end)}).first;
+        logs_.try_emplace(replica_ref.key, Log{.files = LogFiles::unknown_below(fact.log_end)})
+            .first;
     Log& log = found->second;
-    if (log.taken) log.files.bring_back(log.taken->batches, log.taken->known_from);
+    if (log.taken) log.files.restore_batches(log.taken->batches, log.taken->known_from);
     log.taken.reset();
     log.files.reload(fact.log_end);
     log.is_loading = true;
@@ -121,20 +124,20 @@ void IndexChecker::on(const LogLoaded& fact, const Place& place) {
 
 // --- Content of the indexes ----------------------------------------------------------------
 
-void IndexChecker::on(const IndexEntriesAdded& fact, const Place& place) {
-    Log* const log = find(place);
-    if (!log || !log->files.active() || !is_judged(place)) return;
+void IndexChecker::on(const IndexEntriesAdded& fact, const ReplicaRef& replica_ref) {
+    Log* const log = find(replica_ref);
+    if (!log || !log->files.active() || !is_judged(replica_ref)) return;
     if (*log->files.active() != fact.segment) {
-        return violate(place, "an entry for the last segment",
+        return violate(replica_ref, "an entry for the last segment",
                        {fmt::format("segment {}", *log->files.active()),
                         fmt::format("segment {}", fact.segment)});
     }
     if (fact.last_offset && fact.position) {
         const OffsetMark mark{*fact.last_offset, *fact.position};
         if (const auto wrong = log->files.check(mark))
-            violate(place, "in its offset index", *wrong);
+            violate(replica_ref, "in its offset index", *wrong);
         if (mark.last_offset <= log->last_indexed) {
-            violate(place, "in its offset index",
+            violate(replica_ref, "in its offset index",
                     {fmt::format("an offset beyond {}", log->last_indexed),
                      fmt::format("{}", mark.last_offset)});
         }
@@ -142,9 +145,10 @@ void IndexChecker::on(const IndexEntriesAdded& fact, const Place& place) {
     }
     if (fact.largest_timestamp_ms && fact.timestamp_offset) {
         const TimeMark mark{*fact.largest_timestamp_ms, *fact.timestamp_offset};
-        if (const auto wrong = log->files.check(mark)) violate(place, "in its time index", *wrong);
+        if (const auto wrong = log->files.check(mark))
+            violate(replica_ref, "in its time index", *wrong);
         if (mark.last_offset <= log->last_timestamp) {
-            violate(place, "in its time index",
+            violate(replica_ref, "in its time index",
                     {fmt::format("an offset beyond {}", log->last_timestamp),
                      fmt::format("{}", mark.last_offset)});
         }
@@ -152,8 +156,8 @@ void IndexChecker::on(const IndexEntriesAdded& fact, const Place& place) {
     }
 }
 
-void IndexChecker::on(const SegmentIndexed& fact, const Place& place) {
-    Log* const log = find(place);
+void IndexChecker::on(const SegmentIndexed& fact, const ReplicaRef& replica_ref) {
+    Log* const log = find(replica_ref);
     if (!log) return;
     if (log->is_loading) log->files.begin_segment(fact.segment);
     std::vector<OffsetMark> offsets;
@@ -167,17 +171,17 @@ void IndexChecker::on(const SegmentIndexed& fact, const Place& place) {
     }
     log->last_indexed = offsets.empty() ? -1 : offsets.back().last_offset;
     log->last_timestamp = times.empty() ? -1 : times.back().last_offset;
-    if (!is_judged(place)) return;
+    if (!is_judged(replica_ref)) return;
     if (const auto wrong = log->files.check(fact.segment, offsets, times)) {
-        violate(place, fmt::format("in the indexes of segment {}", fact.segment), *wrong);
+        violate(replica_ref, fmt::format("in the indexes of segment {}", fact.segment), *wrong);
     }
 }
 
-void IndexChecker::on(const TimestampLookedUp& fact, const Place& place) {
-    Log* const log = find(place);
-    if (!log || !is_judged(place) || log->files.known_from() > fact.log_start) return;
+void IndexChecker::on(const TimestampLookedUp& fact, const ReplicaRef& replica_ref) {
+    Log* const log = find(replica_ref);
+    if (!log || !is_judged(replica_ref) || log->files.known_from() > fact.log_start) return;
     // The log start offset or the log end may have changed during the search.
-    const bool moved = place.replica && place.replica->log_start != fact.log_start;
+    const bool moved = replica_ref.replica && replica_ref.replica->log_start != fact.log_start;
     // Kafka searches only one segment, even if the matching records are below the log start offset.
     const auto segment = log->files.segment_with_time(fact.timestamp_ms);
     const LogFiles::Batch* first =
@@ -189,7 +193,7 @@ void IndexChecker::on(const TimestampLookedUp& fact, const Place& place) {
     const bool is_wrong = fact.found && (!found || is_beyond || *fact.found < fact.log_start ||
                                          found->max_timestamp_ms < fact.timestamp_ms);
     if (!is_missed && !is_wrong) return;
-    violate(place, fmt::format("by timestamp {}", fact.timestamp_ms),
+    violate(replica_ref, fmt::format("by timestamp {}", fact.timestamp_ms),
             {first ? fmt::format("a record of [{}, {})", first->base, first->end) : "nothing",
              fact.found ? fmt::format("record {}", *fact.found) : "nothing"});
 }

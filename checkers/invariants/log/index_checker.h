@@ -31,8 +31,8 @@ public:
                 model::LogTruncationFlushed, model::LogRestarted, model::SegmentRolled,
                 model::SegmentDeleted, model::LogCleaned, model::LogSetAside>;
 
-    IndexChecker(Shadows& shadows, const NodeTracker& lives, Violations& violations)
-        : shadows_(shadows), node_tracker_(lives), violations_(violations) {}
+    IndexChecker(Shadows& shadows, const NodeTracker& node_tracker, Violations& violations)
+        : shadows_(shadows), node_tracker_(node_tracker), violations_(violations) {}
 
     /// Requires: called before the replica's shadow is updated for this event.
     void on_event(const Events& event);
@@ -56,25 +56,25 @@ private:
         std::int64_t last_indexed = -1;
         std::int64_t last_timestamp = -1;
     };
-    using Place = ReplicaPlace;
+    using ReplicaRef = ReplicaLocation;
 
-    void on(const model::BatchAppended& fact, const Place& place);
-    void on(const model::IndexEntriesAdded& fact, const Place& place);
-    void on(const model::SegmentIndexed& fact, const Place& place);
-    void on(const model::TimestampLookedUp& fact, const Place& place);
-    void on(const model::LogCreated& fact, const Place& place);
-    void on(const model::LogLoaded& fact, const Place& place);
-    void on(const model::LogTruncated& fact, const Place& place);
-    void on(const model::LogTruncationFlushed& fact, const Place& place);
-    void on(const model::LogRestarted& fact, const Place& place);
-    void on(const model::SegmentRolled& fact, const Place& place);
-    void on(const model::SegmentDeleted& fact, const Place& place);
-    void on(const model::LogCleaned& fact, const Place& place);
-    void on(const model::LogSetAside& fact, const Place& place);
+    void on(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
+    void on(const model::IndexEntriesAdded& fact, const ReplicaRef& replica_ref);
+    void on(const model::SegmentIndexed& fact, const ReplicaRef& replica_ref);
+    void on(const model::TimestampLookedUp& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogCreated& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogLoaded& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogTruncated& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogTruncationFlushed& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogRestarted& fact, const ReplicaRef& replica_ref);
+    void on(const model::SegmentRolled& fact, const ReplicaRef& replica_ref);
+    void on(const model::SegmentDeleted& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogCleaned& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogSetAside& fact, const ReplicaRef& replica_ref);
 
-    Log* find(const Place& place);
-    bool is_judged(const Place& place) const;
-    void violate(const Place& place, std::string_view what, const WrongMark& wrong);
+    Log* find(const ReplicaRef& replica_ref);
+    bool is_judged(const ReplicaRef& replica_ref) const;
+    void violate(const ReplicaRef& replica_ref, std::string_view what, const WrongMark& wrong);
 
     Shadows& shadows_;
     const NodeTracker& node_tracker_;

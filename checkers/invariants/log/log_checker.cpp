@@ -21,21 +21,21 @@ void LogChecker::on_event(const Events& event) {
         });
 }
 
-void LogChecker::violate(Invariant invariant, const Place& place, std::string expected,
+void LogChecker::violate(Invariant invariant, const ReplicaRef& replica_ref, std::string expected,
                          std::string observed, std::vector<sim::EventId> witnesses) {
-    if (witnesses.empty()) witnesses.push_back(place.replica.appended_at);
-    violations_.add(invariant,
-                    {.partition = place.partition.label,
-                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
-                     .expected = std::move(expected),
-                     .observed = std::move(observed),
-                     .witnesses = std::move(witnesses)});
+    if (witnesses.empty()) witnesses.push_back(replica_ref.replica.appended_at);
+    violations_.add(invariant, {.partition = replica_ref.partition.label,
+                                .about = fmt::format("{} at {}", replica_ref.partition.label,
+                                                     replica_ref.broker),
+                                .expected = std::move(expected),
+                                .observed = std::move(observed),
+                                .witnesses = std::move(witnesses)});
 }
 
 // --- Appending -----------------------------------------------------------------------------
 
-void LogChecker::on(const BatchAppended& fact, Place place) {
-    ReplicaShadow& replica = place.replica;
+void LogChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
+    ReplicaShadow& replica = replica_ref.replica;
     if (!replica.exists) {  // The trace does not include its start.
         replica.exists = true;
         replica.log_start = replica.end = fact.base;
@@ -44,19 +44,19 @@ void LogChecker::on(const BatchAppended& fact, Place place) {
     const bool may_skip = fact.origin == AppendedBy::kReplication;
     if (fact.end <= fact.base || fact.base < replica.end ||
         (fact.base > replica.end && !may_skip)) {
-        violate(Invariant::kL1, place, fmt::format("a batch that begins at {}", replica.end),
+        violate(Invariant::kL1, replica_ref, fmt::format("a batch that begins at {}", replica.end),
                 fmt::format("one of [{}, {})", fact.base, fact.end));
     }
-    if (const auto last = replica.last_epoch(place.partition.removed);
+    if (const auto last = replica.last_epoch(replica_ref.partition.removed);
         last && fact.leader_epoch < *last) {
-        violate(Invariant::kL3, place, fmt::format("an epoch of at least {}", *last),
+        violate(Invariant::kL3, replica_ref, fmt::format("an epoch of at least {}", *last),
                 fmt::format("a batch at {} of epoch {}", fact.base, fact.leader_epoch));
     }
     if (fact.origin == AppendedBy::kReplication) {
-        skip(fact, place);
-        copy(fact, place);
+        skip(fact, replica_ref);
+        copy(fact, replica_ref);
     } else {
-        write(fact, place);
+        write(fact, replica_ref);
     }
     replica.before_cut.reset();
     replica.runs.append(fact.base, fact.end, fact.leader_epoch);
@@ -65,9 +65,9 @@ void LogChecker::on(const BatchAppended& fact, Place place) {
 }
 
 /// Stores a batch that a leader wrote. Followers must have the same one at that offset and epoch.
-void LogChecker::write(const BatchAppended& fact, const Place& place) {
-    WrittenInEpoch& written = place.partition.epochs[fact.leader_epoch];
-    const ReplicaShadow& replica = place.replica;
+void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref) {
+    WrittenInEpoch& written = replica_ref.partition.epochs[fact.leader_epoch];
+    const ReplicaShadow& replica = replica_ref.replica;
     auto& batches = written.batches;
     if (batches.empty() && !replica.runs.empty() && replica.runs.end() == fact.base &&
         replica.runs.last_epoch() != fact.leader_epoch) {
@@ -80,7 +80,7 @@ void LogChecker::write(const BatchAppended& fact, const Place& place) {
     if (!batches.empty() && batches.back().end() > fact.base) {
         const auto first = std::ranges::lower_bound(batches, fact.base, {}, &BatchMark::base);
         if (!written.forked_from || fact.base < *written.forked_from) {
-            violate(Invariant::kL10, place,
+            violate(Invariant::kL10, replica_ref,
                     fmt::format("offset {} of epoch {} to be written once", fact.base,
                                 fact.leader_epoch),
                     fmt::format("another batch [{}, {}) there", fact.base, fact.end),
@@ -90,29 +90,29 @@ void LogChecker::write(const BatchAppended& fact, const Place& place) {
     }
     batches.push_back(mark);
     // After a loss, the latest leader may use the offsets of deleted records again.
-    if (fact.leader_epoch == place.partition.epochs.rbegin()->first) {
-        place.partition.removed.cut_end(fact.base);
+    if (fact.leader_epoch == replica_ref.partition.epochs.rbegin()->first) {
+        replica_ref.partition.removed.cut_end(fact.base);
     }
 }
 
 /// Handles records that compaction has removed from the leader as copied: followers never get them.
-void LogChecker::skip(const BatchAppended& fact, const Place& place) {
-    ReplicaShadow& replica = place.replica;
-    if (fact.base <= replica.end || fact.base > place.partition.cleaned_end) return;
+void LogChecker::skip(const BatchAppended& fact, const ReplicaRef& replica_ref) {
+    ReplicaShadow& replica = replica_ref.replica;
+    if (fact.base <= replica.end || fact.base > replica_ref.partition.cleaned_end) return;
     replica.gaps.push_back({.begin = replica.end, .end = fact.base});
-    place.partition.removed.add(replica.end, fact.base);
-    const EpochRuns* all = place.partition.runs_before_cleaning(replica.end, fact.base);
+    replica_ref.partition.removed.add(replica.end, fact.base);
+    const EpochRuns* all = replica_ref.partition.runs_before_cleaning(replica.end, fact.base);
     if (all && all != &replica.runs) replica.runs.append_from(*all, replica.end, fact.base);
 }
 
 /// Checks a batch that a follower copied against the one that the leader of its epoch wrote.
-void LogChecker::copy(const BatchAppended& fact, const Place& place) {
-    const WrittenInEpoch& written = place.partition.epochs[fact.leader_epoch];
+void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) {
+    const WrittenInEpoch& written = replica_ref.partition.epochs[fact.leader_epoch];
     if (written.forked_from && fact.base >= *written.forked_from) return;
     const BatchMark* original = written.find(fact.base);
-    const bool may_differ = fact.end <= place.partition.cleaned_end;
+    const bool may_differ = fact.end <= replica_ref.partition.cleaned_end;
     if (!original || original->end() != fact.end || (original->crc != fact.crc && !may_differ)) {
-        violate(Invariant::kR6, place,
+        violate(Invariant::kR6, replica_ref,
                 original
                     ? fmt::format("the leader's batch [{}, {}) of epoch {} with checksum {}",
                                   original->base, original->end(), fact.leader_epoch, original->crc)
@@ -121,15 +121,15 @@ void LogChecker::copy(const BatchAppended& fact, const Place& place) {
                 {original ? original->written_at : sim::EventId(0)});
         return;
     }
-    const ReplicaShadow& replica = place.replica;
+    const ReplicaShadow& replica = replica_ref.replica;
     // A batch follows one of the same epoch, unless it is the first of its epoch.
     const bool is_first = original == &written.batches.front();
     const auto epoch_before = is_first ? written.epoch_before : std::optional(fact.leader_epoch);
     if (!epoch_before || replica.cut_by_length || (!is_first && may_differ)) return;
     if (replica.runs.empty() || replica.runs.end() != fact.base) return;
-    if (place.partition.removed.contains(fact.base - 1)) return;
+    if (replica_ref.partition.removed.contains(fact.base - 1)) return;
     if (replica.runs.last_epoch() != *epoch_before) {
-        violate(Invariant::kR6, place,
+        violate(Invariant::kR6, replica_ref,
                 fmt::format("epoch {} before offset {}, as the leader of epoch {} had it",
                             *epoch_before, fact.base, fact.leader_epoch),
                 fmt::format("epoch {}", replica.runs.last_epoch()),
@@ -137,53 +137,54 @@ void LogChecker::copy(const BatchAppended& fact, const Place& place) {
     }
 }
 
-void LogChecker::on(const DuplicateRecognized& fact, Place place) {
-    const ReplicaShadow& replica = place.replica;
+void LogChecker::on(const DuplicateRecognized& fact, ReplicaRef replica_ref) {
+    const ReplicaShadow& replica = replica_ref.replica;
     if (fact.end <= replica.log_start) return;
     // DeleteRecords can move the log start into the batch.
     const auto epoch = replica.runs.epoch_at(std::max(fact.base, replica.log_start));
-    const WrittenInEpoch* written = epoch ? &place.partition.epochs[*epoch] : nullptr;
+    const WrittenInEpoch* written = epoch ? &replica_ref.partition.epochs[*epoch] : nullptr;
     if (written && written->forked_from) return;
     const BatchMark* batch = written ? written->find(fact.base) : nullptr;
     if (!batch || batch->end() != fact.end) {
-        violate(Invariant::kL6, place,
+        violate(Invariant::kL6, replica_ref,
                 fmt::format("a batch [{}, {}) in the log", fact.base, fact.end),
                 "none, though another is refused as its duplicate");
     }
 }
 
-void LogChecker::on(const LeaderEpochAssigned& fact, Place place) {
-    auto& starts = place.replica.epoch_starts;
+void LogChecker::on(const LeaderEpochAssigned& fact, ReplicaRef replica_ref) {
+    auto& starts = replica_ref.replica.epoch_starts;
     // Replaces entries of the same or a later epoch, and those at the same or a later offset.
     starts.erase(starts.lower_bound(fact.leader_epoch), starts.end());
     while (!starts.empty() && starts.rbegin()->second >= fact.start) {
         starts.erase(std::prev(starts.end()));
     }
     starts[fact.leader_epoch] = fact.start;
-    if (const auto last = place.replica.last_epoch(place.partition.removed);
+    if (const auto last = replica_ref.replica.last_epoch(replica_ref.partition.removed);
         last && fact.leader_epoch < *last) {
-        violate(Invariant::kL3, place, fmt::format("an epoch of at least {}", *last),
+        violate(Invariant::kL3, replica_ref, fmt::format("an epoch of at least {}", *last),
                 fmt::format("epoch {} noted at {}", fact.leader_epoch, fact.start));
     }
 }
 
 // --- Truncation ----------------------------------------------------------------------------
 
-void LogChecker::on(const TruncationDecided& fact, Place place) {
-    if (fact.cause == "leader_ends_before") place.replica.cut_by_length = true;
+void LogChecker::on(const TruncationDecided& fact, ReplicaRef replica_ref) {
+    if (fact.cause == "leader_ends_before") replica_ref.replica.cut_by_length = true;
 }
 
 /// Returns the log end offset after a truncation at `cut_at`, which removes partly affected batches
 /// completely. In a compacted log, no batch may be left, not even one below the log start offset,
 /// which can then decrease.
-std::int64_t LogChecker::end_of_whole_batches(const Place& place, std::int64_t cut_at) {
-    if (cut_at <= place.replica.cleaned_end) return 0;
-    const auto epoch = place.replica.runs.epoch_at(cut_at - 1);
-    const auto written = epoch ? place.partition.epochs.find(*epoch) : place.partition.epochs.end();
-    if (written == place.partition.epochs.end()) return cut_at;
+std::int64_t LogChecker::end_of_whole_batches(const ReplicaRef& replica_ref, std::int64_t cut_at) {
+    if (cut_at <= replica_ref.replica.cleaned_end) return 0;
+    const auto epoch = replica_ref.replica.runs.epoch_at(cut_at - 1);
+    const auto written =
+        epoch ? replica_ref.partition.epochs.find(*epoch) : replica_ref.partition.epochs.end();
+    if (written == replica_ref.partition.epochs.end()) return cut_at;
     // The offsets were written twice, and the batches that this replica has are not known.
     if (const auto forked = written->second.forked_from;
-        forked && *forked < cut_at && place.partition.label == kMetadataLabel) {
+        forked && *forked < cut_at && replica_ref.partition.label == kMetadataLabel) {
         return *forked;
     }
     const BatchMark* const batch = written->second.find_around(cut_at - 1);
@@ -191,23 +192,24 @@ std::int64_t LogChecker::end_of_whole_batches(const Place& place, std::int64_t c
 }
 
 /// Updates the gaps of a log after a truncation, which may add one.
-void LogChecker::cut_gaps(const Place& place, std::int64_t cut_at) {
-    auto& gaps = place.replica.gaps;
-    const std::int64_t end = end_of_whole_batches(place, cut_at);
+void LogChecker::cut_gaps(const ReplicaRef& replica_ref, std::int64_t cut_at) {
+    auto& gaps = replica_ref.replica.gaps;
+    const std::int64_t end = end_of_whole_batches(replica_ref, cut_at);
     std::erase_if(gaps, [&](const Gap& gap) { return gap.begin >= end; });
     if (!gaps.empty()) gaps.back().end = std::min(gaps.back().end, end);
     if (end < cut_at) gaps.push_back({.begin = end, .end = cut_at});
 }
 
-void LogChecker::on(const LogTruncated& fact, Place place) {
-    ReplicaShadow& replica = place.replica;
+void LogChecker::on(const LogTruncated& fact, ReplicaRef replica_ref) {
+    ReplicaShadow& replica = replica_ref.replica;
     if (replica.exists && (fact.from != replica.end || fact.to > fact.from)) {
-        violate(Invariant::kL2, place, fmt::format("a cut of a log that ends at {}", replica.end),
+        violate(Invariant::kL2, replica_ref,
+                fmt::format("a cut of a log that ends at {}", replica.end),
                 fmt::format("one from {} to {}", fact.from, fact.to));
     }
     replica.exists = true;
     replica.before_cut = {.runs = replica.runs, .end = replica.end, .gaps = replica.gaps};
-    cut_gaps(place, fact.to);
+    cut_gaps(replica_ref, fact.to);
     replica.cleaned_end = std::min(replica.cleaned_end, fact.to);
     replica.runs.cut_end(fact.to);
     replica.end = fact.to;
@@ -218,16 +220,16 @@ void LogChecker::on(const LogTruncated& fact, Place place) {
     auto& segments = replica.segments;
     while (segments.size() > 1 && segments.back() >= fact.to) segments.pop_back();
     std::erase_if(replica.epoch_starts, [&](const auto& e) { return e.second >= fact.to; });
-    check_bounds(place);
+    check_bounds(replica_ref);
 }
 
-void LogChecker::on(const LogTruncationFlushed&, Place place) {
-    place.replica.is_restarting = false;
-    place.replica.before_cut.reset();
+void LogChecker::on(const LogTruncationFlushed&, ReplicaRef replica_ref) {
+    replica_ref.replica.is_restarting = false;
+    replica_ref.replica.before_cut.reset();
 }
 
-void LogChecker::on(const LogRestarted& fact, Place place) {
-    ReplicaShadow& replica = place.replica;
+void LogChecker::on(const LogRestarted& fact, ReplicaRef replica_ref) {
+    ReplicaShadow& replica = replica_ref.replica;
     replica.exists = true;
     replica.before_cut = {.runs = replica.runs, .end = replica.end, .gaps = replica.gaps};
     replica.is_restarting = true;
@@ -242,77 +244,79 @@ void LogChecker::on(const LogRestarted& fact, Place place) {
     replica.epoch_starts.clear();
 }
 
-void LogChecker::on(const SegmentRolled& fact, Place place) {
-    auto& segments = place.replica.segments;
-    if (fact.base < place.replica.end) {
-        violate(Invariant::kL2, place,
-                fmt::format("a segment that begins at the log end, {}", place.replica.end),
+void LogChecker::on(const SegmentRolled& fact, ReplicaRef replica_ref) {
+    auto& segments = replica_ref.replica.segments;
+    if (fact.base < replica_ref.replica.end) {
+        violate(Invariant::kL2, replica_ref,
+                fmt::format("a segment that begins at the log end, {}", replica_ref.replica.end),
                 fmt::format("one that begins at {}", fact.base));
     }
     // The base offsets of the segments are unknown after a restart.
     if (!segments.empty()) segments.push_back(fact.base);
 }
 
-void LogChecker::on(const SegmentDeleted& fact, Place place) {
-    std::erase(place.replica.segments, fact.base);
+void LogChecker::on(const SegmentDeleted& fact, ReplicaRef replica_ref) {
+    std::erase(replica_ref.replica.segments, fact.base);
 }
 
-void LogChecker::on(const LogCleaned& fact, Place place) {
-    ReplicaShadow& replica = place.replica;
+void LogChecker::on(const LogCleaned& fact, ReplicaRef replica_ref) {
+    ReplicaShadow& replica = replica_ref.replica;
     auto& segments = replica.segments;
     const auto is_base = [&](std::int64_t offset) {
         return segments.empty() || std::ranges::binary_search(segments, offset);
     };
     const bool is_committed = fact.end <= std::max(replica.high_watermark, replica.lowered_from);
     if (!is_committed || !is_base(fact.base) || !is_base(fact.end) || fact.end <= fact.base) {
-        violate(Invariant::kL8, place,
+        violate(Invariant::kL8, replica_ref,
                 fmt::format("whole segments below {}, but for the last", replica.high_watermark),
                 fmt::format("[{}, {}) compacted", fact.base, fact.end));
     }
-    if (may_compact_ && !may_compact_(place.partition.label)) {
-        violate(Invariant::kL8, place, "no compaction: cleanup.policy does not ask for it",
+    if (may_compact_ && !may_compact_(replica_ref.partition.label)) {
+        violate(Invariant::kL8, replica_ref, "no compaction: cleanup.policy does not ask for it",
                 fmt::format("[{}, {}) compacted", fact.base, fact.end));
     }
     std::erase_if(segments, [&](std::int64_t base) { return base > fact.base && base < fact.end; });
     replica.cleaned_end = std::max(replica.cleaned_end, fact.end);
-    place.partition.cleaned_end = std::max(place.partition.cleaned_end, fact.end);
+    replica_ref.partition.cleaned_end = std::max(replica_ref.partition.cleaned_end, fact.end);
 }
 
 // --- Offsets of a log ----------------------------------------------------------------------
 
-void LogChecker::on(const LogStartMoved& fact, Place place) {
-    ReplicaShadow& replica = place.replica;
+void LogChecker::on(const LogStartMoved& fact, ReplicaRef replica_ref) {
+    ReplicaShadow& replica = replica_ref.replica;
     if (replica.exists && (fact.from != replica.log_start || fact.to <= fact.from)) {
-        violate(Invariant::kL7, place, fmt::format("a log start beyond {}", replica.log_start),
+        violate(Invariant::kL7, replica_ref,
+                fmt::format("a log start beyond {}", replica.log_start),
                 fmt::format("from {} to {}", fact.from, fact.to));
     }
     replica.move_log_start(fact.to);
     // Each node replaces its metadata log by snapshots of its own: that removes no epochs.
-    if (place.partition.label != kMetadataLabel) place.partition.removed.add(fact.from, fact.to);
-    check_bounds(place);
+    if (replica_ref.partition.label != kMetadataLabel)
+        replica_ref.partition.removed.add(fact.from, fact.to);
+    check_bounds(replica_ref);
 }
 
-void LogChecker::on(const HighWatermarkMoved& fact, Place place) {
+void LogChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_ref) {
     if (fact.reason == HighWatermarkReason::kFollower && fact.to < fact.from) {
-        place.replica.lowered_from = fact.from;
+        replica_ref.replica.lowered_from = fact.from;
     }
-    place.replica.high_watermark = fact.to;
+    replica_ref.replica.high_watermark = fact.to;
     // The fact about the truncation follows after this one.
-    if (fact.reason != HighWatermarkReason::kTruncation) check_bounds(place);
+    if (fact.reason != HighWatermarkReason::kTruncation) check_bounds(replica_ref);
 }
 
-void LogChecker::on(const RecoveryPointMoved& fact, Place place) {
-    place.replica.recovery_point = fact.to;
-    check_bounds(place);
+void LogChecker::on(const RecoveryPointMoved& fact, ReplicaRef replica_ref) {
+    replica_ref.replica.recovery_point = fact.to;
+    check_bounds(replica_ref);
 }
 
-void LogChecker::check_bounds(const Place& place) {
-    const ReplicaShadow& r = place.replica;
+void LogChecker::check_bounds(const ReplicaRef& replica_ref) {
+    const ReplicaShadow& r = replica_ref.replica;
     if (!r.exists) return;
     const bool holds =
         r.log_start <= r.high_watermark && r.high_watermark <= r.end && r.recovery_point <= r.end;
     if (holds) return;
-    violate(Invariant::kL2, place, "log start <= high watermark <= log end >= recovery point",
+    violate(Invariant::kL2, replica_ref, "log start <= high watermark <= log end >= recovery point",
             fmt::format("log start {}, high watermark {}, log end {}, recovery point {}",
                         r.log_start, r.high_watermark, r.end, r.recovery_point));
 }

@@ -40,40 +40,40 @@ public:
 
 private:
     /// The replica that a fact is about.
-    struct Place {
+    struct ReplicaRef {
         PartitionShadow& partition;
         ReplicaShadow& replica;
         std::int32_t broker;
     };
 
-    static std::int64_t end_of_whole_batches(const Place& place, std::int64_t cut_at);
-    static void cut_gaps(const Place& place, std::int64_t cut_at);
+    static std::int64_t end_of_whole_batches(const ReplicaRef& replica_ref, std::int64_t cut_at);
+    static void cut_gaps(const ReplicaRef& replica_ref, std::int64_t cut_at);
 
-    void on(const model::LogCreated& fact, Place place);
-    void on(const model::LogLoaded& fact, Place place);
-    void on(const model::BatchAppended& fact, Place place);
-    void on(const model::DuplicateRecognized& fact, Place place);
-    void on(const model::LeaderEpochAssigned& fact, Place place);
-    void on(const model::LogTruncated& fact, Place place);
-    void on(const model::LogTruncationFlushed& fact, Place place);
-    void on(const model::LogRestarted& fact, Place place);
-    void on(const model::SegmentRolled& fact, Place place);
-    void on(const model::SegmentDeleted& fact, Place place);
-    void on(const model::LogCleaned& fact, Place place);
-    void on(const model::LogStartMoved& fact, Place place);
-    void on(const model::HighWatermarkMoved& fact, Place place);
-    void on(const model::RecoveryPointMoved& fact, Place place);
-    void on(const model::LogClosed& fact, Place place);
-    void on(const model::LogSetAside& fact, Place place);
-    void on(const model::TruncationDecided& fact, Place place);
+    void on(const model::LogCreated& fact, ReplicaRef replica_ref);
+    void on(const model::LogLoaded& fact, ReplicaRef replica_ref);
+    void on(const model::BatchAppended& fact, ReplicaRef replica_ref);
+    void on(const model::DuplicateRecognized& fact, ReplicaRef replica_ref);
+    void on(const model::LeaderEpochAssigned& fact, ReplicaRef replica_ref);
+    void on(const model::LogTruncated& fact, ReplicaRef replica_ref);
+    void on(const model::LogTruncationFlushed& fact, ReplicaRef replica_ref);
+    void on(const model::LogRestarted& fact, ReplicaRef replica_ref);
+    void on(const model::SegmentRolled& fact, ReplicaRef replica_ref);
+    void on(const model::SegmentDeleted& fact, ReplicaRef replica_ref);
+    void on(const model::LogCleaned& fact, ReplicaRef replica_ref);
+    void on(const model::LogStartMoved& fact, ReplicaRef replica_ref);
+    void on(const model::HighWatermarkMoved& fact, ReplicaRef replica_ref);
+    void on(const model::RecoveryPointMoved& fact, ReplicaRef replica_ref);
+    void on(const model::LogClosed& fact, ReplicaRef replica_ref);
+    void on(const model::LogSetAside& fact, ReplicaRef replica_ref);
+    void on(const model::TruncationDecided& fact, ReplicaRef replica_ref);
 
-    void check_recovered(const model::LogLoaded& fact, const Place& place);
-    void check_bounds(const Place& place);
-    void write(const model::BatchAppended& fact, const Place& place);
-    void copy(const model::BatchAppended& fact, const Place& place);
-    static void skip(const model::BatchAppended& fact, const Place& place);
-    void fork(const Place& place, std::int64_t from);
-    void violate(Invariant invariant, const Place& place, std::string expected,
+    void check_recovered(const model::LogLoaded& fact, const ReplicaRef& replica_ref);
+    void check_bounds(const ReplicaRef& replica_ref);
+    void write(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
+    void copy(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
+    static void skip(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
+    void fork(const ReplicaRef& replica_ref, std::int64_t from);
+    void violate(Invariant invariant, const ReplicaRef& replica_ref, std::string expected,
                  std::string observed, std::vector<sim::EventId> witnesses = {});
 
     Shadows& shadows_;

@@ -105,13 +105,13 @@ void LogDamage::on_log(const sim::Event& event) {
             if constexpr (std::is_same_v<F, model::LogCreated>) {
                 Log& log = logs_[{partition.number, fact.broker}];
                 if (is_in_failed_directory(log, fact.broker, fact.path)) log.lost_from = 0;
-                const std::pair place(node_tracker_.host_of(fact.broker).value_or(-1),
-                                      std::string(fact.path));
-                if (without_topic_id_.erase(place) > 0) log.lost_pages_from = 0;
+                const std::pair replica_ref(node_tracker_.host_of(fact.broker).value_or(-1),
+                                            std::string(fact.path));
+                if (without_topic_id_.erase(replica_ref) > 0) log.lost_pages_from = 0;
                 read(fact, partition, 0);
             }
             if constexpr (std::is_same_v<F, model::LogLoaded>) {
-                note_silent_difference(fact, partition);
+                note_undetected_divergence(fact, partition);
                 read(fact, partition, fact.log_end);
             }
             if constexpr (std::is_same_v<F, model::LogTruncated>) cut(fact, partition, fact.to);
@@ -132,8 +132,8 @@ bool LogDamage::is_in_failed_directory(const Log& log, std::int32_t broker,
 }
 
 /// Recovery trusts the segments below the recovery point, so it does not end the log at lost ones.
-void LogDamage::note_silent_difference(const model::LogLoaded& fact,
-                                       const PartitionShadow& partition) {
+void LogDamage::note_undetected_divergence(const model::LogLoaded& fact,
+                                           const PartitionShadow& partition) {
     const auto add = [&](UndetectedDivergence::Cause cause, std::int64_t from) {
         differences_.add(partition, fact.broker, cause, from, sim::EventId(now_));
     };
@@ -158,43 +158,45 @@ void LogDamage::on_disaster(const sim::Event& event) {
         for (const auto& [broker, shadow] : partition.replicas) {
             if (!shadow.exists) continue;
             const NodeTracker::Node& node = node_tracker_.node(broker);
-            const Place place{partition, broker, shadow, logs_[{partition.number, broker}]};
+            const ReplicaRef replica_ref{partition, broker, shadow,
+                                         logs_[{partition.number, broker}]};
             if (node.wiped_at == event.id.value()) {
-                place.log = {.directory = place.log.directory, .lost_from = 0};
-                hit(place, 0, true);
+                replica_ref.log = {.directory = replica_ref.log.directory, .lost_from = 0};
+                hit(replica_ref, 0, true);
             } else if (node.lost_power_at == event.id.value()) {
-                lose_power(place);
+                lose_power(replica_ref);
             }
         }
     });
 }
 
-void LogDamage::lose_power(const Place& place) {
-    const bool is_unsynced =
-        std::exchange(place.log.has_unsynced_truncation, false) && !place.log.unsynced.empty();
+void LogDamage::lose_power(const ReplicaRef& replica_ref) {
+    const bool is_unsynced = std::exchange(replica_ref.log.has_unsynced_truncation, false) &&
+                             !replica_ref.log.unsynced.empty();
     const bool undoes_truncation =
-        std::exchange(place.log.has_lost_truncation, false) || is_unsynced;
-    const std::int64_t durable_end = durable_end_of(place.shadow);
+        std::exchange(replica_ref.log.has_lost_truncation, false) || is_unsynced;
+    const std::int64_t durable_end = durable_end_of(replica_ref.shadow);
     std::int64_t from = durable_end;
-    bool has_records = place.log.lost_pages_from.has_value();
-    for (const auto& [path, offset] : std::exchange(place.log.unsynced, {})) {
+    bool has_records = replica_ref.log.lost_pages_from.has_value();
+    for (const auto& [path, offset] : std::exchange(replica_ref.log.unsynced, {})) {
         from = std::min(from, offset);
         has_records = has_records || path.find("checkpoint") == std::string::npos;
     }
-    from = std::min(from, std::exchange(place.log.lost_pages_from, {}).value_or(from));
+    from = std::min(from, std::exchange(replica_ref.log.lost_pages_from, {}).value_or(from));
     // A node applies all of its metadata log, so it notices a gap there.
     const bool leaves_gap =
-        has_records && from < durable_end && place.partition.label != kMetadataLabel;
-    if (undoes_truncation || leaves_gap) lower(place.log.undone_from, from);
-    if (from >= std::max(place.shadow.end, durable_end)) return;
-    lower(place.log.lost_from, from);
+        has_records && from < durable_end && replica_ref.partition.label != kMetadataLabel;
+    if (undoes_truncation || leaves_gap) lower(replica_ref.log.undone_from, from);
+    if (from >= std::max(replica_ref.shadow.end, durable_end)) return;
+    lower(replica_ref.log.lost_from, from);
     // A restart forgets the recovery point, but not the records whose sync had no effect.
-    hit(place, from, from < durable_end || (has_records && from < place.log.loaded_end));
+    hit(replica_ref, from,
+        from < durable_end || (has_records && from < replica_ref.log.loaded_end));
 }
 
-void LogDamage::hit(const Place& place, std::int64_t from, bool was_durable) {
-    place.log.struck_at = now_;
-    hits_.push_back({&place.partition, place.broker, from, was_durable});
+void LogDamage::hit(const ReplicaRef& replica_ref, std::int64_t from, bool was_durable) {
+    replica_ref.log.struck_at = now_;
+    hits_.push_back({&replica_ref.partition, replica_ref.broker, from, was_durable});
 }
 
 /// Handles syncs without effect. Other faults of operations lose no records, and bit rot and
@@ -207,37 +209,37 @@ void LogDamage::on_fault(const sim::Event& event) {
     if (is_expendable(path)) return;
     const std::int64_t host = number_in(event, "host").value_or(-1);
     if (path.ends_with("partition.metadata.tmp")) without_topic_id_.emplace(host, parent_of(path));
-    for_logs_with(host, path, [&](const Place& place) {
+    for_logs_with(host, path, [&](const ReplicaRef& replica_ref) {
         const auto segment = segment_of(path);
-        const ReplicaShadow& shadow = place.shadow;
-        const bool is_own_directory = path == place.log.directory && !shadow.segments.empty();
+        const ReplicaShadow& shadow = replica_ref.shadow;
+        const bool is_own_directory = path == replica_ref.log.directory && !shadow.segments.empty();
         const std::int64_t from = segment            ? std::max(*segment, shadow.recovery_point)
                                   : is_own_directory ? shadow.segments.back()
                                                      : shadow.log_start;
         if (!lies) {
-            if (segment && shadow.before_cut) place.log.has_lost_truncation = true;
+            if (segment && shadow.before_cut) replica_ref.log.has_lost_truncation = true;
             // The pages of earlier syncs without effect are lost, too.
-            const auto earlier = place.log.unsynced.find(path);
-            if (earlier != place.log.unsynced.end())
-                lower(place.log.lost_pages_from, earlier->second);
-            return lower(place.log.lost_pages_from, from);
+            const auto earlier = replica_ref.log.unsynced.find(path);
+            if (earlier != replica_ref.log.unsynced.end())
+                lower(replica_ref.log.lost_pages_from, earlier->second);
+            return lower(replica_ref.log.lost_pages_from, from);
         }
         has_lied_ = true;
-        const auto known = place.log.unsynced.try_emplace(path, from).first;
+        const auto known = replica_ref.log.unsynced.try_emplace(path, from).first;
         known->second = std::min(known->second, from);
     });
 }
 
 void LogDamage::on_damage(const sim::Event& event, std::string_view path, std::int64_t position) {
     if (is_expendable(path)) return;
-    for_logs_with(number_in(event, "host").value_or(-1), path, [&](const Place& place) {
+    for_logs_with(number_in(event, "host").value_or(-1), path, [&](const ReplicaRef& replica_ref) {
         const auto segment = segment_of(path);
-        const ReplicaKey key(place.partition.number, place.broker);
+        const ReplicaKey key(replica_ref.partition.number, replica_ref.broker);
         const auto offset = segment ? indexes_.offset_at(key, *segment, position) : std::nullopt;
         const std::int64_t from = std::max(offset.value_or(segment.value_or(0)),  //
-                                           place.shadow.log_start);
-        lower(place.log.damaged_from, from);
-        hit(place, from, true);
+                                           replica_ref.shadow.log_start);
+        lower(replica_ref.log.damaged_from, from);
+        hit(replica_ref, from, true);
     });
 }
 
@@ -247,25 +249,25 @@ void LogDamage::on_lost_pages(const sim::Event& event) {
     const std::string_view path = path_of(event);
     const auto segment = is_expendable(path) ? std::nullopt : segment_of(path);
     if (!segment || number("size") == 0 || number("pages_torn") + number("pages_lost") == 0) return;
-    for_logs_with(number("host"), path, [&](const Place& place) {
+    for_logs_with(number("host"), path, [&](const ReplicaRef& replica_ref) {
         // The segments are unknown after a restart.
-        const std::vector<std::int64_t>& bases = place.shadow.segments;
+        const std::vector<std::int64_t>& bases = replica_ref.shadow.segments;
         const std::int64_t end = *segment + 1;
         const auto next = std::ranges::lower_bound(bases, end);
         const bool is_last = !bases.empty() && next == bases.end();
         const bool is_scanned =
-            is_last || (bases.empty() ? end : *next) > place.shadow.recovery_point;
-        if (is_scanned || !place.log.undone_from) return;
-        lower(place.log.damaged_from, std::max(*segment, *place.log.undone_from));
+            is_last || (bases.empty() ? end : *next) > replica_ref.shadow.recovery_point;
+        if (is_scanned || !replica_ref.log.undone_from) return;
+        lower(replica_ref.log.damaged_from, std::max(*segment, *replica_ref.log.undone_from));
     });
 }
 
 /// Handles an effective sync, which also writes the data of earlier ineffective ones. The sync of a
 /// directory has no path and covers all directories.
 void LogDamage::on_sync(const sim::Event& event, std::string_view path) {
-    for_logs_with(number_in(event, "host").value_or(-1), path, [&](const Place& place) {
-        std::erase_if(place.log.unsynced, [&](const auto& entry) {
-            const std::string& own = place.log.directory;
+    for_logs_with(number_in(event, "host").value_or(-1), path, [&](const ReplicaRef& replica_ref) {
+        std::erase_if(replica_ref.log.unsynced, [&](const auto& entry) {
+            const std::string& own = replica_ref.log.directory;
             const bool is_directory = entry.first == own || entry.first == parent_of(own);
             return path.empty() ? is_directory : entry.first == path;
         });
@@ -295,7 +297,7 @@ void LogDamage::for_logs_with(std::int64_t host, std::string_view path, Visit vi
             const bool has_it = path.empty() || path == log.directory || path == all ||
                                 parent_of(path) == log.directory ||
                                 (parent_of(path) == all && path.ends_with("checkpoint"));
-            if (has_it) visit(Place{partition, broker, shadow, log});
+            if (has_it) visit(ReplicaRef{partition, broker, shadow, log});
         }
     });
 }

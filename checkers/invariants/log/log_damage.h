@@ -36,11 +36,11 @@ public:
                 model::LogRestarted, model::LogTruncationFlushed, model::LogDirectoryFailed>;
 
     /// Requires: the arguments outlive this object.
-    LogDamage(const sim::Trace& trace, Shadows& shadows, const NodeTracker& lives,
+    LogDamage(const sim::Trace& trace, Shadows& shadows, const NodeTracker& node_tracker,
               const IndexChecker& indexes, UndetectedDivergences& differences)
         : trace_(trace),
           shadows_(shadows),
-          node_tracker_(lives),
+          node_tracker_(node_tracker),
           indexes_(indexes),
           differences_(differences) {}
 
@@ -87,7 +87,7 @@ private:
         bool has_unsynced_truncation = false;
         bool has_lost_truncation = false;  // Its sync lost the pages.
     };
-    struct Place {
+    struct ReplicaRef {
         const PartitionShadow& partition;
         std::int32_t broker;
         const ReplicaShadow& shadow;
@@ -96,15 +96,15 @@ private:
 
     void forget_what_was_read();
     void on_disaster(const sim::Event& event);
-    void lose_power(const Place& place);
+    void lose_power(const ReplicaRef& replica_ref);
     void on_fault(const sim::Event& event);
     void on_damage(const sim::Event& event, std::string_view path, std::int64_t position);
     void on_lost_pages(const sim::Event& event);
     void on_sync(const sim::Event& event, std::string_view path);
     void on_log(const sim::Event& event);
     bool is_in_failed_directory(const Log& log, std::int32_t broker, std::string_view path) const;
-    void note_silent_difference(const model::LogLoaded& fact, const PartitionShadow& partition);
-    void hit(const Place& place, std::int64_t from, bool was_durable);
+    void note_undetected_divergence(const model::LogLoaded& fact, const PartitionShadow& partition);
+    void hit(const ReplicaRef& replica_ref, std::int64_t from, bool was_durable);
     /// Calls `visit(place)` for the logs of a host that have the file or directory.
     template <class Visit>
     void for_logs_with(std::int64_t host, std::string_view path, Visit visit);

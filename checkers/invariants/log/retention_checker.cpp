@@ -53,7 +53,7 @@ void RetentionChecker::on_event(const Events& event) {
     }
     with_partition<SegmentDeleted, LogStartMoved>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, ReplicaPlace(partition, fact.broker), event.at);
+            on(fact, ReplicaLocation(partition, fact.broker), event.at);
         });
 }
 
@@ -63,29 +63,31 @@ const std::vector<Deletion>& RetentionChecker::of(std::string_view partition) co
     return found == deletions_.end() ? kNone : found->second;
 }
 
-void RetentionChecker::violate(const ReplicaPlace& place, std::string expected,
+void RetentionChecker::violate(const ReplicaLocation& replica_ref, std::string expected,
                                std::string observed) {
-    violations_.add(Invariant::kL7,
-                    {.partition = place.partition.label,
-                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
-                     .expected = std::move(expected),
-                     .observed = std::move(observed),
-                     .witnesses = {place.replica ? place.replica->appended_at : sim::EventId(0)}});
+    violations_.add(
+        Invariant::kL7,
+        {.partition = replica_ref.partition.label,
+         .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
+         .expected = std::move(expected),
+         .observed = std::move(observed),
+         .witnesses = {replica_ref.replica ? replica_ref.replica->appended_at : sim::EventId(0)}});
 }
 
 // --- Segments ------------------------------------------------------------------------------
 
-void RetentionChecker::on(const SegmentDeleted& fact, const ReplicaPlace& place, sim::Instant at) {
-    check_place(fact, place);
-    segments_.insert_or_assign(place.key, judge(fact, place, at));
+void RetentionChecker::on(const SegmentDeleted& fact, const ReplicaLocation& replica_ref,
+                          sim::Instant at) {
+    check_place(fact, replica_ref);
+    segments_.insert_or_assign(replica_ref.key, judge(fact, replica_ref, at));
 }
 
-void RetentionChecker::check_place(const SegmentDeleted& fact, const ReplicaPlace& place) {
-    if (!place.replica) return;
-    const ReplicaShadow& replica = *place.replica;
+void RetentionChecker::check_place(const SegmentDeleted& fact, const ReplicaLocation& replica_ref) {
+    if (!replica_ref.replica) return;
+    const ReplicaShadow& replica = *replica_ref.replica;
     const auto segment = [&] { return fmt::format("segment [{}, {})", fact.base, fact.end); };
     if (fact.end > replica.high_watermark) {
-        violate(place,
+        violate(replica_ref,
                 fmt::format("no deletion above the high watermark {}", replica.high_watermark),
                 segment());
     }
@@ -93,86 +95,88 @@ void RetentionChecker::check_place(const SegmentDeleted& fact, const ReplicaPlac
     const bool is_first = segments.empty() || (segments.front() == fact.base &&
                                                (segments.size() == 1 || segments[1] == fact.end));
     if (!is_first) {
-        violate(place, fmt::format("the first segment, from {}", segments.front()), segment());
+        violate(replica_ref, fmt::format("the first segment, from {}", segments.front()),
+                segment());
     }
     if (fact.reason == RetentionReason::kLogStart && fact.end > replica.log_start) {
-        violate(place, fmt::format("only segments below the log start {}", replica.log_start),
+        violate(replica_ref, fmt::format("only segments below the log start {}", replica.log_start),
                 segment());
     }
 }
 
-Deletion RetentionChecker::judge(const SegmentDeleted& fact, const ReplicaPlace& place,
+Deletion RetentionChecker::judge(const SegmentDeleted& fact, const ReplicaLocation& replica_ref,
                                  sim::Instant at) {
     const bool by_size = fact.reason == RetentionReason::kSize;
-    Deletion deletion{.broker = place.broker,
+    Deletion deletion{.broker = replica_ref.broker,
                       .begin = fact.base,
                       .end = fact.end,
                       .limit = by_size ? Deletion::Limit::kSize : Deletion::Limit::kTime};
     if (fact.reason == RetentionReason::kLogStart || !rule_) return deletion;
-    const auto terms = rule_(place.partition.label, place.broker, at);
+    const auto terms = rule_(replica_ref.partition.label, replica_ref.broker, at);
     if (!terms) return deletion;
     if (by_size) {
-        judge_size(deletion, place, *terms);
+        check_size(deletion, replica_ref, *terms);
     } else {
-        judge_age(deletion, place, *terms, at);
+        check_age(deletion, replica_ref, *terms, at);
     }
     return deletion;
 }
 
 /// Checks the age of a deleted segment. Kafka deletes it if its largest timestamp is more than
 /// retention.ms before the wall clock of the broker.
-void RetentionChecker::judge_age(Deletion& deletion, const ReplicaPlace& place,
+void RetentionChecker::check_age(Deletion& deletion, const ReplicaLocation& replica_ref,
                                  const RetentionTerms& terms, sim::Instant at) {
     if (!terms.ms) {
         deletion.is_due = false;
-        return violate(place, "no deletion by time: retention.ms has no limit",
+        return violate(replica_ref, "no deletion by time: retention.ms has no limit",
                        fmt::format("[{}, {}) deleted", deletion.begin, deletion.end));
     }
-    const auto batches = indexes_.sum(place.key, {deletion.begin, deletion.end});
+    const auto batches = indexes_.sum(replica_ref.key, {deletion.begin, deletion.end});
     if (!batches || batches->largest_timestamp_ms < 0) return;  // Unknown age.
     const std::int64_t age_ms = true_ms(at + terms.date_shift) - batches->largest_timestamp_ms;
     // A clock error of less than a hundredth of the limit is ignored.
     deletion.is_due = age_ms >= *terms.ms - *terms.ms / 100;
     if (age_ms + terms.clock_ahead_ms + 1 >= *terms.ms) {
         if (!deletion.is_due) {
-            deletion.early_because = clock_in_words(place.broker, terms.clock_ahead_ms);
+            deletion.early_because = clock_in_words(replica_ref.broker, terms.clock_ahead_ms);
         }
         return;
     }
     violate(
-        place, fmt::format("records to stay for retention.ms={}", *terms.ms),
+        replica_ref, fmt::format("records to stay for retention.ms={}", *terms.ms),
         fmt::format("[{}, {}) deleted at an age of {} ms", deletion.begin, deletion.end, age_ms));
 }
 
 /// Checks the size. Kafka deletes a segment if the others still have at least retention.bytes.
-void RetentionChecker::judge_size(Deletion& deletion, const ReplicaPlace& place,
+void RetentionChecker::check_size(Deletion& deletion, const ReplicaLocation& replica_ref,
                                   const RetentionTerms& terms) {
     if (!terms.bytes) {
         deletion.is_due = false;
-        return violate(place, "no deletion by size: retention.bytes has no limit",
+        return violate(replica_ref, "no deletion by size: retention.bytes has no limit",
                        fmt::format("[{}, {}) deleted", deletion.begin, deletion.end));
     }
     const auto others =
-        indexes_.sum(place.key, {deletion.end, std::numeric_limits<std::int64_t>::max()});
+        indexes_.sum(replica_ref.key, {deletion.end, std::numeric_limits<std::int64_t>::max()});
     if (!others || others->bytes >= *terms.bytes) return;
     deletion.is_due = false;
-    violate(place, fmt::format("the last retention.bytes={} to stay", *terms.bytes),
+    violate(replica_ref, fmt::format("the last retention.bytes={} to stay", *terms.bytes),
             fmt::format("[{}, {}) deleted, which leaves {} bytes", deletion.begin, deletion.end,
                         others->bytes));
 }
 
 // --- Log start offsets ---------------------------------------------------------------------
 
-void RetentionChecker::on(const LogStartMoved& fact, const ReplicaPlace& place, sim::Instant) {
+void RetentionChecker::on(const LogStartMoved& fact, const ReplicaLocation& replica_ref,
+                          sim::Instant) {
     const bool by_request = fact.reason == LogStartReason::kDeleteRecords;
     if (!by_request && fact.reason != LogStartReason::kRetention) return;
-    Deletion deletion{.broker = place.broker,
+    Deletion deletion{.broker = replica_ref.broker,
                       .begin = fact.from,
                       .end = fact.to,
                       .limit = Deletion::Limit::kRequest,
                       .event = violations_.event()};
     if (!by_request) {
-        const auto segment = segments_.find(place.key);
+        const auto segment = segments_.find(replica_ref.key);
         if (segment != segments_.end() && fact.to <= segment->second.end) {
             deletion.limit = segment->second.limit;
             deletion.is_due = segment->second.is_due;
@@ -180,11 +184,11 @@ void RetentionChecker::on(const LogStartMoved& fact, const ReplicaPlace& place, 
         } else {
             deletion.limit = Deletion::Limit::kTime;
             deletion.is_due = false;
-            violate(place, "a log start at the end of the segment that retention deleted",
+            violate(replica_ref, "a log start at the end of the segment that retention deleted",
                     fmt::format("a log start at {}", fact.to));
         }
     }
-    deletions_[place.partition.label].push_back(std::move(deletion));
+    deletions_[replica_ref.partition.label].push_back(std::move(deletion));
 }
 
 }  // namespace assize::checkers

@@ -69,14 +69,16 @@ public:
     const std::vector<Deletion>& of(std::string_view partition) const;
 
 private:
-    void on(const model::SegmentDeleted& fact, const ReplicaPlace& place, sim::Instant at);
-    void on(const model::LogStartMoved& fact, const ReplicaPlace& place, sim::Instant at);
-    void check_place(const model::SegmentDeleted& fact, const ReplicaPlace& place);
-    Deletion judge(const model::SegmentDeleted& fact, const ReplicaPlace& place, sim::Instant at);
-    void judge_age(Deletion& deletion, const ReplicaPlace& place, const RetentionTerms& terms,
+    void on(const model::SegmentDeleted& fact, const ReplicaLocation& replica_ref, sim::Instant at);
+    void on(const model::LogStartMoved& fact, const ReplicaLocation& replica_ref, sim::Instant at);
+    void check_place(const model::SegmentDeleted& fact, const ReplicaLocation& replica_ref);
+    Deletion judge(const model::SegmentDeleted& fact, const ReplicaLocation& replica_ref,
                    sim::Instant at);
-    void judge_size(Deletion& deletion, const ReplicaPlace& place, const RetentionTerms& terms);
-    void violate(const ReplicaPlace& place, std::string expected, std::string observed);
+    void check_age(Deletion& deletion, const ReplicaLocation& replica_ref,
+                   const RetentionTerms& terms, sim::Instant at);
+    void check_size(Deletion& deletion, const ReplicaLocation& replica_ref,
+                    const RetentionTerms& terms);
+    void violate(const ReplicaLocation& replica_ref, std::string expected, std::string observed);
 
     Shadows& shadows_;
     const IndexChecker& indexes_;

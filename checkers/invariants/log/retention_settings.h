@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
-#include "checkers/core/setup.h"
+#include "checkers/core/run_config.h"
 #include "checkers/invariants/log/retention_checker.h"
 #include "model/facts.h"
 #include "sim/trace.h"

@@ -44,85 +44,85 @@ void ProducerChecker::on_event(const Events& event) {
                    ProducersExpired, LogCreated, LogLoaded, LogTruncated, LogTruncationFlushed,
                    LogRestarted, LogStartMoved, LogCleaned, LogClosed, LogSetAside>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, Place(partition, fact.broker));
+            on(fact, ReplicaRef(partition, fact.broker));
         });
 }
 
-void ProducerChecker::violate(const Place& place, std::int64_t producer,
+void ProducerChecker::violate(const ReplicaRef& replica_ref, std::int64_t producer,
                               const std::optional<ProducerMemory>& expected,
                               const std::optional<ProducerMemory>& observed, sim::EventId witness) {
     violations_.add(
         Invariant::kL6,
-        {.partition = place.partition.label,
-         .about = fmt::format("{} at {}", place.partition.label, place.broker),
+        {.partition = replica_ref.partition.label,
+         .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
          .expected = fmt::format("of producer {} it remembers {}", producer, to_string(expected)),
          .observed = to_string(observed),
          .witnesses = {witness}});
 }
 
-ProducerChecker::Log* ProducerChecker::find(const Place& place) {
-    const auto found = logs_.find(place.key);
+ProducerChecker::Log* ProducerChecker::find(const ReplicaRef& replica_ref) {
+    const auto found = logs_.find(replica_ref.key);
     return found == logs_.end() ? nullptr : &found->second;
 }
 
 // --- Batch by batch ------------------------------------------------------------------------
 
-void ProducerChecker::on(const BatchAppended& fact, const Place& place) {
-    settle(place);
-    if (open_.erase(place.key) > 0) logs_[place.key].before_cut.reset();
+void ProducerChecker::on(const BatchAppended& fact, const ReplicaRef& replica_ref) {
+    settle(replica_ref);
+    if (open_.erase(replica_ref.key) > 0) logs_[replica_ref.key].before_cut.reset();
     if (!fact.producer_id) return;
-    const auto [found, is_new] = logs_.try_emplace(place.key);
+    const auto [found, is_new] = logs_.try_emplace(replica_ref.key);
     Log& log = found->second;
-    if (is_new) log.complete = place.replica && place.replica->exists;
+    if (is_new) log.complete = replica_ref.replica && replica_ref.replica->exists;
     Producer& producer = log.known.producers[*fact.producer_id];
     producer.history.add(step_of(fact));
     producer.appended_at = violations_.event();
     remember(producer.memory, producer.history.last());
 }
 
-void ProducerChecker::on(const TxnMarkerAppended& fact, const Place& place) {
-    Log* const log = find(place);
+void ProducerChecker::on(const TxnMarkerAppended& fact, const ReplicaRef& replica_ref) {
+    Log* const log = find(replica_ref);
     if (!log) return;
     Producer& producer = log->known.producers[fact.producer_id];
     if (!producer.history.mark(fact.base, fact.coordinator_epoch)) return;
     remember(producer.memory, producer.history.last());
 }
 
-void ProducerChecker::on(const ProducerStateChanged& fact, const Place& place) {
-    Producer& producer = logs_[place.key].known.producers[fact.producer_id];
+void ProducerChecker::on(const ProducerStateChanged& fact, const ReplicaRef& replica_ref) {
+    Producer& producer = logs_[replica_ref.key].known.producers[fact.producer_id];
     const ProducerMemory told{.epoch = fact.producer_epoch,
                               .last_sequence = fact.last_sequence,
                               .coordinator_epoch = fact.coordinator_epoch,
                               .txn_first_offset = fact.txn_first_offset};
-    const bool is_first_known = !logs_[place.key].complete && producer.history.size() == 1;
+    const bool is_first_known = !logs_[replica_ref.key].complete && producer.history.size() == 1;
     if (!is_first_known && producer.memory != told) {
-        violate(place, fact.producer_id, producer.memory, told, producer.appended_at);
+        violate(replica_ref, fact.producer_id, producer.memory, told, producer.appended_at);
     }
     producer.memory = told;
 }
 
-void ProducerChecker::on(const ProducersExpired& fact, const Place& place) {
-    settle(place);
-    Log* const log = find(place);
+void ProducerChecker::on(const ProducersExpired& fact, const ReplicaRef& replica_ref) {
+    settle(replica_ref);
+    Log* const log = find(replica_ref);
     if (!log) return;
     for (const std::int64_t id : fact.producer_ids) {
         Producer& producer = log->known.producers[id];
         if (producer.memory && producer.memory->txn_first_offset) {
-            violate(place, id, producer.memory, std::nullopt, producer.appended_at);
+            violate(replica_ref, id, producer.memory, std::nullopt, producer.appended_at);
         }
         producer.memory.reset();
-        producer.expired_below = place.replica ? place.replica->end : 0;
+        producer.expired_below = replica_ref.replica ? replica_ref.replica->end : 0;
     }
 }
 
-void ProducerChecker::on(const LogStartMoved& fact, const Place& place) {
-    if (Log* const log = find(place)) {
+void ProducerChecker::on(const LogStartMoved& fact, const ReplicaRef& replica_ref) {
+    if (Log* const log = find(replica_ref)) {
         log->known.log_start_max = std::max(log->known.log_start_max, fact.to);
     }
 }
 
-void ProducerChecker::on(const LogCleaned& fact, const Place& place) {
-    Log* const log = find(place);
+void ProducerChecker::on(const LogCleaned& fact, const ReplicaRef& replica_ref) {
+    Log* const log = find(replica_ref);
     if (!log) return;
     log->known.cleaned_end = std::max(log->known.cleaned_end, fact.end);
     for (auto& [id, producer] : log->known.producers) {
@@ -152,20 +152,20 @@ void ProducerChecker::cut(Known& known, std::int64_t end) {
 }
 
 /// Called when the log rebuilds its state. The next fact has the result, if there are producers.
-void ProducerChecker::begin_rebuild(Log& log, const Place& place) {
+void ProducerChecker::begin_rebuild(Log& log, const ReplicaRef& replica_ref) {
     log.is_rebuilt = true;
     log.rebuilt_at = violations_.event();
-    open_.insert(place.key);
+    open_.insert(replica_ref.key);
 }
 
 /// Called when a rebuilt state must have been reported. If it was not, the log has no producers.
-void ProducerChecker::settle(const Place& place) {
+void ProducerChecker::settle(const ReplicaRef& replica_ref) {
     if (open_.empty()) return;
-    Log* const log = find(place);
-    if (log && log->is_rebuilt) judge_rebuilt(*log, {}, place);
+    Log* const log = find(replica_ref);
+    if (log && log->is_rebuilt) check_rebuilt(*log, {}, replica_ref);
 }
 
-void ProducerChecker::on(const ProducerStatesRebuilt& fact, const Place& place) {
+void ProducerChecker::on(const ProducerStatesRebuilt& fact, const ReplicaRef& replica_ref) {
     Memories told;
     for (std::size_t i = 0; i < fact.producer_ids.size(); ++i) {
         const auto at = [i](const std::vector<std::int64_t>& numbers) {
@@ -178,12 +178,13 @@ void ProducerChecker::on(const ProducerStatesRebuilt& fact, const Place& place) 
                            .coordinator_epoch = unless_negative(at(fact.coordinator_epochs)),
                            .txn_first_offset = unless_negative(at(fact.txn_first_offsets))});
     }
-    judge_rebuilt(logs_[place.key], told, place);
+    check_rebuilt(logs_[replica_ref.key], told, replica_ref);
 }
 
-void ProducerChecker::judge_rebuilt(Log& log, const Memories& told, const Place& place) {
+void ProducerChecker::check_rebuilt(Log& log, const Memories& told, const ReplicaRef& replica_ref) {
     for (const auto& [id, memory] : told) log.known.producers.try_emplace(id);
-    const bool is_judged = log.complete && node_tracker_.node(place.broker).disk_erred_at == 0;
+    const bool is_judged =
+        log.complete && node_tracker_.node(replica_ref.broker).disk_erred_at == 0;
     for (auto& [id, producer] : log.known.producers) {
         const auto found = told.find(id);
         const auto memory = found == told.end() ? std::nullopt : std::optional(found->second);
@@ -192,59 +193,59 @@ void ProducerChecker::judge_rebuilt(Log& log, const Memories& told, const Place&
             .any_below = producer.compacted_below,
             .markers_below = log.known.cleaned_end};
         if (is_judged && !producer.history.allows(memory, missing)) {
-            violate(place, id, producer.history.fold(), memory, log.rebuilt_at);
+            violate(replica_ref, id, producer.history.fold(), memory, log.rebuilt_at);
         }
         producer.memory = memory;
     }
     log.is_rebuilt = false;
 }
 
-void ProducerChecker::on(const LogTruncated& fact, const Place& place) {
-    Log* const log = find(place);
+void ProducerChecker::on(const LogTruncated& fact, const ReplicaRef& replica_ref) {
+    Log* const log = find(replica_ref);
     if (!log) return;
     if (!log->before_cut) log->before_cut = log->known;
     cut(log->known, fact.to);
-    begin_rebuild(*log, place);
+    begin_rebuild(*log, replica_ref);
 }
 
-void ProducerChecker::on(const LogTruncationFlushed&, const Place& place) {
-    if (Log* const log = find(place)) log->before_cut.reset();
+void ProducerChecker::on(const LogTruncationFlushed&, const ReplicaRef& replica_ref) {
+    if (Log* const log = find(replica_ref)) log->before_cut.reset();
 }
 
-void ProducerChecker::on(const LogRestarted& fact, const Place& place) {
-    Log* const log = find(place);
+void ProducerChecker::on(const LogRestarted& fact, const ReplicaRef& replica_ref) {
+    Log* const log = find(replica_ref);
     if (!log) return;
     if (!log->before_cut) log->before_cut = log->known;
     cut(log->known, 0);
     log->known.log_start_max = fact.at;
-    begin_rebuild(*log, place);
+    begin_rebuild(*log, replica_ref);
 }
 
-void ProducerChecker::on(const LogLoaded& fact, const Place& place) {
-    Log* log = find(place);
+void ProducerChecker::on(const LogLoaded& fact, const ReplicaRef& replica_ref) {
+    Log* log = find(replica_ref);
     if (!log) {
-        if (place.replica && place.replica->exists) return;
-        log = &logs_[place.key];
+        if (replica_ref.replica && replica_ref.replica->exists) return;
+        log = &logs_[replica_ref.key];
         log->complete = false;
     }
     if (log->before_cut) log->known = *std::exchange(log->before_cut, std::nullopt);
     cut(log->known, fact.log_end);
     log->known.log_start_max = std::max(log->known.log_start_max, fact.log_start);
-    begin_rebuild(*log, place);
+    begin_rebuild(*log, replica_ref);
 }
 
-void ProducerChecker::on(const LogClosed&, const Place& place) {
-    settle(place);
+void ProducerChecker::on(const LogClosed&, const ReplicaRef& replica_ref) {
+    settle(replica_ref);
 }
 
-void ProducerChecker::on(const LogCreated&, const Place& place) {
-    logs_.erase(place.key);
-    open_.erase(place.key);
+void ProducerChecker::on(const LogCreated&, const ReplicaRef& replica_ref) {
+    logs_.erase(replica_ref.key);
+    open_.erase(replica_ref.key);
 }
 
-void ProducerChecker::on(const LogSetAside&, const Place& place) {
-    logs_.erase(place.key);
-    open_.erase(place.key);
+void ProducerChecker::on(const LogSetAside&, const ReplicaRef& replica_ref) {
+    logs_.erase(replica_ref.key);
+    open_.erase(replica_ref.key);
 }
 
 }  // namespace assize::checkers

@@ -37,8 +37,8 @@ public:
                 model::LogRestarted, model::LogStartMoved, model::LogCleaned, model::LogClosed,
                 model::LogSetAside>;
 
-    ProducerChecker(Shadows& shadows, const NodeTracker& lives, Violations& violations)
-        : shadows_(shadows), node_tracker_(lives), violations_(violations) {}
+    ProducerChecker(Shadows& shadows, const NodeTracker& node_tracker, Violations& violations)
+        : shadows_(shadows), node_tracker_(node_tracker), violations_(violations) {}
 
     /// Requires: called before the shadows are updated for this event.
     void on_event(const Events& event);
@@ -66,30 +66,30 @@ private:
         bool is_rebuilt = false;  // The new state has not been reported yet.
         sim::EventId rebuilt_at{0};
     };
-    using Place = ReplicaPlace;
+    using ReplicaRef = ReplicaLocation;
 
-    void on(const model::BatchAppended& fact, const Place& place);
-    void on(const model::TxnMarkerAppended& fact, const Place& place);
-    void on(const model::ProducerStateChanged& fact, const Place& place);
-    void on(const model::ProducerStatesRebuilt& fact, const Place& place);
-    void on(const model::ProducersExpired& fact, const Place& place);
-    void on(const model::LogCreated& fact, const Place& place);
-    void on(const model::LogLoaded& fact, const Place& place);
-    void on(const model::LogTruncated& fact, const Place& place);
-    void on(const model::LogTruncationFlushed& fact, const Place& place);
-    void on(const model::LogRestarted& fact, const Place& place);
-    void on(const model::LogStartMoved& fact, const Place& place);
-    void on(const model::LogCleaned& fact, const Place& place);
-    void on(const model::LogClosed& fact, const Place& place);
-    void on(const model::LogSetAside& fact, const Place& place);
+    void on(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
+    void on(const model::TxnMarkerAppended& fact, const ReplicaRef& replica_ref);
+    void on(const model::ProducerStateChanged& fact, const ReplicaRef& replica_ref);
+    void on(const model::ProducerStatesRebuilt& fact, const ReplicaRef& replica_ref);
+    void on(const model::ProducersExpired& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogCreated& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogLoaded& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogTruncated& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogTruncationFlushed& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogRestarted& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogStartMoved& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogCleaned& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogClosed& fact, const ReplicaRef& replica_ref);
+    void on(const model::LogSetAside& fact, const ReplicaRef& replica_ref);
 
     using Memories = std::map<std::int64_t, ProducerMemory>;
-    Log* find(const Place& place);
+    Log* find(const ReplicaRef& replica_ref);
     static void cut(Known& known, std::int64_t end);
-    void begin_rebuild(Log& log, const Place& place);
-    void settle(const Place& place);
-    void judge_rebuilt(Log& log, const Memories& told, const Place& place);
-    void violate(const Place& place, std::int64_t producer,
+    void begin_rebuild(Log& log, const ReplicaRef& replica_ref);
+    void settle(const ReplicaRef& replica_ref);
+    void check_rebuilt(Log& log, const Memories& told, const ReplicaRef& replica_ref);
+    void violate(const ReplicaRef& replica_ref, std::int64_t producer,
                  const std::optional<ProducerMemory>& expected,
                  const std::optional<ProducerMemory>& observed, sim::EventId witness);
 

@@ -43,7 +43,7 @@ void SessionChecker::on(const model::ProducerIdObtained& fact, const sim::Event&
 }
 
 void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Event& event) {
-    UnderWay& all = under_way_[session_of(event)];
+    InFlight& all = under_way_[session_of(event)];
     auto found = all.find(fact.partition);
     if (found == all.end()) {
         found = all.emplace(std::string(fact.partition), ToLeader{fact.broker.value()}).first;

@@ -37,7 +37,7 @@ private:
         std::int32_t broker;
         std::int32_t batches = 0;
     };
-    using UnderWay = std::map<std::string, ToLeader, std::less<>>;  // By partition.
+    using InFlight = std::map<std::string, ToLeader, std::less<>>;  // By partition.
 
     void on(const model::ProducerIdObtained& fact, const sim::Event& event);
     void begin(const model::ProducerBatchSent& fact, const sim::Event& event);
@@ -45,7 +45,7 @@ private:
 
     Violations& violations_;
     std::map<std::pair<std::int64_t, std::int64_t>, Owner> owners_;  // By producer id and epoch.
-    std::map<Session, UnderWay> under_way_;
+    std::map<Session, InFlight> under_way_;
 };
 
 }  // namespace assize::checkers

@@ -24,9 +24,12 @@ public:
                 model::FollowerStateUpdated, model::FollowerReadServed, model::IsrChangeProposed>;
 
     /// Requires: the arguments outlive this object.
-    DirectoryChecker(Shadows& shadows, const NodeTracker& lives, const LogDamage& damage,
+    DirectoryChecker(Shadows& shadows, const NodeTracker& node_tracker, const LogDamage& damage,
                      Violations& violations)
-        : shadows_(shadows), node_tracker_(lives), damage_(damage), violations_(violations) {}
+        : shadows_(shadows),
+          node_tracker_(node_tracker),
+          damage_(damage),
+          violations_(violations) {}
 
     void on_event(const Events& event);
 

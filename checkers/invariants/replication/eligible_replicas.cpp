@@ -21,11 +21,11 @@ void EligibleReplicas::on_change(const Change& change) {
     });
 }
 
-EligibleReplicas::Brokers EligibleReplicas::find(const NodeTracker& lives,
+EligibleReplicas::Brokers EligibleReplicas::find(const NodeTracker& node_tracker,
                                                  sim::EventId valid_since) const {
     Brokers eligible;
     for (const auto& [broker, member] : left_) {
-        const bool has_died = lives.node(broker).died_at > member.joined_at;
+        const bool has_died = node_tracker.node(broker).died_at > member.joined_at;
         if (!has_died && member.left_at > valid_since.value()) eligible.insert(broker);
     }
     return eligible;

@@ -33,7 +33,7 @@ public:
 
     /// Returns the eligible replicas outside of the ISR. `valid_since`: the event of the last
     /// change of min.insync.replicas, which makes earlier members ineligible.
-    Brokers find(const NodeTracker& lives, sim::EventId valid_since) const;
+    Brokers find(const NodeTracker& node_tracker, sim::EventId valid_since) const;
 
 private:
     struct Member {

@@ -17,7 +17,7 @@ std::string Loss::excuse_in_words() const {
                    "raised: a bug of Kafka 4.4 (docs/kafka/stale-min-isr.md)";
         case Excuse::kAllLost:
             return elected + " after faults had taken records from all members of ISR and ELR";
-        case Excuse::kSilentDifference:
+        case Excuse::kUndetectedDivergence:
             return fmt::format("{}; {}", elected, to_string(difference->cause));
         case Excuse::kMetadataLost:
             return fmt::format("the controllers had lost committed metadata of {}", partition);

@@ -21,7 +21,7 @@ struct Loss {
         kStaleMinIsr,   // The new leader was in the ELR, but its predecessor did not wait for it.
         kAllLost,       // Faults took records from the logs of all members of ISR and ELR.
         kMetadataLost,  // The quorum had lost committed metadata, so the ISR may be wrong.
-        kSilentDifference,  // The log of the new leader may differ, and it does not know that.
+        kUndetectedDivergence,  // The log of the new leader may differ, and it does not know that.
     };
     std::string partition;  // "orders-0"
     std::int64_t begin;     // The first missing offset ...

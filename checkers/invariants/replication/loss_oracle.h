@@ -46,9 +46,12 @@ public:
     using Brokers = std::set<std::int32_t>;
 
     /// Requires: all outlive this.
-    LossOracle(Shadows& shadows, const NodeTracker& lives, const LogDamage& damage,
+    LossOracle(Shadows& shadows, const NodeTracker& node_tracker, const LogDamage& damage,
                const UndetectedDivergences& differences)
-        : shadows_(shadows), node_tracker_(lives), damage_(damage), differences_(differences) {}
+        : shadows_(shadows),
+          node_tracker_(node_tracker),
+          damage_(damage),
+          differences_(differences) {}
 
     /// The state of a partition in the committed metadata.
     struct PartitionState {

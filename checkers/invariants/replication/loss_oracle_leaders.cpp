@@ -45,7 +45,7 @@ void LossOracle::add_loss_by_difference(const PartitionShadow& partition, std::i
                        .leader = leader,
                        .leader_epoch = leader_epoch,
                        .elected_at = at,
-                       .excuse = Loss::Excuse::kSilentDifference,
+                       .excuse = Loss::Excuse::kUndetectedDivergence,
                        .because = {difference->since},
                        .difference = *difference});
 }

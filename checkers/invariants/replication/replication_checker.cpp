@@ -42,22 +42,23 @@ ReplicationChecker::Ghost& ReplicationChecker::ghost_of(const PartitionShadow& p
     return ghosts_[partition.number];
 }
 
-ReplicationChecker::Replica& ReplicationChecker::replica_of(const Place& place) {
-    Replica& replica = place.ghost.replicas[place.broker];
-    if (replica.since < node_tracker_.node(place.broker).died_at) replica = Replica();
+ReplicationChecker::Replica& ReplicationChecker::replica_of(const ReplicaRef& replica_ref) {
+    Replica& replica = replica_ref.ghost.replicas[replica_ref.broker];
+    if (replica.since < node_tracker_.node(replica_ref.broker).died_at) replica = Replica();
     return replica;
 }
 
-void ReplicationChecker::violate(Invariant invariant, const Place& place, std::string expected,
-                                 std::string observed, std::vector<sim::EventId> witnesses,
+void ReplicationChecker::violate(Invariant invariant, const ReplicaRef& replica_ref,
+                                 std::string expected, std::string observed,
+                                 std::vector<sim::EventId> witnesses,
                                  std::vector<WitnessStep> causes) {
-    violations_.add(invariant,
-                    {.partition = place.partition.label,
-                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
-                     .expected = std::move(expected),
-                     .observed = std::move(observed),
-                     .witnesses = std::move(witnesses),
-                     .causes = std::move(causes)});
+    violations_.add(invariant, {.partition = replica_ref.partition.label,
+                                .about = fmt::format("{} at {}", replica_ref.partition.label,
+                                                     replica_ref.broker),
+                                .expected = std::move(expected),
+                                .observed = std::move(observed),
+                                .witnesses = std::move(witnesses),
+                                .causes = std::move(causes)});
 }
 
 void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::PartitionState state) {
@@ -70,47 +71,48 @@ void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::Par
 
 // --- Roles ---------------------------------------------------------------------------------
 
-void ReplicationChecker::check_leader_of_epoch(const Place& place, std::int32_t epoch,
+void ReplicationChecker::check_leader_of_epoch(const ReplicaRef& replica_ref, std::int32_t epoch,
                                                std::optional<std::int32_t> leader) {
-    const auto [known, is_new] = place.ghost.leaders.try_emplace(
+    const auto [known, is_new] = replica_ref.ghost.leaders.try_emplace(
         epoch, Known{.leader = leader, .said_at = violations_.event()});
     if (is_new || known->second.leader == leader) return;
     const auto text = [](std::optional<std::int32_t> broker) {
         return broker ? fmt::format("broker {}", *broker) : std::string("no broker");
     };
-    violate(Invariant::kR1, place,
+    violate(Invariant::kR1, replica_ref,
             fmt::format("{} to lead in epoch {}", text(known->second.leader), epoch), text(leader),
             {known->second.said_at});
 }
 
-void ReplicationChecker::check_epoch_goes_up(const Place& place, const Replica& replica,
+void ReplicationChecker::check_epoch_goes_up(const ReplicaRef& replica_ref, const Replica& replica,
                                              std::int32_t epoch) {
     if (epoch < replica.epoch) {
-        violate(Invariant::kR2, place, fmt::format("an epoch of at least {}", replica.epoch),
+        violate(Invariant::kR2, replica_ref, fmt::format("an epoch of at least {}", replica.epoch),
                 fmt::format("{}", epoch), {sim::EventId(replica.since)});
     }
 }
 
-void ReplicationChecker::on(const BecameLeader& fact, Place place) {
+void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
     const std::int32_t epoch = fact.leader_epoch.value();
-    Replica& replica = replica_of(place);
-    check_leader_of_epoch(place, epoch, place.broker);
-    check_epoch_goes_up(place, replica, epoch);
-    if (epoch > place.ghost.latest_epoch) {
-        check_new_leader(place, epoch);
-        place.ghost.latest_epoch = epoch;
-        place.ghost.latest_leader = place.broker;
-    } else if (replica.role == Role::kNone && losses_.is_loss_legal(place.partition)) {
+    Replica& replica = replica_of(replica_ref);
+    check_leader_of_epoch(replica_ref, epoch, replica_ref.broker);
+    check_epoch_goes_up(replica_ref, replica, epoch);
+    if (epoch > replica_ref.ghost.latest_epoch) {
+        check_new_leader(replica_ref, epoch);
+        replica_ref.ghost.latest_epoch = epoch;
+        replica_ref.ghost.latest_leader = replica_ref.broker;
+    } else if (replica.role == Role::kNone && losses_.is_loss_legal(replica_ref.partition)) {
         // After the controllers lost their log, a broker that restarts leads in its old epoch
         // again. One that has not applied the later metadata yet is not the leader.
-        const LossOracle::PartitionState* in_force = losses_.in_force(place.partition);
+        const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
         const bool is_replaced = in_force && in_force->leader_epoch > epoch;
-        if (!is_replaced && losses_.first_committed_missing(place.partition, place.broker)) {
-            check_new_leader(place, place.ghost.latest_epoch + 1);
+        if (!is_replaced &&
+            losses_.first_committed_missing(replica_ref.partition, replica_ref.broker)) {
+            check_new_leader(replica_ref, replica_ref.ghost.latest_epoch + 1);
         }
     }
-    const ReplicaShadow& shadow = place.partition.replicas[place.broker];
-    place.partition.leaders[epoch] = place.broker;
+    const ReplicaShadow& shadow = replica_ref.partition.replicas[replica_ref.broker];
+    replica_ref.partition.leaders[epoch] = replica_ref.broker;
     replica = Replica{.role = Role::kLeader,
                       .since = violations_.event().value(),
                       .epoch = epoch,
@@ -118,21 +120,21 @@ void ReplicationChecker::on(const BecameLeader& fact, Place place) {
                       .high_watermark = shadow.high_watermark,
                       .fetches_from = replica.fetches_from,
                       .fetches_since = replica.fetches_since};
-    set_isr(place, replica, numbers_of(fact.isr));
-    place.ghost.high_watermark_max =
-        std::max(place.ghost.high_watermark_max, shadow.high_watermark);
-    check_maximal(place, replica);
+    set_isr(replica_ref, replica, numbers_of(fact.isr));
+    replica_ref.ghost.high_watermark_max =
+        std::max(replica_ref.ghost.high_watermark_max, shadow.high_watermark);
+    check_maximal(replica_ref, replica);
 }
 
 /// Checks R8 and R11, unless the loss is allowed.
-void ReplicationChecker::check_new_leader(const Place& place, std::int32_t epoch) {
-    const EpochRuns committed = losses_.committed(place.partition);
-    const auto loss =
-        losses_.on_new_leader(place.partition, place.broker, epoch, violations_.event());
+void ReplicationChecker::check_new_leader(const ReplicaRef& replica_ref, std::int32_t epoch) {
+    const EpochRuns committed = losses_.committed(replica_ref.partition);
+    const auto loss = losses_.on_new_leader(replica_ref.partition, replica_ref.broker, epoch,
+                                            violations_.event());
     if (!loss || loss->excuse != Loss::Excuse::kNone) return;
-    const ReplicaShadow& shadow = place.partition.replicas[place.broker];
+    const ReplicaShadow& shadow = replica_ref.partition.replicas[replica_ref.broker];
     const bool is_short = shadow.end <= loss->begin;
-    violate(is_short ? Invariant::kR8 : Invariant::kR11, place,
+    violate(is_short ? Invariant::kR8 : Invariant::kR11, replica_ref,
             fmt::format("offset {} of epoch {}, committed up to {}", loss->begin,
                         committed.epoch_at(loss->begin).value_or(-1), loss->end),
             is_short ? fmt::format("a new leader whose log ends at {}", shadow.end)
@@ -142,23 +144,23 @@ void ReplicationChecker::check_new_leader(const Place& place, std::int32_t epoch
 }
 
 /// Stores the ISR. Also passes that of the latest leader to the loss oracle.
-void ReplicationChecker::set_isr(const Place& place, Replica& replica, Brokers isr) {
+void ReplicationChecker::set_isr(const ReplicaRef& replica_ref, Replica& replica, Brokers isr) {
     replica.maximal = isr;
     replica.isr = std::move(isr);
-    if (place.broker == place.ghost.latest_leader) {
-        losses_.on_leader_isr(place.partition, replica.isr);
+    if (replica_ref.broker == replica_ref.ghost.latest_leader) {
+        losses_.on_leader_isr(replica_ref.partition, replica.isr);
     }
 }
 
-void ReplicationChecker::on(const BecameFollower& fact, Place place) {
+void ReplicationChecker::on(const BecameFollower& fact, ReplicaRef replica_ref) {
     const std::int32_t epoch = fact.leader_epoch.value();
-    Replica& replica = replica_of(place);
+    Replica& replica = replica_of(replica_ref);
     std::optional<std::int32_t> leader;
     if (fact.leader) leader = fact.leader->value();
-    check_leader_of_epoch(place, epoch, leader);
-    check_epoch_goes_up(place, replica, epoch);
+    check_leader_of_epoch(replica_ref, epoch, leader);
+    check_epoch_goes_up(replica_ref, replica, epoch);
     if (replica.role == Role::kLeader && replica.epoch == epoch) {
-        violate(Invariant::kR1, place, fmt::format("to lead in epoch {} to its end", epoch),
+        violate(Invariant::kR1, replica_ref, fmt::format("to lead in epoch {} to its end", epoch),
                 "follows in that epoch", {sim::EventId(replica.since)});
     }
     replica.role = Role::kFollower;
@@ -166,17 +168,17 @@ void ReplicationChecker::on(const BecameFollower& fact, Place place) {
     replica.since = violations_.event().value();
 }
 
-void ReplicationChecker::on(const ReplicaStopped&, Place place) {
-    Replica& replica = replica_of(place);
+void ReplicationChecker::on(const ReplicaStopped&, ReplicaRef replica_ref) {
+    Replica& replica = replica_of(replica_ref);
     replica.role = Role::kNone;
     replica.since = violations_.event().value();
 }
 
-void ReplicationChecker::on(const FetcherStarted& fact, Place place) {
-    Replica& replica = replica_of(place);
+void ReplicationChecker::on(const FetcherStarted& fact, ReplicaRef replica_ref) {
+    Replica& replica = replica_of(replica_ref);
     const std::int32_t leader = fact.leader.value();
     if (replica.fetches_from) {
-        violate(Invariant::kR16, place,
+        violate(Invariant::kR16, replica_ref,
                 fmt::format("to fetch from {} alone", *replica.fetches_from),
                 fmt::format("fetches from {} too", leader), {sim::EventId(replica.fetches_since)});
     }
@@ -185,28 +187,28 @@ void ReplicationChecker::on(const FetcherStarted& fact, Place place) {
     replica.since = std::max(replica.since, replica.fetches_since);
 }
 
-void ReplicationChecker::on(const FetcherStopped&, Place place) {
-    replica_of(place).fetches_from.reset();
+void ReplicationChecker::on(const FetcherStopped&, ReplicaRef replica_ref) {
+    replica_of(replica_ref).fetches_from.reset();
 }
 
 // --- Leaders -------------------------------------------------------------------------------
 
-void ReplicationChecker::on(const BatchAppended& fact, Place place) {
+void ReplicationChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
     if (fact.origin != AppendedBy::kClient && fact.origin != AppendedBy::kCoordinator) return;
-    const auto known = place.ghost.leaders.find(fact.leader_epoch);
-    if (known != place.ghost.leaders.end() && known->second.leader != place.broker) {
-        violate(Invariant::kR1, place,
+    const auto known = replica_ref.ghost.leaders.find(fact.leader_epoch);
+    if (known != replica_ref.ghost.leaders.end() && known->second.leader != replica_ref.broker) {
+        violate(Invariant::kR1, replica_ref,
                 fmt::format("only the leader of epoch {} to append in it", fact.leader_epoch),
                 fmt::format("a batch at {}", fact.base), {known->second.said_at});
     }
 }
 
-void ReplicationChecker::on(const HighWatermarkMoved& fact, Place place) {
-    Ghost& ghost = place.ghost;
-    Replica& replica = replica_of(place);
+void ReplicationChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_ref) {
+    Ghost& ghost = replica_ref.ghost;
+    Replica& replica = replica_of(replica_ref);
     if (fact.reason == HighWatermarkReason::kFollower) {
         if (ghost.high_watermark_max >= 0 && fact.to > ghost.high_watermark_max) {
-            violate(Invariant::kR10, place,
+            violate(Invariant::kR10, replica_ref,
                     fmt::format("at most {}, the highest of any leader", ghost.high_watermark_max),
                     fmt::format("a follower's high watermark {}", fact.to));
         }
@@ -214,7 +216,7 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, Place place) {
     }
     if (fact.reason != HighWatermarkReason::kLeader || replica.role != Role::kLeader) return;
     if (fact.to < replica.high_watermark) {
-        violate(Invariant::kR10, place, fmt::format("at least {}", replica.high_watermark),
+        violate(Invariant::kR10, replica_ref, fmt::format("at least {}", replica.high_watermark),
                 fmt::format("the leader's high watermark {}", fact.to),
                 {sim::EventId(replica.since)});
     }
@@ -222,40 +224,41 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, Place place) {
     ghost.high_watermark_max = std::max(ghost.high_watermark_max, fact.to);
     const auto in_sync = static_cast<std::int32_t>(replica.isr.size());
     if (in_sync < replica.min_isr) {
-        violate(Invariant::kR14, place, fmt::format("no progress with {} in sync", in_sync),
+        violate(Invariant::kR14, replica_ref, fmt::format("no progress with {} in sync", in_sync),
                 fmt::format("high watermark {} though {} must be", fact.to, replica.min_isr));
     }
     if (replica.epoch != ghost.latest_epoch) {
-        return losses_.on_late_high_watermark(place.partition, fact.to, replica.epoch);
+        return losses_.on_late_high_watermark(replica_ref.partition, fact.to, replica.epoch);
     }
-    check_covered(place, replica, fact.from, fact.to);
-    losses_.commit(place.partition, place.broker, fact.to);
+    check_covered(replica_ref, replica, fact.from, fact.to);
+    losses_.commit(replica_ref.partition, replica_ref.broker, fact.to);
 }
 
 /// Checks R10 and R7: all replicas that the leader waits for, and the ISR of the controller, have
 /// the leader's records in [from, to).
-void ReplicationChecker::check_covered(const Place& place, const Replica& leader, std::int64_t from,
-                                       std::int64_t to, const Brokers& except) {
-    const EpochRuns& runs = place.partition.replicas[place.broker].runs;
+void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Replica& leader,
+                                       std::int64_t from, std::int64_t to, const Brokers& except) {
+    const EpochRuns& runs = replica_ref.partition.replicas[replica_ref.broker].runs;
     const auto check = [&](std::int32_t broker) {
         if (except.contains(broker)) return;
-        if (broker == place.broker || losses_.is_tainted(place.partition, broker)) return;
-        const ReplicaShadow* shadow = place.partition.find(broker);
+        if (broker == replica_ref.broker || losses_.is_tainted(replica_ref.partition, broker))
+            return;
+        const ReplicaShadow* shadow = replica_ref.partition.find(broker);
         if (!shadow || !shadow->exists) return;
-        const auto missing = place.partition.removed.first_missing(
+        const auto missing = replica_ref.partition.removed.first_missing(
             runs, shadow->runs, std::max(from, shadow->log_start), to);
-        if (!missing || was_struck_since_fetch(place, leader, broker)) return;
+        if (!missing || was_struck_since_fetch(replica_ref, leader, broker)) return;
         const bool is_short = shadow->end <= *missing;
-        violate(is_short ? Invariant::kR10 : Invariant::kR7, place,
+        violate(is_short ? Invariant::kR10 : Invariant::kR7, replica_ref,
                 fmt::format("offset {} on {}, which is in the ISR", *missing, broker),
                 is_short ? fmt::format("a high watermark of {}, though its log ends at {}", to,
                                        shadow->end)
                          : fmt::format("a high watermark of {}, though it has another record", to),
                 {shadow->appended_at, shadow->lost_at},
-                is_short ? std::vector<WitnessStep>() : append_by_leader(place, *missing));
+                is_short ? std::vector<WitnessStep>() : append_by_leader(replica_ref, *missing));
     };
     std::ranges::for_each(leader.maximal, check);
-    const LossOracle::PartitionState* in_force = losses_.in_force(place.partition);
+    const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
     if (!in_force || in_force->leader_epoch != leader.epoch) return;
     for (const std::int32_t broker : in_force->isr) {
         if (!leader.maximal.contains(broker)) check(broker);
@@ -263,78 +266,81 @@ void ReplicationChecker::check_covered(const Place& place, const Replica& leader
 }
 
 /// Returns the replicas from which a fault may have taken records after the event.
-ReplicationChecker::Brokers ReplicationChecker::struck_since(const Place& place,
+ReplicationChecker::Brokers ReplicationChecker::struck_since(const ReplicaRef& replica_ref,
                                                              std::uint64_t event) const {
     Brokers struck;
-    for (const auto& [broker, shadow] : place.partition.replicas) {
-        if (damage_.struck_at(place.partition, broker) > event) struck.insert(broker);
+    for (const auto& [broker, shadow] : replica_ref.partition.replicas) {
+        if (damage_.struck_at(replica_ref.partition, broker) > event) struck.insert(broker);
     }
     return struck;
 }
 
 /// A leader that is cut off from the controller counts records that a follower has lost since: by a
 /// fault, or because a reassignment deleted its replica.
-bool ReplicationChecker::was_struck_since_fetch(const Place& place, const Replica& leader,
+bool ReplicationChecker::was_struck_since_fetch(const ReplicaRef& replica_ref,
+                                                const Replica& leader,
                                                 std::int32_t follower) const {
     const auto fetch = leader.fetches.find(follower);
     if (fetch == leader.fetches.end()) return false;
     const std::uint64_t sent_after =
         fetch->second.is_of_earlier_life ? leader.since : fetch->second.event.value();
-    if (damage_.struck_at(place.partition, follower) > sent_after) return true;
-    const ReplicaShadow& shadow = place.partition.replicas.at(follower);
-    const LossOracle::PartitionState* in_force = losses_.in_force(place.partition);
+    if (damage_.struck_at(replica_ref.partition, follower) > sent_after) return true;
+    const ReplicaShadow& shadow = replica_ref.partition.replicas.at(follower);
+    const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
     const bool was_removed =
         in_force && in_force->leader_epoch > leader.epoch && !in_force->isr.contains(follower);
     // A leader that was paused reads fetches from before the deletion.
     return was_removed && shadow.loaded_at.value() > leader.since;
 }
 
-std::vector<WitnessStep> ReplicationChecker::append_by_leader(const Place& place,
+std::vector<WitnessStep> ReplicationChecker::append_by_leader(const ReplicaRef& replica_ref,
                                                               std::int64_t offset) {
-    const auto epoch = place.partition.replicas.at(place.broker).runs.epoch_at(offset);
-    const auto written = place.partition.epochs.find(epoch.value_or(-1));
-    if (written == place.partition.epochs.end()) return {};
+    const auto epoch = replica_ref.partition.replicas.at(replica_ref.broker).runs.epoch_at(offset);
+    const auto written = replica_ref.partition.epochs.find(epoch.value_or(-1));
+    if (written == replica_ref.partition.epochs.end()) return {};
     const BatchMark* batch = written->second.find_around(offset);
     if (!batch) return {};
     return {{batch->written_at, "the record of the leader"}};
 }
 
-void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
-    Ghost& ghost = place.ghost;
-    const Replica& replica = replica_of(place);
+void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref) {
+    Ghost& ghost = replica_ref.ghost;
+    const Replica& replica = replica_of(replica_ref);
     const std::int64_t begin = fact.first_offset.value();
     const std::int64_t end = fact.last_offset.value() + 1;
     if (fact.high_watermark.value() < end || fact.maximal_isr < fact.min_isr) {
-        violate(Invariant::kR13, place,
+        violate(Invariant::kR13, replica_ref,
                 fmt::format("high watermark {} and {} in sync", end, fact.min_isr),
                 fmt::format("high watermark {} and {} in sync", fact.high_watermark.value(),
                             fact.maximal_isr));
     }
     if (replica.role != Role::kLeader) return;
-    const EpochRuns& runs = place.partition.replicas[place.broker].runs;
+    const EpochRuns& runs = replica_ref.partition.replicas[replica_ref.broker].runs;
     if (replica.epoch == ghost.latest_epoch) {
         // A retry of committed records is acknowledged, whatever faults have taken since.
-        const bool was_committed = end <= losses_.committed_end(place.partition);
-        check_covered(place, replica, begin, end,
-                      was_committed ? struck_since(place, replica.since) : Brokers());
-        losses_.commit(place.partition, place.broker, end);
+        const bool was_committed = end <= losses_.committed_end(replica_ref.partition);
+        check_covered(replica_ref, replica, begin, end,
+                      was_committed ? struck_since(replica_ref, replica.since) : Brokers());
+        losses_.commit(replica_ref.partition, replica_ref.broker, end);
         return;
     }
-    if (losses_.was_uncleanly_replaced(place.partition, replica.epoch)) return;
+    if (losses_.was_uncleanly_replaced(replica_ref.partition, replica.epoch)) return;
     // A retry of records that were committed before is answered at once, whoever leads now.
-    const auto uncommitted = runs.first_missing_in(losses_.committed(place.partition), begin, end);
+    const auto uncommitted =
+        runs.first_missing_in(losses_.committed(replica_ref.partition), begin, end);
     if (!uncommitted) return;
-    if (losses_.on_late_commit(place.partition, *uncommitted, replica.epoch)) return;
-    const ReplicaShadow* latest = place.partition.find(ghost.latest_leader);
-    if (!latest || !latest->exists || losses_.is_tainted(place.partition, ghost.latest_leader)) {
+    if (losses_.on_late_commit(replica_ref.partition, *uncommitted, replica.epoch)) return;
+    const ReplicaShadow* latest = replica_ref.partition.find(ghost.latest_leader);
+    if (!latest || !latest->exists ||
+        losses_.is_tainted(replica_ref.partition, ghost.latest_leader)) {
         return;
     }
     // A fault may have taken them since, even if that leader is no longer eligible.
     const sim::EventId elected = ghost.leaders.at(ghost.latest_epoch).said_at;
-    if (damage_.struck_at(place.partition, ghost.latest_leader) > elected.value()) return;
+    if (damage_.struck_at(replica_ref.partition, ghost.latest_leader) > elected.value()) return;
     if (const auto missing =
             runs.first_missing_in(latest->runs, std::max(*uncommitted, latest->log_start), end)) {
-        violate(Invariant::kR13, place,
+        violate(Invariant::kR13, replica_ref,
                 fmt::format("offset {} on {}, which leads in epoch {}", *missing,
                             ghost.latest_leader, ghost.latest_epoch),
                 fmt::format("acks=all answered by the leader of epoch {}", replica.epoch),
@@ -342,9 +348,10 @@ void ReplicationChecker::on(const ProduceCommitted& fact, Place place) {
     }
 }
 
-void ReplicationChecker::on(const ProduceFailed& fact, Place place) {
+void ReplicationChecker::on(const ProduceFailed& fact, ReplicaRef replica_ref) {
     if (fact.error == "NOT_ENOUGH_REPLICAS" && fact.first_offset) {
-        violate(Invariant::kR13, place, "nothing written when NOT_ENOUGH_REPLICAS is answered",
+        violate(Invariant::kR13, replica_ref,
+                "nothing written when NOT_ENOUGH_REPLICAS is answered",
                 fmt::format("records at {}", fact.first_offset->value()));
     }
 }
@@ -360,112 +367,112 @@ bool ReplicationChecker::is_sent_after(const FollowerStateUpdated& fact,
            registered_at_.at(registered->first) > event;
 }
 
-void ReplicationChecker::on(const FollowerStateUpdated& fact, Place place) {
+void ReplicationChecker::on(const FollowerStateUpdated& fact, ReplicaRef replica_ref) {
     const std::int32_t follower = fact.follower.value();
     const std::uint64_t died_at = node_tracker_.node(follower).died_at;
-    replica_of(place).fetches[follower] = {
+    replica_of(replica_ref).fetches[follower] = {
         .event = violations_.event(),
         .is_of_earlier_life = died_at > 0 && !is_sent_after(fact, died_at)};
-    const ReplicaShadow* shadow = place.partition.find(follower);
-    const Place there{place.partition, place.ghost, follower};
+    const ReplicaShadow* shadow = replica_ref.partition.find(follower);
+    const ReplicaRef there{replica_ref.partition, replica_ref.ghost, follower};
     const Replica& replica = replica_of(there);
     if (!shadow || !shadow->exists || shadow->cut_by_length) return;
     // A fetch of an earlier incarnation or epoch may arrive late.
     if (replica.role != Role::kFollower || replica.epoch != fact.leader_epoch.value()) return;
     // The leader may still count records that the follower has lost in a fault.
-    const std::uint64_t struck = damage_.struck_at(place.partition, follower);
+    const std::uint64_t struck = damage_.struck_at(replica_ref.partition, follower);
     if (struck > 0 && !is_sent_after(fact, struck)) return;
     if (shadow->end < fact.end_offset.value()) {
-        violate(Invariant::kR5, place,
+        violate(Invariant::kR5, replica_ref,
                 fmt::format("{} to have all below {}", follower, fact.end_offset.value()),
                 fmt::format("its log ends at {}", shadow->end), {shadow->appended_at});
     }
 }
 
-void ReplicationChecker::on(const IsrChangeProposed& fact, Place place) {
-    Replica& replica = replica_of(place);
+void ReplicationChecker::on(const IsrChangeProposed& fact, ReplicaRef replica_ref) {
+    Replica& replica = replica_of(replica_ref);
     replica.maximal = numbers_of(fact.maximal);
     replica.proposed_at = violations_.event().value();
-    losses_.on_isr_proposed(place.partition,
+    losses_.on_isr_proposed(replica_ref.partition,
                             static_cast<std::int32_t>(fact.partition_epoch.value()),
                             numbers_of(fact.proposed));
-    check_maximal(place, replica);
+    check_maximal(replica_ref, replica);
     if (!fact.joining) return;
     const std::int64_t end = fact.joining_end ? fact.joining_end->value() : -1;
     const std::int64_t needed =
         std::max(fact.high_watermark.value(), fact.leader_epoch_start.value());
     if (end < needed) {
-        violate(Invariant::kR15, place,
+        violate(Invariant::kR15, replica_ref,
                 fmt::format("{} to have all below {}", fact.joining->value(), needed),
                 fmt::format("it joins with all below {}", end));
     }
 }
 
-void ReplicationChecker::on(const IsrCommitted& fact, Place place) {
-    Replica& replica = replica_of(place);
+void ReplicationChecker::on(const IsrCommitted& fact, ReplicaRef replica_ref) {
+    Replica& replica = replica_of(replica_ref);
     const Brokers isr = numbers_of(fact.isr);
-    check_joined(place, replica, isr);
-    set_isr(place, replica, isr);
-    check_maximal(place, replica);
+    check_joined(replica_ref, replica, isr);
+    set_isr(replica_ref, replica, isr);
+    check_maximal(replica_ref, replica);
 }
 
 /// Checks R7 for replicas that join the ISR.
-void ReplicationChecker::check_joined(const Place& place, const Replica& leader,
+void ReplicationChecker::check_joined(const ReplicaRef& replica_ref, const Replica& leader,
                                       const Brokers& isr) {
-    if (leader.role != Role::kLeader || leader.epoch != place.ghost.latest_epoch) return;
+    if (leader.role != Role::kLeader || leader.epoch != replica_ref.ghost.latest_epoch) return;
     for (const std::int32_t broker : isr) {
         if (leader.isr.contains(broker)) continue;
-        const ReplicaShadow* shadow = place.partition.find(broker);
+        const ReplicaShadow* shadow = replica_ref.partition.find(broker);
         if (!shadow || !shadow->exists) continue;
         // The controller is responsible for faults after the proposal.
-        if (damage_.struck_at(place.partition, broker) > leader.proposed_at) continue;
+        if (damage_.struck_at(replica_ref.partition, broker) > leader.proposed_at) continue;
         // The same holds if a slow link delivers the fetch after the fault.
-        if (was_struck_since_fetch(place, leader, broker)) continue;
+        if (was_struck_since_fetch(replica_ref, leader, broker)) continue;
         // An earlier fault may have left a damaged record, which a later restart has cut off.
         if (shadow->lost_at.value() > leader.proposed_at &&
-            losses_.is_tainted(place.partition, broker))
+            losses_.is_tainted(replica_ref.partition, broker))
             continue;
-        if (const auto missing = losses_.first_committed_missing(place.partition, broker)) {
-            violate(Invariant::kR7, place,
+        if (const auto missing = losses_.first_committed_missing(replica_ref.partition, broker)) {
+            violate(Invariant::kR7, replica_ref,
                     fmt::format("{} to have offset {} when it is in sync", broker, *missing),
                     fmt::format("its log ends at {}", shadow->end), {shadow->appended_at});
         }
     }
 }
 
-void ReplicationChecker::on(const IsrChangeReverted& fact, Place place) {
-    Replica& replica = replica_of(place);
-    set_isr(place, replica, numbers_of(fact.isr));
+void ReplicationChecker::on(const IsrChangeReverted& fact, ReplicaRef replica_ref) {
+    Replica& replica = replica_of(replica_ref);
+    set_isr(replica_ref, replica, numbers_of(fact.isr));
 }
 
-void ReplicationChecker::on(const MinIsrChanged& fact, Place place) {
-    Replica& replica = replica_of(place);
+void ReplicationChecker::on(const MinIsrChanged& fact, ReplicaRef replica_ref) {
+    Replica& replica = replica_of(replica_ref);
     if (replica.epoch == fact.leader_epoch.value()) replica.min_isr = fact.to;
 }
 
 /// Checks R17: the high watermark of a follower is at most the highest one of any leader.
-void ReplicationChecker::on(const FollowerReadServed& fact, Place place) {
+void ReplicationChecker::on(const FollowerReadServed& fact, ReplicaRef replica_ref) {
     const std::int64_t end = fact.end.value();
     if (end > fact.high_watermark.value()) {
-        violate(Invariant::kR17, place,
+        violate(Invariant::kR17, replica_ref,
                 fmt::format("records below its high watermark {}", fact.high_watermark.value()),
                 fmt::format("serves records up to {}", end));
     }
-    const std::int64_t highest = place.ghost.high_watermark_max;
+    const std::int64_t highest = replica_ref.ghost.high_watermark_max;
     if (highest >= 0 && end > highest) {
-        violate(Invariant::kR17, place,
+        violate(Invariant::kR17, replica_ref,
                 fmt::format("records below {}, the highest of any leader", highest),
                 fmt::format("serves records up to {}", end));
     }
 }
 
-void ReplicationChecker::check_maximal(const Place& place, const Replica& leader) {
-    const LossOracle::PartitionState* in_force = losses_.in_force(place.partition);
+void ReplicationChecker::check_maximal(const ReplicaRef& replica_ref, const Replica& leader) {
+    const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
     if (!in_force || leader.role != Role::kLeader) return;
-    if (leader.since < node_tracker_.node(place.broker).died_at) return;
+    if (leader.since < node_tracker_.node(replica_ref.broker).died_at) return;
     if (leader.epoch != in_force->leader_epoch) return;
     if (!std::ranges::includes(leader.maximal, in_force->isr)) {
-        violate(Invariant::kR4, place,
+        violate(Invariant::kR4, replica_ref,
                 fmt::format("to wait for [{}] at least", fmt::join(in_force->isr, ", ")),
                 fmt::format("waits for [{}]", fmt::join(leader.maximal, ", ")),
                 {sim::EventId(leader.since)});
@@ -476,36 +483,39 @@ void ReplicationChecker::check_maximal(const Place& place, const Replica& leader
 
 /// Checks R12 and R9: the records that a replica drops are not committed, or the replica is not in
 /// sync and others have them.
-void ReplicationChecker::check_dropped(const Place& place, std::int64_t from, std::int64_t to) {
-    const ReplicaShadow& shadow = place.partition.replicas[place.broker];
-    const std::int64_t first = place.partition.removed.next_kept(std::max(to, shadow.log_start));
-    if (first >= std::min(from, losses_.committed_end(place.partition))) return;
-    const auto epoch = losses_.committed(place.partition).epoch_at(first);
+void ReplicationChecker::check_dropped(const ReplicaRef& replica_ref, std::int64_t from,
+                                       std::int64_t to) {
+    const ReplicaShadow& shadow = replica_ref.partition.replicas[replica_ref.broker];
+    const std::int64_t first =
+        replica_ref.partition.removed.next_kept(std::max(to, shadow.log_start));
+    if (first >= std::min(from, losses_.committed_end(replica_ref.partition))) return;
+    const auto epoch = losses_.committed(replica_ref.partition).epoch_at(first);
     if (!epoch || shadow.runs.epoch_at(first) != epoch) return;
-    const bool anyone_has = std::ranges::any_of(place.partition.replicas, [&](const auto& other) {
-        return other.first != place.broker && other.second.runs.epoch_at(first) == epoch;
-    });
-    if (losses_.is_loss_legal(place.partition)) return;
+    const bool anyone_has =
+        std::ranges::any_of(replica_ref.partition.replicas, [&](const auto& other) {
+            return other.first != replica_ref.broker && other.second.runs.epoch_at(first) == epoch;
+        });
+    if (losses_.is_loss_legal(replica_ref.partition)) return;
     const std::string observed = fmt::format("cut from {} to {}", from, to);
     if (!anyone_has) {
-        violate(Invariant::kR9, place,
+        violate(Invariant::kR9, replica_ref,
                 fmt::format("offset {} of epoch {} on some replica", first, *epoch), observed,
                 {shadow.appended_at});
     }
-    if (losses_.eligible(place.partition).contains(place.broker) &&
-        !losses_.is_tainted(place.partition, place.broker)) {
-        violate(Invariant::kR12, place,
+    if (losses_.eligible(replica_ref.partition).contains(replica_ref.broker) &&
+        !losses_.is_tainted(replica_ref.partition, replica_ref.broker)) {
+        violate(Invariant::kR12, replica_ref,
                 fmt::format("offset {}, committed in epoch {}, to stay", first, *epoch), observed,
                 {shadow.appended_at});
     }
 }
 
-void ReplicationChecker::on(const LogTruncated& fact, Place place) {
-    check_dropped(place, fact.from, fact.to);
+void ReplicationChecker::on(const LogTruncated& fact, ReplicaRef replica_ref) {
+    check_dropped(replica_ref, fact.from, fact.to);
 }
 
-void ReplicationChecker::on(const LogRestarted& fact, Place place) {
-    check_dropped(place, fact.from, fact.at);
+void ReplicationChecker::on(const LogRestarted& fact, ReplicaRef replica_ref) {
+    check_dropped(replica_ref, fact.from, fact.at);
 }
 
 }  // namespace assize::checkers

@@ -29,10 +29,10 @@ public:
                 model::ProduceFailed, model::LogTruncated, model::LogRestarted,
                 model::MinIsrChanged, model::FollowerReadServed, model::BrokerRegistered>;
 
-    ReplicationChecker(Shadows& shadows, const NodeTracker& lives, const LogDamage& damage,
+    ReplicationChecker(Shadows& shadows, const NodeTracker& node_tracker, const LogDamage& damage,
                        LossOracle& losses, Violations& violations)
         : shadows_(shadows),
-          node_tracker_(lives),
+          node_tracker_(node_tracker),
           damage_(damage),
           losses_(losses),
           violations_(violations) {}
@@ -77,50 +77,52 @@ private:
         std::int32_t latest_leader = -1;
         std::int64_t high_watermark_max = -1;  // Of any leader; -1: none yet.
     };
-    struct Place {
+    struct ReplicaRef {
         PartitionShadow& partition;
         Ghost& ghost;
         std::int32_t broker;
     };
 
-    void on(const model::BecameLeader& fact, Place place);
-    void on(const model::BecameFollower& fact, Place place);
-    void on(const model::ReplicaStopped& fact, Place place);
-    void on(const model::IsrChangeProposed& fact, Place place);
-    void on(const model::IsrCommitted& fact, Place place);
-    void on(const model::IsrChangeReverted& fact, Place place);
-    void on(const model::FollowerStateUpdated& fact, Place place);
-    void on(const model::FetcherStarted& fact, Place place);
-    void on(const model::FetcherStopped& fact, Place place);
-    void on(const model::MinIsrChanged& fact, Place place);
-    void on(const model::FollowerReadServed& fact, Place place);
-    void on(const model::ProduceCommitted& fact, Place place);
-    void on(const model::ProduceFailed& fact, Place place);
-    void on(const model::BatchAppended& fact, Place place);
-    void on(const model::HighWatermarkMoved& fact, Place place);
-    void on(const model::LogTruncated& fact, Place place);
-    void on(const model::LogRestarted& fact, Place place);
+    void on(const model::BecameLeader& fact, ReplicaRef replica_ref);
+    void on(const model::BecameFollower& fact, ReplicaRef replica_ref);
+    void on(const model::ReplicaStopped& fact, ReplicaRef replica_ref);
+    void on(const model::IsrChangeProposed& fact, ReplicaRef replica_ref);
+    void on(const model::IsrCommitted& fact, ReplicaRef replica_ref);
+    void on(const model::IsrChangeReverted& fact, ReplicaRef replica_ref);
+    void on(const model::FollowerStateUpdated& fact, ReplicaRef replica_ref);
+    void on(const model::FetcherStarted& fact, ReplicaRef replica_ref);
+    void on(const model::FetcherStopped& fact, ReplicaRef replica_ref);
+    void on(const model::MinIsrChanged& fact, ReplicaRef replica_ref);
+    void on(const model::FollowerReadServed& fact, ReplicaRef replica_ref);
+    void on(const model::ProduceCommitted& fact, ReplicaRef replica_ref);
+    void on(const model::ProduceFailed& fact, ReplicaRef replica_ref);
+    void on(const model::BatchAppended& fact, ReplicaRef replica_ref);
+    void on(const model::HighWatermarkMoved& fact, ReplicaRef replica_ref);
+    void on(const model::LogTruncated& fact, ReplicaRef replica_ref);
+    void on(const model::LogRestarted& fact, ReplicaRef replica_ref);
 
     Ghost& ghost_of(const PartitionShadow& partition);
     /// Returns the role of the broker since the last start of its process.
-    Replica& replica_of(const Place& place);
-    void set_isr(const Place& place, Replica& replica, Brokers isr);
+    Replica& replica_of(const ReplicaRef& replica_ref);
+    void set_isr(const ReplicaRef& replica_ref, Replica& replica, Brokers isr);
 
-    void check_leader_of_epoch(const Place& place, std::int32_t epoch,
+    void check_leader_of_epoch(const ReplicaRef& replica_ref, std::int32_t epoch,
                                std::optional<std::int32_t> leader);
-    void check_epoch_goes_up(const Place& place, const Replica& replica, std::int32_t epoch);
-    void check_new_leader(const Place& place, std::int32_t epoch);
-    void check_covered(const Place& place, const Replica& leader, std::int64_t from,
+    void check_epoch_goes_up(const ReplicaRef& replica_ref, const Replica& replica,
+                             std::int32_t epoch);
+    void check_new_leader(const ReplicaRef& replica_ref, std::int32_t epoch);
+    void check_covered(const ReplicaRef& replica_ref, const Replica& leader, std::int64_t from,
                        std::int64_t to, const Brokers& except = {});
-    Brokers struck_since(const Place& place, std::uint64_t event) const;
-    bool was_struck_since_fetch(const Place& place, const Replica& leader,
+    Brokers struck_since(const ReplicaRef& replica_ref, std::uint64_t event) const;
+    bool was_struck_since_fetch(const ReplicaRef& replica_ref, const Replica& leader,
                                 std::int32_t follower) const;
     bool is_sent_after(const model::FollowerStateUpdated& fact, std::uint64_t event) const;
-    static std::vector<WitnessStep> append_by_leader(const Place& place, std::int64_t offset);
-    void check_maximal(const Place& place, const Replica& leader);
-    void check_dropped(const Place& place, std::int64_t from, std::int64_t to);
-    void check_joined(const Place& place, const Replica& leader, const Brokers& isr);
-    void violate(Invariant invariant, const Place& place, std::string expected,
+    static std::vector<WitnessStep> append_by_leader(const ReplicaRef& replica_ref,
+                                                     std::int64_t offset);
+    void check_maximal(const ReplicaRef& replica_ref, const Replica& leader);
+    void check_dropped(const ReplicaRef& replica_ref, std::int64_t from, std::int64_t to);
+    void check_joined(const ReplicaRef& replica_ref, const Replica& leader, const Brokers& isr);
+    void violate(Invariant invariant, const ReplicaRef& replica_ref, std::string expected,
                  std::string observed, std::vector<sim::EventId> witnesses = {},
                  std::vector<WitnessStep> causes = {});
 

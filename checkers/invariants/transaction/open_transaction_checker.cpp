@@ -34,7 +34,7 @@ void OpenTransactionChecker::on_event(const Events& event) {
     with_partition<BatchAppended, TxnMarkerAppended, LastStableOffsetChanged, LogCleaned,
                    LogTruncated, LogTruncationFlushed, LogLoaded, LogCreated, LogRestarted>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, ReplicaPlace(partition, fact.broker));
+            on(fact, ReplicaLocation(partition, fact.broker));
         });
 }
 
@@ -48,18 +48,18 @@ OpenTransactionChecker::InLog* OpenTransactionChecker::find_open(Transactions& t
 
 /// Removes transactions whose markers are committed.
 void OpenTransactionChecker::forget_committed(Transactions& transactions,
-                                              const ReplicaPlace& place) {
-    const std::int64_t committed = place.replica ? place.replica->high_watermark : 0;
+                                              const ReplicaLocation& replica_ref) {
+    const std::int64_t committed = replica_ref.replica ? replica_ref.replica->high_watermark : 0;
     std::erase_if(transactions, [&](const InLog& each) {
         return each.marker != kNoMarker && each.marker < committed;
     });
 }
 
-void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& place) {
-    before_cut_.erase(place.key);
-    note_missed_markers(fact, place);
+void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation& replica_ref) {
+    before_cut_.erase(replica_ref.key);
+    note_missed_markers(fact, replica_ref);
     if (!writes_in_transaction(fact)) return;
-    Transactions& transactions = logs_[place.key];
+    Transactions& transactions = logs_[replica_ref.key];
     const std::int64_t epoch = fact.producer_epoch.value_or(0);
     InLog* const open = find_open(transactions, *fact.producer_id);
     if (open && !open->may_be_gone) {
@@ -69,19 +69,19 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& p
     // Whether the log goes on with it or begins a new one, it has a transaction from here on.
     const bool may_continue = open != nullptr;
     if (open) transactions.erase(transactions.begin() + (open - transactions.data()));
-    forget_committed(transactions, place);
+    forget_committed(transactions, replica_ref);
     transactions.push_back({.producer_id = *fact.producer_id,
                             .first = fact.base,
                             .last_epoch = epoch,
                             .marker = kNoMarker,
                             .began = violations_.event()});
     if (may_continue || fact.origin == AppendedBy::kReplication) return;
-    if (is_of_replaced_leader(fact, place.partition)) return;
-    const auto wrong = coordinators_.why_not_open(*fact.producer_id, place.partition.label);
+    if (is_of_replaced_leader(fact, replica_ref.partition)) return;
+    const auto wrong = coordinators_.why_not_open(*fact.producer_id, replica_ref.partition.label);
     if (!wrong) return;
     violations_.add(Invariant::kT10,
-                    {.partition = place.partition.label,
-                     .about = fmt::format("{}@{}", place.partition.label, fact.base),
+                    {.partition = replica_ref.partition.label,
+                     .about = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
                      .expected = fmt::format("a transaction of producer id {} (epoch {}) "
                                              "that includes the partition",
                                              *fact.producer_id, epoch),
@@ -93,32 +93,33 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaPlace& p
 /// A marker is removed delete.retention.ms after the records of its transaction. A replica that
 /// copies the log later may still have these records.
 void OpenTransactionChecker::note_missed_markers(const BatchAppended& fact,
-                                                 const ReplicaPlace& place) {
-    const std::int64_t passed = std::min(fact.base, place.partition.cleaned_end);
-    const auto log = passed > 0 ? logs_.find(place.key) : logs_.end();
+                                                 const ReplicaLocation& replica_ref) {
+    const std::int64_t passed = std::min(fact.base, replica_ref.partition.cleaned_end);
+    const auto log = passed > 0 ? logs_.find(replica_ref.key) : logs_.end();
     if (log == logs_.end()) return;
     for (const InLog& each : log->second) {
-        const auto markers = markers_.find({place.partition.number, each.producer_id});
+        const auto markers = markers_.find({replica_ref.partition.number, each.producer_id});
         if (each.marker != kNoMarker || markers == markers_.end()) continue;
         const auto was_compacted = [&](const Markers::value_type& marker) {
             const auto& [offset, epoch] = marker;
-            const EpochRuns* runs = place.partition.runs_before_cleaning(offset, offset + 1);
+            const EpochRuns* runs = replica_ref.partition.runs_before_cleaning(offset, offset + 1);
             return runs && runs->epoch_at(offset) == epoch;
         };
         const auto first = markers->second.lower_bound({each.first, 0});
         const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
         if (std::none_of(first, end, was_compacted)) continue;
         // If it takes aborted records for committed ones, its cleaner removes earlier records.
-        differences_.add(place.partition, place.broker, UndetectedDivergence::Cause::kMissedMarker,
-                         0, violations_.event());
+        differences_.add(replica_ref.partition, replica_ref.broker,
+                         UndetectedDivergence::Cause::kMissedMarker, 0, violations_.event());
     }
 }
 
-void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlace& place) {
-    if (const auto epoch = place.replica ? place.replica->runs.epoch_at(fact.base) : std::nullopt) {
-        markers_[{place.partition.number, fact.producer_id}].emplace(fact.base, *epoch);
+void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaLocation& replica_ref) {
+    if (const auto epoch =
+            replica_ref.replica ? replica_ref.replica->runs.epoch_at(fact.base) : std::nullopt) {
+        markers_[{replica_ref.partition.number, fact.producer_id}].emplace(fact.base, *epoch);
     }
-    const auto log = logs_.find(place.key);
+    const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;
     InLog* open = find_open(log->second, fact.producer_id);
     if (!open) return;
@@ -127,15 +128,16 @@ void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaPlac
     if (!is_late || !coordinators_.has_own_epoch(fact.producer_id, fact.producer_epoch)) return;
     violations_.add(
         Invariant::kT11,
-        {.partition = place.partition.label,
-         .about = fmt::format("{}@{}", place.partition.label, fact.base),
+        {.partition = replica_ref.partition.label,
+         .about = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
          .expected = fmt::format("an epoch above {}, which the records have", open->last_epoch),
          .observed = fmt::format("epoch {}", fact.producer_epoch),
          .witnesses = {open->began}});
 }
 
-void OpenTransactionChecker::on(const LastStableOffsetChanged& fact, const ReplicaPlace& place) {
-    const auto log = logs_.find(place.key);
+void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
+                                const ReplicaLocation& replica_ref) {
+    const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;
     for (InLog& each : log->second) {
         if (each.marker != kNoMarker && each.marker < fact.high_watermark) each.is_stable = true;
@@ -144,34 +146,36 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact, const Repli
         log->second, [](const InLog& each) { return !each.is_stable && !each.may_be_gone; });
     const bool is_begun = unstable != log->second.end() && unstable->first < fact.high_watermark;
     const std::int64_t most = is_begun ? unstable->first : fact.high_watermark;
-    const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
+    const std::int64_t log_start = replica_ref.replica ? replica_ref.replica->log_start : 0;
     if (fact.last_stable_offset <= std::max(most, log_start)) return;
-    violations_.add(Invariant::kT8,
-                    {.partition = place.partition.label,
-                     .about = fmt::format("{} at {}", place.partition.label, place.broker),
-                     .expected = fmt::format("a last stable offset of {} at most", most),
-                     .observed = fmt::format("{}, with the high watermark at {}",
-                                             fact.last_stable_offset, fact.high_watermark),
-                     .witnesses = {is_begun ? unstable->began : sim::EventId(0)}});
+    violations_.add(
+        Invariant::kT8,
+        {.partition = replica_ref.partition.label,
+         .about = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
+         .expected = fmt::format("a last stable offset of {} at most", most),
+         .observed = fmt::format("{}, with the high watermark at {}", fact.last_stable_offset,
+                                 fact.high_watermark),
+         .witnesses = {is_begun ? unstable->began : sim::EventId(0)}});
 }
 
 // --- Truncation.
 
 /// Compaction may remove the records of a transaction. If a truncation then removes its marker, it
 /// is not necessarily open again.
-void OpenTransactionChecker::on(const LogCleaned&, const ReplicaPlace& place) {
-    const auto log = logs_.find(place.key);
-    if (log != logs_.end()) forget_committed(log->second, place);
+void OpenTransactionChecker::on(const LogCleaned&, const ReplicaLocation& replica_ref) {
+    const auto log = logs_.find(replica_ref.key);
+    if (log != logs_.end()) forget_committed(log->second, replica_ref);
 }
 
 /// Called when a log was truncated or loaded. It then rebuilds its state from the remaining files,
 /// which may lack transactions that began below the log start offset.
-void OpenTransactionChecker::cut(const ReplicaPlace& place, std::int64_t end) {
-    const auto log = logs_.find(place.key);
+void OpenTransactionChecker::cut(const ReplicaLocation& replica_ref, std::int64_t end) {
+    const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;
-    const std::int64_t log_start = place.replica ? place.replica->log_start : 0;
+    const std::int64_t log_start = replica_ref.replica ? replica_ref.replica->log_start : 0;
     // A damaged batch may name another producer, or hide the batches behind it.
-    const bool is_damaged = damage_.damaged_at(place.partition, place.broker).has_value();
+    const bool is_damaged =
+        damage_.damaged_at(replica_ref.partition, replica_ref.broker).has_value();
     std::erase_if(log->second, [&](const InLog& each) {
         if (each.first < log_start) return each.marker != kNoMarker && each.marker < end;
         return each.first >= end || is_damaged;
@@ -184,29 +188,32 @@ void OpenTransactionChecker::cut(const ReplicaPlace& place, std::int64_t end) {
     }
 }
 
-void OpenTransactionChecker::on(const LogTruncated& fact, const ReplicaPlace& place) {
-    const auto log = logs_.find(place.key);
-    if (log != logs_.end()) before_cut_[place.key] = log->second;
+void OpenTransactionChecker::on(const LogTruncated& fact, const ReplicaLocation& replica_ref) {
+    const auto log = logs_.find(replica_ref.key);
+    if (log != logs_.end()) before_cut_[replica_ref.key] = log->second;
     // A truncation into a batch removes all of it.
-    cut(place, place.replica ? place.replica->end_of_records_below(fact.to) : fact.to);
+    cut(replica_ref,
+        replica_ref.replica ? replica_ref.replica->end_of_records_below(fact.to) : fact.to);
 }
 
-void OpenTransactionChecker::on(const LogTruncationFlushed&, const ReplicaPlace& place) {
-    before_cut_.erase(place.key);
+void OpenTransactionChecker::on(const LogTruncationFlushed&, const ReplicaLocation& replica_ref) {
+    before_cut_.erase(replica_ref.key);
 }
 
-void OpenTransactionChecker::on(const LogLoaded& fact, const ReplicaPlace& place) {
-    if (auto before = before_cut_.extract(place.key)) logs_[place.key] = std::move(before.mapped());
-    cut(place, fact.log_end);
+void OpenTransactionChecker::on(const LogLoaded& fact, const ReplicaLocation& replica_ref) {
+    if (auto before = before_cut_.extract(replica_ref.key))
+        logs_[replica_ref.key] = std::move(before.mapped());
+    cut(replica_ref, fact.log_end);
 }
 
-void OpenTransactionChecker::on(const LogCreated&, const ReplicaPlace& place) {
-    logs_.erase(place.key);
-    before_cut_.erase(place.key);
+void OpenTransactionChecker::on(const LogCreated&, const ReplicaLocation& replica_ref) {
+    logs_.erase(replica_ref.key);
+    before_cut_.erase(replica_ref.key);
 }
 
-void OpenTransactionChecker::on(const LogRestarted&, const ReplicaPlace& place) {
-    if (auto log = logs_.extract(place.key)) before_cut_[place.key] = std::move(log.mapped());
+void OpenTransactionChecker::on(const LogRestarted&, const ReplicaLocation& replica_ref) {
+    if (auto log = logs_.extract(replica_ref.key))
+        before_cut_[replica_ref.key] = std::move(log.mapped());
 }
 
 }  // namespace assize::checkers

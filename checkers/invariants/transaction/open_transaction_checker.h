@@ -55,19 +55,19 @@ private:
     static constexpr std::int64_t kNoMarker = -1;
     static constexpr std::int64_t kNoEpoch = -1;
 
-    void on(const model::BatchAppended& fact, const ReplicaPlace& place);
-    void on(const model::TxnMarkerAppended& fact, const ReplicaPlace& place);
-    void on(const model::LastStableOffsetChanged& fact, const ReplicaPlace& place);
-    void on(const model::LogCleaned& fact, const ReplicaPlace& place);
-    void on(const model::LogTruncated& fact, const ReplicaPlace& place);
-    void on(const model::LogTruncationFlushed& fact, const ReplicaPlace& place);
-    void on(const model::LogLoaded& fact, const ReplicaPlace& place);
-    void on(const model::LogCreated& fact, const ReplicaPlace& place);
-    void on(const model::LogRestarted& fact, const ReplicaPlace& place);
+    void on(const model::BatchAppended& fact, const ReplicaLocation& replica_ref);
+    void on(const model::TxnMarkerAppended& fact, const ReplicaLocation& replica_ref);
+    void on(const model::LastStableOffsetChanged& fact, const ReplicaLocation& replica_ref);
+    void on(const model::LogCleaned& fact, const ReplicaLocation& replica_ref);
+    void on(const model::LogTruncated& fact, const ReplicaLocation& replica_ref);
+    void on(const model::LogTruncationFlushed& fact, const ReplicaLocation& replica_ref);
+    void on(const model::LogLoaded& fact, const ReplicaLocation& replica_ref);
+    void on(const model::LogCreated& fact, const ReplicaLocation& replica_ref);
+    void on(const model::LogRestarted& fact, const ReplicaLocation& replica_ref);
 
-    void note_missed_markers(const model::BatchAppended& fact, const ReplicaPlace& place);
-    static void forget_committed(Transactions& transactions, const ReplicaPlace& place);
-    void cut(const ReplicaPlace& place, std::int64_t end);
+    void note_missed_markers(const model::BatchAppended& fact, const ReplicaLocation& replica_ref);
+    static void forget_committed(Transactions& transactions, const ReplicaLocation& replica_ref);
+    void cut(const ReplicaLocation& replica_ref, std::int64_t end);
     static InLog* find_open(Transactions& transactions, std::int64_t producer_id);
 
     Shadows& shadows_;

@@ -25,7 +25,7 @@ std::string acks_in_words(std::int8_t acks) {
 // --- Acknowledgements ------------------------------------------------------------------------
 
 void AckedSurvives::on_event(const Events& event) {
-    stories_.on_event(event);
+    partition_events_.on_event(event);
     if (const auto* invoked = event.as<model::SendInvoked>()) {
         if (event.emitter) {
             open_[{event.emitter->process, invoked->send}] = {invoked->acks, invoked->key};
@@ -75,10 +75,10 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
         *fact.offset < answer->second.end) {
         broker = answer->second.broker;
     }
-    const PartitionEvents::WitnessBuilder& story = stories_.find(fact.partition);
-    const auto* append = story.append_of(*fact.offset, broker);
+    const PartitionEvents::OfPartition& of_partition = partition_events_.find(fact.partition);
+    const auto* append = of_partition.append_of(*fact.offset, broker);
     // The topic was deleted before the producer got the response.
-    if (!append && story.was_deleted) return;
+    if (!append && of_partition.was_deleted) return;
     std::optional<PartitionEvents::Append> known;
     if (append) known = *append;
     partitions_[std::string(fact.partition)].acked.push_back({.offset = *fact.offset,
@@ -116,17 +116,17 @@ void AckedSurvives::forget_topic(std::string_view topic) {
 
 // --- Verdict ---------------------------------------------------------------------------------
 
-Clause AckedSurvives::clause_of(const std::string& partition, const Acked& acked,
-                                const Contract& contract) const {
-    const Clause clause =
+Guarantee AckedSurvives::guarantee_of(const std::string& partition, const Acked& acked,
+                                      const Contract& contract) const {
+    const Guarantee guarantee =
         contract.of(property::kAckedSurvives,
                     {.name = std::string(trace_.name(acked.producer)), .acks = acked.acks});
-    if (clause.promise == Promise::kNone) return clause;
+    if (guarantee.promise == Promise::kNone) return guarantee;
     const auto epoch = acked.append ? std::optional(acked.append->leader_epoch) : std::nullopt;
     if (auto excuse = contract.excuse_for_loss(partition, acked.offset, epoch)) {
         return {.promise = Promise::kNone, .reason = std::move(*excuse)};
     }
-    return clause;
+    return guarantee;
 }
 
 /// Returns the last offset of each key, among records that exist or should exist.
@@ -148,7 +148,8 @@ AckedSurvives::OffsetsByKey AckedSurvives::last_offsets(const std::string& name,
 const ledger::OffsetRow* AckedSurvives::row_at(const std::string& partition,
                                                std::int64_t offset) const {
     const std::uint32_t number = ledger_.find_partition(partition);
-    return number == ledger::kNoNumber ? nullptr : ledger_.account().offsets(number).find(offset);
+    return number == ledger::kNoNumber ? nullptr
+                                       : ledger_.record_index().offsets(number).find(offset);
 }
 
 bool AckedSurvives::is_aborted(const std::string& partition, std::int64_t offset) const {
@@ -170,8 +171,8 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
     const std::int64_t deleted_below = contract.deleted_below(name);
     bool awaited = false;
     for (const Acked& acked : partition.acked) {
-        Clause clause = clause_of(name, acked, contract);
-        const bool promised = clause.promise == Promise::kPromised;
+        Guarantee guarantee = guarantee_of(name, acked, contract);
+        const bool promised = guarantee.promise == Promise::kPromised;
         findings.promised += promised ? 1 : 0;
         if (acked.offset < deleted_below) {
             if (!add_if_lost_earlier(name, acked, contract, findings)) findings.deleted += 1;
@@ -196,12 +197,12 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
         } else if (found == partition.read.end() && is_replaced(acked)) {
             findings.deleted += 1;
         } else {
-            clause = unless_renumbered(std::move(clause), contract, ledger_,
-                                       ledger_.sends().find(acked.value));
+            guarantee = unless_renumbered(std::move(guarantee), contract, ledger_,
+                                          ledger_.sends().find(acked.value));
             std::optional<std::string> instead;
             if (found != partition.read.end()) instead = found->second.value;
             findings.lost.push_back(
-                {&name, &acked, &*partition.final_read, std::move(instead), std::move(clause)});
+                {&name, &acked, &*partition.final_read, std::move(instead), std::move(guarantee)});
         }
     }
     if (awaited) findings.unread.push_back(&name);
@@ -214,21 +215,22 @@ bool AckedSurvives::add_if_lost_earlier(const std::string& name, const Acked& ac
     if (!send.known()) return false;
     const ledger::Logs& logs = ledger_.logs();
     const ledger::Logs::Election* election = nullptr;
-    Clause clause = clause_of(name, acked, contract);
-    for (const ledger::Place& place : ledger_.account().places_of(send)) {
-        if (place.written == ledger::kNoNumber) return false;
-        const ledger::Logs::Partition& log = logs.partitions()[place.partition];
-        election = log.election_without(place.offset, logs.written()[place.written].leader_epoch);
-        const auto* deletion = log.deletion_of(place.offset);
+    Guarantee guarantee = guarantee_of(name, acked, contract);
+    for (const ledger::RecordLocation& location : ledger_.record_index().locations_of(send)) {
+        if (location.written == ledger::kNoNumber) return false;
+        const ledger::Logs::Partition& log = logs.partitions()[location.partition];
+        election =
+            log.election_without(location.offset, logs.written()[location.written].leader_epoch);
+        const auto* deletion = log.deletion_of(location.offset);
         if (!election || !deletion || deletion->event < election->event) return false;
         // The excuses for losses are removed with their topic.
-        if (clause.promise == Promise::kPromised && log.deletion_of(INT64_MAX - 1)) {
-            clause = {.promise = Promise::kNone, .reason = "its topic was deleted afterwards"};
+        if (guarantee.promise == Promise::kPromised && log.deletion_of(INT64_MAX - 1)) {
+            guarantee = {.promise = Promise::kNone, .reason = "its topic was deleted afterwards"};
         }
     }
     if (!election) return false;
     findings.lost.push_back(
-        {&name, &acked, nullptr, std::nullopt, std::move(clause), election->event});
+        {&name, &acked, nullptr, std::nullopt, std::move(guarantee), election->event});
     return true;
 }
 
@@ -243,19 +245,19 @@ PropertyVerdict AckedSurvives::finish(const Contract& contract) {
         for (const Acked& acked : all) add_if_lost_earlier(name, acked, contract, found);
     }
     const auto order = [](const Lost& lost) {
-        return std::pair(lost.clause.promise == Promise::kNone, lost.acked->event);
+        return std::pair(lost.guarantee.promise == Promise::kNone, lost.acked->event);
     };
     std::ranges::sort(found.lost, {}, order);
     const auto lost_promised = std::ranges::count_if(
-        found.lost, [](const Lost& lost) { return lost.clause.promise == Promise::kPromised; });
+        found.lost, [](const Lost& lost) { return lost.guarantee.promise == Promise::kPromised; });
 
-    Clause clause = contract.of(property::kAckedSurvives);
-    if (acknowledged > 0 && found.promised == 0 && clause.promise == Promise::kPromised) {
-        clause = {.promise = Promise::kNone, .reason = "nothing was acknowledged with acks=all"};
+    Guarantee guarantee = contract.of(property::kAckedSurvives);
+    if (acknowledged > 0 && found.promised == 0 && guarantee.promise == Promise::kPromised) {
+        guarantee = {.promise = Promise::kNone, .reason = "nothing was acknowledged with acks=all"};
     }
     PropertyVerdict verdict{.name = std::string(property::kAckedSurvives),
-                            .promise = clause.promise,
-                            .reason = clause.reason,
+                            .promise = guarantee.promise,
+                            .reason = guarantee.reason,
                             .status = acknowledged > 0 ? Status::kHeld : Status::kVacuous};
     verdict.exposure = {{"acknowledged", acknowledged},
                         {"promised", found.promised},
@@ -289,8 +291,8 @@ void AckedSurvives::explain(const Lost& lost, const Contract& contract,
         setting += fmt::format(", min.insync.replicas={}", topic->min_insync_replicas);
     }
     verdict.status = Status::kViolated;
-    verdict.promise = lost.clause.promise;
-    verdict.reason = lost.clause.reason;
+    verdict.promise = lost.guarantee.promise;
+    verdict.reason = lost.guarantee.reason;
     verdict.summary =
         fmt::format("record {} of {} was acknowledged and then lost", acked.value, where);
     verdict.expected = fmt::format("{}@{} = {}, readable from {} on ({})", where, acked.offset,
@@ -318,7 +320,7 @@ void AckedSurvives::explain(const Lost& lost, const Contract& contract,
                                        .append = acked.append,
                                        .acked_at = acked.event,
                                        .missed_at = lost.read->event},
-                                      stories_, contract);
+                                      partition_events_, contract);
 }
 
 }  // namespace assize::checkers

@@ -34,7 +34,7 @@ public:
 
     /// Requires: the arguments outlive this object; the ledger handles each event.
     AckedSurvives(const sim::Trace& trace, const ledger::Ledger& ledger)
-        : trace_(trace), ledger_(ledger), stories_(trace) {}
+        : trace_(trace), ledger_(ledger), partition_events_(trace) {}
 
     void on_event(const Events& event);
     PropertyVerdict finish(const Contract& contract) override;
@@ -83,7 +83,7 @@ private:
         const Acked* acked;
         const FinalRead* read;
         std::optional<std::string> instead;  // The record that the reader found there.
-        Clause clause;
+        Guarantee guarantee;
         sim::EventId election = ledger::kNoEvent;  // If `read` is null: it lost the record.
     };
     /// All records that were lost or could not be checked.
@@ -106,8 +106,8 @@ private:
     /// Returns true for records of aborted transactions, which compaction removes.
     bool is_aborted(const std::string& partition, std::int64_t offset) const;
     const ledger::OffsetRow* row_at(const std::string& partition, std::int64_t offset) const;
-    Clause clause_of(const std::string& partition, const Acked& acked,
-                     const Contract& contract) const;
+    Guarantee guarantee_of(const std::string& partition, const Acked& acked,
+                           const Contract& contract) const;
     void judge(const std::string& name, const Partition& partition, const Contract& contract,
                Findings& findings) const;
     /// Adds a record that no final read can find, if an election had lost it before it was deleted.
@@ -118,7 +118,7 @@ private:
 
     const sim::Trace& trace_;
     const ledger::Ledger& ledger_;
-    PartitionEvents stories_;
+    PartitionEvents partition_events_;
     std::map<std::string, Partition, std::less<>> partitions_;
     std::multimap<std::string, std::vector<Acked>> of_deleted_topics_;  // By partition.
     std::map<std::pair<sim::ProcessId, std::int64_t>, Open> open_;      // By producer and send.

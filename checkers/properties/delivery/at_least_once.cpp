@@ -22,8 +22,8 @@ using ledger::kNoNumber;
 using ledger::Ledger;
 using ledger::OffsetFate;
 using ledger::OffsetRow;
-using ledger::Place;
-using ledger::Reading;
+using ledger::ReadSpan;
+using ledger::RecordLocation;
 using ledger::Send;
 using ledger::SendFate;
 using ledger::SendRef;
@@ -40,35 +40,35 @@ public:
                 if (sends[number].ok()) look_for({producer, number});
             }
         }
-        for (const Reading& reading : ledger_.readings().all()) {
-            if (reading.over == kNoEvent && is_consumer(reading)) look_at(reading);
+        for (const ReadSpan& read_span : ledger_.read_spans().all()) {
+            if (read_span.over == kNoEvent && is_consumer(read_span)) look_at(read_span);
         }
         return std::move(found_);
     }
 
 private:
     /// Returns true for consumers without a group. Groups are checked as a whole.
-    bool is_consumer(const Reading& reading) const {
-        const std::string& name = ledger_.readings().reader_name(reading.reader);
+    bool is_consumer(const ReadSpan& read_span) const {
+        const std::string& name = ledger_.read_spans().reader_name(read_span.reader);
         const ConsumerSetup* consumer = contract_.setup().consumer(name);
-        const bool is_member = reading.is_of_group() || (consumer && consumer->membership);
-        return name != contract_.setup().reader && !reading.is_final() && !is_member;
+        const bool is_member = read_span.is_of_group() || (consumer && consumer->membership);
+        return name != contract_.setup().reader && !read_span.is_final() && !is_member;
     }
 
     /// Looks for an acknowledged record in the final read.
     void look_for(SendRef send) {
         found_.acknowledged += 1;
-        const ledger::SendRow row = ledger_.account().row_of(send);
+        const ledger::SendRow row = ledger_.record_index().row_of(send);
         bool read = false, deleted = false, survives = false;
-        ledger_.account().for_each_place(send, [&](const Place& place) {
-            read = read || place.final_read != kNoEvent;
-            deleted = deleted || place.deleted;
-            survives = survives || place.survives;
+        ledger_.record_index().for_each_location(send, [&](const RecordLocation& location) {
+            read = read || location.final_read != kNoEvent;
+            deleted = deleted || location.deleted;
+            survives = survives || location.survives;
         });
         if (read) return;
         const std::uint32_t partition = ledger_.sends().at(send).partition;
-        const Reading* last =
-            partition == kNoNumber ? nullptr : ledger_.readings().final_of(partition);
+        const ReadSpan* last =
+            partition == kNoNumber ? nullptr : ledger_.read_spans().final_of(partition);
         // A retry may have written another copy, which the final read cannot see.
         if (deleted && (last || !survives)) {
             found_.excused += 1;
@@ -87,9 +87,9 @@ private:
                 found_.why_unchecked = "they came after the final read";
             return;
         }
-        const auto places = ledger_.account().places_of(send);
-        Missing missing{.send = send, .reading = last};
-        if (!places.empty()) missing.place = best(send, places);
+        const auto locations = ledger_.record_index().locations_of(send);
+        Missing missing{.send = send, .read_span = last};
+        if (!locations.empty()) missing.location = best(send, locations);
         add(missing);
     }
 
@@ -98,113 +98,115 @@ private:
     }
 
     /// Returns the place that the producer was told, or else the last one that was written.
-    const Place& best(SendRef send, const std::vector<Place>& places) const {
+    const RecordLocation& best(SendRef send, const std::vector<RecordLocation>& locations) const {
         const std::int64_t told = ledger_.sends().at(send).offset;
-        const auto found = std::ranges::find(places, told, &Place::offset);
-        return found == places.end() ? places.back() : *found;
+        const auto found = std::ranges::find(locations, told, &RecordLocation::offset);
+        return found == locations.end() ? locations.back() : *found;
     }
 
     void add(const Missing& missing) {
-        Clause clause = missing.place ? clause_for_place(contract_, property_, ledger_,
-                                                         missing.send, *missing.place)
-                                      : clause_for(contract_, property_, ledger_, missing.send);
-        found_.cases.add(unless_renumbered(std::move(clause), contract_, ledger_, missing.send),
+        Guarantee guarantee = missing.location
+                                  ? guarantee_for_location(contract_, property_, ledger_,
+                                                           missing.send, *missing.location)
+                                  : guarantee_for(contract_, property_, ledger_, missing.send);
+        found_.cases.add(unless_renumbered(std::move(guarantee), contract_, ledger_, missing.send),
                          missing);
     }
 
     /// Checks that a running consumer got all records that the final read found, from its first
     /// position on, except those that its application skipped.
-    void look_at(const Reading& reading) {
+    void look_at(const ReadSpan& read_span) {
         ledger::OffsetMap<bool> given;
-        const std::int64_t begin = begin_of(reading);
-        const std::int64_t end = end_of(reading, begin);
-        for (const Delivery& delivery : reading.deliveries) given.at(delivery.offset) = true;
-        look_at_jumps(reading, begin, given);
-        for_each_due(reading, begin, INT64_MAX, [&](std::int64_t offset, const OffsetRow& row) {
+        const std::int64_t begin = begin_of(read_span);
+        const std::int64_t end = end_of(read_span, begin);
+        for (const Delivery& delivery : read_span.deliveries) given.at(delivery.offset) = true;
+        look_at_jumps(read_span, begin, given);
+        for_each_due(read_span, begin, INT64_MAX, [&](std::int64_t offset, const OffsetRow& row) {
             found_.for_consumers += 1;
             if (given.find(offset)) return;
             if (offset < end) {
-                miss(reading, offset, row);
+                miss(read_span, offset, row);
             } else {
                 found_.behind += 1;
-                found_.late = &reading;
+                found_.late = &read_span;
             }
         });
     }
 
     /// Returns the offset up to which a consumer has read. After a truncation it reads again from
     /// the new end of the log.
-    static std::int64_t end_of(const Reading& reading, std::int64_t begin) {
+    static std::int64_t end_of(const ReadSpan& read_span, std::int64_t begin) {
         std::int64_t end = begin;
         std::size_t next = 0;
         const auto read_until = [&](std::size_t index) {
-            for (; next < index; ++next) end = std::max(end, reading.deliveries[next].offset + 1);
+            for (; next < index; ++next) end = std::max(end, read_span.deliveries[next].offset + 1);
         };
-        for (const Reading::Turn& turn : reading.turns) {
+        for (const ReadSpan::Turn& turn : read_span.turns) {
             if (turn.reason != model::PositionReason::kTruncation) continue;
             read_until(turn.index);
             end = std::min(end, turn.position);
         }
-        read_until(reading.deliveries.size());
+        read_until(read_span.deliveries.size());
         return end;
     }
 
-    static std::int64_t begin_of(const Reading& reading) {
-        if (reading.from != ledger::kNoOffset) return std::max<std::int64_t>(reading.from, 0);
-        if (!reading.turns.empty() && reading.turns.front().index == 0) {
-            return reading.turns.front().position;
+    static std::int64_t begin_of(const ReadSpan& read_span) {
+        if (read_span.from != ledger::kNoOffset) return std::max<std::int64_t>(read_span.from, 0);
+        if (!read_span.turns.empty() && read_span.turns.front().index == 0) {
+            return read_span.turns.front().position;
         }
-        return reading.deliveries.empty() ? 0 : reading.deliveries.front().offset;
+        return read_span.deliveries.empty() ? 0 : read_span.deliveries.front().offset;
     }
 
     /// Calls visit(offset, row) for the acknowledged records in [begin, end) that the consumer
     /// should get.
     template <class Visit>
-    void for_each_due(const Reading& reading, std::int64_t begin, std::int64_t end,
+    void for_each_due(const ReadSpan& read_span, std::int64_t begin, std::int64_t end,
                       Visit visit) const {
-        const bool hides_aborted = reads_committed(contract_, ledger_, reading);
-        const auto& rows = ledger_.account().offsets(reading.partition);
+        const bool hides_aborted = reads_committed(contract_, ledger_, read_span);
+        const auto& rows = ledger_.record_index().offsets(read_span.partition);
         rows.for_each_in(begin, end, [&](std::int64_t offset, const OffsetRow& row) {
             if (row.fate != OffsetFate::kRead || !ledger_.sends().at(row.send).ok()) return;
-            const bool is_hidden =
-                hides_aborted && !ledger_.is_for_committed_readers(reading.partition, offset, row);
+            const bool is_hidden = hides_aborted && !ledger_.is_for_committed_readers(
+                                                        read_span.partition, offset, row);
             if (!is_hidden && !row.may_be_left_out(hides_aborted)) visit(offset, row);
         });
     }
 
     /// Adds the records that a consumer skipped because of auto.offset.reset. Marks all records as
     /// delivered that were skipped by setting the position.
-    void look_at_jumps(const Reading& reading, std::int64_t begin, ledger::OffsetMap<bool>& given) {
+    void look_at_jumps(const ReadSpan& read_span, std::int64_t begin,
+                       ledger::OffsetMap<bool>& given) {
         std::int64_t next = begin;
         std::size_t delivery = 0;
-        for (const Reading::Turn& turn : reading.turns) {
+        for (const ReadSpan::Turn& turn : read_span.turns) {
             for (; delivery < turn.index; ++delivery) {
-                next = reading.deliveries[delivery].offset + 1;
+                next = read_span.deliveries[delivery].offset + 1;
             }
-            for_each_due(reading, next, turn.position,
+            for_each_due(read_span, next, turn.position,
                          [&](std::int64_t offset, const OffsetRow& row) {
                              if (given.find(offset)) return;
                              given.at(offset) = true;
                              const bool is_skipped =
                                  turn.reason == model::PositionReason::kReset &&
-                                 !was_deleted_before(turn.event, reading.partition, offset);
-                             if (is_skipped) miss(reading, offset, row, &turn, next);
+                                 !was_deleted_before(turn.event, read_span.partition, offset);
+                             if (is_skipped) miss(read_span, offset, row, &turn, next);
                          });
             if (turn.reason == model::PositionReason::kReset) {
-                count_expired(reading, next, turn, given);
+                count_expired(read_span, next, turn, given);
             }
             next = turn.position;
         }
     }
 
-    void count_expired(const Reading& reading, std::int64_t begin, const Reading::Turn& turn,
+    void count_expired(const ReadSpan& read_span, std::int64_t begin, const ReadSpan::Turn& turn,
                        const ledger::OffsetMap<bool>& given) {
         const auto& logs = ledger_.logs().partitions();
-        if (reading.partition >= logs.size()) return;
-        const auto& rows = ledger_.account().offsets(reading.partition);
+        if (read_span.partition >= logs.size()) return;
+        const auto& rows = ledger_.record_index().offsets(read_span.partition);
         rows.for_each_in(begin, turn.position, [&](std::int64_t offset, const OffsetRow& row) {
             if (row.fate != OffsetFate::kDeleted || !row.send.known() || given.find(offset)) return;
-            const ledger::Logs::Deletion* deletion = logs[reading.partition].deletion_of(offset);
+            const ledger::Logs::Deletion* deletion = logs[read_span.partition].deletion_of(offset);
             const bool is_expired =
                 deletion && deletion->is_by_retention() && deletion->event < turn.event;
             found_.expired += is_expired ? 1 : 0;
@@ -221,29 +223,29 @@ private:
         return deletion && deletion->event < event;
     }
 
-    bool resets_to_latest(const Reading& reading) const {
+    bool resets_to_latest(const ReadSpan& read_span) const {
         const ConsumerSetup* consumer =
-            contract_.setup().consumer(ledger_.readings().reader_name(reading.reader));
+            contract_.setup().consumer(ledger_.read_spans().reader_name(read_span.reader));
         return consumer && !consumer->from_earliest;
     }
 
-    void miss(const Reading& reading, std::int64_t offset, const OffsetRow& row,
-              const Reading::Turn* reset = nullptr, std::int64_t position_before_reset = 0) {
+    void miss(const ReadSpan& read_span, std::int64_t offset, const OffsetRow& row,
+              const ReadSpan::Turn* reset = nullptr, std::int64_t position_before_reset = 0) {
         Missing missing{.send = row.send,
-                        .place = std::nullopt,
-                        .reading = &reading,
+                        .location = std::nullopt,
+                        .read_span = &read_span,
                         .reset = reset,
                         .position_before_reset = position_before_reset};
-        for (const Place& place : ledger_.account().places_of(row.send)) {
-            if (place.offset == offset) missing.place = place;
+        for (const RecordLocation& location : ledger_.record_index().locations_of(row.send)) {
+            if (location.offset == offset) missing.location = location;
         }
         found_.passed += 1;
-        if (reset && resets_to_latest(reading)) {
+        if (reset && resets_to_latest(read_span)) {
             found_.cases.add({.promise = Promise::kNone,
                               .reason = "the position was out of range, and "
                                         "auto.offset.reset=latest goes to the end"},
                              missing);
-        } else if (auto why = excuse_for_hidden_record(contract_, ledger_, reading, offset)) {
+        } else if (auto why = excuse_for_hidden_record(contract_, ledger_, read_span, offset)) {
             found_.cases.add({.promise = Promise::kNone, .reason = std::move(*why)}, missing);
         } else {
             add(missing);
@@ -257,37 +259,37 @@ private:
 };
 
 /// Returns the event with which a reader passed an offset.
-sim::EventId passed(const Reading& reading, std::int64_t offset) {
-    if (reading.is_final()) return reading.final_read;
-    for (const Delivery& delivery : reading.deliveries) {
+sim::EventId passed(const ReadSpan& read_span, std::int64_t offset) {
+    if (read_span.is_final()) return read_span.final_read;
+    for (const Delivery& delivery : read_span.deliveries) {
         if (delivery.offset > offset) return delivery.event;
     }
     return kNoEvent;
 }
 
 /// Describes a record that a consumer skipped because its position was reset.
-void tell_of_reset(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing) {
-    WitnessBuilder story(verdict, ledger);
-    const std::string& reader = story.reader(*missing.reading);
-    const std::string& partition = story.partition(missing.reading->partition);
-    const Reading::Turn& reset = *missing.reset;
+void describe_reset(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing) {
+    WitnessBuilder builder(verdict, ledger);
+    const std::string& reader = builder.reader(*missing.read_span);
+    const std::string& partition = builder.partition(missing.read_span->partition);
+    const ReadSpan::Turn& reset = *missing.reset;
     verdict.summary = fmt::format(
         "{} skipped records of {}: its position {} was out of range, and auto.offset.reset took it "
         "to {}",
         reader, partition, missing.position_before_reset, reset.position);
     verdict.expected =
-        fmt::format("{} = {}", story.place(*missing.place), story.name(missing.send));
+        fmt::format("{} = {}", builder.location(*missing.location), builder.name(missing.send));
     verdict.observed = fmt::format("{} went on at {}", reader, reset.position);
-    for (const Delivery& delivery : missing.reading->deliveries) {
+    for (const Delivery& delivery : missing.read_span->deliveries) {
         if (delivery.offset + 1 != missing.position_before_reset) continue;
-        story.step(delivery.event, fmt::format("the last record that {} got before", reader));
+        builder.step(delivery.event, fmt::format("the last record that {} got before", reader));
     }
-    story.written(missing.send, *missing.place);
-    story.ended(missing.send);
-    story.step(reset.event, fmt::format("{} goes on at {}", reader, reset.position));
-    story.about(missing.place->partition, missing.place->offset);
-    story.about(missing.send);
-    story.close();
+    builder.written(missing.send, *missing.location);
+    builder.ended(missing.send);
+    builder.step(reset.event, fmt::format("{} goes on at {}", reader, reset.position));
+    builder.about(missing.location->partition, missing.location->offset);
+    builder.about(missing.send);
+    builder.close();
 }
 
 }  // namespace
@@ -298,49 +300,49 @@ MissingSends find_missing(const Ledger& ledger, const Contract& contract,
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing) {
-    if (missing.reset && missing.place) return tell_of_reset(verdict, ledger, missing);
-    WitnessBuilder story(verdict, ledger);
-    const std::string name = story.name(missing.send);
-    const std::string partition = story.partition_of(missing.send);
+    if (missing.reset && missing.location) return describe_reset(verdict, ledger, missing);
+    WitnessBuilder builder(verdict, ledger);
+    const std::string name = builder.name(missing.send);
+    const std::string partition = builder.partition_of(missing.send);
     const bool unasked = ledger.sends().at(missing.send).acks == 0;
     const std::string_view promise = unasked ? "counted as sent" : "was acknowledged";
-    const bool is_final = !missing.reading || missing.reading->is_final();
-    story.invoked(missing.send);
-    story.first_sent(missing.send);
-    if (missing.place) story.written(missing.send, *missing.place);
-    story.ended(missing.send);
-    if (!missing.place) {
-        const auto row = ledger.account().row_of(missing.send);
+    const bool is_final = !missing.read_span || missing.read_span->is_final();
+    builder.invoked(missing.send);
+    builder.first_sent(missing.send);
+    if (missing.location) builder.written(missing.send, *missing.location);
+    builder.ended(missing.send);
+    if (!missing.location) {
+        const auto row = ledger.record_index().row_of(missing.send);
         const bool never = row.fate == SendFate::kNeverWritten;
         verdict.summary = fmt::format("record {} {}, but {}", name, promise,
                                       never ? "was never in a log" : "is missing");
         verdict.expected = fmt::format("{} in {}", name, partition.empty() ? "a log" : partition);
         verdict.observed = never ? std::string(row.because) : "nobody read it";
     } else {
-        const std::string place = story.place(*missing.place);
-        verdict.expected = fmt::format("{} = {}", place, name);
+        const std::string location = builder.location(*missing.location);
+        verdict.expected = fmt::format("{} = {}", location, name);
         verdict.summary =
             is_final ? fmt::format("record {} of {} {}, but is missing", name, partition, promise)
                      : fmt::format("{} was never given record {} of {}",
-                                   story.reader(*missing.reading), name, partition);
-        if (is_final) story.lost(missing.send, *missing.place);
-        story.about(missing.place->partition, missing.place->offset);
+                                   builder.reader(*missing.read_span), name, partition);
+        if (is_final) builder.lost(missing.send, *missing.location);
+        builder.about(missing.location->partition, missing.location->offset);
     }
-    if (missing.reading) {
-        const std::string& reader = story.reader(*missing.reading);
-        if (missing.place) {
+    if (missing.read_span) {
+        const std::string& reader = builder.reader(*missing.read_span);
+        if (missing.location) {
             verdict.observed = fmt::format("{} read on past {}, and was not given {}", reader,
-                                           story.place(*missing.place), name);
+                                           builder.location(*missing.location), name);
         } else {
             verdict.observed += fmt::format("; {} read all of {}", reader, partition);
         }
-        const std::int64_t offset = missing.place ? missing.place->offset : 0;
-        story.step(passed(*missing.reading, offset), fmt::format("{} did not get it", reader));
-    } else if (missing.place) {
+        const std::int64_t offset = missing.location ? missing.location->offset : 0;
+        builder.step(passed(*missing.read_span, offset), fmt::format("{} did not get it", reader));
+    } else if (missing.location) {
         verdict.observed = fmt::format("{} is no longer in any log", name);
     }
-    story.about(missing.send);
-    story.close();
+    builder.about(missing.send);
+    builder.close();
 }
 
 void add_to(PropertyVerdict& verdict, const Ledger& ledger, const MissingSends& missing) {
@@ -357,7 +359,7 @@ void add_to(PropertyVerdict& verdict, const Ledger& ledger, const MissingSends& 
         verdict.cases = missing.unchecked;
         verdict.summary = could_not_be_checked(missing.unchecked, missing.why_unchecked);
     } else if (missing.behind > 0) {
-        const std::string& name = ledger.readings().reader_name(missing.late->reader);
+        const std::string& name = ledger.read_spans().reader_name(missing.late->reader);
         verdict.status = Status::kUndecided;
         verdict.cases = missing.behind;
         verdict.summary = fmt::format("{} had not come to the end of {} when the run ended", name,
@@ -377,7 +379,7 @@ PropertyVerdict AtLeastOnce::finish(const Contract& contract) {
     }
     count_risks(verdict, ledger_);
     add_to(verdict, ledger_, missing);
-    judge_groups(verdict, GroupAnomaly::kSkipped, groups_, ledger_, contract);
+    check_groups(verdict, GroupAnomaly::kSkipped, groups_, ledger_, contract);
     return verdict;
 }
 

@@ -11,11 +11,11 @@ namespace assize::checkers {
 struct Missing {
     ledger::SendRef send;
     /// The place of the record now or before, if known.
-    std::optional<ledger::Place> place = std::nullopt;
+    std::optional<ledger::RecordLocation> location = std::nullopt;
     /// The reader that passed it. Null if the place is unknown, or if no reader got there.
-    const ledger::Reading* reading = nullptr;
+    const ledger::ReadSpan* read_span = nullptr;
     /// The reset that moved the reader past the record, if any.
-    const ledger::Reading::Turn* reset = nullptr;
+    const ledger::ReadSpan::Turn* reset = nullptr;
     std::int64_t position_before_reset = 0;
 };
 
@@ -30,7 +30,7 @@ struct MissingSends {
     std::int64_t for_consumers = 0;  // Records that consumers without a group had to read ...
     std::int64_t passed = 0;         // ... and those that they skipped.
     std::int64_t expired = 0;        // Deleted by retention before such a consumer read them.
-    const ledger::Reading* late = nullptr;
+    const ledger::ReadSpan* late = nullptr;
 };
 MissingSends find_missing(const ledger::Ledger& ledger, const Contract& contract,
                           std::string_view property);

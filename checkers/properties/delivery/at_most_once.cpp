@@ -21,8 +21,8 @@ using ledger::Delivery;
 using ledger::kNoEvent;
 using ledger::kNoNumber;
 using ledger::Ledger;
-using ledger::Place;
-using ledger::Reading;
+using ledger::ReadSpan;
+using ledger::RecordLocation;
 using ledger::SendRef;
 
 /// Searches all sends, then all deliveries.
@@ -37,73 +37,75 @@ public:
             for (std::uint32_t number = 0; number < count; ++number)
                 look_at(SendRef{producer, number});
         }
-        for (const Reading& reading : ledger_.readings().all()) look_at(reading);
+        for (const ReadSpan& read_span : ledger_.read_spans().all()) look_at(read_span);
         return std::move(found_);
     }
 
 private:
     void look_at(SendRef send) {
         int delivered = 0;
-        ledger_.account().for_each_place(
-            send, [&](const Place& place) { delivered += place.delivered != kNoEvent ? 1 : 0; });
-        if (ledger_.account().is_duplicated(send)) {
-            std::vector<Place> places = ledger_.account().places_of(send);
-            std::erase_if(places, [](const Place& at) { return !at.survives && !at.deleted; });
+        ledger_.record_index().for_each_location(send, [&](const RecordLocation& location) {
+            delivered += location.delivered != kNoEvent ? 1 : 0;
+        });
+        if (ledger_.record_index().is_duplicated(send)) {
+            std::vector<RecordLocation> locations = ledger_.record_index().locations_of(send);
+            std::erase_if(locations,
+                          [](const RecordLocation& at) { return !at.survives && !at.deleted; });
             // A copy in a deleted topic excuses one copy in the new topic, but not two.
-            const auto same = std::ranges::adjacent_find(places, {}, &Place::partition);
-            const auto one = same == places.end() ? places.begin() : same;
+            const auto same = std::ranges::adjacent_find(locations, {}, &RecordLocation::partition);
+            const auto one = same == locations.end() ? locations.begin() : same;
             add({.send = send, .one = *one, .other = *std::next(one)});
         } else if (delivered > 1) {
-            suspects_.insert_or_assign(send, ledger_.account().places_of(send));
+            suspects_.insert_or_assign(send, ledger_.record_index().locations_of(send));
         }
     }
 
-    void look_at(const Reading& reading) {
+    void look_at(const ReadSpan& read_span) {
         std::map<SendRef, const Delivery*> met;
-        for_each_delivery(
-            reading, [&](const Delivery& delivery, std::int64_t at_least, const Delivery* before) {
-                if (!delivery.send.known()) return;
-                if (before && delivery.offset < at_least) {
-                    give_again(reading, delivery, delivery);
-                    return;
-                }
-                if (!suspects_.contains(delivery.send)) return;
-                const auto [known, is_new] = met.try_emplace(delivery.send, &delivery);
-                if (is_new || known->second->offset == delivery.offset) return;
-                give_again(reading, *known->second, delivery);
-                suspects_.erase(delivery.send);
-            });
+        for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
+                                         const Delivery* before) {
+            if (!delivery.send.known()) return;
+            if (before && delivery.offset < at_least) {
+                give_again(read_span, delivery, delivery);
+                return;
+            }
+            if (!suspects_.contains(delivery.send)) return;
+            const auto [known, is_new] = met.try_emplace(delivery.send, &delivery);
+            if (is_new || known->second->offset == delivery.offset) return;
+            give_again(read_span, *known->second, delivery);
+            suspects_.erase(delivery.send);
+        });
     }
 
-    void give_again(const Reading& reading, const Delivery& first, const Delivery& again) {
+    void give_again(const ReadSpan& read_span, const Delivery& first, const Delivery& again) {
         Duplicate duplicate{.send = again.send,
-                            .one = place(again.send, reading.partition, first.offset),
-                            .other = place(again.send, reading.partition, again.offset),
-                            .reading = &reading,
+                            .one = location(again.send, read_span.partition, first.offset),
+                            .other = location(again.send, read_span.partition, again.offset),
+                            .read_span = &read_span,
                             .again = again.event};
         if (duplicate.one.delivered == kNoEvent) duplicate.one.delivered = first.event;
         add(duplicate);
     }
 
-    Place place(SendRef send, std::uint32_t partition, std::int64_t offset) const {
-        for (const Place& place : ledger_.account().places_of(send)) {
-            if (place.partition == partition && place.offset == offset) return place;
+    RecordLocation location(SendRef send, std::uint32_t partition, std::int64_t offset) const {
+        for (const RecordLocation& location : ledger_.record_index().locations_of(send)) {
+            if (location.partition == partition && location.offset == offset) return location;
         }
         return {.partition = partition, .offset = offset};
     }
 
     void add(const Duplicate& duplicate) {
-        Clause clause =
-            clause_for_place(contract_, property_, ledger_, duplicate.send, duplicate.one);
-        if (clause.promise == Promise::kPromised) {
-            clause =
-                clause_for_place(contract_, property_, ledger_, duplicate.send, duplicate.other);
+        Guarantee guarantee =
+            guarantee_for_location(contract_, property_, ledger_, duplicate.send, duplicate.one);
+        if (guarantee.promise == Promise::kPromised) {
+            guarantee = guarantee_for_location(contract_, property_, ledger_, duplicate.send,
+                                               duplicate.other);
         }
-        if (clause.promise == Promise::kPromised) {
+        if (guarantee.promise == Promise::kPromised) {
             auto excuse = excuse_of_producer(duplicate);
-            if (excuse) clause = {.promise = Promise::kNone, .reason = std::move(*excuse)};
+            if (excuse) guarantee = {.promise = Promise::kNone, .reason = std::move(*excuse)};
         }
-        found_.add(clause, duplicate);
+        found_.add(guarantee, duplicate);
     }
 
     /// Returns the reason why a log could not recognize a duplicate of an idempotent producer.
@@ -348,7 +350,7 @@ private:
     const Contract& contract_;
     std::string_view property_;
     /// Delivered at several offsets, of which at most one still exists.
-    std::map<SendRef, std::vector<Place>> suspects_;
+    std::map<SendRef, std::vector<RecordLocation>> suspects_;
     /// By producer and partition: the first send that ended with an error, or kNoEvent.
     std::map<std::pair<std::uint32_t, std::uint32_t>, sim::EventId> first_failed_;
     Cases<Duplicate> found_;
@@ -360,8 +362,9 @@ void count_repeats(PropertyVerdict& verdict, const Ledger& ledger) {
     std::map<SendRef, int> standing;  // Sends in a log, by the first send of the record.
     const auto count_if_standing = [&](SendRef send, SendRef first) {
         int& count = standing[first];
-        ledger.account().for_each_place(
-            send, [&](const Place& place) { count += place.survives || place.deleted ? 1 : 0; });
+        ledger.record_index().for_each_location(send, [&](const RecordLocation& location) {
+            count += location.survives || location.deleted ? 1 : 0;
+        });
     };
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
@@ -386,46 +389,47 @@ Cases<Duplicate> find_duplicates(const Ledger& ledger, const Contract& contract,
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Duplicate& found) {
-    WitnessBuilder story(verdict, ledger);
-    const std::string name = story.name(found.send);
-    if (!found.reading) {
+    WitnessBuilder builder(verdict, ledger);
+    const std::string name = builder.name(found.send);
+    if (!found.read_span) {
         const bool same = found.one.partition == found.other.partition;
-        verdict.summary = same ? fmt::format("record {} of {} was written twice, at {} and {}",
-                                             name, story.partition(found.one.partition),
-                                             found.one.offset, found.other.offset)
-                               : fmt::format("record {} was written twice, at {} and {}", name,
-                                             story.place(found.one), story.place(found.other));
-        verdict.observed = fmt::format("{} and {} are both {}", story.place(found.one),
-                                       story.place(found.other), name);
-    } else {
-        const std::string& reader = story.reader(*found.reading);
         verdict.summary =
-            fmt::format("{} was given record {} of {} twice, at {} and {}", reader, name,
-                        story.partition(found.one.partition), found.one.offset, found.other.offset);
+            same ? fmt::format("record {} of {} was written twice, at {} and {}", name,
+                               builder.partition(found.one.partition), found.one.offset,
+                               found.other.offset)
+                 : fmt::format("record {} was written twice, at {} and {}", name,
+                               builder.location(found.one), builder.location(found.other));
+        verdict.observed = fmt::format("{} and {} are both {}", builder.location(found.one),
+                                       builder.location(found.other), name);
+    } else {
+        const std::string& reader = builder.reader(*found.read_span);
+        verdict.summary = fmt::format("{} was given record {} of {} twice, at {} and {}", reader,
+                                      name, builder.partition(found.one.partition),
+                                      found.one.offset, found.other.offset);
         verdict.observed = fmt::format("{} read {} at {}, and again at {}", reader, name,
-                                       story.place(found.one), story.place(found.other));
+                                       builder.location(found.one), builder.location(found.other));
     }
     verdict.expected = fmt::format("{} once, since it was sent once", name);
-    story.invoked(found.send);
-    story.first_sent(found.send);
-    story.written(found.send, found.one);
-    story.retried(found.send);
-    if (!found.reading || found.one.offset != found.other.offset) {
-        story.written(found.send, found.other);
+    builder.invoked(found.send);
+    builder.first_sent(found.send);
+    builder.written(found.send, found.one);
+    builder.retried(found.send);
+    if (!found.read_span || found.one.offset != found.other.offset) {
+        builder.written(found.send, found.other);
     }
-    if (found.reading) {
-        story.step(found.one.delivered, name + " is read");
-        story.step(found.again, name + " is read again");
+    if (found.read_span) {
+        builder.step(found.one.delivered, name + " is read");
+        builder.step(found.again, name + " is read again");
     } else {
-        story.ended(found.send);
-        story.delivered(found.send, found.other);
+        builder.ended(found.send);
+        builder.delivered(found.send, found.other);
     }
-    story.about(found.send);
-    story.about(found.one.partition, found.one.offset);
+    builder.about(found.send);
+    builder.about(found.one.partition, found.one.offset);
     if (found.other.offset != found.one.offset) {
-        story.about(found.other.partition, found.other.offset);
+        builder.about(found.other.partition, found.other.offset);
     }
-    story.close();
+    builder.close();
 }
 
 PropertyVerdict AtMostOnce::finish(const Contract& contract) {
@@ -438,7 +442,7 @@ PropertyVerdict AtMostOnce::finish(const Contract& contract) {
     }
     count_risks(verdict, ledger_);
     count_repeats(verdict, ledger_);
-    judge_groups(verdict, GroupAnomaly::kRepeated, groups_, ledger_, contract);
+    check_groups(verdict, GroupAnomaly::kRepeated, groups_, ledger_, contract);
     return verdict;
 }
 

@@ -10,10 +10,10 @@ namespace assize::checkers {
 /// A send that occurs twice, in the log or among the records of one reader.
 struct Duplicate {
     ledger::SendRef send;
-    ledger::Place one;
-    ledger::Place other;
+    ledger::RecordLocation one;
+    ledger::RecordLocation other;
     /// The reader that got it twice: at the same offset, or at two of which one was truncated.
-    const ledger::Reading* reading = nullptr;
+    const ledger::ReadSpan* read_span = nullptr;
     sim::EventId again = ledger::kNoEvent;
 };
 

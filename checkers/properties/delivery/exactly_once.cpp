@@ -27,7 +27,7 @@ Counts count_sends(const Ledger& ledger) {
         const auto& sends = ledger.sends().of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
             if (!sends[number].invoked_at_all()) continue;
-            const SendFate fate = ledger.account().row_of({producer, number}).fate;
+            const SendFate fate = ledger.record_index().row_of({producer, number}).fate;
             counts[static_cast<std::size_t>(fate)] += 1;
         }
     }
@@ -36,13 +36,13 @@ Counts count_sends(const Ledger& ledger) {
 
 Counts count_offsets(const Ledger& ledger) {
     Counts counts = {};
-    const ledger::RecordIndex& account = ledger.account();
-    for (std::uint32_t partition = 0; partition < account.partitions(); ++partition) {
-        account.offsets(partition).for_each([&](std::int64_t, const OffsetRow& row) {
+    const ledger::RecordIndex& record_index = ledger.record_index();
+    for (std::uint32_t partition = 0; partition < record_index.partitions(); ++partition) {
+        record_index.offsets(partition).for_each([&](std::int64_t, const OffsetRow& row) {
             counts[static_cast<std::size_t>(row.fate)] += 1;
         });
     }
-    for (const auto& hole : account.holes()) {
+    for (const auto& hole : record_index.holes()) {
         counts[static_cast<std::size_t>(OffsetFate::kHole)] += hole.end - hole.begin;
     }
     return counts;
@@ -71,8 +71,8 @@ PropertyVerdict ExactlyOnce::finish(const Contract& contract) {
     PropertyVerdict verdict =
         initial_verdict(property::kExactlyOnce, contract, missing.acknowledged > 0);
     // A loss is worse than a duplicate, unless only the duplicate breaks a promise.
-    const bool promised = duplicates.clause().promise == Promise::kPromised &&
-                          missing.cases.clause().promise == Promise::kNone;
+    const bool promised = duplicates.guarantee().promise == Promise::kPromised &&
+                          missing.cases.guarantee().promise == Promise::kNone;
     const std::int64_t cases = duplicates.count() + missing.cases.count();
     if (missing.cases.first() && !(promised && duplicates.first())) {
         mark_violated(verdict, missing.cases);
@@ -84,7 +84,7 @@ PropertyVerdict ExactlyOnce::finish(const Contract& contract) {
         verdict.cases = cases;
     }
     add_to(verdict, ledger_, missing);
-    judge_pipelines(verdict, groups_, ledger_, contract);
+    check_pipelines(verdict, groups_, ledger_, contract);
     add_balance(verdict, ledger_);
     return verdict;
 }

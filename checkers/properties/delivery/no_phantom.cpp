@@ -14,123 +14,123 @@ using ledger::kNoEvent;
 using ledger::kNoNumber;
 using ledger::Ledger;
 using ledger::Phantom;
-using ledger::Place;
+using ledger::RecordLocation;
 using ledger::SendRef;
 
 /// A send that exists although its producer reported that it was certainly not written.
 struct FalseFailure {
     SendRef send;
-    Place place;
+    RecordLocation location;
 };
 
 /// Returns true if the record was read or committed. Truncated records that nobody read do no harm,
 /// and neither do the records of aborted transactions.
-bool is_there(const Ledger& ledger, const Place& place) {
-    const bool is_aborted = place.written != kNoNumber &&
-                            ledger.logs().fate_of(ledger.logs().written()[place.written]) ==
+bool is_there(const Ledger& ledger, const RecordLocation& location) {
+    const bool is_aborted = location.written != kNoNumber &&
+                            ledger.logs().fate_of(ledger.logs().written()[location.written]) ==
                                 ledger::TransactionFate::kAborted;
     if (is_aborted) return false;
-    if (place.delivered != kNoEvent || place.final_read != kNoEvent) return true;
-    if (place.written == kNoNumber) return false;
-    return ledger.logs().written()[place.written].committed != kNoEvent;
+    if (location.delivered != kNoEvent || location.final_read != kNoEvent) return true;
+    if (location.written == kNoNumber) return false;
+    return ledger.logs().written()[location.written].committed != kNoEvent;
 }
 
 Cases<FalseFailure> find_false_failures(const Ledger& ledger, const Contract& contract) {
     Cases<FalseFailure> found;
-    const Clause clause = contract.of(property::kNoPhantom);
+    const Guarantee guarantee = contract.of(property::kNoPhantom);
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
             if (!sends[number].failed()) continue;
             const SendRef send{producer, number};
-            std::optional<Place> where;
-            ledger.account().for_each_place(send, [&](const Place& place) {
-                if (is_there(ledger, place)) where = place;
+            std::optional<RecordLocation> where;
+            ledger.record_index().for_each_location(send, [&](const RecordLocation& location) {
+                if (is_there(ledger, location)) where = location;
             });
-            if (where) found.add(clause, {send, *where});
+            if (where) found.add(guarantee, {send, *where});
         }
     }
     return found;
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const FalseFailure& found) {
-    WitnessBuilder story(verdict, ledger);
-    const std::string name = story.name(found.send);
+    WitnessBuilder builder(verdict, ledger);
+    const std::string name = builder.name(found.send);
     verdict.summary = fmt::format("record {} failed for certain, but is in {}", name,
-                                  story.partition(found.place.partition));
-    verdict.expected = fmt::format("no {} anywhere: {}", name, story.outcome(found.send));
-    verdict.observed = fmt::format("{} = {}", story.place(found.place), name);
-    story.invoked(found.send);
-    story.first_sent(found.send);
-    story.written(found.send, found.place);
-    story.ended(found.send);
-    story.delivered(found.send, found.place);
-    story.about(found.send);
-    story.about(found.place.partition, found.place.offset);
-    story.close();
+                                  builder.partition(found.location.partition));
+    verdict.expected = fmt::format("no {} anywhere: {}", name, builder.outcome(found.send));
+    verdict.observed = fmt::format("{} = {}", builder.location(found.location), name);
+    builder.invoked(found.send);
+    builder.first_sent(found.send);
+    builder.written(found.send, found.location);
+    builder.ended(found.send);
+    builder.delivered(found.send, found.location);
+    builder.about(found.send);
+    builder.about(found.location.partition, found.location.offset);
+    builder.close();
 }
 
 std::string key_text(const std::optional<std::string>& key) {
     return key ? fmt::format("the key '{}'", *key) : "no key";
 }
 
-void tell_never_sent(PropertyVerdict& verdict, WitnessBuilder& story, const std::string& reader,
-                     const Phantom& found) {
+void describe_never_sent(PropertyVerdict& verdict, WitnessBuilder& builder,
+                         const std::string& reader, const Phantom& found) {
     verdict.summary = fmt::format("{} was given '{}', which was never sent", reader, found.value);
     verdict.expected =
-        fmt::format("a record of {} that was sent before", story.partition(found.partition));
+        fmt::format("a record of {} that was sent before", builder.partition(found.partition));
     verdict.observed =
-        fmt::format("{} = '{}'", story.place(found.partition, found.offset), found.value);
+        fmt::format("{} = '{}'", builder.location(found.partition, found.offset), found.value);
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Phantom& found) {
-    WitnessBuilder story(verdict, ledger);
-    const std::string& reader = ledger.readings().reader_name(found.reader);
+    WitnessBuilder builder(verdict, ledger);
+    const std::string& reader = ledger.read_spans().reader_name(found.reader);
     if (found.kind == Phantom::Kind::kNeverSent) {
-        tell_never_sent(verdict, story, reader, found);
+        describe_never_sent(verdict, builder, reader, found);
     } else {
-        const std::string name = story.name(found.send);
+        const std::string name = builder.name(found.send);
         const ledger::Send& send = ledger.sends().at(found.send);
-        const std::string place = story.place(found.partition, found.offset);
+        const std::string location = builder.location(found.partition, found.offset);
         if (found.kind == Phantom::Kind::kOtherKey) {
             const auto key =
                 send.key == kNoNumber ? std::nullopt : std::optional(ledger.word(send.key));
             verdict.summary = fmt::format("record {} has another key than it was sent with", name);
             verdict.expected = fmt::format("{} with {}", name, key_text(key));
-            verdict.observed = fmt::format("{} = {} with {}", place, name, key_text(found.key));
+            verdict.observed = fmt::format("{} = {} with {}", location, name, key_text(found.key));
         } else {
             verdict.summary = fmt::format(
                 "record {} was read from a partition that it was not "
                 "sent to",
                 name);
-            verdict.expected = fmt::format("{} in {}", name, story.partition_of(found.send));
-            verdict.observed = fmt::format("{} = {}", place, name);
+            verdict.expected = fmt::format("{} in {}", name, builder.partition_of(found.send));
+            verdict.observed = fmt::format("{} = {}", location, name);
         }
-        story.invoked(found.send);
-        story.first_sent(found.send);
-        story.ended(found.send);
-        story.about(found.send);
+        builder.invoked(found.send);
+        builder.first_sent(found.send);
+        builder.ended(found.send);
+        builder.about(found.send);
     }
-    story.step(found.event, fmt::format("{} is given it", reader));
-    story.about(found.partition, found.offset);
-    story.close();
+    builder.step(found.event, fmt::format("{} is given it", reader));
+    builder.about(found.partition, found.offset);
+    builder.close();
 }
 
 }  // namespace
 
 PropertyVerdict NoPhantom::finish(const Contract& contract) {
-    const auto& readings = ledger_.readings();
+    const auto& read_spans = ledger_.read_spans();
     const auto failures = find_false_failures(ledger_, contract);
     PropertyVerdict verdict =
-        initial_verdict(property::kNoPhantom, contract, readings.delivered() > 0);
-    verdict.exposure["delivered"] = readings.delivered();
-    verdict.cases = readings.phantom_count() + failures.count();
+        initial_verdict(property::kNoPhantom, contract, read_spans.delivered() > 0);
+    verdict.exposure["delivered"] = read_spans.delivered();
+    verdict.cases = read_spans.phantom_count() + failures.count();
     if (verdict.cases == 0) return verdict;
     verdict.status = Status::kViolated;
-    if (readings.phantoms().empty()) {
+    if (read_spans.phantoms().empty()) {
         tell(verdict, ledger_, *failures.first());
     } else {
-        tell(verdict, ledger_, readings.phantoms().front());
+        tell(verdict, ledger_, read_spans.phantoms().front());
     }
     return verdict;
 }

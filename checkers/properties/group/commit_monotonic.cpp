@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "checkers/core/witness.h"
-#include "checkers/properties/group/promises.h"
+#include "checkers/properties/group/guarantees.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/white_box_property.h"
 
@@ -18,7 +18,7 @@ using ledger::CommitRequest;
 using ledger::CommittedOffset;
 using ledger::kNoEvent;
 using ledger::Ledger;
-using ledger::Reading;
+using ledger::ReadSpan;
 using model::PositionReason;
 
 struct Regress {
@@ -68,12 +68,12 @@ private:
             set_back_ += 1;
             return;
         }
-        Clause clause{.promise = Promise::kPromised,
-                      .reason = "members commit offsets in the order in which they read"};
+        Guarantee guarantee{.promise = Promise::kPromised,
+                            .reason = "members commit offsets in the order in which they read"};
         if (auto why = excuse_for(found, commits)) {
-            clause = {.promise = Promise::kNone, .reason = std::move(*why)};
+            guarantee = {.promise = Promise::kNone, .reason = std::move(*why)};
         }
-        found_.add(clause, found);
+        found_.add(guarantee, found);
     }
 
     std::optional<std::string> excuse_for(const Regress& found,
@@ -90,28 +90,28 @@ private:
             return why;
         }
         // A coordinator that has lost an assignment accepts the commits of two owners.
-        const Reading* one = reading_of(earlier, found.partition);
-        const Reading* other = reading_of(found.request, found.partition);
+        const ReadSpan* one = read_span_of(earlier, found.partition);
+        const ReadSpan* other = read_span_of(found.request, found.partition);
         if (!one || !other || one->reader == other->reader) return std::nullopt;
         if (other->assigned < one->assigned) std::swap(one, other);
         if (one->over != kNoEvent && one->over < other->assigned) return std::nullopt;
         return contract_.excuse_for_lost_assignment(group, one->assigned, found.after->written);
     }
 
-    static bool is_of(const Reading& reading, const CommitRequest& request,
+    static bool is_of(const ReadSpan& read_span, const CommitRequest& request,
                       std::uint32_t partition) {
-        return reading.reader == request.reader && reading.life == request.life &&
-               reading.partition == partition;
+        return read_span.reader == request.reader && read_span.incarnation == request.incarnation &&
+               read_span.partition == partition;
     }
 
     /// Returns the last assignment of the partition to a consumer before its request, or null.
-    const Reading* reading_of(const CommitRequest* request, std::uint32_t partition) const {
+    const ReadSpan* read_span_of(const CommitRequest* request, std::uint32_t partition) const {
         if (!request) return nullptr;
-        const Reading* last = nullptr;
-        for (const Reading& reading : ledger_.readings().all()) {
+        const ReadSpan* last = nullptr;
+        for (const ReadSpan& read_span : ledger_.read_spans().all()) {
             const bool is_before =
-                reading.assigned != kNoEvent && reading.assigned < request->began;
-            if (is_before && is_of(reading, *request, partition)) last = &reading;
+                read_span.assigned != kNoEvent && read_span.assigned < request->began;
+            if (is_before && is_of(read_span, *request, partition)) last = &read_span;
         }
         return last;
     }
@@ -120,10 +120,10 @@ private:
     bool was_set_back(const Regress& found) const {
         // The application of a real consumer may seek back at any time.
         if (!found.request) return contract_.setup().has_real_clients;
-        const Reading::Turn* last = nullptr;
-        for (const Reading& reading : ledger_.readings().all()) {
-            if (!is_of(reading, *found.request, found.partition)) continue;
-            for (const Reading::Turn& turn : reading.turns) {
+        const ReadSpan::Turn* last = nullptr;
+        for (const ReadSpan& read_span : ledger_.read_spans().all()) {
+            if (!is_of(read_span, *found.request, found.partition)) continue;
+            for (const ReadSpan::Turn& turn : read_span.turns) {
                 if (turn.event < found.request->began) last = &turn;
             }
         }
@@ -147,7 +147,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Regress& found) 
     verdict.observed =
         fmt::format("{} in generation {}", found.after->offset, found.after->generation);
     if (found.request) {
-        const std::string& name = ledger.readings().reader_name(found.request->reader);
+        const std::string& name = ledger.read_spans().reader_name(found.request->reader);
         verdict.observed += ", by " + name;
         verdict.witness.push_back(
             {found.request->began, fmt::format("{} commits {}", name, found.after->offset)});

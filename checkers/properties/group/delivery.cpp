@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "checkers/properties/group/describe_incident.h"
+#include "checkers/properties/group/guarantees.h"
 #include "checkers/properties/group/pipeline_causes.h"
-#include "checkers/properties/group/promises.h"
 
 namespace assize::checkers {
 
@@ -21,10 +21,10 @@ using ledger::OffsetRow;
 
 namespace {
 
-const ledger::Reading* owner_in(const PartitionHistory& history) {
-    const ledger::Reading* owner = nullptr;
-    for (const ledger::Reading* reading : history.readings) {
-        if (reading->over == kNoEvent) owner = reading;
+const ledger::ReadSpan* owner_in(const PartitionHistory& history) {
+    const ledger::ReadSpan* owner = nullptr;
+    for (const ledger::ReadSpan* read_span : history.read_spans) {
+        if (read_span->over == kNoEvent) owner = read_span;
     }
     return owner;
 }
@@ -34,13 +34,13 @@ void settle(Incident& incident, const Contract& contract, const Ledger& ledger) 
     const bool has_no_commit = incident.kind == CauseKind::kCrashBeforeCommit ||
                                incident.kind == CauseKind::kMovedBeforeCommit;
     const std::string& name =
-        incident.one ? ledger.readings().reader_name(incident.one->reader) : std::string();
+        incident.one ? ledger.read_spans().reader_name(incident.one->reader) : std::string();
     const ConsumerSetup* consumer = contract.setup().consumer(name);
     if (has_no_commit && consumer && consumer->membership &&
         consumer->membership->commits == CommitTime::kNever) {
         incident.kind = CauseKind::kNeverCommits;
     }
-    incident.clause = clause_of(incident, contract, ledger);
+    incident.guarantee = guarantee_of(incident, contract, ledger);
 }
 
 /// A reset explains only the inputs that no committed offset had passed before it.
@@ -52,12 +52,12 @@ void settle_in_pipeline(Incident& incident, const PartitionHistory& history,
     auto why = excuse_by_removed_offset(incident);
     if (!why && !was_passed) why = excuse_for_reset(incident, contract, ledger);
     if (why) {
-        incident.clause = {.promise = Promise::kNone, .reason = std::move(*why)};
+        incident.guarantee = {.promise = Promise::kNone, .reason = std::move(*why)};
         return;
     }
     explain_by_transaction(incident, history, ledger);
-    incident.clause =
-        clause_of_pipeline(contract, pipeline, ledger.partition_name(incident.partition));
+    incident.guarantee =
+        guarantee_of_pipeline(contract, pipeline, ledger.partition_name(incident.partition));
 }
 
 /// Whether the members of a group get no records of aborted transactions.
@@ -95,10 +95,10 @@ std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
                      .cause = cause_in_words(*incident, ledger),
                      .witness = witness_of(*incident),
                      .kind = std::string(to_string(incident->kind)),
-                     .promise = incident->clause.promise};
+                     .promise = incident->guarantee.promise};
         }
         cause.records += incident->records;
-        if (incident->clause.promise == Promise::kPromised) cause.promise = Promise::kPromised;
+        if (incident->guarantee.promise == Promise::kPromised) cause.promise = Promise::kPromised;
     }
     std::vector<GroupCause> causes;
     for (auto& [key, cause] : by_kind) {
@@ -128,8 +128,8 @@ GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history,
     history.reads_committed = reads_committed(contract.setup(), part.group);
     if (part.pipeline) take_results(history, ledger_);
     part.repeats = find_repeats(history);
-    if (const ledger::Reading* owner = owner_in(history)) {
-        part.owner = ledger_.readings().reader_name(owner->reader);
+    if (const ledger::ReadSpan* owner = owner_in(history)) {
+        part.owner = ledger_.read_spans().reader_name(owner->reader);
         part.owned_since = owner->assigned;
     }
     part.skips = find_skips(ledger_, history, part.repeats.offsets);
@@ -162,36 +162,37 @@ void GroupDelivery::add_unread(const Contract& contract) const {
                           .partition = fmt::format("{}-{}", topic, i)};
                 part.pipeline = contract.setup().pipeline(part.group);
                 const std::uint32_t number = ledger_.find_partition(part.partition);
-                if (number == kNoNumber || number >= ledger_.account().partitions()) continue;
+                if (number == kNoNumber || number >= ledger_.record_index().partitions()) continue;
                 if (!known.emplace(part.group, part.partition).second) continue;
-                ledger_.account().offsets(number).for_each([&](std::int64_t, const OffsetRow& row) {
-                    part.skips.behind += row.fate == OffsetFate::kRead ? 1 : 0;
-                });
+                ledger_.record_index().offsets(number).for_each(
+                    [&](std::int64_t, const OffsetRow& row) {
+                        part.skips.behind += row.fate == OffsetFate::kRead ? 1 : 0;
+                    });
                 parts_.push_back(std::move(part));
             }
         }
     }
 }
 
-std::vector<GroupAccount> GroupDelivery::accounts(const Contract& contract) const {
-    std::map<std::string, GroupAccount> accounts;
+std::vector<GroupSummary> GroupDelivery::summaries(const Contract& contract) const {
+    std::map<std::string, GroupSummary> summaries;
     std::map<std::string, std::vector<const Incident*>> incidents;
     for (const Part& part : parts(contract)) {
         if (part.pipeline) continue;
-        GroupAccount& account = accounts[part.group];
-        account.group = part.group;
-        account.processed_once += part.repeats.records - part.repeats.repeated;
-        account.repeated += part.repeats.repeated;
-        account.skipped += part.skips.skipped;
-        account.never_seen += part.skips.never_seen;
-        account.behind += part.skips.behind;
+        GroupSummary& summary = summaries[part.group];
+        summary.group = part.group;
+        summary.processed_once += part.repeats.records - part.repeats.repeated;
+        summary.repeated += part.repeats.repeated;
+        summary.skipped += part.skips.skipped;
+        summary.never_seen += part.skips.never_seen;
+        summary.behind += part.skips.behind;
         for (const Incident& each : part.repeats.incidents) incidents[part.group].push_back(&each);
         for (const Incident& each : part.skips.incidents) incidents[part.group].push_back(&each);
     }
-    std::vector<GroupAccount> all;
-    for (auto& [group, account] : accounts) {
-        account.causes = causes_of(incidents[group], ledger_);
-        all.push_back(std::move(account));
+    std::vector<GroupSummary> all;
+    for (auto& [group, summary] : summaries) {
+        summary.causes = causes_of(incidents[group], ledger_);
+        all.push_back(std::move(summary));
     }
     return all;
 }

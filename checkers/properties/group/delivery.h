@@ -46,7 +46,7 @@ public:
     /// Requires: no fact comes after the first call.
     const std::vector<Part>& parts(const Contract& contract) const;
     /// Returns the sums of each group, but for those of pipelines.
-    std::vector<GroupAccount> accounts(const Contract& contract) const;
+    std::vector<GroupSummary> summaries(const Contract& contract) const;
 
 private:
     void analyse(const Contract& contract) const;
@@ -64,17 +64,17 @@ std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
 
 /// Adds to the verdict on delivery.at-least-once what groups skipped, or to that on
 /// delivery.at-most-once what they repeated. The verdict describes a broken promise first.
-void judge_groups(PropertyVerdict& verdict, GroupAnomaly anomaly, const GroupDelivery& delivery,
+void check_groups(PropertyVerdict& verdict, GroupAnomaly anomaly, const GroupDelivery& delivery,
                   const ledger::Ledger& ledger, const Contract& contract);
 
 /// Adds to the verdict on delivery.exactly-once the inputs of pipelines that have not exactly one
 /// committed result, and the results with a wrong fold.
-void judge_pipelines(PropertyVerdict& verdict, const GroupDelivery& delivery,
+void check_pipelines(PropertyVerdict& verdict, const GroupDelivery& delivery,
                      const ledger::Ledger& ledger, const Contract& contract);
 
 /// Returns the sums of each pipeline, in the order of RunConfig::pipelines.
-std::vector<PipelineAccount> accounts_of_pipelines(const GroupDelivery& delivery,
-                                                   const ledger::Ledger& ledger,
-                                                   const Contract& contract);
+std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery,
+                                                    const ledger::Ledger& ledger,
+                                                    const Contract& contract);
 
 }  // namespace assize::checkers

@@ -6,7 +6,7 @@
 
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/group/describe_incident.h"
-#include "checkers/properties/group/promises.h"
+#include "checkers/properties/group/guarantees.h"
 #include "checkers/properties/ledger_property.h"
 
 namespace assize::checkers {
@@ -27,12 +27,12 @@ void count_records(PropertyVerdict& verdict, const std::vector<Part>& parts) {
 }
 
 /// Adds to a verdict that may be violated already, by what producers were promised.
-void condemn_groups(PropertyVerdict& verdict, const Cases<const Incident*>& cases,
-                    std::int64_t records, const ledger::Ledger& ledger) {
+void mark_groups_violated(PropertyVerdict& verdict, const Cases<const Incident*>& cases,
+                          std::int64_t records, const ledger::Ledger& ledger) {
     const bool is_violated = verdict.status == Status::kViolated;
     const std::int64_t all = (is_violated ? verdict.cases : 0) + records;
     const bool is_worse =
-        cases.clause().promise == Promise::kPromised && verdict.promise == Promise::kNone;
+        cases.guarantee().promise == Promise::kPromised && verdict.promise == Promise::kNone;
     if (!is_violated || is_worse) {
         mark_violated(verdict, cases);
         tell(verdict, ledger, **cases.first());
@@ -43,11 +43,11 @@ void condemn_groups(PropertyVerdict& verdict, const Cases<const Incident*>& case
 /// Gives the reason of the first group that is promised the property, or else of any.
 void take_promise_of_groups(PropertyVerdict& verdict, const RunConfig& setup) {
     for (const std::string& group : groups_of(setup)) {
-        Clause clause = promise_to_group(setup, verdict.name, group);
-        const bool is_promised = clause.promise == Promise::kPromised;
+        Guarantee guarantee = guarantee_for_group(setup, verdict.name, group);
+        const bool is_promised = guarantee.promise == Promise::kPromised;
         if (!is_promised && verdict.promise == Promise::kPromised) continue;
-        verdict.promise = clause.promise;
-        verdict.reason = std::move(clause.reason);
+        verdict.promise = guarantee.promise;
+        verdict.reason = std::move(guarantee.reason);
         if (is_promised) return;
     }
 }
@@ -58,13 +58,14 @@ bool has_claim(const PropertyVerdict& verdict, const std::string& group, const C
         return consumer.membership && consumer.membership->group == group &&
                contract.processes().is_running(consumer.name);
     };
-    return promise_to_group(contract.setup(), verdict.name, group).promise == Promise::kPromised &&
+    return guarantee_for_group(contract.setup(), verdict.name, group).promise ==
+               Promise::kPromised &&
            std::ranges::any_of(contract.setup().consumers, runs);
 }
 
 }  // namespace
 
-void judge_groups(PropertyVerdict& verdict, GroupAnomaly anomaly, const GroupDelivery& delivery,
+void check_groups(PropertyVerdict& verdict, GroupAnomaly anomaly, const GroupDelivery& delivery,
                   const ledger::Ledger& ledger, const Contract& contract) {
     const std::vector<Part>& parts = delivery.parts(contract);
     if (std::ranges::all_of(parts, [](const Part& part) { return part.pipeline; })) return;
@@ -74,14 +75,15 @@ void judge_groups(PropertyVerdict& verdict, GroupAnomaly anomaly, const GroupDel
     for (const Part& part : parts) {
         if (part.pipeline) continue;
         const auto& incidents = repeated ? part.repeats.incidents : part.skips.incidents;
-        for (const Incident& each : incidents) cases.add(each.clause, &each);
+        for (const Incident& each : incidents) cases.add(each.guarantee, &each);
     }
     if (cases.first()) {
-        condemn_groups(verdict, cases, verdict.exposure[repeated ? "repeated" : "skipped"], ledger);
+        mark_groups_violated(verdict, cases, verdict.exposure[repeated ? "repeated" : "skipped"],
+                             ledger);
         return;
     }
     if (verdict.status != Status::kHeld && verdict.status != Status::kVacuous) return;
-    if (ledger.readings().processed() > 0) verdict.status = Status::kHeld;
+    if (ledger.read_spans().processed() > 0) verdict.status = Status::kHeld;
     take_promise_of_groups(verdict, contract.setup());
     if (repeated) return;
     const auto behind = std::ranges::find_if(parts, [&](const Part& part) {

@@ -11,8 +11,8 @@ namespace assize::checkers {
 
 using ledger::kNoEvent;
 using ledger::Ledger;
-using ledger::Reading;
-using ledger::ReadingEnd;
+using ledger::ReadSpan;
+using ledger::ReadSpanEnd;
 
 namespace {
 
@@ -25,7 +25,7 @@ struct Words {
                       : fmt::format("{}@{}..{}", partition, incident.first, incident.last)),
           one(name_of(incident.one, ledger)),
           other(name_of(incident.other, ledger)),
-          committer(incident.request ? ledger.readings().reader_name(incident.request->reader)
+          committer(incident.request ? ledger.read_spans().reader_name(incident.request->reader)
                                      : one),
           commit(incident.request   ? incident.request->offset
                  : incident.written ? incident.written->offset
@@ -39,8 +39,8 @@ struct Words {
                            ledger.transactions().producer_name(found));
     }
 
-    static std::string name_of(const Reading* reading, const Ledger& ledger) {
-        return reading ? ledger.readings().reader_name(reading->reader) : "nobody";
+    static std::string name_of(const ReadSpan* read_span, const Ledger& ledger) {
+        return read_span ? ledger.read_spans().reader_name(read_span->reader) : "nobody";
     }
 
     std::string partition;
@@ -52,20 +52,20 @@ struct Words {
     std::string transaction;
 };
 
-std::string_view how_it_ended(const Reading* reading) {
-    if (!reading) return "ended";
-    switch (reading->end) {
-        case ReadingEnd::kDied: return "crashed";
-        case ReadingEnd::kStopped: return "stopped";
-        case ReadingEnd::kRevoked: return "gave the partition back";
-        case ReadingEnd::kLost: return "lost the partition";
-        case ReadingEnd::kAssigned: return "was assigned the partition anew";
-        case ReadingEnd::kNone: break;
+std::string_view how_it_ended(const ReadSpan* read_span) {
+    if (!read_span) return "ended";
+    switch (read_span->end) {
+        case ReadSpanEnd::kDied: return "crashed";
+        case ReadSpanEnd::kStopped: return "stopped";
+        case ReadSpanEnd::kRevoked: return "gave the partition back";
+        case ReadSpanEnd::kLost: return "lost the partition";
+        case ReadSpanEnd::kAssigned: return "was assigned the partition anew";
+        case ReadSpanEnd::kNone: break;
     }
     return "was replaced";
 }
 
-/// Returns the role of the end of a reading in an incident.
+/// Returns the role of the end of a read span in an incident.
 std::string_view role_of_end(CauseKind kind) {
     switch (kind) {
         case CauseKind::kCrashBeforeCommit:
@@ -219,10 +219,10 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Incident& incide
     verdict.observed = cause_in_words(incident, ledger);
     verdict.witness = witness_of(incident);
     verdict.subjects = {{"records", partition, incident.first, incident.last + 1}};
-    const Reading* reading = incident.other ? incident.other : incident.one;
-    if (reading) {
+    const ReadSpan* read_span = incident.other ? incident.other : incident.one;
+    if (read_span) {
         verdict.subjects.push_back(
-            {"group", group, reading->generation, std::int64_t{reading->generation} + 1});
+            {"group", group, read_span->generation, std::int64_t{read_span->generation} + 1});
     }
     if (incident.send.known()) {
         verdict.subjects.push_back({"send", ledger.sends().producer_name(incident.send.producer),

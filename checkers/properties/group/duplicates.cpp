@@ -12,8 +12,8 @@ using ledger::CommitRequest;
 using ledger::CommittedOffset;
 using ledger::kNoEvent;
 using ledger::Processing;
-using ledger::Reading;
-using ledger::ReadingEnd;
+using ledger::ReadSpan;
+using ledger::ReadSpanEnd;
 using model::PositionReason;
 
 namespace {
@@ -41,8 +41,9 @@ CommitsBetween commits_between(const PartitionHistory& history, const Stretch& f
             found.in_force = &request;
             keep_higher(found.highest, request);
         }
-        const Reading& reading = *former.reading;
-        if (request.reader != reading.reader || request.life != reading.life) continue;
+        const ReadSpan& read_span = *former.read_span;
+        if (request.reader != read_span.reader || request.incarnation != read_span.incarnation)
+            continue;
         if (request.refused()) keep_higher(found.refused, request);
         if (!request.refused() && (!request.ok() || request.ended > decided)) {
             keep_higher(found.unanswered, request);
@@ -56,26 +57,26 @@ public:
     explicit RepeatSearch(const PartitionHistory& history) : history_(history) {}
 
     Repeats search() {
-        struct InReading {
+        struct InReadSpan {
             const Processing* processing;
-            std::size_t reading;
+            std::size_t read_span;
         };
-        std::vector<InReading> entries;
-        for (std::size_t i = 0; i < history_.readings.size(); ++i) {
+        std::vector<InReadSpan> entries;
+        for (std::size_t i = 0; i < history_.read_spans.size(); ++i) {
             for (const Processing& each : history_.processed[i]) {
                 entries.push_back({&each, i});
             }
         }
         std::ranges::stable_sort(entries, {},
-                                 [](const InReading& each) { return each.processing->event; });
-        for (const InReading& each : entries) take(*each.processing, each.reading);
+                                 [](const InReadSpan& each) { return each.processing->event; });
+        for (const InReadSpan& each : entries) take(*each.processing, each.read_span);
         for (auto& [key, incident] : incidents_) found_.incidents.push_back(incident);
         return std::move(found_);
     }
 
 private:
-    void take(const Processing& now, std::size_t reading) {
-        const Stretch* stretch = history_.stretch_with(reading, now.offset, now.event);
+    void take(const Processing& now, std::size_t read_span) {
+        const Stretch* stretch = history_.stretch_with(read_span, now.offset, now.event);
         if (!stretch) return;
         Processed& known = found_.offsets.at(now.offset);
         if (known.times == 0 || known.send != now.send) {  // Another record, after a truncation.
@@ -110,8 +111,8 @@ private:
                        .first = now.offset,
                        .last = now.offset,
                        .send = now.send,
-                       .one = former.reading,
-                       .other = stretch.reading,
+                       .one = former.read_span,
+                       .other = stretch.read_span,
                        .processed = known.last,
                        .again = now.event,
                        .began = stretch.began,
@@ -120,7 +121,7 @@ private:
         if (&former == &stretch) return found;
         const bool overlaps =
             former.began < stretch.began ? known.last > stretch.began : now.event > former.began;
-        if (overlaps && former.reading != stretch.reading) {
+        if (overlaps && former.read_span != stretch.read_span) {
             found.kind = CauseKind::kZombie;
             const Stretch& next = former.began > stretch.began ? former : stretch;
             if (&next == &former) std::swap(found.one, found.other);
@@ -171,8 +172,8 @@ private:
             found.request = commits.unanswered;
             found.kind = CauseKind::kCommitUnanswered;
         } else {
-            const ReadingEnd end = former.reading->end;
-            const bool died = end == ReadingEnd::kDied || end == ReadingEnd::kStopped;
+            const ReadSpanEnd end = former.read_span->end;
+            const bool died = end == ReadSpanEnd::kDied || end == ReadSpanEnd::kStopped;
             found.kind = died ? CauseKind::kCrashBeforeCommit : CauseKind::kMovedBeforeCommit;
         }
     }

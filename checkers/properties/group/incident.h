@@ -55,10 +55,10 @@ struct Incident {
     std::int64_t last;   // ... and the highest.
     std::int64_t records = 0;
     ledger::SendRef send = {};  // Of the first record.
-    /// The reading of the consumer that had processed them, or was to process them. May be null.
-    const ledger::Reading* one = nullptr;
-    /// The reading that began before or after them. Null: none did.
-    const ledger::Reading* other = nullptr;
+    /// The read span of the consumer that had processed them, or was to process them. May be null.
+    const ledger::ReadSpan* one = nullptr;
+    /// The read span that began before or after them. Null: none did.
+    const ledger::ReadSpan* other = nullptr;
     const ledger::CommitRequest* request = nullptr;    // The commit that is to blame, if any.
     const ledger::CommittedOffset* written = nullptr;  // The same, as a coordinator wrote it.
     sim::EventId processed = ledger::kNoEvent;         // The first record, the first time ...
@@ -67,7 +67,7 @@ struct Incident {
     std::int64_t began_at = 0;                         // ... and which.
     std::optional<model::PositionReason> position_by = std::nullopt;  // What set that position.
     std::uint32_t transaction = ledger::kNoNumber;  // Of a pipeline: that has the result.
-    Clause clause = {.promise = Promise::kNone, .reason = ""};
+    Guarantee guarantee = {.promise = Promise::kNone, .reason = ""};
 };
 
 }  // namespace assize::checkers

@@ -102,7 +102,7 @@ void OffsetsSurvive::on(const model::CommittedOffsetFetched& fact, const sim::Ev
                       .event = event.id});
 }
 
-Clause OffsetsSurvive::clause_of(const Stale& stale, const Contract& contract) const {
+Guarantee OffsetsSurvive::guarantee_of(const Stale& stale, const Contract& contract) const {
     const CommittedOffset& committed = stale.committed;
     if (auto excuse = contract.excuse_for_committed_offset(stale.group, committed.written_at,
                                                            committed.coordinator_epoch)) {
@@ -127,8 +127,8 @@ Clause OffsetsSurvive::clause_of(const Stale& stale, const Contract& contract) c
 PropertyVerdict OffsetsSurvive::finish(const Contract& contract) {
     PropertyVerdict verdict = verdict_of(property::kOffsetsSurvive, box_, contract, fetched_ > 0);
     Cases<const Stale*> cases;
-    for (const Stale& each : stale_) cases.add(clause_of(each, contract), &each);
-    const bool is_worse = cases.clause().promise == Promise::kPromised;
+    for (const Stale& each : stale_) cases.add(guarantee_of(each, contract), &each);
+    const bool is_worse = cases.guarantee().promise == Promise::kPromised;
     if (cases.first() && (verdict.status != Status::kViolated || is_worse)) {
         const std::int64_t others = verdict.cases;
         mark_violated(verdict, cases);

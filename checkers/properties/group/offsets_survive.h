@@ -62,7 +62,7 @@ private:
     void on(const model::CommittedOffsetFetched& fact, const sim::Event& event);
     void move_high_watermark(const sim::Event& event, std::int64_t to);
     std::int64_t high_watermark_of(std::string_view group, const sim::Event& event) const;
-    Clause clause_of(const Stale& stale, const Contract& contract) const;
+    Guarantee guarantee_of(const Stale& stale, const Contract& contract) const;
 
     const sim::Trace& trace_;
     const ledger::Ledger& ledger_;

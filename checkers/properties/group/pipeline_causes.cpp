@@ -17,7 +17,7 @@ namespace assize::checkers {
 using ledger::CommitRequest;
 using ledger::kNoNumber;
 using ledger::Ledger;
-using ledger::Reading;
+using ledger::ReadSpan;
 using ledger::Send;
 using ledger::SendRef;
 using ledger::TransactionFate;
@@ -31,12 +31,12 @@ SendRef last_result(const PartitionHistory& history, const Ledger& ledger, std::
                     sim::EventId made_at) {
     SendRef found;
     sim::EventId latest = ledger::kNoEvent;
-    for (const Reading* reading : history.readings) {
-        for (const Transformation& made : reading->transformed) {
+    for (const ReadSpan* read_span : history.read_spans) {
+        for (const Transformation& made : read_span->transformed) {
             const bool is_meant = made.offset == offset && made.event > latest &&
                                   (made_at == ledger::kNoEvent || made.event == made_at);
             if (!is_meant) continue;
-            const std::string& worker = ledger.readings().reader_name(reading->reader);
+            const std::string& worker = ledger.read_spans().reader_name(read_span->reader);
             const std::uint32_t producer = ledger.sends().find_producer(worker);
             if (producer == kNoNumber || made.output >= ledger.sends().of(producer).size()) {
                 continue;
@@ -83,7 +83,7 @@ void explain_skip(Incident& incident, const PartitionHistory& history, const Led
     }
 }
 
-Clause no_claim(std::string reason) {
+Guarantee no_claim(std::string reason) {
     return {.promise = Promise::kNone, .reason = std::move(reason)};
 }
 
@@ -121,7 +121,7 @@ void explain_by_transaction(Incident& incident, const PartitionHistory& history,
     }
 }
 
-Clause promise_to_pipeline(const RunConfig& setup, const PipelineSetup& pipeline) {
+Guarantee guarantee_for_pipeline(const RunConfig& setup, const PipelineSetup& pipeline) {
     const std::string name = fmt::format("pipeline {}", pipeline.group);
     for (const std::string& worker : pipeline.workers) {
         if (auto lack = lack_of_worker(setup, worker)) return no_claim(std::move(*lack));
@@ -145,15 +145,15 @@ Clause promise_to_pipeline(const RunConfig& setup, const PipelineSetup& pipeline
             .reason = name + " commits its offsets and results in one transaction"};
 }
 
-Clause clause_of_pipeline(const Contract& contract, const PipelineSetup& pipeline,
-                          std::string_view input) {
-    Clause clause = promise_to_pipeline(contract.setup(), pipeline);
-    if (clause.promise == Promise::kNone) return clause;
+Guarantee guarantee_of_pipeline(const Contract& contract, const PipelineSetup& pipeline,
+                                std::string_view input) {
+    Guarantee guarantee = guarantee_for_pipeline(contract.setup(), pipeline);
+    if (guarantee.promise == Promise::kNone) return guarantee;
     for (const std::string_view topic : {topic_of(input), std::string_view(pipeline.output)}) {
         if (auto excuse = contract.excuse_for_topic(topic)) return no_claim(std::move(*excuse));
     }
     if (auto excuse = contract.excuse_for_coordinators()) return no_claim(std::move(*excuse));
-    return clause;
+    return guarantee;
 }
 
 }  // namespace assize::checkers

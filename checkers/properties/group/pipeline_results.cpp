@@ -13,8 +13,8 @@ namespace assize::checkers {
 using ledger::Ledger;
 using ledger::OffsetFate;
 using ledger::OffsetRow;
-using ledger::Place;
-using ledger::Reading;
+using ledger::ReadSpan;
+using ledger::RecordLocation;
 using ledger::SendRef;
 using ledger::TransactionFate;
 using ledger::Transformation;
@@ -22,10 +22,10 @@ using ledger::Transformation;
 namespace {
 
 /// Returns the send that has a result; unknown if there is no such send.
-SendRef result_of(const Ledger& ledger, const Reading& reading, const Transformation& made) {
+SendRef result_of(const Ledger& ledger, const ReadSpan& read_span, const Transformation& made) {
     const ledger::Sends& sends = ledger.sends();
     const std::uint32_t producer =
-        sends.find_producer(ledger.readings().reader_name(reading.reader));
+        sends.find_producer(ledger.read_spans().reader_name(read_span.reader));
     if (producer == ledger::kNoNumber || made.output >= sends.of(producer).size()) return {};
     return {producer, made.output};
 }
@@ -39,9 +39,9 @@ struct CommittedResult {
 std::vector<CommittedResult> committed_results(const PartitionHistory& history,
                                                const Ledger& ledger) {
     std::vector<CommittedResult> results;
-    for (const Reading* reading : history.readings) {
-        for (const Transformation& made : reading->transformed) {
-            const SendRef result = result_of(ledger, *reading, made);
+    for (const ReadSpan* read_span : history.read_spans) {
+        for (const Transformation& made : read_span->transformed) {
+            const SendRef result = result_of(ledger, *read_span, made);
             if (committed_copies(ledger, result) > 0) results.push_back({&made, result});
         }
     }
@@ -64,12 +64,12 @@ bool is_input(const PartitionHistory& history, const Ledger& ledger, std::int64_
 std::int64_t committed_copies(const Ledger& ledger, SendRef result) {
     if (!result.known()) return 0;
     std::int64_t copies = 0;
-    ledger.account().for_each_place(result, [&](const Place& place) {
-        if (!place.survives && !place.deleted) return;
+    ledger.record_index().for_each_location(result, [&](const RecordLocation& location) {
+        if (!location.survives && !location.deleted) return;
         const TransactionFate fate =
-            place.written == ledger::kNoNumber
+            location.written == ledger::kNoNumber
                 ? TransactionFate::kNone
-                : ledger.logs().fate_of(ledger.logs().written()[place.written]);
+                : ledger.logs().fate_of(ledger.logs().written()[location.written]);
         const bool is_visible =
             fate == TransactionFate::kNone || fate == TransactionFate::kCommitted;
         copies += is_visible ? 1 : 0;
@@ -78,11 +78,11 @@ std::int64_t committed_copies(const Ledger& ledger, SendRef result) {
 }
 
 void take_results(PartitionHistory& history, const Ledger& ledger) {
-    history.inputs.resize(history.readings.size());
-    for (std::size_t i = 0; i < history.readings.size(); ++i) {
-        const Reading& reading = *history.readings[i];
-        for (const Transformation& made : reading.transformed) {
-            const SendRef result = result_of(ledger, reading, made);
+    history.inputs.resize(history.read_spans.size());
+    for (std::size_t i = 0; i < history.read_spans.size(); ++i) {
+        const ReadSpan& read_span = *history.read_spans[i];
+        for (const Transformation& made : read_span.transformed) {
+            const SendRef result = result_of(ledger, read_span, made);
             std::int64_t copies = committed_copies(ledger, result);
             if (copies == 0 && result.known() &&
                 fate_of_send(ledger, result) == TransactionFate::kOpen) {
@@ -102,7 +102,7 @@ WrongFolds find_wrong_folds(const PartitionHistory& history, const Ledger& ledge
     std::map<std::uint32_t, ledger::Fold> folds;  // By key.
     WrongFolds wrong;
     auto next = results.begin();
-    const auto& rows = ledger.account().offsets(history.partition);
+    const auto& rows = ledger.record_index().offsets(history.partition);
     rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
         if (next == results.end() || !is_input(history, ledger, offset, row)) return;
         ledger::Fold& fold = folds[ledger.sends().at(row.send).key];

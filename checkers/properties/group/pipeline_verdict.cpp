@@ -28,7 +28,8 @@ void count_inputs(PropertyVerdict& verdict, const PipelinePart& part) {
 }
 
 /// Describes an input with two committed results or none.
-void tell_input(PropertyVerdict& verdict, const ledger::Ledger& ledger, const Incident& incident) {
+void describe_input(PropertyVerdict& verdict, const ledger::Ledger& ledger,
+                    const Incident& incident) {
     tell(verdict, ledger, incident);
     const std::string& group = ledger.group_name(incident.group);
     const std::string& partition = ledger.partition_name(incident.partition);
@@ -43,7 +44,8 @@ void tell_input(PropertyVerdict& verdict, const ledger::Ledger& ledger, const In
                                 transaction.producer_epoch, transaction.producer_epoch + 1});
 }
 
-void tell_fold(PropertyVerdict& verdict, const ledger::Ledger& ledger, const PipelinePart& part) {
+void describe_fold(PropertyVerdict& verdict, const ledger::Ledger& ledger,
+                   const PipelinePart& part) {
     const WrongFolds::Case& found = *part.wrong_folds.first;
     verdict.group = part.group;
     verdict.summary =
@@ -60,8 +62,8 @@ void tell_fold(PropertyVerdict& verdict, const ledger::Ledger& ledger, const Pip
 
 /// Returns the first transformation of the worker since it got the partition of a wrong result.
 sim::EventId first_after_restore(const ledger::Ledger& ledger, const WrongFolds::Case& wrong) {
-    for (const ledger::Reading& reading : ledger.readings().all()) {
-        const auto& all = reading.transformed;
+    for (const ledger::ReadSpan& read_span : ledger.read_spans().all()) {
+        const auto& all = read_span.transformed;
         if (std::ranges::binary_search(all, wrong.event, {}, &ledger::Transformation::event)) {
             return all.front().event;
         }
@@ -80,33 +82,34 @@ Cases<PipelineCase> find_cases(const std::vector<PipelinePart>& parts, const led
     Cases<PipelineCase> cases;
     for (const PipelinePart& part : parts) {
         if (!part.pipeline) continue;
-        for (const Incident& each : part.repeats.incidents) cases.add(each.clause, {&part, &each});
-        for (const Incident& each : part.skips.incidents) cases.add(each.clause, {&part, &each});
+        for (const Incident& each : part.repeats.incidents)
+            cases.add(each.guarantee, {&part, &each});
+        for (const Incident& each : part.skips.incidents) cases.add(each.guarantee, {&part, &each});
     }
-    if (cases.first() && cases.clause().promise == Promise::kPromised) return cases;
+    if (cases.first() && cases.guarantee().promise == Promise::kPromised) return cases;
     for (const PipelinePart& part : parts) {
         // A wrong fold follows from an incident in its own partition.
         const bool has_incident = !part.repeats.incidents.empty() || !part.skips.incidents.empty();
         if (!part.wrong_folds.first || has_incident) continue;
-        Clause clause = clause_of_pipeline(contract, *part.pipeline, part.partition);
+        Guarantee guarantee = guarantee_of_pipeline(contract, *part.pipeline, part.partition);
         const auto result = part.wrong_folds.first->result;
         const std::string& worker = ledger.sends().producer_name(result.producer);
         const sim::EventId sent = first_after_restore(ledger, *part.wrong_folds.first);
         if (auto why = contract.excuse_for_stale_state(worker, *part.pipeline, sent)) {
-            clause = {.promise = Promise::kNone, .reason = std::move(*why)};
+            guarantee = {.promise = Promise::kNone, .reason = std::move(*why)};
         }
-        cases.add(clause, {&part, nullptr});
+        cases.add(guarantee, {&part, nullptr});
     }
     return cases;
 }
 
 /// Gives the reason of the first pipeline that is promised exactly once, or else of any.
 void take_promise_of_pipelines(PropertyVerdict& verdict, const RunConfig& setup) {
-    std::optional<Clause> found;
+    std::optional<Guarantee> found;
     for (const PipelineSetup& pipeline : setup.pipelines) {
-        Clause clause = promise_to_pipeline(setup, pipeline);
-        if (found && clause.promise == Promise::kNone) continue;
-        found = std::move(clause);
+        Guarantee guarantee = guarantee_for_pipeline(setup, pipeline);
+        if (found && guarantee.promise == Promise::kNone) continue;
+        found = std::move(guarantee);
         if (found->promise == Promise::kPromised) break;
     }
     verdict.promise = found->promise;
@@ -136,7 +139,7 @@ void note_behind(PropertyVerdict& verdict, const std::vector<PipelinePart>& part
 
 }  // namespace
 
-void judge_pipelines(PropertyVerdict& verdict, const GroupDelivery& delivery,
+void check_pipelines(PropertyVerdict& verdict, const GroupDelivery& delivery,
                      const ledger::Ledger& ledger, const Contract& contract) {
     const std::vector<PipelinePart>& parts = delivery.parts(contract);
     if (contract.setup().pipelines.empty()) return;
@@ -157,48 +160,48 @@ void judge_pipelines(PropertyVerdict& verdict, const GroupDelivery& delivery,
     const std::int64_t all = (was_violated ? verdict.cases : 0) +
                              (inputs > 0 ? inputs : verdict.exposure["wrong_folds"]);
     const bool is_worse =
-        cases.clause().promise == Promise::kPromised && verdict.promise == Promise::kNone;
+        cases.guarantee().promise == Promise::kPromised && verdict.promise == Promise::kNone;
     if (!was_violated || is_worse) {
         mark_violated(verdict, cases);
         const PipelineCase& first = *cases.first();
         if (first.incident) {
-            tell_input(verdict, ledger, *first.incident);
+            describe_input(verdict, ledger, *first.incident);
         } else {
-            tell_fold(verdict, ledger, *first.part);
+            describe_fold(verdict, ledger, *first.part);
         }
     }
     verdict.cases = all;
 }
 
-std::vector<PipelineAccount> accounts_of_pipelines(const GroupDelivery& delivery,
-                                                   const ledger::Ledger& ledger,
-                                                   const Contract& contract) {
-    std::vector<PipelineAccount> accounts;
-    if (contract.setup().pipelines.empty()) return accounts;
+std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery,
+                                                    const ledger::Ledger& ledger,
+                                                    const Contract& contract) {
+    std::vector<PipelineSummary> summaries;
+    if (contract.setup().pipelines.empty()) return summaries;
     const std::vector<TransactionTally> tallies = tally_transactions(ledger);
     for (const PipelineSetup& pipeline : contract.setup().pipelines) {
-        PipelineAccount& account = accounts.emplace_back(
-            PipelineAccount{.group = pipeline.group, .output = pipeline.output});
+        PipelineSummary& summary = summaries.emplace_back(
+            PipelineSummary{.group = pipeline.group, .output = pipeline.output});
         std::vector<const Incident*> incidents;
         for (const PipelinePart& part : delivery.parts(contract)) {
             if (part.group != pipeline.group) continue;
-            account.processed_once += part.repeats.records - part.repeats.repeated;
-            account.repeated += part.repeats.repeated;
-            account.lost += part.skips.skipped;
-            account.behind += part.skips.behind;
-            account.wrong_folds += part.wrong_folds.count;
+            summary.processed_once += part.repeats.records - part.repeats.repeated;
+            summary.repeated += part.repeats.repeated;
+            summary.lost += part.skips.skipped;
+            summary.behind += part.skips.behind;
+            summary.wrong_folds += part.wrong_folds.count;
             for (const Incident& each : part.repeats.incidents) incidents.push_back(&each);
             for (const Incident& each : part.skips.incidents) incidents.push_back(&each);
         }
-        account.causes = causes_of(incidents, ledger);
+        summary.causes = causes_of(incidents, ledger);
         for (std::size_t i = 0; i < tallies.size(); ++i) {
             const auto name = ledger.transactions().producer_name(ledger.transactions().all()[i]);
             if (std::ranges::find(pipeline.workers, name) == pipeline.workers.end()) continue;
-            account.committed += tallies[i].is_committed() ? 1 : 0;
-            account.aborted += tallies[i].is_aborted() ? 1 : 0;
+            summary.committed += tallies[i].is_committed() ? 1 : 0;
+            summary.aborted += tallies[i].is_aborted() ? 1 : 0;
         }
     }
-    return accounts;
+    return summaries;
 }
 
 }  // namespace assize::checkers

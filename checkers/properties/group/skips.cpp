@@ -13,7 +13,7 @@ using ledger::Delivery;
 using ledger::kNoEvent;
 using ledger::OffsetFate;
 using ledger::OffsetRow;
-using ledger::Reading;
+using ledger::ReadSpan;
 using model::PositionReason;
 
 namespace {
@@ -21,7 +21,7 @@ namespace {
 /// The first delivery of the record at an offset to a member of the group.
 struct FirstDelivery {
     sim::EventId event = kNoEvent;
-    const Reading* reading = nullptr;
+    const ReadSpan* read_span = nullptr;
 };
 
 class SkippedRecords {
@@ -36,7 +36,7 @@ public:
         note_deliveries();
         note_processed();
         note_last_commit();
-        const auto& rows = ledger_.account().offsets(history_.partition);
+        const auto& rows = ledger_.record_index().offsets(history_.partition);
         rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
             if (is_processed(offset, row)) return;
             const bool is_hidden = history_.reads_committed && !ledger_.is_for_committed_readers(
@@ -72,11 +72,11 @@ private:
     }
 
     void note_deliveries() {
-        for (const Reading* reading : history_.readings) {
-            for (const Delivery& delivery : reading->deliveries) {
+        for (const ReadSpan* read_span : history_.read_spans) {
+            for (const Delivery& delivery : read_span->deliveries) {
                 FirstDelivery& given = given_.at(delivery.offset);
                 if (given.event != kNoEvent && given.event < delivery.event) continue;
-                given = {delivery.event, reading};
+                given = {delivery.event, read_span};
             }
         }
     }
@@ -91,11 +91,12 @@ private:
     const Stretch* after(std::size_t stretch, std::int64_t offset) const {
         const std::vector<Stretch>& all = history_.stretches;
         if (stretch + 1 < all.size()) return &all[stretch + 1];
-        const Reading& own = *all[stretch].reading;
+        const ReadSpan& own = *all[stretch].read_span;
         if (own.over == kNoEvent) return nullptr;
         for (auto it = all.rbegin(); it != all.rend(); ++it) {
             const Stretch& each = *it;
-            if (own.assigned < each.reading->assigned) return each.begin > offset ? &each : nullptr;
+            if (own.assigned < each.read_span->assigned)
+                return each.begin > offset ? &each : nullptr;
         }
         return nullptr;
     }
@@ -123,7 +124,7 @@ private:
                        .first = offset,
                        .last = offset,
                        .send = row.send,
-                       .one = given ? given->reading : stretch.reading};
+                       .one = given ? given->read_span : stretch.read_span};
         if (given) found.processed = given->event;
         const Stretch* next = after(last, offset);
         if (next) explain(found, *next, given);
@@ -145,15 +146,15 @@ private:
     /// No consumer began again behind the record. It is still to come if its consumer reads on, or
     /// if the next one will begin before it.
     bool explain_last(Incident& found, const Stretch& stretch, const FirstDelivery* given) const {
-        const Reading& reading = *stretch.reading;
-        if (reading.over != kNoEvent) {
+        const ReadSpan& read_span = *stretch.read_span;
+        if (read_span.over != kNoEvent) {
             if (!last_commit_ || last_commit_->offset <= found.first) return false;
             found.request = last_commit_;
             found.kind = given ? CauseKind::kCommitBeforeProcessing : CauseKind::kCommitAhead;
             return true;
         }
         if (!given) return found.first < stretch.end;
-        const ledger::Processing* later = highest_[stretch.reading_index];
+        const ledger::Processing* later = highest_[stretch.read_span_index];
         if (!later || later->offset < found.first) return false;
         found.kind = CauseKind::kNotProcessed;
         found.again = later->event;
@@ -161,7 +162,7 @@ private:
     }
 
     void explain(Incident& found, const Stretch& next, const FirstDelivery* given) {
-        found.other = next.reading;
+        found.other = next.read_span;
         found.began = next.began;
         found.began_at = next.begin;
         found.position_by = next.set_by();
@@ -221,12 +222,12 @@ private:
     const ledger::Ledger& ledger_;
     const PartitionHistory& history_;
     const ProcessedOffsets& processed_;
-    const Reading* const final_read_ = ledger_.readings().final_of(history_.partition);
+    const ReadSpan* const final_read_ = ledger_.read_spans().final_of(history_.partition);
     Skips found_;
     std::map<Key, Incident> incidents_;  // By the last stretch, and the kind of the cause.
     std::vector<std::size_t> last_;      // Stretches, whose begins get lower.
     ledger::OffsetMap<FirstDelivery> given_;
-    std::vector<const ledger::Processing*> highest_;  // By reading. Null: it processed nothing.
+    std::vector<const ledger::Processing*> highest_;  // By read span. Null: it processed nothing.
     const CommitRequest* last_commit_ = nullptr;      // That was acknowledged.
     const Stretch* request_of_ = nullptr;             // The stretch that `request_` is about.
     const CommitRequest* request_ = nullptr;

@@ -50,10 +50,10 @@ void ClusterRecovers::on_event(const Events& event) {
         healing_->ended = event.at;
         healing_->whole = ended->whole;
         healing_->lacks = ended->lacks;
-        const std::vector<Unled> unled = this->unled(contract_);
-        for (const Unled& each : unled) healing_->unled.insert(each.partition);
+        const std::vector<LeaderlessPartition> unled = this->unled(contract_);
+        for (const LeaderlessPartition& each : unled) healing_->unled.insert(each.partition);
         if (ended->whole) return;
-        healing_->excuse = unled_excuse(unled, contract_);
+        healing_->excuse = leaderless_excuse(unled, contract_);
         if (!healing_->excuse) healing_->excuse = lagging_excuse(contract_);
     } else {
         stuck_.on_event(event);
@@ -61,8 +61,9 @@ void ClusterRecovers::on_event(const Events& event) {
 }
 
 /// Returns the partitions without a running leader, according to the metadata.
-std::vector<ClusterRecovers::Unled> ClusterRecovers::unled(const Contract& contract) const {
-    std::vector<Unled> unled;
+std::vector<ClusterRecovers::LeaderlessPartition> ClusterRecovers::unled(
+    const Contract& contract) const {
+    std::vector<LeaderlessPartition> unled;
     for (const TopicSetup& topic : contract.setup().topics) {
         for (std::string& name : contract.setup().partitions_of(topic.name)) {
             const LossOracle::PartitionState* state = contract.losses().in_force(name);
@@ -74,7 +75,7 @@ std::vector<ClusterRecovers::Unled> ClusterRecovers::unled(const Contract& contr
 }
 
 /// Returns the reason why the cluster cannot recover, or nothing if any missing part has none.
-std::optional<std::string> ClusterRecovers::excuse(const std::vector<Unled>& unled,
+std::optional<std::string> ClusterRecovers::excuse(const std::vector<LeaderlessPartition>& unled,
                                                    const Contract& contract) const {
     const auto& nodes = contract.setup().nodes;
     const auto voters = std::ranges::count(nodes, true, &NodeSetup::is_voter);
@@ -83,16 +84,16 @@ std::optional<std::string> ClusterRecovers::excuse(const std::vector<Unled>& unl
     if (voters > 0 && (voters - down) * 2 <= voters) {
         return fmt::format("no majority of controllers: {} of {} are down", down, voters);
     }
-    auto why = unled.empty() ? healing_->excuse : unled_excuse(unled, contract);
+    auto why = unled.empty() ? healing_->excuse : leaderless_excuse(unled, contract);
     return why ? why : stuck_.excuse(contract);
 }
 
 /// Returns the reason why partitions have no leader, if each has one.
-std::optional<std::string> ClusterRecovers::unled_excuse(const std::vector<Unled>& unled,
-                                                         const Contract& contract) const {
+std::optional<std::string> ClusterRecovers::leaderless_excuse(
+    const std::vector<LeaderlessPartition>& unled, const Contract& contract) const {
     std::optional<std::string> first;
     const sim::Duration waited = healing_->ended - healing_->began;
-    for (const Unled& each : unled) {
+    for (const LeaderlessPartition& each : unled) {
         auto excuse = excuse_of(each.partition, *each.state, contract);
         if (!excuse)
             excuse = contract.stuck_partitions().excuse_for_missing_leader(each.partition, waited);
@@ -124,9 +125,10 @@ std::optional<std::string> ClusterRecovers::lagging_excuse(const Contract& contr
 }
 
 /// Describes the missing parts. Lists the partitions if they have no leader.
-void ClusterRecovers::blame(const std::vector<Unled>& unled, PropertyVerdict& verdict) const {
+void ClusterRecovers::blame(const std::vector<LeaderlessPartition>& unled,
+                            PropertyVerdict& verdict) const {
     std::vector<std::string> names;
-    for (const Unled& each : unled) {
+    for (const LeaderlessPartition& each : unled) {
         names.push_back(each.partition);
         const std::int32_t epoch = each.state->leader_epoch;
         if (verdict.witness.size() + 3 < kMaxWitness) {
@@ -151,10 +153,10 @@ void ClusterRecovers::blame(const std::vector<Unled>& unled, PropertyVerdict& ve
 }
 
 PropertyVerdict ClusterRecovers::finish(const Contract& contract) {
-    const Clause clause = contract.of(property::kClusterRecovers);
+    const Guarantee guarantee = contract.of(property::kClusterRecovers);
     PropertyVerdict verdict{.name = std::string(property::kClusterRecovers),
-                            .promise = clause.promise,
-                            .reason = clause.reason,
+                            .promise = guarantee.promise,
+                            .reason = guarantee.reason,
                             .status = Status::kVacuous};
     verdict.exposure = {{"faults", faults_}};
     if (!healing_) return verdict;
@@ -165,9 +167,9 @@ PropertyVerdict ClusterRecovers::finish(const Contract& contract) {
         verdict.observed = "none";
         return verdict;
     }
-    std::vector<Unled> unled = this->unled(contract);
+    std::vector<LeaderlessPartition> unled = this->unled(contract);
     // A broker that stays down can be elected later, until its session has expired.
-    std::erase_if(unled, [&](const Unled& each) {
+    std::erase_if(unled, [&](const LeaderlessPartition& each) {
         return each.state->leader && !healing_->unled.contains(each.partition);
     });
     if (healing_->whole && unled.empty()) {

@@ -44,18 +44,18 @@ private:
         /// The excuse at its end: a later election can remove the reason.
         std::optional<std::string> excuse = {};
     };
-    struct Unled {
+    struct LeaderlessPartition {
         std::string partition;
         const LossOracle::PartitionState* state;
     };
 
-    std::vector<Unled> unled(const Contract& contract) const;
-    std::optional<std::string> excuse(const std::vector<Unled>& unled,
+    std::vector<LeaderlessPartition> unled(const Contract& contract) const;
+    std::optional<std::string> excuse(const std::vector<LeaderlessPartition>& unled,
                                       const Contract& contract) const;
-    std::optional<std::string> unled_excuse(const std::vector<Unled>& unled,
-                                            const Contract& contract) const;
+    std::optional<std::string> leaderless_excuse(const std::vector<LeaderlessPartition>& unled,
+                                                 const Contract& contract) const;
     static std::optional<std::string> lagging_excuse(const Contract& contract);
-    void blame(const std::vector<Unled>& unled, PropertyVerdict& verdict) const;
+    void blame(const std::vector<LeaderlessPartition>& unled, PropertyVerdict& verdict) const;
 
     const Contract& contract_;
     StuckNodes stuck_;

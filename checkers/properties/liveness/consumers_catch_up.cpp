@@ -157,7 +157,7 @@ std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::due_in(std::string_view p
     const std::uint32_t number = ledger_.find_partition(partition);
     if (from >= end) return std::nullopt;
     if (number == ledger::kNoNumber) return Due{from, end - 1};
-    const auto& rows = ledger_.account().offsets(number);
+    const auto& rows = ledger_.record_index().offsets(number);
     const ledger::OffsetRow* last = rows.find(end - 1);
     if (!reads_committed && !(last && last->compacted_elsewhere)) return Due{from, end - 1};
     std::optional<Due> found;
@@ -170,10 +170,10 @@ std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::due_in(std::string_view p
 }
 
 PropertyVerdict ConsumersCatchUp::finish(const Contract& contract) {
-    const Clause clause = contract.of(property::kConsumersCatchUp);
+    const Guarantee guarantee = contract.of(property::kConsumersCatchUp);
     PropertyVerdict verdict{.name = std::string(property::kConsumersCatchUp),
-                            .promise = clause.promise,
-                            .reason = clause.reason};
+                            .promise = guarantee.promise,
+                            .reason = guarantee.reason};
     std::vector<Behind> behind;
     std::string unread;
     std::int64_t judged = 0;

@@ -140,10 +140,10 @@ bool GroupStabilises::is_pending(const Contract& contract) const {
 }
 
 PropertyVerdict GroupStabilises::finish(const Contract& contract) {
-    Clause clause = contract.of(property::kGroupStabilises);
+    Guarantee guarantee = contract.of(property::kGroupStabilises);
     PropertyVerdict verdict{.name = std::string(property::kGroupStabilises),
-                            .promise = clause.promise,
-                            .reason = std::move(clause.reason)};
+                            .promise = guarantee.promise,
+                            .reason = std::move(guarantee.reason)};
     std::optional<std::string> excuse;
     std::int64_t rebalances = 0, judged = 0;
     sim::Duration longest = sim::Duration::zero();

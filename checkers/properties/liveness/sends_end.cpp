@@ -76,10 +76,10 @@ void SendsEnd::note_late(Late late) {
 }
 
 PropertyVerdict SendsEnd::finish(const Contract& contract) {
-    const Clause clause = contract.of(property::kSendsEnd);
+    const Guarantee guarantee = contract.of(property::kSendsEnd);
     PropertyVerdict verdict{.name = std::string(property::kSendsEnd),
-                            .promise = clause.promise,
-                            .reason = clause.reason};
+                            .promise = guarantee.promise,
+                            .reason = guarantee.reason};
     std::int64_t not_due = 0;
     const Send* first_not_due = nullptr;
     for (const auto& [key, send] : open_) {

@@ -36,13 +36,13 @@ void TransactionsClose::on(const model::TransactionStateChanged& fact, const sim
     std::deque<Known>& before = before_[fact.producer_id];
     if (!known.id.empty()) before.push_back(known);
     if (before.size() > kEarlierStatesKept) before.pop_front();
-    const bool was_under_way = known.is_under_way();
+    const bool was_in_flight = known.is_under_way();
     known.id = fact.transactional_id;
     known.state = fact.to;
     known.epoch = fact.producer_epoch;
     known.timeout = sim::Duration::milliseconds(fact.timeout_ms);
     known.changed_at = event.id;
-    if (!was_under_way) known.since = event.at;
+    if (!was_in_flight) known.since = event.at;
     known.partitions = names_in(fact.partitions);
 }
 
@@ -99,7 +99,7 @@ std::optional<std::string> TransactionsClose::excuse_for(const Hanging& hanging,
 }
 
 PropertyVerdict TransactionsClose::finish(const Contract& contract) {
-    static_cast<void>(ledger_.account());
+    static_cast<void>(ledger_.record_index());
     forget_truncated();
     std::optional<Hanging> first;
     std::int64_t opened = 0, open = 0, hanging = 0;
@@ -121,18 +121,18 @@ PropertyVerdict TransactionsClose::finish(const Contract& contract) {
         if (first || !known.is_under_way() || !is_overdue(known)) continue;
         add({.partition = "", .producer_id = producer_id, .known = &known});
     }
-    Clause clause = contract.of(property::kTransactionsClose);
+    Guarantee guarantee = contract.of(property::kTransactionsClose);
     if (!not_whole_.empty()) {
-        clause = {.promise = Promise::kNone,
-                  .reason = "the cluster did not recover: " + not_whole_};
+        guarantee = {.promise = Promise::kNone,
+                     .reason = "the cluster did not recover: " + not_whole_};
     }
-    if (first && clause.promise == Promise::kPromised) {
+    if (first && guarantee.promise == Promise::kPromised) {
         auto excuse = excuse_for(*first, contract);
-        if (excuse) clause = {.promise = Promise::kNone, .reason = std::move(*excuse)};
+        if (excuse) guarantee = {.promise = Promise::kNone, .reason = std::move(*excuse)};
     }
     PropertyVerdict verdict{.name = std::string(property::kTransactionsClose),
-                            .promise = clause.promise,
-                            .reason = std::move(clause.reason),
+                            .promise = guarantee.promise,
+                            .reason = std::move(guarantee.reason),
                             .status = opened > 0 ? Status::kHeld : Status::kVacuous};
     verdict.exposure = {{"opened_in_partitions", opened}, {"open_at_the_end", open}};
     verdict.cases = hanging;

@@ -14,12 +14,12 @@ namespace {
 
 using ledger::kNoNumber;
 using ledger::Ledger;
-using ledger::Place;
+using ledger::RecordLocation;
 using ledger::Send;
 using ledger::SendRef;
 
 /// Two sends with one key to different partitions, although their number had not changed.
-struct Straying {
+struct PartitionMismatch {
     SendRef one;
     SendRef other;
 };
@@ -32,8 +32,9 @@ struct Home {
 
 /// `allowed` returns the number of partitions that a key of a topic may have had.
 template <class Allowed>
-Cases<Straying> find_strayings(const Ledger& ledger, const Contract& contract, Allowed allowed) {
-    Cases<Straying> found;
+Cases<PartitionMismatch> find_strayings(const Ledger& ledger, const Contract& contract,
+                                        Allowed allowed) {
+    Cases<PartitionMismatch> found;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         // Key and topic, for each incarnation of the producer.
         std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>, Home> homes;
@@ -43,37 +44,38 @@ Cases<Straying> find_strayings(const Ledger& ledger, const Contract& contract, A
             if (send.key == kNoNumber || send.partition == kNoNumber || send.partition_asked)
                 continue;
             const SendRef ref{producer, number};
-            Home& home =
-                homes.try_emplace({send.key, send.topic, send.life}, Home{ref}).first->second;
+            Home& home = homes.try_emplace({send.key, send.topic, send.incarnation}, Home{ref})
+                             .first->second;
             const std::string& partition = ledger.partition_name(send.partition);
             if (home.partitions.contains(partition)) continue;
             if (home.partitions.size() < allowed(ledger.word(send.topic))) {
                 home.partitions.insert(partition);
                 continue;
             }
-            found.add(clause_for(contract, property::kOrderKey, ledger, ref), {home.first, ref});
+            found.add(guarantee_for(contract, property::kOrderKey, ledger, ref), {home.first, ref});
         }
     }
     return found;
 }
 
-void tell(PropertyVerdict& verdict, const Ledger& ledger, const Straying& found) {
-    WitnessBuilder story(verdict, ledger);
+void tell(PropertyVerdict& verdict, const Ledger& ledger, const PartitionMismatch& found) {
+    WitnessBuilder builder(verdict, ledger);
     const std::string key = ledger.word(ledger.sends().at(found.one).key);
     verdict.summary =
         fmt::format("records with the key '{}' went to two partitions: {} to {}, {} to {}", key,
-                    story.name(found.one), story.partition_of(found.one), story.name(found.other),
-                    story.partition_of(found.other));
-    verdict.expected = fmt::format("all of the key '{}' in {}", key, story.partition_of(found.one));
+                    builder.name(found.one), builder.partition_of(found.one),
+                    builder.name(found.other), builder.partition_of(found.other));
+    verdict.expected =
+        fmt::format("all of the key '{}' in {}", key, builder.partition_of(found.one));
     verdict.observed =
-        fmt::format("{} in {}", story.name(found.other), story.partition_of(found.other));
+        fmt::format("{} in {}", builder.name(found.other), builder.partition_of(found.other));
     for (const SendRef send : {found.one, found.other}) {
-        story.invoked(send);
-        story.first_sent(send);
-        story.ended(send);
-        story.about(send);
+        builder.invoked(send);
+        builder.first_sent(send);
+        builder.ended(send);
+        builder.about(send);
     }
-    story.close();
+    builder.close();
 }
 
 bool has_keys(const Ledger& ledger) {
@@ -93,21 +95,21 @@ void KeyOrder::on_event(const Events& event) {
 }
 
 PropertyVerdict KeyOrder::finish(const Contract& contract) {
-    const auto overtakings =
-        find_overtakings(ledger_, contract, property::kOrderKey, OrderOf::kKey);
+    const auto reorderings =
+        find_reorderings(ledger_, contract, property::kOrderKey, OrderOf::kKey);
     const auto strayings = find_strayings(ledger_, contract, [&](const std::string& topic) {
         const auto created = created_.find(topic);
         return created == created_.end() ? std::size_t{1} : created->second.size();
     });
     PropertyVerdict verdict = initial_verdict(property::kOrderKey, contract, has_keys(ledger_));
-    if (overtakings.first()) {
-        mark_violated(verdict, overtakings);
-        tell(verdict, ledger_, *overtakings.first());
+    if (reorderings.first()) {
+        mark_violated(verdict, reorderings);
+        tell(verdict, ledger_, *reorderings.first());
     } else if (strayings.first()) {
         mark_violated(verdict, strayings);
         tell(verdict, ledger_, *strayings.first());
     }
-    verdict.cases = overtakings.count() + strayings.count();
+    verdict.cases = reorderings.count() + strayings.count();
     count_risks(verdict, ledger_);
     return verdict;
 }

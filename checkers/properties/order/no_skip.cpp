@@ -19,12 +19,12 @@ using ledger::kNoNumber;
 using ledger::Ledger;
 using ledger::OffsetFate;
 using ledger::OffsetRow;
-using ledger::Place;
-using ledger::Reading;
+using ledger::ReadSpan;
+using ledger::RecordLocation;
 using ledger::SendRef;
 
 struct Skip {
-    const Reading* reading;
+    const ReadSpan* read_span;
     std::optional<Delivery> before;
     Delivery after;
     std::int64_t offset;
@@ -37,13 +37,13 @@ public:
         : ledger_(ledger), contract_(contract) {}
 
     Cases<Skip> search() {
-        for (const Reading& reading : ledger_.readings().all()) {
+        for (const ReadSpan& read_span : ledger_.read_spans().all()) {
             // If the first position is unknown, any is correct.
-            bool known = reading.from != ledger::kNoOffset || begins_with_turn(reading);
-            hides_aborted_ = reads_committed(contract_, ledger_, reading);
-            for_each_delivery(reading, [&](const Delivery& delivery, std::int64_t at_least,
-                                           const Delivery* before) {
-                if (known) look_between(reading, before, delivery, at_least);
+            bool known = read_span.from != ledger::kNoOffset || begins_with_turn(read_span);
+            hides_aborted_ = reads_committed(contract_, ledger_, read_span);
+            for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
+                                             const Delivery* before) {
+                if (known) look_between(read_span, before, delivery, at_least);
                 known = true;
             });
         }
@@ -51,42 +51,42 @@ public:
     }
 
 private:
-    static bool begins_with_turn(const Reading& reading) {
-        return !reading.turns.empty() && reading.turns.front().index == 0;
+    static bool begins_with_turn(const ReadSpan& read_span) {
+        return !read_span.turns.empty() && read_span.turns.front().index == 0;
     }
 
-    void look_between(const Reading& reading, const Delivery* before, const Delivery& after,
+    void look_between(const ReadSpan& read_span, const Delivery* before, const Delivery& after,
                       std::int64_t from) {
-        const auto& rows = ledger_.account().offsets(reading.partition);
+        const auto& rows = ledger_.record_index().offsets(read_span.partition);
         rows.for_each_in(from, after.offset, [&](std::int64_t offset, const OffsetRow& row) {
-            if (!was_there(reading.partition, offset, row, after.event)) return;
-            const bool is_hidden =
-                hides_aborted_ && !ledger_.is_for_committed_readers(reading.partition, offset, row);
+            if (!was_there(read_span.partition, offset, row, after.event)) return;
+            const bool is_hidden = hides_aborted_ && !ledger_.is_for_committed_readers(
+                                                         read_span.partition, offset, row);
             if (is_hidden || (hides_aborted_ && row.aborted_before_loss)) return;
             const bool was_compacted =
                 row.compacted_elsewhere &&
-                ledger_.logs().was_cleaned(reading.partition, offset, after.event);
+                ledger_.logs().was_cleaned(read_span.partition, offset, after.event);
             if (was_compacted) return;
-            Skip skip{.reading = &reading,
+            Skip skip{.read_span = &read_span,
                       .before = std::nullopt,
                       .after = after,
                       .offset = offset,
                       .send = row.send};
             if (before) skip.before = *before;
-            found_.add(clause(skip, row), skip);
+            found_.add(guarantee(skip, row), skip);
         });
     }
 
     /// A leader that cannot read a commit marker when it rebuilds its state lists the transaction
     /// as aborted if the next marker is an abort.
-    Clause clause(const Skip& skip, const OffsetRow& row) const {
+    Guarantee guarantee(const Skip& skip, const OffsetRow& row) const {
         if (hides_aborted_) {
             auto why = excuse_by_unread_commit(contract_, ledger_, row, skip.after.event);
             if (why) return {.promise = Promise::kNone, .reason = std::move(*why)};
         }
-        return clause_for_offset(contract_, property::kNoSkip, ledger_, skip.reading->partition,
-                                 skip.offset,
-                                 std::min(epoch_of(ledger_, row.written), epoch_read(skip)));
+        return guarantee_for_offset(contract_, property::kNoSkip, ledger_,
+                                    skip.read_span->partition, skip.offset,
+                                    std::min(epoch_of(ledger_, row.written), epoch_read(skip)));
     }
 
     /// Returns the leader epoch of the record after the gap. If it is older than the record in the
@@ -94,11 +94,13 @@ private:
     std::optional<std::int32_t> epoch_read(const Skip& skip) const {
         std::int32_t epoch = std::numeric_limits<std::int32_t>::max();
         if (!skip.after.send.known()) return epoch;
-        ledger_.account().for_each_place(skip.after.send, [&](const Place& place) {
-            if (place.partition != skip.reading->partition || place.offset != skip.after.offset)
-                return;
-            epoch = epoch_of(ledger_, place.written).value_or(epoch);
-        });
+        ledger_.record_index().for_each_location(
+            skip.after.send, [&](const RecordLocation& location) {
+                if (location.partition != skip.read_span->partition ||
+                    location.offset != skip.after.offset)
+                    return;
+                epoch = epoch_of(ledger_, location.written).value_or(epoch);
+            });
         return epoch;
     }
 
@@ -131,33 +133,33 @@ private:
 };
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
-    WitnessBuilder story(verdict, ledger);
-    const std::string& reader = story.reader(*found.reading);
-    const std::string place = story.place(found.reading->partition, found.offset);
-    const std::string name = found.send.known() ? story.name(found.send) : "a record";
-    verdict.summary = fmt::format("{} passed over {}, where {} is", reader, place, name);
-    verdict.expected = fmt::format("{} = {} for each reader that passes it", place, name);
+    WitnessBuilder builder(verdict, ledger);
+    const std::string& reader = builder.reader(*found.read_span);
+    const std::string location = builder.location(found.read_span->partition, found.offset);
+    const std::string name = found.send.known() ? builder.name(found.send) : "a record";
+    verdict.summary = fmt::format("{} passed over {}, where {} is", reader, location, name);
+    verdict.expected = fmt::format("{} = {} for each reader that passes it", location, name);
     if (found.before) {
         verdict.observed =
             fmt::format("{} read {} and then {}", reader, found.before->offset, found.after.offset);
-        story.step(found.before->event,
-                   fmt::format("{} is given {}", reader, found.before->offset));
+        builder.step(found.before->event,
+                     fmt::format("{} is given {}", reader, found.before->offset));
     } else {
         verdict.observed = fmt::format("{} read {} first", reader, found.after.offset);
-        story.step(found.reading->assigned, fmt::format("{} begins to read", reader));
+        builder.step(found.read_span->assigned, fmt::format("{} begins to read", reader));
     }
-    story.step(found.after.event, fmt::format("{} is given {}", reader, found.after.offset));
+    builder.step(found.after.event, fmt::format("{} is given {}", reader, found.after.offset));
     if (found.send.known()) {
-        story.invoked(found.send);
-        for (const Place& at : ledger.account().places_of(found.send)) {
-            if (at.partition != found.reading->partition || at.offset != found.offset) continue;
-            story.written(found.send, at);
-            story.delivered(found.send, at);
+        builder.invoked(found.send);
+        for (const RecordLocation& at : ledger.record_index().locations_of(found.send)) {
+            if (at.partition != found.read_span->partition || at.offset != found.offset) continue;
+            builder.written(found.send, at);
+            builder.delivered(found.send, at);
         }
-        story.about(found.send);
+        builder.about(found.send);
     }
-    story.about(found.reading->partition, found.offset);
-    story.close();
+    builder.about(found.read_span->partition, found.offset);
+    builder.close();
 }
 
 }  // namespace
@@ -165,8 +167,8 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
 PropertyVerdict NoSkip::finish(const Contract& contract) {
     const auto cases = SkipSearch(ledger_, contract).search();
     PropertyVerdict verdict =
-        initial_verdict(property::kNoSkip, contract, ledger_.readings().delivered() > 0);
-    verdict.exposure["delivered"] = ledger_.readings().delivered();
+        initial_verdict(property::kNoSkip, contract, ledger_.read_spans().delivered() > 0);
+    verdict.exposure["delivered"] = ledger_.read_spans().delivered();
     if (cases.first()) {
         mark_violated(verdict, cases);
         tell(verdict, ledger_, *cases.first());

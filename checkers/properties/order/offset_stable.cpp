@@ -20,7 +20,7 @@ using ledger::kNoEvent;
 using ledger::kNoNumber;
 using ledger::Ledger;
 using ledger::OffsetRow;
-using ledger::Place;
+using ledger::RecordLocation;
 using ledger::Send;
 using ledger::SendRef;
 
@@ -42,7 +42,7 @@ public:
         : ledger_(ledger), contract_(contract) {}
 
     Cases<Conflict> search() {
-        for (const Disagreement& found : ledger_.account().disagreements()) {
+        for (const Disagreement& found : ledger_.record_index().disagreements()) {
             add(found);
             compare_others(found);
         }
@@ -57,15 +57,15 @@ public:
 
 private:
     void add(const Disagreement& found) {
-        found_.add(clause(found.partition, found.offset, found.one, found.other),
+        found_.add(guarantee(found.partition, found.offset, found.one, found.other),
                    {.partition = found.partition,
                     .offset = found.offset,
                     .one = found.one,
                     .one_said = found.one_seen,
-                    .one_by = reader(found.one_reading),
+                    .one_by = reader(found.one_read_span),
                     .other = found.other,
                     .other_said = found.other_seen,
-                    .other_by = reader(found.other_reading)});
+                    .other_by = reader(found.other_read_span)});
     }
 
     // All are compared with the first record read there. If that was an allowed loss, the later
@@ -80,20 +80,20 @@ private:
              .offset = found.offset,
              .one = other.other,
              .one_seen = other.other_seen,
-             .one_reading = other.other_reading,
+             .one_read_span = other.other_read_span,
              .other = found.other,
              .other_seen = found.other_seen,
-             .other_reading = found.other_reading});
+             .other_read_span = found.other_read_span});
     }
 
     void compare_told(SendRef ref, const Send& send) {
         if (!send.ok() || send.offset == ledger::kNoOffset || send.partition == kNoNumber) return;
-        const OffsetRow* row = ledger_.account().offsets(send.partition).find(send.offset);
-        if (!row || row->reading == kNoNumber || row->send == ref) return;
+        const OffsetRow* row = ledger_.record_index().offsets(send.partition).find(send.offset);
+        if (!row || row->read_span == kNoNumber || row->send == ref) return;
         const sim::EventId seen = seen_at(row->send, send.partition, send.offset);
         if (seen == kNoEvent) return;
-        Clause promise = unless_renumbered(clause(send.partition, send.offset, ref, row->send),
-                                           contract_, ledger_, ref);
+        Guarantee promise = unless_renumbered(
+            guarantee(send.partition, send.offset, ref, row->send), contract_, ledger_, ref);
         if (send.acks != -1 && promise.promise == Promise::kPromised) {
             promise = {.promise = Promise::kNone,
                        .reason =
@@ -107,41 +107,42 @@ private:
                              .one_by = ledger_.sends().producer_name(ref.producer),
                              .other = row->send,
                              .other_said = seen,
-                             .other_by = reader(row->reading)});
+                             .other_by = reader(row->read_span)});
     }
 
     sim::EventId seen_at(SendRef send, std::uint32_t partition, std::int64_t offset) const {
         sim::EventId seen = kNoEvent;
-        ledger_.account().for_each_place(send, [&](const Place& place) {
-            if (place.partition != partition || place.offset != offset) return;
-            seen = place.delivered != kNoEvent ? place.delivered : place.final_read;
+        ledger_.record_index().for_each_location(send, [&](const RecordLocation& location) {
+            if (location.partition != partition || location.offset != offset) return;
+            seen = location.delivered != kNoEvent ? location.delivered : location.final_read;
         });
         return seen;
     }
-    std::string reader(std::uint32_t reading) const {
-        return ledger_.readings().reader_name(ledger_.readings().all()[reading].reader);
+    std::string reader(std::uint32_t read_span) const {
+        return ledger_.read_spans().reader_name(ledger_.read_spans().all()[read_span].reader);
     }
 
     /// Returns the promise for an offset with two records. The first may be an allowed loss.
-    Clause clause(std::uint32_t partition, std::int64_t offset, SendRef one, SendRef other) const {
+    Guarantee guarantee(std::uint32_t partition, std::int64_t offset, SendRef one,
+                        SendRef other) const {
         std::optional<std::int32_t> epoch;
         bool all_known = true;
         for (const SendRef send : {one, other}) {
             std::optional<std::int32_t> written;
-            ledger_.account().for_each_place(send, [&](const Place& place) {
-                if (place.partition != partition || place.offset != offset) return;
+            ledger_.record_index().for_each_location(send, [&](const RecordLocation& location) {
+                if (location.partition != partition || location.offset != offset) return;
                 // A record can be written at the same offset again, after it was read and lost.
-                if (place.written == kNoNumber) return;
-                const ledger::WrittenBatch& batch = ledger_.logs().written()[place.written];
-                if (!place.was_read_before(batch)) written = batch.leader_epoch;
+                if (location.written == kNoNumber) return;
+                const ledger::WrittenBatch& batch = ledger_.logs().written()[location.written];
+                if (!location.was_read_before(batch)) written = batch.leader_epoch;
             });
             all_known = all_known && written;
             if (written && (!epoch || *written < *epoch)) epoch = written;
         }
         // The batch of a lost record may be unknown. Then any allowed loss may have removed it.
         if (!all_known) epoch.reset();
-        return clause_for_offset(contract_, property::kOffsetStable, ledger_, partition, offset,
-                                 epoch);
+        return guarantee_for_offset(contract_, property::kOffsetStable, ledger_, partition, offset,
+                                    epoch);
     }
 
     const Ledger& ledger_;
@@ -151,30 +152,30 @@ private:
 };
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found) {
-    WitnessBuilder story(verdict, ledger);
-    const std::string place = story.place(found.partition, found.offset);
-    const std::string one = story.name(found.one);
-    const std::string other = story.name(found.other);
-    verdict.summary = fmt::format("{} is {} to {}, and {} to {}", place, one, found.one_by, other,
-                                  found.other_by);
-    verdict.expected = fmt::format("{} = {} for all readers, always", place, one);
-    verdict.observed = fmt::format("{} = {} as {} has it", place, other, found.other_by);
-    const Place* const nowhere = nullptr;
+    WitnessBuilder builder(verdict, ledger);
+    const std::string location = builder.location(found.partition, found.offset);
+    const std::string one = builder.name(found.one);
+    const std::string other = builder.name(found.other);
+    verdict.summary = fmt::format("{} is {} to {}, and {} to {}", location, one, found.one_by,
+                                  other, found.other_by);
+    verdict.expected = fmt::format("{} = {} for all readers, always", location, one);
+    verdict.observed = fmt::format("{} = {} as {} has it", location, other, found.other_by);
+    const RecordLocation* const nowhere = nullptr;
     for (const auto& [send, said, by] :
          {std::tuple(found.one, found.one_said, found.one_by),
           std::tuple(found.other, found.other_said, found.other_by)}) {
-        story.invoked(send);
-        const Place* at = nowhere;
-        const auto places = ledger.account().places_of(send);
-        for (const Place& each : places) {
+        builder.invoked(send);
+        const RecordLocation* at = nowhere;
+        const auto locations = ledger.record_index().locations_of(send);
+        for (const RecordLocation& each : locations) {
             if (each.partition == found.partition && each.offset == found.offset) at = &each;
         }
-        if (at) story.written(send, *at);
-        story.step(said, fmt::format("{} = {}, {} hears", place, story.name(send), by));
-        story.about(send);
+        if (at) builder.written(send, *at);
+        builder.step(said, fmt::format("{} = {}, {} hears", location, builder.name(send), by));
+        builder.about(send);
     }
-    story.about(found.partition, found.offset);
-    story.close();
+    builder.about(found.partition, found.offset);
+    builder.close();
 }
 
 }  // namespace
@@ -182,8 +183,8 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found)
 PropertyVerdict OffsetStable::finish(const Contract& contract) {
     const auto cases = ConflictSearch(ledger_, contract).search();
     PropertyVerdict verdict =
-        initial_verdict(property::kOffsetStable, contract, ledger_.readings().delivered() > 0);
-    verdict.exposure["delivered"] = ledger_.readings().delivered();
+        initial_verdict(property::kOffsetStable, contract, ledger_.read_spans().delivered() > 0);
+    verdict.exposure["delivered"] = ledger_.read_spans().delivered();
     std::int64_t truncations = 0;
     for (const auto& partition : ledger_.logs().partitions()) {
         truncations += static_cast<std::int64_t>(partition.truncations);
@@ -191,8 +192,8 @@ PropertyVerdict OffsetStable::finish(const Contract& contract) {
     verdict.exposure["truncations"] = truncations;
     if (cases.first()) {
         mark_violated(verdict, cases);
-        verdict.cases += ledger_.account().disagreement_count() -
-                         static_cast<std::int64_t>(ledger_.account().disagreements().size());
+        verdict.cases += ledger_.record_index().disagreement_count() -
+                         static_cast<std::int64_t>(ledger_.record_index().disagreements().size());
         tell(verdict, ledger_, *cases.first());
     }
     return verdict;

@@ -14,46 +14,47 @@ namespace {
 
 using ledger::Delivery;
 using ledger::Ledger;
-using ledger::Reading;
+using ledger::ReadSpan;
 
 struct OffsetRegression {
-    const Reading* reading;
+    const ReadSpan* read_span;
     Delivery delivery;
     std::optional<Delivery> before;
     std::int64_t at_least;
 };
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const OffsetRegression& found) {
-    WitnessBuilder story(verdict, ledger);
-    const std::string& reader = story.reader(*found.reading);
-    const std::string& partition = story.partition(found.reading->partition);
-    story.step(found.reading->assigned, fmt::format("{} begins to read {}", reader, partition));
+    WitnessBuilder builder(verdict, ledger);
+    const std::string& reader = builder.reader(*found.read_span);
+    const std::string& partition = builder.partition(found.read_span->partition);
+    builder.step(found.read_span->assigned, fmt::format("{} begins to read {}", reader, partition));
     verdict.expected = fmt::format("{} at {} or above", partition, found.at_least);
     if (found.before) {
         verdict.summary = fmt::format("{} was given {} of {} after {}", reader,
                                       found.delivery.offset, partition, found.before->offset);
         verdict.observed = fmt::format("{} read {} and then {}", reader, found.before->offset,
                                        found.delivery.offset);
-        story.step(found.before->event,
-                   fmt::format("{} is given {}", reader, found.before->offset));
-        story.about(found.reading->partition, found.before->offset);
+        builder.step(found.before->event,
+                     fmt::format("{} is given {}", reader, found.before->offset));
+        builder.about(found.read_span->partition, found.before->offset);
     } else {
         verdict.summary = fmt::format("{} was to begin at {} of {} and was given {}", reader,
                                       found.at_least, partition, found.delivery.offset);
         verdict.observed = fmt::format("{} read {} first", reader, found.delivery.offset);
     }
-    for (const Reading::Turn& turn : found.reading->turns) {
+    for (const ReadSpan::Turn& turn : found.read_span->turns) {
         if (turn.event < found.delivery.event && !found.before) {
-            story.step(turn.event, fmt::format("{} is to go on at {}", reader, turn.position));
+            builder.step(turn.event, fmt::format("{} is to go on at {}", reader, turn.position));
         }
     }
-    story.step(found.delivery.event, fmt::format("{} is given {}", reader, found.delivery.offset));
-    story.about(found.reading->partition, found.delivery.offset);
-    story.close();
+    builder.step(found.delivery.event,
+                 fmt::format("{} is given {}", reader, found.delivery.offset));
+    builder.about(found.read_span->partition, found.delivery.offset);
+    builder.close();
 }
 
-Clause clause_of_order(const std::string& partition, sim::EventId delivered,
-                       const Contract& contract) {
+Guarantee guarantee_of_order(const std::string& partition, sim::EventId delivered,
+                             const Contract& contract) {
     auto excuse = contract.excuse_for_second_topic(partition, delivered);
     if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
     return contract.of(property::kOrderPartition);
@@ -63,24 +64,24 @@ Clause clause_of_order(const std::string& partition, sim::EventId delivered,
 
 PropertyVerdict PartitionOrder::finish(const Contract& contract) {
     Cases<OffsetRegression> cases;
-    for (const Reading& reading : ledger_.readings().all()) {
-        for_each_delivery(
-            reading, [&](const Delivery& delivery, std::int64_t at_least, const Delivery* before) {
-                if (delivery.offset >= at_least) return;
-                OffsetRegression found{.reading = &reading,
-                                       .delivery = delivery,
-                                       .before = std::nullopt,
-                                       .at_least = at_least};
-                if (before) found.before = *before;
-                cases.add(clause_of_order(ledger_.partition_name(reading.partition), delivery.event,
-                                          contract),
-                          found);
-            });
+    for (const ReadSpan& read_span : ledger_.read_spans().all()) {
+        for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
+                                         const Delivery* before) {
+            if (delivery.offset >= at_least) return;
+            OffsetRegression found{.read_span = &read_span,
+                                   .delivery = delivery,
+                                   .before = std::nullopt,
+                                   .at_least = at_least};
+            if (before) found.before = *before;
+            cases.add(guarantee_of_order(ledger_.partition_name(read_span.partition),
+                                         delivery.event, contract),
+                      found);
+        });
     }
     PropertyVerdict verdict =
-        initial_verdict(property::kOrderPartition, contract, ledger_.readings().delivered() > 0);
-    verdict.exposure["delivered"] = ledger_.readings().delivered();
-    verdict.exposure["readings"] = static_cast<std::int64_t>(ledger_.readings().all().size());
+        initial_verdict(property::kOrderPartition, contract, ledger_.read_spans().delivered() > 0);
+    verdict.exposure["delivered"] = ledger_.read_spans().delivered();
+    verdict.exposure["readings"] = static_cast<std::int64_t>(ledger_.read_spans().all().size());
     if (cases.first()) {
         mark_violated(verdict, cases);
         tell(verdict, ledger_, *cases.first());

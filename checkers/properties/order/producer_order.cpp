@@ -17,14 +17,14 @@ using ledger::kNoNumber;
 using ledger::Ledger;
 using ledger::OffsetFate;
 using ledger::OffsetRow;
-using ledger::Place;
+using ledger::RecordLocation;
 using ledger::Send;
 using ledger::SendRef;
 
 /// Searches the offsets of each partition, and stores the latest send of each stream.
-class OvertakingSearch {
+class ReorderingSearch {
 public:
-    OvertakingSearch(const Ledger& ledger, const Contract& contract, std::string_view property,
+    ReorderingSearch(const Ledger& ledger, const Contract& contract, std::string_view property,
                      OrderOf order)
         : ledger_(ledger), contract_(contract), property_(property), order_(order) {
         for (std::uint32_t producer = 0; producer < ledger_.sends().producers(); ++producer) {
@@ -33,11 +33,12 @@ public:
     }
 
     Cases<Reordering> search() {
-        const auto& account = ledger_.account();
-        for (std::uint32_t partition = 0; partition < account.partitions(); ++partition) {
+        const auto& record_index = ledger_.record_index();
+        for (std::uint32_t partition = 0; partition < record_index.partitions(); ++partition) {
             latest_.clear();
             first_.clear();
-            account.offsets(partition).for_each([&](std::int64_t offset, const OffsetRow& row) {
+            record_index.offsets(partition).for_each([&](std::int64_t offset,
+                                                         const OffsetRow& row) {
                 const bool is_aborted = ledger_.fate_of(row) == ledger::TransactionFate::kAborted;
                 if (!row.send.known() || is_aborted) return;
                 if (is_there(row)) return look_at(partition, offset, row.send);
@@ -58,9 +59,9 @@ public:
         SendRef next = found.earlier;
         for (next.number += 1; next.number < found.later.number; ++next.number) {
             const Send& send = ledger_.sends().at(next);
-            if (send.life != earlier.life) continue;
+            if (send.incarnation != earlier.incarnation) continue;
             if (order_ == OrderOf::kKey && send.key != earlier.key) continue;
-            for (const Place& at : ledger_.account().places_of(next)) {
+            for (const RecordLocation& at : ledger_.record_index().locations_of(next)) {
                 const bool ahead = at.partition == found.earlier_at.partition &&
                                    at.offset < found.earlier_at.offset;
                 if (!ahead || !(at.survives || at.deleted)) continue;
@@ -87,11 +88,11 @@ private:
 
     void look_at(std::uint32_t partition, std::int64_t offset, SendRef ref) {
         const Send& send = ledger_.sends().at(ref);
-        first_.try_emplace({ref.producer, send.life}, ref.number);
+        first_.try_emplace({ref.producer, send.incarnation}, ref.number);
         if (order_ == OrderOf::kKey && send.key == kNoNumber) return;
         if (met_[ref.producer][ref.number]) return;
         met_[ref.producer][ref.number] = true;
-        const Stream stream{ref.producer, send.life, order_ == OrderOf::kKey ? send.key : 0};
+        const Stream stream{ref.producer, send.incarnation, order_ == OrderOf::kKey ? send.key : 0};
         const auto [latest, is_new] = latest_.try_emplace(stream, Latest{ref.number, offset});
         if (is_new) return;
         if (ref.number > latest->second.number) {
@@ -100,13 +101,13 @@ private:
         }
         const SendRef later{ref.producer, latest->second.number};
         const Reordering found{.earlier = ref,
-                               .earlier_at = place(ref, partition, offset),
+                               .earlier_at = location(ref, partition, offset),
                                .later = later,
-                               .later_at = place(later, partition, latest->second.offset)};
-        found_.add(clause(found), found);
+                               .later_at = location(later, partition, latest->second.offset)};
+        found_.add(guarantee(found), found);
     }
 
-    Clause clause(const Reordering& found) const {
+    Guarantee guarantee(const Reordering& found) const {
         const SendRef earlier = found.earlier, later = found.later;
         const Send& given_up = ledger_.sends().at(earlier);
         const sim::EventId sent = sent_at(later);
@@ -135,27 +136,29 @@ private:
                         "the log had forgotten the producer after producer.id.expiration.ms, and "
                         "took a batch with any epoch and sequence number"};
         }
-        Clause clause =
+        Guarantee guarantee =
             may_be_of_other_log(found)
-                ? clause_for_place(contract_, property_, ledger_, earlier, found.earlier_at)
-                : clause_for(contract_, property_, ledger_, earlier);
-        if (clause.promise == Promise::kPromised && is_lost(found.later_at)) {
-            clause = clause_for_place(contract_, property_, ledger_, later, found.later_at);
+                ? guarantee_for_location(contract_, property_, ledger_, earlier, found.earlier_at)
+                : guarantee_for(contract_, property_, ledger_, earlier);
+        if (guarantee.promise == Promise::kPromised && is_lost(found.later_at)) {
+            guarantee =
+                guarantee_for_location(contract_, property_, ledger_, later, found.later_at);
         }
-        if (clause.promise == Promise::kPromised && given_up.acks == 0 &&
+        if (guarantee.promise == Promise::kPromised && given_up.acks == 0 &&
             used_two_connections(earlier, later)) {
             return {.promise = Promise::kNone,
                     .reason =
                         "with acks=0 a producer waits for no answer: a batch on another connection "
                         "may overtake one that is still under way"};
         }
-        if (clause.promise == Promise::kPromised && were_in_flight_to_two_leaders(earlier, later)) {
+        if (guarantee.promise == Promise::kPromised &&
+            were_in_flight_to_two_leaders(earlier, later)) {
             return {.promise = Promise::kNone,
                     .reason =
                         "without enable.idempotence a batch for a new leader does not wait for one "
                         "that is under way to the old leader, which may lead again"};
         }
-        return clause;
+        return guarantee;
     }
 
     /// Returns true if the earlier record may be of a log that was lost: later records get the
@@ -166,8 +169,9 @@ private:
         return earlier != kNoNumber && epoch_of(ledger_, earlier) < epoch_of(ledger_, later);
     }
 
-    bool is_lost(const Place& place) const {
-        return place.written != kNoNumber && !ledger_.logs().written()[place.written].survives;
+    bool is_lost(const RecordLocation& location) const {
+        return location.written != kNoNumber &&
+               !ledger_.logs().written()[location.written].survives;
     }
 
     bool is_late_attempt(const Reordering& found) const {
@@ -179,7 +183,7 @@ private:
         // With idempotence the log has to refuse it.
         if (late.producer_id >= 0) return false;
         const auto epoch =
-            epoch_of(ledger_, place(found.earlier, send.partition, send.offset).written);
+            epoch_of(ledger_, location(found.earlier, send.partition, send.offset).written);
         return epoch && contract_.excuse_for_loss(ledger_.partition_name(send.partition),
                                                   send.offset, epoch);
     }
@@ -194,9 +198,9 @@ private:
         if (log.expired.empty()) return false;
         const auto before = last_in_order(found);
         const sim::EventId in_order =
-            before
-                ? written[ledger_.account().offsets(later.partition).find(*before)->written].written
-                : kNoEvent;
+            before ? written[ledger_.record_index().offsets(later.partition).find(*before)->written]
+                         .written
+                   : kNoEvent;
         const std::uint32_t earlier = found.earlier_at.written;
         // A batch of an old epoch needs no gap in the sequence numbers, only a late expiry.
         const bool is_of_old_epoch =
@@ -240,7 +244,7 @@ private:
         if (!producer || !producer->enable_idempotence || !producer->transactional_id.empty()) {
             return false;
         }
-        const auto first = first_.find({earlier.producer, ledger_.sends().at(earlier).life});
+        const auto first = first_.find({earlier.producer, ledger_.sends().at(earlier).incarnation});
         if (first != first_.end() && first->second > earlier.number) return true;
         if (found.later_at.written == kNoNumber) return false;
         const ledger::WrittenBatch& later = ledger_.logs().written()[found.later_at.written];
@@ -276,7 +280,7 @@ private:
             const bool is_own = batch.producer_id == later.producer_id && !batch.is_marker();
             if (!later.survives || (batch.survives && is_own)) last = offset;
         };
-        ledger_.account().offsets(later.partition).for_each_in(0, later.base, look_at_row);
+        ledger_.record_index().offsets(later.partition).for_each_in(0, later.base, look_at_row);
         return last;
     }
 
@@ -287,8 +291,8 @@ private:
         return ledger_.sends().batches()[known.batch].first_sent;
     }
 
-    Place place(SendRef send, std::uint32_t partition, std::int64_t offset) const {
-        for (const Place& at : ledger_.account().places_of(send)) {
+    RecordLocation location(SendRef send, std::uint32_t partition, std::int64_t offset) const {
+        for (const RecordLocation& at : ledger_.record_index().locations_of(send)) {
             if (at.partition == partition && at.offset == offset) return at;
         }
         return {.partition = partition, .offset = offset};
@@ -307,41 +311,41 @@ private:
 
 }  // namespace
 
-Cases<Reordering> find_overtakings(const Ledger& ledger, const Contract& contract,
+Cases<Reordering> find_reorderings(const Ledger& ledger, const Contract& contract,
                                    std::string_view property, OrderOf order) {
-    OvertakingSearch search(ledger, contract, property, order);
+    ReorderingSearch search(ledger, contract, property, order);
     auto found = search.search();
     if (found.first()) search.choose_closest(*found.first());
     return found;
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Reordering& found) {
-    WitnessBuilder story(verdict, ledger);
-    const std::string earlier = story.name(found.earlier);
-    const std::string later = story.name(found.later);
-    const std::string& partition = story.partition(found.earlier_at.partition);
+    WitnessBuilder builder(verdict, ledger);
+    const std::string earlier = builder.name(found.earlier);
+    const std::string later = builder.name(found.later);
+    const std::string& partition = builder.partition(found.earlier_at.partition);
     verdict.summary = fmt::format("record {} of {} overtook {}, which was sent before it", later,
                                   partition, earlier);
     verdict.expected = fmt::format("{} before {} in {}", earlier, later, partition);
     verdict.observed = fmt::format("{} at {}, {} at {}", later, found.later_at.offset, earlier,
                                    found.earlier_at.offset);
-    story.invoked(found.earlier);
-    story.invoked(found.later);
-    story.first_sent(found.earlier);
-    story.first_sent(found.later);
-    story.retried(found.earlier);
-    story.written(found.later, found.later_at);
-    story.written(found.earlier, found.earlier_at);
-    story.about(found.earlier);
-    story.about(found.later);
-    story.about(found.earlier_at.partition, found.earlier_at.offset);
-    story.about(found.later_at.partition, found.later_at.offset);
-    story.close();
+    builder.invoked(found.earlier);
+    builder.invoked(found.later);
+    builder.first_sent(found.earlier);
+    builder.first_sent(found.later);
+    builder.retried(found.earlier);
+    builder.written(found.later, found.later_at);
+    builder.written(found.earlier, found.earlier_at);
+    builder.about(found.earlier);
+    builder.about(found.later);
+    builder.about(found.earlier_at.partition, found.earlier_at.offset);
+    builder.about(found.later_at.partition, found.later_at.offset);
+    builder.close();
 }
 
 PropertyVerdict ProducerOrder::finish(const Contract& contract) {
     const auto cases =
-        find_overtakings(ledger_, contract, property::kOrderProducer, OrderOf::kPartition);
+        find_reorderings(ledger_, contract, property::kOrderProducer, OrderOf::kPartition);
     PropertyVerdict verdict =
         initial_verdict(property::kOrderProducer, contract, saw_records(ledger_));
     if (cases.first()) {

@@ -9,9 +9,9 @@ namespace assize::checkers {
 /// Two sends of one incarnation of a producer whose offsets are in the reverse order.
 struct Reordering {
     ledger::SendRef earlier;
-    ledger::Place earlier_at;
+    ledger::RecordLocation earlier_at;
     ledger::SendRef later;
-    ledger::Place later_at;
+    ledger::RecordLocation later_at;
 };
 
 /// Selects the pairs of sends to compare.
@@ -19,7 +19,7 @@ enum class OrderOf : std::uint8_t { kPartition, kKey };
 
 /// Returns the sends whose offset is higher than that of a later send. If a send was written
 /// several times, the first copy counts: with retries, a batch may legally occur again.
-Cases<Reordering> find_overtakings(const ledger::Ledger& ledger, const Contract& contract,
+Cases<Reordering> find_reorderings(const ledger::Ledger& ledger, const Contract& contract,
                                    std::string_view property, OrderOf order);
 void tell(PropertyVerdict& verdict, const ledger::Ledger& ledger, const Reordering& found);
 

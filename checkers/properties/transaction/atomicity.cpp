@@ -20,7 +20,7 @@ using ledger::EndRequest;
 using ledger::kNoEvent;
 using ledger::kNoNumber;
 using ledger::Ledger;
-using ledger::Place;
+using ledger::RecordLocation;
 using ledger::SendRef;
 using ledger::Transaction;
 using ledger::WrittenBatch;
@@ -68,9 +68,10 @@ ForgottenRecords::Query records_of(const Transaction& transaction, const Ledger&
 
 /// Returns the promise for a transaction. None if an allowed loss affected the topics of its
 /// records, or the state of coordinators.
-Clause clause_of(const BrokenTransaction& broken, const Ledger& ledger, const Contract& contract) {
-    const Clause clause = contract.of(property::kAtomicity);
-    if (clause.promise == Promise::kNone) return clause;
+Guarantee guarantee_of(const BrokenTransaction& broken, const Ledger& ledger,
+                       const Contract& contract) {
+    const Guarantee guarantee = contract.of(property::kAtomicity);
+    if (guarantee.promise == Promise::kNone) return guarantee;
     const Transaction& transaction = ledger.transactions().all()[broken.number];
     const ForgottenRecords::Query records = records_of(transaction, ledger);
     auto excuse = is_broken_without_offsets(transaction, broken.tally)
@@ -83,17 +84,18 @@ Clause clause_of(const BrokenTransaction& broken, const Ledger& ledger, const Co
         if (topic != kNoNumber) excuse = contract.excuse_for_topic(ledger.word(topic));
     }
     if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-    return clause;
+    return guarantee;
 }
 
-class AtomicityStory {
+class AtomicityWitness {
 public:
-    AtomicityStory(PropertyVerdict& verdict, const Ledger& ledger, const BrokenTransaction& broken)
+    AtomicityWitness(PropertyVerdict& verdict, const Ledger& ledger,
+                     const BrokenTransaction& broken)
         : verdict_(verdict),
           ledger_(ledger),
           broken_(broken),
           transaction_(ledger.transactions().all()[broken.number]),
-          story_(verdict, ledger) {}
+          builder_(verdict, ledger) {}
 
     void tell() {
         const std::string name = fmt::format("transaction {} of {}", transaction_.number,
@@ -103,7 +105,7 @@ public:
         verdict_.summary = fmt::format("{}{}", name, in_words(broken_.breach));
         verdict_.expected = fmt::format("all or nothing of {} (producer id {}, epoch {})", name,
                                         transaction_.producer_id, transaction_.producer_epoch);
-        story_.step(transaction_.began, "it begins");
+        builder_.step(transaction_.began, "it begins");
         const TransactionTally& tally = broken_.tally;
         describe(tally.first_committed, "committed");
         describe(tally.first_aborted, "aborted");
@@ -111,11 +113,11 @@ public:
         describe(tally.offset_committed, "committed");
         describe(tally.offset_aborted, "not committed");
         if (transaction_.ended != kNoEvent) {
-            story_.step(transaction_.ended, told());
+            builder_.step(transaction_.ended, told());
             verdict_.observed += "; its producer was told: " + told();
         }
-        tell_of_late_request();
-        story_.close();
+        describe_late_request();
+        builder_.close();
     }
 
 private:
@@ -144,28 +146,29 @@ private:
 
     void describe(SendRef send, std::string_view fate) {
         if (!send.known()) return;
-        const std::string name = story_.name(send);
-        std::optional<Place> where;
-        for (const Place& place : ledger_.account().places_of(send)) {
-            if (place.survives || place.deleted) where = place;
+        const std::string name = builder_.name(send);
+        std::optional<RecordLocation> where;
+        for (const RecordLocation& location : ledger_.record_index().locations_of(send)) {
+            if (location.survives || location.deleted) where = location;
         }
-        observe(fmt::format("{}{} is {}", name, where ? " at " + story_.place(*where) : "", fate));
-        story_.about(send);
-        if (!where) return tell_of_loss(send);
-        story_.written(send, *where);
-        story_.about(where->partition, where->offset);
+        observe(
+            fmt::format("{}{} is {}", name, where ? " at " + builder_.location(*where) : "", fate));
+        builder_.about(send);
+        if (!where) return describe_loss(send);
+        builder_.written(send, *where);
+        builder_.about(where->partition, where->offset);
         if (where->written == kNoNumber) return;
         const WrittenBatch& batch = ledger_.logs().written()[where->written];
         if (batch.closed_by == kNoNumber) return;
         const sim::EventId marker = ledger_.logs().written()[batch.closed_by].written;
-        story_.step(marker, fmt::format("the marker there: {}", fate));
+        builder_.step(marker, fmt::format("the marker there: {}", fate));
         first_marker_ = first_marker_ == kNoEvent ? marker : std::min(first_marker_, marker);
     }
 
-    void tell_of_loss(SendRef send) {
-        for (const Place& place : ledger_.account().places_of(send)) {
-            story_.lost(send, place);
-            story_.about(place.partition, place.offset);
+    void describe_loss(SendRef send) {
+        for (const RecordLocation& location : ledger_.record_index().locations_of(send)) {
+            builder_.lost(send, location);
+            builder_.about(location.partition, location.offset);
         }
     }
 
@@ -174,20 +177,20 @@ private:
         observe(fmt::format("offset {} of group {} for {} is {}", offset->request->offset,
                             ledger_.group_name(offset->group),
                             ledger_.partition_name(offset->partition), fate));
-        story_.step(offset->request->began, "its offset");
+        builder_.step(offset->request->began, "its offset");
     }
 
     /// Adds the late request if there is one: a decision from before the producer's request comes
     /// from a request to end an earlier transaction.
-    void tell_of_late_request() {
+    void describe_late_request() {
         const bool is_early = transaction_.end_began == kNoEvent ||
                               (first_marker_ != kNoEvent && first_marker_ < transaction_.end_began);
         if (first_marker_ == kNoEvent || !is_early) return;
         const EndRequest* request =
             ledger_.transactions().end_request_before(transaction_.producer, first_marker_);
         if (!request || request->sent > transaction_.began) return;
-        story_.step(request->sent, "the EndTxn of an earlier transaction");
-        story_.step(request->received, "it arrives late, and ends this one");
+        builder_.step(request->sent, "the EndTxn of an earlier transaction");
+        builder_.step(request->received, "it arrives late, and ends this one");
         observe("after a late EndTxn of an earlier transaction");
     }
 
@@ -195,7 +198,7 @@ private:
     const Ledger& ledger_;
     const BrokenTransaction& broken_;
     const Transaction& transaction_;
-    WitnessBuilder story_;
+    WitnessBuilder builder_;
     sim::EventId first_marker_ = kNoEvent;
 };
 
@@ -213,11 +216,11 @@ PropertyVerdict Atomicity::finish(const Contract& contract) {
         const auto breach = breach_of(ledger_.transactions().all()[number], tally);
         if (!breach) continue;
         const BrokenTransaction broken{number, tally, *breach};
-        cases.add(clause_of(broken, ledger_, contract), broken);
+        cases.add(guarantee_of(broken, ledger_, contract), broken);
     }
     if (cases.first()) {
         mark_violated(verdict, cases);
-        AtomicityStory(verdict, ledger_, *cases.first()).tell();
+        AtomicityWitness(verdict, ledger_, *cases.first()).tell();
         const Transaction& transaction = ledger_.transactions().all()[cases.first()->number];
         ForgottenRecords::Query records = records_of(transaction, ledger_);
         records.kind = UncommittedRecord::Kind::kDecision;

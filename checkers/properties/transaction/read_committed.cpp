@@ -19,7 +19,7 @@ using ledger::kNoEvent;
 using ledger::kNoNumber;
 using ledger::Ledger;
 using ledger::OffsetRow;
-using ledger::Reading;
+using ledger::ReadSpan;
 using ledger::Transaction;
 using ledger::TransactionFate;
 using ledger::WrittenBatch;
@@ -63,7 +63,7 @@ private:
 };
 
 struct DirtyRead {
-    const Reading* reading;
+    const ReadSpan* read_span;
     Delivery delivery;
     TransactionFate fate;                 // Of the record itself.
     std::uint32_t opened_by = kNoNumber;  // The first batch of the open transaction, if any.
@@ -73,19 +73,19 @@ class DirtyReadSearch {
 public:
     DirtyReadSearch(const Ledger& ledger, const Contract& contract)
         : ledger_(ledger), contract_(contract) {
-        static_cast<void>(ledger.account());
+        static_cast<void>(ledger.record_index());
         for (const ledger::Logs::Partition& partition : ledger.logs().partitions()) {
             stable_.emplace_back(ledger.logs(), partition);
         }
     }
 
     Cases<DirtyRead> search() {
-        for (const Reading& reading : ledger_.readings().all()) {
-            const std::string& reader = ledger_.readings().reader_name(reading.reader);
+        for (const ReadSpan& read_span : ledger_.read_spans().all()) {
+            const std::string& reader = ledger_.read_spans().reader_name(read_span.reader);
             if (!contract_.setup().consumer(reader)) continue;
-            delivered_ += std::ssize(reading.deliveries);
-            if (reading.partition >= stable_.size()) continue;
-            for (const Delivery& delivery : reading.deliveries) look_at(reading, delivery);
+            delivered_ += std::ssize(read_span.deliveries);
+            if (read_span.partition >= stable_.size()) continue;
+            for (const Delivery& delivery : read_span.deliveries) look_at(read_span, delivery);
         }
         return std::move(found_);
     }
@@ -93,22 +93,23 @@ public:
     std::int64_t aborted() const { return aborted_; }
 
 private:
-    void look_at(const Reading& reading, const Delivery& delivery) {
-        const OffsetRow* row = ledger_.account().offsets(reading.partition).find(delivery.offset);
+    void look_at(const ReadSpan& read_span, const Delivery& delivery) {
+        const OffsetRow* row =
+            ledger_.record_index().offsets(read_span.partition).find(delivery.offset);
         // Another record is there now: the one that was read is lost.
         if (!row || row->written == kNoNumber || row->send != delivery.send) return;
         const TransactionFate fate = ledger_.fate_of(*row);
-        DirtyRead found{.reading = &reading, .delivery = delivery, .fate = fate};
+        DirtyRead found{.read_span = &read_span, .delivery = delivery, .fate = fate};
         if (fate != TransactionFate::kAborted) {
-            const auto* open =
-                stable_[reading.partition].open_at(ledger_.logs(), delivery.offset, delivery.event);
+            const auto* open = stable_[read_span.partition].open_at(ledger_.logs(), delivery.offset,
+                                                                    delivery.event);
             if (!open || is_hidden_by_deletion(*open, *row, found)) {
                 return;
             }
             found.opened_by = open->opened_by;
         }
         aborted_ += fate == TransactionFate::kAborted ? 1 : 0;
-        found_.add(clause(found), found);
+        found_.add(guarantee(found), found);
     }
 
     /// A replica that begins behind the records of an open transaction does not know it, and serves
@@ -116,22 +117,22 @@ private:
     bool is_hidden_by_deletion(const ledger::Logs::OpenedTransaction& open, const OffsetRow& row,
                                const DirtyRead& read) const {
         const ledger::Logs& logs = ledger_.logs();
-        const auto* deletion = logs.partitions()[read.reading->partition].deletion_of(open.first);
+        const auto* deletion = logs.partitions()[read.read_span->partition].deletion_of(open.first);
         return deletion && deletion->event < read.delivery.event &&
                logs.written()[row.written].producer_id !=
                    logs.written()[open.opened_by].producer_id;
     }
 
-    Clause clause(const DirtyRead& found) const {
-        const Reading& reading = *found.reading;
+    Guarantee guarantee(const DirtyRead& found) const {
+        const ReadSpan& read_span = *found.read_span;
         const sim::EventId read = found.delivery.event;
-        if (!reads_committed(contract_, ledger_, reading)) {
+        if (!reads_committed(contract_, ledger_, read_span)) {
             return {.promise = Promise::kNone,
                     .reason =
                         "with isolation.level=read_uncommitted a consumer gets the records of all "
                         "transactions"};
         }
-        const std::string& partition = ledger_.partition_name(reading.partition);
+        const std::string& partition = ledger_.partition_name(read_span.partition);
         auto excuse = contract_.excuse_for_topic(topic_of(partition));
         // A leader that cannot read a marker after a restart does not wait for its replication.
         if (!excuse && found.opened_by != kNoNumber)
@@ -164,41 +165,44 @@ std::string about_transaction(PropertyVerdict& verdict, const Ledger& ledger,
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found) {
-    WitnessBuilder story(verdict, ledger);
-    const Reading& reading = *found.reading;
-    const std::string& reader = story.reader(reading);
-    const std::string place = story.place(reading.partition, found.delivery.offset);
+    WitnessBuilder builder(verdict, ledger);
+    const ReadSpan& read_span = *found.read_span;
+    const std::string& reader = builder.reader(read_span);
+    const std::string location = builder.location(read_span.partition, found.delivery.offset);
     const std::string record =
-        found.delivery.send.known() ? story.name(found.delivery.send) : std::string("a record");
-    const OffsetRow& row = *ledger.account().offsets(reading.partition).find(found.delivery.offset);
+        found.delivery.send.known() ? builder.name(found.delivery.send) : std::string("a record");
+    const OffsetRow& row =
+        *ledger.record_index().offsets(read_span.partition).find(found.delivery.offset);
     const auto& written = ledger.logs().written();
     const WrittenBatch& batch = written[row.written];
-    story.step(batch.written, record + " is written");
+    builder.step(batch.written, record + " is written");
     if (found.fate == TransactionFate::kAborted) {
         const std::string name = about_transaction(verdict, ledger, found.delivery.send);
         verdict.summary = fmt::format("{} was given record {} of {}, which is aborted", reader,
-                                      record, story.partition(reading.partition));
+                                      record, builder.partition(read_span.partition));
         verdict.expected = fmt::format("no record of {}", name);
-        story.step(written[batch.closed_by].written, "its transaction is aborted there");
+        builder.step(written[batch.closed_by].written, "its transaction is aborted there");
     } else {
         const WrittenBatch& opened = written[found.opened_by];
-        const OffsetRow* first = ledger.account().offsets(reading.partition).find(opened.base);
+        const OffsetRow* first =
+            ledger.record_index().offsets(read_span.partition).find(opened.base);
         const std::string name =
             about_transaction(verdict, ledger, first ? first->send : ledger::SendRef{});
-        verdict.summary = fmt::format("{} was given {} before {} had ended", reader, place, name);
+        verdict.summary =
+            fmt::format("{} was given {} before {} had ended", reader, location, name);
         verdict.expected = fmt::format("nothing from {} on, the last stable offset",
-                                       story.place(reading.partition, opened.base));
-        story.step(opened.written, "the transaction begins there");
+                                       builder.location(read_span.partition, opened.base));
+        builder.step(opened.written, "the transaction begins there");
         if (opened.closed_by != kNoNumber) {
-            story.step(written[opened.closed_by].written, "it ends there");
+            builder.step(written[opened.closed_by].written, "it ends there");
         }
-        story.about(reading.partition, opened.base);
+        builder.about(read_span.partition, opened.base);
     }
-    verdict.observed = fmt::format("{} = {}", place, record);
-    story.step(found.delivery.event, fmt::format("{} is given it", reader));
-    if (found.delivery.send.known()) story.about(found.delivery.send);
-    story.about(reading.partition, found.delivery.offset);
-    story.close();
+    verdict.observed = fmt::format("{} = {}", location, record);
+    builder.step(found.delivery.event, fmt::format("{} is given it", reader));
+    if (found.delivery.send.known()) builder.about(found.delivery.send);
+    builder.about(read_span.partition, found.delivery.offset);
+    builder.close();
 }
 
 }  // namespace

@@ -47,7 +47,7 @@ const CommitRequest* Commits::OfPartition::request_of(const CommittedOffset& off
 bool Commits::OfPartition::is_overtaken(const CommittedOffset& offset,
                                         const CommitRequest* other) const {
     const CommitRequest* own = request_of(offset);
-    return own && other && own->reader == other->reader && own->life == other->life &&
+    return own && other && own->reader == other->reader && own->incarnation == other->incarnation &&
            own->began < other->began && other->began < offset.written;
 }
 
@@ -55,7 +55,7 @@ void Commits::on(const model::OffsetCommitBegan& fact, const sim::Event& event) 
     if (!event.emitter) return;
     of(fact.group, fact.partition)
         .requests.push_back({.reader = readers_.of(trace_.name(event.emitter->process)),
-                             .life = event.emitter->incarnation.value(),
+                             .incarnation = event.emitter->incarnation.value(),
                              .number = fact.commit,
                              .offset = fact.offset,
                              .generation = fact.generation,
@@ -66,10 +66,11 @@ void Commits::on(const model::OffsetCommitEnded& fact, const sim::Event& event) 
     if (!event.emitter) return;
     OfPartition& commits = of(fact.group, fact.partition);
     const std::uint32_t reader = readers_.of(trace_.name(event.emitter->process));
-    const std::uint32_t life = event.emitter->incarnation.value();
+    const std::uint32_t incarnation = event.emitter->incarnation.value();
     const auto request = std::ranges::find_if(
         commits.requests.rbegin(), commits.requests.rend(), [&](const CommitRequest& each) {
-            return each.reader == reader && each.life == life && each.number == fact.commit;
+            return each.reader == reader && each.incarnation == incarnation &&
+                   each.number == fact.commit;
         });
     if (request == commits.requests.rend()) return;
     request->ended = event.id;
@@ -113,7 +114,7 @@ void Commits::on(const model::TransactionOffsetSent& fact, const sim::Event& eve
     in_transaction_[transaction].push_back({&commits, commits.requests.size()});
     // Commits of the consumer itself count from 1.
     commits.requests.push_back({.reader = readers_.of(trace_.name(event.emitter->process)),
-                                .life = event.emitter->incarnation.value(),
+                                .incarnation = event.emitter->incarnation.value(),
                                 .number = -fact.transaction,
                                 .offset = fact.offset,
                                 .began = event.id,
@@ -153,9 +154,9 @@ void Commits::on(const model::OffsetPending& fact, const sim::Event& event) {
 /// Returns the latest request of that producer for that offset.
 std::optional<Commits::RequestRef> Commits::request_of(OfPartition& commits,
                                                        const model::OffsetPending& fact) const {
-    constexpr std::size_t kMostUnderWay = 100;  // Requests of other members come in between.
+    constexpr std::size_t kMaxPendingCommits = 100;  // Requests of other members come in between.
     const std::size_t count = commits.requests.size();
-    for (std::size_t i = count; i > 0 && count - i < kMostUnderWay; --i) {
+    for (std::size_t i = count; i > 0 && count - i < kMaxPendingCommits; --i) {
         const CommitRequest& request = commits.requests[i - 1];
         if (request.transaction == kNoNumber || request.offset != fact.offset) continue;
         const Transaction& transaction = transactions_.all()[request.transaction];

@@ -16,7 +16,8 @@ public:
     void add(std::vector<SentBatch>& batches) {
         if ((used_ + 1) * 2 > slots_.size()) grow(batches);
         const auto number = static_cast<std::uint32_t>(batches.size() - 1);
-        std::uint32_t& slot = slots_[place(batches, batches.back().partition, batches.back().crc)];
+        std::uint32_t& slot =
+            slots_[location(batches, batches.back().partition, batches.back().crc)];
         if (slot == kNoNumber) used_ += 1;
         batches.back().alike = slot;
         slot = number;
@@ -24,12 +25,12 @@ public:
     /// Returns the latest batch with that checksum, or kNoNumber.
     std::uint32_t find(const std::vector<SentBatch>& batches, std::uint32_t partition,
                        std::uint32_t crc) const {
-        return slots_.empty() ? kNoNumber : slots_[place(batches, partition, crc)];
+        return slots_.empty() ? kNoNumber : slots_[location(batches, partition, crc)];
     }
 
 private:
-    std::size_t place(const std::vector<SentBatch>& batches, std::uint32_t partition,
-                      std::uint32_t crc) const {
+    std::size_t location(const std::vector<SentBatch>& batches, std::uint32_t partition,
+                         std::uint32_t crc) const {
         const std::uint64_t mixed =
             (std::uint64_t{partition} << 32 | crc) * std::uint64_t{0x9e3779b97f4a7c15};
         std::size_t at = static_cast<std::size_t>(mixed >> 20) & (slots_.size() - 1);
@@ -45,7 +46,7 @@ private:
         slots_.assign(before.empty() ? 64 : before.size() * 2, kNoNumber);
         for (const std::uint32_t number : before) {
             if (number == kNoNumber) continue;
-            slots_[place(batches, batches[number].partition, batches[number].crc)] = number;
+            slots_[location(batches, batches[number].partition, batches[number].crc)] = number;
         }
     }
 

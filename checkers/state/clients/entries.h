@@ -37,7 +37,7 @@ struct Send {
     std::uint32_t error = kNoNumber;  // Kafka's name of the error.
     std::uint32_t batch = kNoNumber;  // The last one, if a batch was split.
     std::uint32_t index_in_batch = 0;
-    std::uint32_t life = 0;  // The incarnation of the producer's process.
+    std::uint32_t incarnation = 0;  // The incarnation of the producer's process.
     /// The first send of this record, if the application sent it again after a failure.
     std::uint32_t repeats = kNoNumber;
     std::uint32_t transaction = kNoNumber;  // In Transactions; none: it is in no transaction.
@@ -157,8 +157,8 @@ struct Transformation {
     std::uint64_t fold;    // ... and their fold.
 };
 
-/// The reason why a reading is over.
-enum class ReadingEnd : std::uint8_t {
+/// The reason why a read span is over.
+enum class ReadSpanEnd : std::uint8_t {
     kNone,      // It is not.
     kAssigned,  // The reader was assigned the partition anew.
     kRevoked,   // The consumer gave the partition back to its group.
@@ -169,10 +169,10 @@ enum class ReadingEnd : std::uint8_t {
 
 /// The records that one reader received from one partition, from one assignment to the next. For a
 /// consumer in a group: from the assignment of the partition to its revocation.
-struct Reading {
+struct ReadSpan {
     std::uint32_t reader;
     std::uint32_t partition;
-    std::uint32_t life;
+    std::uint32_t incarnation;
     sim::EventId assigned = kNoEvent;
     std::int64_t from = kNoOffset;  // None: by auto.offset.reset.
     std::vector<Delivery> deliveries = {};
@@ -180,9 +180,9 @@ struct Reading {
     // The part of a consumer in a group.
     std::uint32_t group = kNoNumber;
     std::int32_t generation = -1;
-    std::vector<Processing> processed = {};        // Also after the reading was over.
+    std::vector<Processing> processed = {};        // Also after the read span was over.
     std::vector<Transformation> transformed = {};  // The same of a pipeline.
-    std::uint32_t before = kNoNumber;              // The reader's last reading of this partition.
+    std::uint32_t before = kNoNumber;              // The reader's last read span of this partition.
     std::size_t processed_next = 0;                // Index of the delivery that comes next.
 
     /// Its position was set anew, before the delivery of that index.
@@ -194,7 +194,7 @@ struct Reading {
     };
     std::vector<Turn> turns = {};
     sim::EventId over = kNoEvent;
-    ReadingEnd end = ReadingEnd::kNone;
+    ReadSpanEnd end = ReadSpanEnd::kNone;
 
     // The final check has read all of [final_from, final_end).
     sim::EventId final_read = kNoEvent;
@@ -209,8 +209,8 @@ struct Reading {
 /// partition.
 struct CommitRequest {
     std::uint32_t reader;
-    std::uint32_t life;
-    std::int64_t number;  // Which of the commits in that life.
+    std::uint32_t incarnation;
+    std::int64_t number;  // Which of the commits in that incarnation.
     std::int64_t offset;
     std::int32_t generation = -1;  // That its consumer knew; -1 in a transaction.
     sim::EventId began;

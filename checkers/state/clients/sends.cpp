@@ -43,7 +43,7 @@ void Sends::on(const model::SendInvoked& fact, const sim::Event& event) {
     send->acks = fact.acks;
     if (fact.repeats) send->repeats = static_cast<std::uint32_t>(*fact.repeats);
     if (fact.transaction) send->transaction = transactions_.find(event, *fact.transaction);
-    if (event.emitter) send->life = event.emitter->incarnation.value();
+    if (event.emitter) send->incarnation = event.emitter->incarnation.value();
 }
 
 void Sends::on(const model::SendEnded& fact, const sim::Event& event) {
@@ -62,10 +62,11 @@ void Sends::on(const model::SendEnded& fact, const sim::Event& event) {
 
 void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
     std::uint32_t producer = kNoNumber;
-    Life* life = life_of(event, producer);
-    if (!life || fact.batch > life->batches.size() + kLargestGap) return;
-    if (life->batches.size() <= fact.batch) life->batches.resize(fact.batch + 1, kNoNumber);
-    std::uint32_t& known = life->batches[fact.batch];
+    Incarnation* incarnation = incarnation_of(event, producer);
+    if (!incarnation || fact.batch > incarnation->batches.size() + kLargestGap) return;
+    if (incarnation->batches.size() <= fact.batch)
+        incarnation->batches.resize(fact.batch + 1, kNoNumber);
+    std::uint32_t& known = incarnation->batches[fact.batch];
     const bool another = known != kNoNumber && fact.attempt == 1 && batches_[known].crc != fact.crc;
     if (known == kNoNumber || another) {
         known = static_cast<std::uint32_t>(batches_.size());
@@ -208,22 +209,22 @@ Send* Sends::slot(std::string_view value) {
     return &sends[parsed->number];
 }
 
-Sends::Life* Sends::life_of(const sim::Event& event, std::uint32_t& producer_of) {
+Sends::Incarnation* Sends::incarnation_of(const sim::Event& event, std::uint32_t& producer_of) {
     if (!event.emitter) return nullptr;
     producer_of = producer(trace_.name(event.emitter->process));
-    auto& lives = producers_[producer_of].lives;
+    auto& incarnations = producers_[producer_of].incarnations;
     const std::uint32_t incarnation = event.emitter->incarnation.value();
-    if (lives.empty() || lives.back().incarnation != incarnation) {
-        lives.push_back({.incarnation = incarnation});
+    if (incarnations.empty() || incarnations.back().incarnation != incarnation) {
+        incarnations.push_back({.incarnation = incarnation});
     }
-    return &lives.back();
+    return &incarnations.back();
 }
 
 SentBatch* Sends::batch_of(const sim::Event& event, std::uint64_t number) {
     std::uint32_t producer = kNoNumber;
-    const Life* life = life_of(event, producer);
-    if (!life || number >= life->batches.size()) return nullptr;
-    const std::uint32_t batch = life->batches[number];
+    const Incarnation* incarnation = incarnation_of(event, producer);
+    if (!incarnation || number >= incarnation->batches.size()) return nullptr;
+    const std::uint32_t batch = incarnation->batches[number];
     return batch == kNoNumber ? nullptr : &batches_[batch];
 }
 

@@ -65,19 +65,19 @@ public:
     bool is_itemised(const SentBatch& batch) const;
 
 private:
-    /// One life of a producer, whose batches are numbered anew.
-    struct Life {
+    /// One incarnation of a producer, whose batches are numbered anew.
+    struct Incarnation {
         std::uint32_t incarnation;
         std::vector<std::uint32_t> batches = {};  // By batch number; kNoNumber if not sent.
     };
     struct Producer {
         std::vector<Send> sends = {};
-        std::vector<Life> lives = {};
+        std::vector<Incarnation> incarnations = {};
     };
 
     std::uint32_t producer(std::string_view name);
     Send* slot(std::string_view value);
-    Life* life_of(const sim::Event& event, std::uint32_t& producer);
+    Incarnation* incarnation_of(const sim::Event& event, std::uint32_t& producer);
     SentBatch* batch_of(const sim::Event& event, std::uint64_t number);
     SentBatch& new_batch(const model::ProducerBatchSent& fact, const sim::Event& event,
                          std::uint32_t producer);

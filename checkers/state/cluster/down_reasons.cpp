@@ -29,18 +29,18 @@ std::string death_in_words(std::string_view death) {
 void DownReasons::on_event(const Events& event) {
     if (!event.emitter) return;
     const std::string_view name = event.name();
-    const auto life = [&]() -> Life& {
+    const auto incarnation = [&]() -> Incarnation& {
         return node_tracker_[std::string(trace_.name(event.emitter->process))];
     };
     if (name == "process_started") {
-        life() = {.alive = true};
+        incarnation() = {.alive = true};
     } else if (name == "process_died") {
-        life().alive = false;
-        life().death = death_in_words(text_in(event, "death").value_or(""));
+        incarnation().alive = false;
+        incarnation().death = death_in_words(text_in(event, "death").value_or(""));
     } else if (const auto* directory = event.as<model::LogDirectoryFailed>()) {
-        if (life().failure.empty()) life().failure = disk_failure(directory->error);
+        if (incarnation().failure.empty()) incarnation().failure = disk_failure(directory->error);
     } else if (const auto* node = event.as<model::NodeFailed>()) {
-        if (life().failure.empty()) life().failure = node->why;
+        if (incarnation().failure.empty()) incarnation().failure = node->why;
     }
 }
 
@@ -52,9 +52,10 @@ bool DownReasons::runs_after_failure(std::string_view process) const {
 std::string DownReasons::of(std::string_view process) const {
     const auto found = node_tracker_.find(process);
     if (found == node_tracker_.end() || found->second.alive) return "";
-    const Life& life = found->second;
+    const Incarnation& incarnation = found->second;
     // A process that was killed did not end by its own failure.
-    return life.death == kShutDown && !life.failure.empty() ? life.failure : life.death;
+    return incarnation.death == kShutDown && !incarnation.failure.empty() ? incarnation.failure
+                                                                          : incarnation.death;
 }
 
 }  // namespace assize::checkers

@@ -20,20 +20,20 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns why the latest life of a process ended. Empty if it runs, or never ran.
+    /// Returns why the latest incarnation of a process ended. Empty if it runs, or never ran.
     std::string of(std::string_view process) const;
     /// Returns true if a process runs on after a failure, such as that of a log directory.
     bool runs_after_failure(std::string_view process) const;
 
 private:
-    struct Life {
+    struct Incarnation {
         bool alive = false;
         std::string failure = {};  // The first thing that went wrong.
         std::string death = {};
     };
 
     const sim::Trace& trace_;
-    std::map<std::string, Life, std::less<>> node_tracker_;  // The latest of each process.
+    std::map<std::string, Incarnation, std::less<>> node_tracker_;  // The latest of each process.
 };
 
 }  // namespace assize::checkers

@@ -59,7 +59,7 @@ void LogFiles::compact(std::int64_t base, std::int64_t end) {
     std::erase_if(segments_, [&](std::int64_t each) { return each > base && each < end; });
 }
 
-void LogFiles::bring_back(const std::vector<Batch>& batches, std::int64_t known_from) {
+void LogFiles::restore_batches(const std::vector<Batch>& batches, std::int64_t known_from) {
     batches_.insert(batches_.end(), batches.begin(), batches.end());
     known_from_ = known_from;
 }

@@ -64,7 +64,7 @@ public:
     /// for each segment, in order.
     void reload(std::int64_t end);
     /// Restores truncated batches, which were known from `known_from` on.
-    void bring_back(const std::vector<Batch>& batches, std::int64_t known_from);
+    void restore_batches(const std::vector<Batch>& batches, std::int64_t known_from);
     void begin_segment(std::int64_t base) { segments_.push_back(base); }
 
     /// Checks an entry of the active segment's offset index. Returns the error, if any.

@@ -67,8 +67,9 @@ PartitionShadow* Shadows::find_decided(const sim::Event& event, std::string_view
 }
 
 const PartitionShadow* Shadows::latest(std::string_view label) const {
-    for (const auto& lives : by_name_) {
-        if (!lives.empty() && lives.back()->label == label) return lives.back().get();
+    for (const auto& incarnations : by_name_) {
+        if (!incarnations.empty() && incarnations.back()->label == label)
+            return incarnations.back().get();
     }
     return nullptr;
 }
@@ -88,23 +89,23 @@ const EpochRuns& Shadows::log_of_leader(std::string_view label, std::int32_t epo
 PartitionShadow* Shadows::find(sim::NameId name, std::string_view topic_id) {
     const std::size_t index = name.value();
     if (index >= by_name_.size()) by_name_.resize(index + 1);
-    auto& lives = by_name_[index];
+    auto& incarnations = by_name_[index];
     // Facts without a topic id are about the latest topic of that name.
-    if (!lives.empty() && (topic_id.empty() || lives.back()->topic_id == topic_id)) {
-        return lives.back().get();
+    if (!incarnations.empty() && (topic_id.empty() || incarnations.back()->topic_id == topic_id)) {
+        return incarnations.back().get();
     }
-    for (const auto& partition : lives) {
+    for (const auto& partition : incarnations) {
         if (partition->topic_id == topic_id) return partition.get();
         if (partition->topic_id.empty()) {
             partition->topic_id = topic_id;
             return partition.get();
         }
     }
-    lives.push_back(std::make_unique<PartitionShadow>(
+    incarnations.push_back(std::make_unique<PartitionShadow>(
         PartitionShadow{.number = count_++,
                         .topic_id = std::string(topic_id),
                         .label = std::string(trace_.name(name))}));
-    return lives.back().get();
+    return incarnations.back().get();
 }
 
 }  // namespace assize::checkers

@@ -116,8 +116,8 @@ struct PartitionShadow {
 using ReplicaKey = std::pair<std::size_t, std::int32_t>;
 
 /// The replica that a fact is about.
-struct ReplicaPlace {
-    ReplicaPlace(PartitionShadow& of, std::int32_t on)
+struct ReplicaLocation {
+    ReplicaLocation(PartitionShadow& of, std::int32_t on)
         : partition(of), replica(of.find(on)), broker(on), key(of.number, on) {}
 
     PartitionShadow& partition;
@@ -143,8 +143,8 @@ public:
 
     template <class Visit>
     void for_each(Visit visit) {
-        for (auto& lives : by_name_) {
-            for (auto& partition : lives) visit(*partition);
+        for (auto& incarnations : by_name_) {
+            for (auto& partition : incarnations) visit(*partition);
         }
     }
 

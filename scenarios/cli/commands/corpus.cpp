@@ -38,12 +38,12 @@ struct CorpusOptions {
     Judged judged = Judged::kPromises;
 };
 
-CorpusJson json_of_kept(const KeptFailure& kept) {
-    return {{"path", kept.path},
-            {"property", kept.failure.property},
-            {"signature", kept.failure.signature},
-            {"summary", kept.failure.summary},
-            {"open", kept.is_open()}};
+CorpusJson json_of_entry(const CorpusEntry& corpus_entry) {
+    return {{"path", corpus_entry.path},
+            {"property", corpus_entry.failure.property},
+            {"signature", corpus_entry.failure.signature},
+            {"summary", corpus_entry.failure.summary},
+            {"open", corpus_entry.is_open()}};
 }
 
 // --- add
@@ -51,12 +51,13 @@ CorpusJson json_of_kept(const KeptFailure& kept) {
 /// Returns the file of a smaller plan for the same failure, if the corpus has one.
 std::optional<std::string> find_smaller(const std::string& folder, const FailingPlan& failing) {
     const auto corpus = read_corpus(folder);
-    const KeptFailure* kept = corpus ? find_open(*corpus, failing.failure) : nullptr;
+    const CorpusEntry* corpus_entry = corpus ? find_open(*corpus, failing.failure) : nullptr;
     const auto size = [](const Plan& plan) { return to_toml(plan, Defaults::kOmitted).size(); };
-    const bool is_same = kept && kept->plan.cluster.bug == failing.plan.cluster.bug &&
-                         kept->failure.unpromised.empty() == failing.failure.unpromised.empty();
-    if (!is_same || size(kept->plan) >= size(failing.plan)) return std::nullopt;
-    return kept->path;
+    const bool is_same =
+        corpus_entry && corpus_entry->plan.cluster.bug == failing.plan.cluster.bug &&
+        corpus_entry->failure.unpromised.empty() == failing.failure.unpromised.empty();
+    if (!is_same || size(corpus_entry->plan) >= size(failing.plan)) return std::nullopt;
+    return corpus_entry->path;
 }
 
 ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common) {
@@ -82,31 +83,33 @@ ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common
 
 // --- list
 
-ExitCode list_corpus(const std::vector<KeptFailure>& corpus, const CommonOptions& common) {
+ExitCode list_corpus(const std::vector<CorpusEntry>& corpus, const CommonOptions& common) {
     if (common.json) {
         CorpusJson all = CorpusJson::array();
-        for (const KeptFailure& kept : corpus) all.push_back(json_of_kept(kept));
+        for (const CorpusEntry& corpus_entry : corpus) all.push_back(json_of_entry(corpus_entry));
         fmt::print("{}\n", CorpusJson{{"corpus", all}}.dump(2));
         return ExitCode::kHeld;
     }
-    for (const KeptFailure& kept : corpus) {
-        const char* state = !kept.error.empty() ? "stale" : kept.is_open() ? "open" : "fixed";
-        fmt::print("{:<5}  {}\n       {}\n", state, kept.path, kept.failure.summary);
+    for (const CorpusEntry& corpus_entry : corpus) {
+        const char* state = !corpus_entry.error.empty() ? "stale"
+                            : corpus_entry.is_open()    ? "open"
+                                                        : "fixed";
+        fmt::print("{:<5}  {}\n       {}\n", state, corpus_entry.path,
+                   corpus_entry.failure.summary);
     }
     return ExitCode::kHeld;
 }
 
 // --- verify
 
-std::vector<CorpusStatus> find_standings(const std::vector<KeptFailure>& corpus,
-                                         const CorpusOptions& options,
-                                         const CommonOptions& common) {
+std::vector<CorpusStatus> find_statuses(const std::vector<CorpusEntry>& corpus,
+                                        const CorpusOptions& options, const CommonOptions& common) {
     ProgressLine progress(common, "verifying");
-    std::vector<CorpusStatus> standings(corpus.size(), CorpusStatus::kStale);
+    std::vector<CorpusStatus> corpus_statuses(corpus.size(), CorpusStatus::kStale);
     std::size_t ended = 0;
     const auto interrupted = [&] {
         progress.show([&] { return fmt::format("{} of {} plans", ended, corpus.size()); });
-        return InterruptGuard::asked_to_leave_off();
+        return InterruptGuard::is_interrupt_requested();
     };
     for (const Judged judged : {Judged::kPromises, Judged::kAll}) {
         std::vector<std::size_t> chosen;
@@ -119,17 +122,17 @@ std::vector<CorpusStatus> find_standings(const std::vector<KeptFailure>& corpus,
         const RunPlansOptions how{
             .workers = options.workers, .limits = {.judged = judged}, .interrupted = interrupted};
         run_plans(plans, how, [&](std::size_t index, const Outcome& outcome) {
-            standings[chosen[index]] = standing_of(corpus[chosen[index]], outcome);
+            corpus_statuses[chosen[index]] = corpus_status_of(corpus[chosen[index]], outcome);
             ++ended;
             return plans.size();
         });
     }
-    return standings;
+    return corpus_statuses;
 }
 
-ExitCode exit_code_of_standings(const std::vector<CorpusStatus>& standings) {
-    const auto has = [&](CorpusStatus standing) {
-        return std::ranges::find(standings, standing) != standings.end();
+ExitCode exit_code_of_statuses(const std::vector<CorpusStatus>& corpus_statuses) {
+    const auto has = [&](CorpusStatus corpus_status) {
+        return std::ranges::find(corpus_statuses, corpus_status) != corpus_statuses.end();
     };
     if (has(CorpusStatus::kFailsAgain) || has(CorpusStatus::kFailsAnew) ||
         has(CorpusStatus::kFixed)) {
@@ -138,16 +141,17 @@ ExitCode exit_code_of_standings(const std::vector<CorpusStatus>& standings) {
     return has(CorpusStatus::kStale) ? ExitCode::kBadInput : ExitCode::kHeld;
 }
 
-void print_standings(const std::vector<KeptFailure>& corpus,
-                     const std::vector<CorpusStatus>& standings, const CommonOptions& common) {
+void print_statuses(const std::vector<CorpusEntry>& corpus,
+                    const std::vector<CorpusStatus>& corpus_statuses, const CommonOptions& common) {
     CorpusJson all = CorpusJson::array();
     for (std::size_t i = 0; i < corpus.size(); ++i) {
-        const std::string_view standing = to_string(standings[i]);
+        const std::string_view corpus_status = to_string(corpus_statuses[i]);
         if (common.json) {
-            all.push_back(json_of_kept(corpus[i]));
-            all.back()["standing"] = standing;
-        } else if (!common.quiet || exit_code_of_standings({standings[i]}) != ExitCode::kHeld) {
-            fmt::print("{:<20}  {}\n", standing, corpus[i].path);
+            all.push_back(json_of_entry(corpus[i]));
+            all.back()["standing"] = corpus_status;
+        } else if (!common.quiet ||
+                   exit_code_of_statuses({corpus_statuses[i]}) != ExitCode::kHeld) {
+            fmt::print("{:<20}  {}\n", corpus_status, corpus[i].path);
         }
         if (!corpus[i].error.empty()) print_error_lines(ExitCode::kBadInput, corpus[i].error);
     }
@@ -155,31 +159,31 @@ void print_standings(const std::vector<KeptFailure>& corpus,
 }
 
 /// Turns the failures that were fixed into regression tests.
-ExitCode update_corpus(const std::vector<KeptFailure>& corpus,
-                       std::vector<CorpusStatus>& standings) {
+ExitCode update_corpus(const std::vector<CorpusEntry>& corpus,
+                       std::vector<CorpusStatus>& corpus_statuses) {
     for (std::size_t i = 0; i < corpus.size(); ++i) {
-        if (standings[i] != CorpusStatus::kFixed) continue;
+        if (corpus_statuses[i] != CorpusStatus::kFixed) continue;
         if (const auto marked = mark_fixed(corpus[i]); !marked) {
             return print_error(ExitCode::kCannotWrite, marked.error());
         }
-        standings[i] = CorpusStatus::kStillHolds;
+        corpus_statuses[i] = CorpusStatus::kStillHolds;
     }
-    return exit_code_of_standings(standings);
+    return exit_code_of_statuses(corpus_statuses);
 }
 
-ExitCode verify_corpus(const std::vector<KeptFailure>& corpus, const CorpusOptions& options,
+ExitCode verify_corpus(const std::vector<CorpusEntry>& corpus, const CorpusOptions& options,
                        const CommonOptions& common) {
     const InterruptGuard interrupt_guard;
-    std::vector<CorpusStatus> standings = find_standings(corpus, options, common);
-    if (InterruptGuard::asked_to_leave_off())
+    std::vector<CorpusStatus> corpus_statuses = find_statuses(corpus, options, common);
+    if (InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "interrupted");
-    print_standings(corpus, standings, common);
-    if (options.update) return update_corpus(corpus, standings);
-    if (std::ranges::find(standings, CorpusStatus::kFixed) != standings.end()) {
+    print_statuses(corpus, corpus_statuses, common);
+    if (options.update) return update_corpus(corpus, corpus_statuses);
+    if (std::ranges::find(corpus_statuses, CorpusStatus::kFixed) != corpus_statuses.end()) {
         print_error(ExitCode::kViolated,
                     "some failures are fixed; corpus verify --update makes them regression tests");
     }
-    return exit_code_of_standings(standings);
+    return exit_code_of_statuses(corpus_statuses);
 }
 
 ExitCode run_corpus(const CorpusOptions& options, const CommonOptions& common) {

@@ -60,41 +60,42 @@ std::string event_at(const ExaminedRun& run, std::size_t place) {
     return event_line(run.log, reports::Describer(run.log), place);
 }
 
-std::string time_in(const ExaminedRun& run, const std::optional<ToldEvent>& event) {
+std::string time_in(const ExaminedRun& run, const std::optional<DescribedEvent>& event) {
     return event ? reports::milliseconds(run.log[event->index].at) : "-";
 }
 
-void write_rows(reports::TextWrapper& paper, const RunComparison& comparison,
+void write_rows(reports::TextWrapper& wrapper, const RunComparison& comparison,
                 const ExaminedRun& one, const ExaminedRun& other) {
     std::size_t who = 0;
     for (const AlignedRow& row : comparison.rows) who = std::max(who, row.event().who.size());
-    paper.line(fmt::format("{:>12}{:>13}", "first / ms", "second / ms"));
+    wrapper.line(fmt::format("{:>12}{:>13}", "first / ms", "second / ms"));
     for (const AlignedRow& row : comparison.rows) {
-        paper.line(fmt::format("{:>12}{:>13}  {:<{}}  {}", time_in(one, row.one),
-                               time_in(other, row.other), row.event().who, who, row.event().what));
+        wrapper.line(fmt::format("{:>12}{:>13}  {:<{}}  {}", time_in(one, row.one),
+                                 time_in(other, row.other), row.event().who, who,
+                                 row.event().what));
     }
 }
 
 void print_diff(const RunComparison& comparison, const ExaminedRun& one, const ExaminedRun& other) {
-    reports::TextWrapper paper(kPageWidth);
-    paper.text("first    ", fmt::format("{}: {}", one.path, result_in_words(one, one)));
-    paper.text("second   ", fmt::format("{}: {}", other.path, result_in_words(other, one)));
-    paper.blank();
+    reports::TextWrapper wrapper(kPageWidth);
+    wrapper.text("first    ", fmt::format("{}: {}", one.path, result_in_words(one, one)));
+    wrapper.text("second   ", fmt::format("{}: {}", other.path, result_in_words(other, one)));
+    wrapper.blank();
     if (!comparison.first_difference) {
-        paper.line(fmt::format("Both runs are the same: {} events, trace {}",
-                               reports::grouped(static_cast<std::int64_t>(one.log.size())),
-                               reports::hash_text(one.summary.trace_hash)));
+        wrapper.line(fmt::format("Both runs are the same: {} events, trace {}",
+                                 reports::grouped(static_cast<std::int64_t>(one.log.size())),
+                                 reports::hash_text(one.summary.trace_hash)));
     } else {
         const std::size_t place = *comparison.first_difference;
-        paper.line(fmt::format("The first {} events are the same. Then:",
-                               reports::grouped(static_cast<std::int64_t>(place))));
-        paper.line("  first    " + event_at(one, place));
-        paper.line("  second   " + event_at(other, place));
-        paper.blank();
-        paper.line(fmt::format("Events about {}", subjects_in_words(comparison.subjects)));
-        write_rows(paper, comparison, one, other);
+        wrapper.line(fmt::format("The first {} events are the same. Then:",
+                                 reports::grouped(static_cast<std::int64_t>(place))));
+        wrapper.line("  first    " + event_at(one, place));
+        wrapper.line("  second   " + event_at(other, place));
+        wrapper.blank();
+        wrapper.line(fmt::format("Events about {}", subjects_in_words(comparison.subjects)));
+        write_rows(wrapper, comparison, one, other);
     }
-    for (const std::string& line : paper.lines()) fmt::print("{}\n", line);
+    for (const std::string& line : wrapper.lines()) fmt::print("{}\n", line);
 }
 
 Json json_of_run(const ExaminedRun& run) {
@@ -117,7 +118,7 @@ void print_diff_json(const RunComparison& comparison, const ExaminedRun& one,
         return Json{{"first", event_or_null(one, first, place)},
                     {"second", event_or_null(other, second, there)}};
     };
-    const auto place_of = [](const std::optional<ToldEvent>& event) {
+    const auto place_of = [](const std::optional<DescribedEvent>& event) {
         return event ? std::optional(event->index) : std::nullopt;
     };
     Json rows = Json::array();

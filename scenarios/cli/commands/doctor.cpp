@@ -9,7 +9,7 @@
 
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/health.h"
+#include "scenarios/cli/machine_info.h"
 #include "scenarios/cli/output/print_error.h"
 
 namespace assize::scenarios {

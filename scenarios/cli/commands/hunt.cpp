@@ -60,7 +60,7 @@ ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const Comm
     HuntResult result;
     {
         ProgressLine progress(common, "hunting");
-        options.interrupted = InterruptGuard::asked_to_leave_off;
+        options.interrupted = InterruptGuard::is_interrupt_requested;
         options.on_new_kind = write_so_far;
         options.on_progress = [&](const HuntResult& so_far) {
             progress.show([&] { return hunt_progress(so_far); });

@@ -12,7 +12,7 @@
 #include "reports/trace/event_filter.h"
 #include "reports/words/describe.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/options/moment.h"
+#include "scenarios/cli/options/time_option.h"
 #include "scenarios/cli/output/event_json.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/saved_run.h"
@@ -97,11 +97,11 @@ ExitCode run_log(const LogOptions& options, const CommonOptions& common) {
     reports::EventFilter filter{
         .kinds = options.kinds, .processes = options.processes, .changed = options.changed};
     for (const auto& failure : {check_kinds(options.kinds), take_about(options.about, filter),
-                                take_moment("--from", options.from, filter.from),
-                                take_moment("--to", options.to, filter.to)}) {
+                                parse_time_option("--from", options.from, filter.from),
+                                parse_time_option("--to", options.to, filter.to)}) {
         if (failure) return print_error(ExitCode::kUsage, *failure);
     }
-    const auto run = read_kept_run(options.run);
+    const auto run = read_saved_run(options.run);
     if (!run) return print_error(ExitCode::kBadInput, run.error());
     if (const auto failure = check_processes(options.processes, run->log)) {
         return print_error(ExitCode::kUsage, *failure);

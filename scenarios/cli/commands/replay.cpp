@@ -30,7 +30,7 @@ namespace fs = std::filesystem;
 namespace {
 
 /// A plan with the results of its last run, if they exist.
-struct Kept {
+struct SavedPlan {
     std::string plan_path;
     fs::path folder;
     std::optional<reports::RunSummary> summary = std::nullopt;
@@ -42,86 +42,86 @@ struct Kept {
     }
 };
 
-sim::Result<Kept, LoadError> find_kept(const std::string& path) {
-    Kept kept{.plan_path = path, .folder = fs::path(path).parent_path()};
+sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
+    SavedPlan saved{.plan_path = path, .folder = fs::path(path).parent_path()};
     std::error_code ignored;
     if (fs::is_directory(path, ignored)) {
-        kept.folder = path;
-        kept.plan_path = (kept.folder / kPlanFile).string();
+        saved.folder = path;
+        saved.plan_path = (saved.folder / kPlanFile).string();
     }
-    const std::string verdict = (kept.folder / kVerdictFile).string();
+    const std::string verdict = (saved.folder / kVerdictFile).string();
     // The verdict belongs to plan.toml. A shrunk plan in the same folder has another trace.
-    if (fs::path(kept.plan_path).filename() != kPlanFile) return kept;
-    if (!fs::exists(verdict, ignored)) return kept;
+    if (fs::path(saved.plan_path).filename() != kPlanFile) return saved;
+    if (!fs::exists(verdict, ignored)) return saved;
     const auto text = read_text(verdict);
     if (!text) return sim::Failure(text.error());
     auto summary = reports::read_verdict_json(*text, verdict);
     if (!summary) return sim::Failure(LoadError{ExitCode::kBadInput, summary.error()});
-    kept.summary = std::move(*summary);
-    return kept;
+    saved.summary = std::move(*summary);
+    return saved;
 }
 
-sim::Result<Plan, LoadError> read_kept_plan(const Kept& kept) {
-    const auto text = read_text(kept.plan_path);
+sim::Result<Plan, LoadError> read_saved_plan(const SavedPlan& saved) {
+    const auto text = read_text(saved.plan_path);
     if (!text) return sim::Failure(text.error());
     if (!is_plan(*text)) {
         return sim::Failure(LoadError{
             ExitCode::kBadInput, fmt::format("{} is not a plan; run a scenario with: assize run {}",
-                                             kept.plan_path, kept.plan_path)});
+                                             saved.plan_path, saved.plan_path)});
     }
-    return load_plan({.path = kept.plan_path});
+    return load_plan({.path = saved.plan_path});
 }
 
 /// Describes the difference between this run and the last one.
-std::string what_differs(const Kept& kept, const reports::RunSummary& now,
+std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
                          const reports::EventLog& log) {
     std::string what = fmt::format("the trace differs: {} before, {} now",
-                                   reports::hash_text(kept.summary->trace_hash),
+                                   reports::hash_text(saved.summary->trace_hash),
                                    reports::hash_text(now.trace_hash));
-    if (kept.summary->git != now.git || kept.summary->version != now.version) {
+    if (saved.summary->git != now.git || saved.summary->version != now.version) {
         what += fmt::format("; the last run used assize {} ({}), this one {} ({})",
-                            kept.summary->version, kept.summary->git, now.version, now.git);
+                            saved.summary->version, saved.summary->git, now.version, now.git);
     }
-    const auto before = reports::read_trace(kept.folder / kTraceFile);
+    const auto before = reports::read_trace(saved.folder / kTraceFile);
     if (!before) return what + "\n  its trace cannot be read: " + before.error().what;
     return what + "\n  " + first_difference(*before, log).value_or("all events are the same");
 }
 
 ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictness strictness,
                     const Limits& limits, const CommonOptions& common) {
-    const auto kept = find_kept(path);
-    if (!kept) return print_error_lines(kept.error().code, kept.error().why);
-    const auto plan = read_kept_plan(*kept);
+    const auto saved = find_saved_plan(path);
+    if (!saved) return print_error_lines(saved.error().code, saved.error().why);
+    const auto plan = read_saved_plan(*saved);
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
 
     const std::string reproduce = fmt::format("assize replay {}", path);
-    const bool is_served = kept->is_served();
+    const bool is_served = saved->is_served();
     if (!is_served && !as_plan.empty()) {
         return print_error(ExitCode::kUsage,
                            fmt::format("--as-plan is for runs of assize serve; {} needs no session",
-                                       kept->plan_path));
+                                       saved->plan_path));
     }
     const auto replayed = is_served
-                              ? replay_session(*plan, kept->plan_path, as_plan, limits, common)
+                              ? replay_session(*plan, saved->plan_path, as_plan, limits, common)
                               : run_live(*plan, {.reproduce = reproduce, .limits = limits}, common);
     if (!replayed) return print_error_lines(replayed.error().code, replayed.error().why);
     const LiveRun& again = *replayed;
     if (!has_verdict(*plan, again.result)) {
-        return print_run_error(*plan, kept->plan_path, again.result, reproduce);
+        return print_run_error(*plan, saved->plan_path, again.result, reproduce);
     }
-    reports::RunSummary summary = summary_of(*plan, kept->plan_path, again.result, reproduce);
-    const bool is_same = !kept->summary || kept->summary->trace_hash == summary.trace_hash;
-    if (kept->summary && is_same) summary.determinism = reports::Determinism::kChecked;
+    reports::RunSummary summary = summary_of(*plan, saved->plan_path, again.result, reproduce);
+    const bool is_same = !saved->summary || saved->summary->trace_hash == summary.trace_hash;
+    if (saved->summary && is_same) summary.determinism = reports::Determinism::kChecked;
     print_report(summary, again, common);
-    print_plan_errors(kept->plan_path, again.result);
+    print_plan_errors(saved->plan_path, again.result);
     // A part of a run has another hash than the whole.
     const bool is_partial =
-        again.result.stopped_early || (kept->summary && kept->summary->stopped_early);
+        again.result.stopped_early || (saved->summary && saved->summary->stopped_early);
     if (!is_same && is_partial) {
         print_error(ExitCode::kUndecided, "the traces were not compared: a limit stopped a run");
     }
     if (is_same || is_partial) return exit_code_of(*plan, again.result, strictness);
-    return print_error(ExitCode::kNonDeterminism, what_differs(*kept, summary, again.log));
+    return print_error(ExitCode::kNonDeterminism, what_differs(*saved, summary, again.log));
 }
 
 }  // namespace

@@ -40,40 +40,40 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     }
     phases.done("the plan");
 
-    const LiveRun kept = run_live(plan,
-                                  {.reproduce = reproduce,
-                                   .trace_file = folder->path_of(kTraceFile).string(),
-                                   .limits = options.limits},
-                                  common);
+    const LiveRun live_run = run_live(plan,
+                                      {.reproduce = reproduce,
+                                       .trace_file = folder->path_of(kTraceFile).string(),
+                                       .limits = options.limits},
+                                      common);
     phases.done("the run");
-    if (!kept.result.file_errors.empty()) {
-        return print_run_error(plan, choice.path, kept.result, reproduce);
+    if (!live_run.result.file_errors.empty()) {
+        return print_run_error(plan, choice.path, live_run.result, reproduce);
     }
-    if (auto written = write_record(*folder, kept); !written) {
+    if (auto written = write_record(*folder, live_run); !written) {
         return print_error(ExitCode::kCannotWrite, written.error());
     }
     phases.done("the history");
-    if (!has_verdict(plan, kept.result)) {
-        return print_run_error(plan, choice.path, kept.result, reproduce);
+    if (!has_verdict(plan, live_run.result)) {
+        return print_run_error(plan, choice.path, live_run.result, reproduce);
     }
 
-    reports::RunSummary summary = summary_of(plan, choice.path, kept.result, reproduce);
+    reports::RunSummary summary = summary_of(plan, choice.path, live_run.result, reproduce);
     ExitCode determinism = ExitCode::kHeld;
-    if (options.check_determinism && !kept.result.stopped_early) {
+    if (options.check_determinism && !live_run.result.stopped_early) {
         const LiveRun second =
             run_live(plan, {.reproduce = reproduce, .limits = options.limits}, common);
         determinism = second.result.stopped_early ? ExitCode::kUndecided
-                                                  : compare_runs(plan, kept, second, reproduce);
+                                                  : compare_runs(plan, live_run, second, reproduce);
         const bool is_same = determinism == ExitCode::kHeld;
         if (is_same) summary.determinism = reports::Determinism::kChecked;
         phases.done("the second run");
     }
-    if (auto written = write_reports(*folder, summary, kept, plan_text, phases); !written) {
+    if (auto written = write_reports(*folder, summary, live_run, plan_text, phases); !written) {
         return print_error(ExitCode::kCannotWrite, written.error());
     }
-    print_report(summary, kept, common);
-    print_plan_errors(choice.path, kept.result);
-    const ExitCode judged = exit_code_of(plan, kept.result, strictness_of(options.strict));
+    print_report(summary, live_run, common);
+    print_plan_errors(choice.path, live_run.result);
+    const ExitCode judged = exit_code_of(plan, live_run.result, strictness_of(options.strict));
     if (determinism == ExitCode::kUndecided && judged == ExitCode::kViolated) return judged;
     return determinism == ExitCode::kHeld ? judged : determinism;
 }

@@ -172,25 +172,25 @@ ExitCode serve_plan(const Plan& plan, BrokerPorts open, const ServeOptions& opti
                         open.header, common);
     serve::LiveSource source(std::move(open.ports), session.source_options(options.speed));
     serve::RealClients clients(open.header, source);
-    LiveRun kept = run_live(*served,
-                            {.reproduce = reproduce,
-                             .trace_file = folder->path_of(kTraceFile).string(),
-                             .outside = &clients,
-                             .ends_itself = true,
-                             .limits = options.limits},
-                            common);
+    LiveRun live_run = run_live(*served,
+                                {.reproduce = reproduce,
+                                 .trace_file = folder->path_of(kTraceFile).string(),
+                                 .external_clients = &clients,
+                                 .ends_itself = true,
+                                 .limits = options.limits},
+                                common);
     phases.done("the session");
 
-    RunResult& result = kept.result;
+    RunResult& result = live_run.result;
     if (session.file_error()) result.file_errors.push_back(*session.file_error());
     if (session.command_failure()) result.notes.push_back(session.command_failure()->what);
-    written = write_record(*folder, kept);
+    written = write_record(*folder, live_run);
     if (!written) result.file_errors.push_back(written.error());
     if (!has_verdict(plan, result)) return print_run_error(plan, path, result, reproduce);
     reports::RunSummary summary = summary_of(plan, path, result, reproduce);
-    written = write_reports(*folder, summary, kept, plan_text, phases);
+    written = write_reports(*folder, summary, live_run, plan_text, phases);
     if (!written) return print_error(ExitCode::kCannotWrite, written.error());
-    print_report(summary, kept, common);
+    print_report(summary, live_run, common);
     const ExitCode judged = exit_code_of(plan, result, strictness_of(options.strict));
     return with_command(judged, session, options, clients);
 }

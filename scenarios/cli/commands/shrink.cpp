@@ -73,7 +73,7 @@ Shrunk shrink_live(const FailingPlan& failing, const ShrinkCommandOptions& optio
     how.judged = options.judged;
     how.interrupted = [&] {
         progress.show([&] { return how_far(failing.plan, so_far); });
-        return InterruptGuard::asked_to_leave_off();
+        return InterruptGuard::is_interrupt_requested();
     };
     how.on_progress = [&](const Shrunk& smaller) {
         so_far = smaller;
@@ -128,7 +128,7 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     } else if (!common.quiet) {
         print_shrunk(shrunk, failing->plan, out);
     }
-    if (!InterruptGuard::asked_to_leave_off()) return ExitCode::kHeld;
+    if (!InterruptGuard::is_interrupt_requested()) return ExitCode::kHeld;
     return print_error(ExitCode::kInterrupted,
                        fmt::format("interrupted; to go on: assize shrink {}", out));
 }

@@ -14,7 +14,7 @@
 #include "reports/drawing/draw.h"
 #include "reports/timeline/make_timeline.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/cli/options/moment.h"
+#include "scenarios/cli/options/time_option.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/timeline_output.h"
 #include "scenarios/cli/saved_run.h"
@@ -167,7 +167,7 @@ ExitCode draw_causes(const TimelineCommand& command, const CLI::App& parser,
         return print_error(ExitCode::kUsage,
                            "--view causes writes .svg, .png, .pdf or .dot, not '" + path + "'");
     }
-    const auto run = read_kept_run(command.run);
+    const auto run = read_saved_run(command.run);
     if (!run) return print_error(ExitCode::kBadInput, run.error());
     const auto graph = reports::make_cause_graph(run->log, run->summary.verdict);
     if (!graph) {
@@ -212,8 +212,8 @@ ExitCode run_timeline(const TimelineCommand& command, const CLI::App& parser,
         .command = fmt::format("assize timeline {} --all", command.run)};
     for (const auto& failure :
          {check_outputs(command.outputs), take_slices(command.slices, options.subjects),
-          take_moment("--from", command.from, options.from),
-          take_moment("--to", command.to, options.to)}) {
+          parse_time_option("--from", command.from, options.from),
+          parse_time_option("--to", command.to, options.to)}) {
         if (failure) return print_error(ExitCode::kUsage, *failure);
     }
     // Output omits the nanoseconds, so --to includes all events that are shown with its value.
@@ -226,7 +226,7 @@ ExitCode run_timeline(const TimelineCommand& command, const CLI::App& parser,
                                                          command.text.width, kWidthLeast));
     }
     if (command.rows < 2) return print_error(ExitCode::kUsage, "the minimum of --rows is 2");
-    const auto run = read_kept_run(command.run);
+    const auto run = read_saved_run(command.run);
     if (!run) return print_error(ExitCode::kBadInput, run.error());
     if (const auto failure = check_slices(options.subjects, run->log)) {
         return print_error(ExitCode::kUsage, *failure);

@@ -54,11 +54,11 @@ ExitCode run_why(const WhyCommand& command, const CommonOptions& common) {
     ProgressLine progress(common, fmt::format("explaining {}", run->path));
     options.interrupted = [&] {
         progress.show([] { return std::string("running variations of its plan"); });
-        return InterruptGuard::asked_to_leave_off();
+        return InterruptGuard::is_interrupt_requested();
     };
     const auto explanation =
         explain(run->plan, property->name, times_of(property->witness, run->log), options);
-    if (InterruptGuard::asked_to_leave_off()) {
+    if (InterruptGuard::is_interrupt_requested()) {
         return print_error(ExitCode::kInterrupted, "interrupted");
     }
     if (!explanation) {

@@ -127,12 +127,12 @@ void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
     for (std::uint64_t seed = 0; seed <= settings.paths.size(); ++seed) {
         bugs.insert(options.source.plan(seed).cluster.bug);
     }
-    std::erase_if(options.corpus, [&](const KeptFailure& kept) {
-        return !bugs.contains(kept.plan.cluster.bug) ||
-               (kept.judged() == Judged::kAll && !settings.strict);
+    std::erase_if(options.corpus, [&](const CorpusEntry& corpus_entry) {
+        return !bugs.contains(corpus_entry.plan.cluster.bug) ||
+               (corpus_entry.judged() == Judged::kAll && !settings.strict);
     });
-    for (const KeptFailure& kept : options.corpus) {
-        if (!kept.error.empty()) print_error_lines(ExitCode::kBadInput, kept.error);
+    for (const CorpusEntry& corpus_entry : options.corpus) {
+        if (!corpus_entry.error.empty()) print_error_lines(ExitCode::kBadInput, corpus_entry.error);
     }
 }
 
@@ -193,9 +193,10 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     const std::string corpus = settings.corpus.empty()
                                    ? (settings.folder(options.shard) / "corpus").string()
                                    : settings.corpus;
-    auto kept = read_corpus(corpus);
-    if (!kept) return sim::Failure(LoadError{ExitCode::kBadInput, std::move(kept.error())});
-    options.corpus = std::move(*kept);
+    auto corpus_entry = read_corpus(corpus);
+    if (!corpus_entry)
+        return sim::Failure(LoadError{ExitCode::kBadInput, std::move(corpus_entry.error())});
+    options.corpus = std::move(*corpus_entry);
     select_from_corpus(settings, options);
     options.keep_in = settings.new_to.empty() ? corpus : settings.new_to;
     return options;

@@ -6,14 +6,15 @@ namespace assize::scenarios {
 
 namespace {
 
-bool is_same(const ToldEvent& one, const ToldEvent& other) {
+bool is_same(const DescribedEvent& one, const DescribedEvent& other) {
     return one.who == other.who && one.what == other.what;
 }
 
 /// lengths[i][j]: how many events can share a row from one[i] and other[j] on.
 using Lengths = std::vector<std::vector<std::size_t>>;
 
-Lengths lengths_of(const std::vector<ToldEvent>& one, const std::vector<ToldEvent>& other) {
+Lengths lengths_of(const std::vector<DescribedEvent>& one,
+                   const std::vector<DescribedEvent>& other) {
     Lengths lengths(one.size() + 1, std::vector<std::size_t>(other.size() + 1));
     for (std::size_t i = one.size(); i-- > 0;) {
         for (std::size_t j = other.size(); j-- > 0;) {
@@ -27,8 +28,8 @@ Lengths lengths_of(const std::vector<ToldEvent>& one, const std::vector<ToldEven
 
 }  // namespace
 
-std::vector<AlignedRow> aligned(const std::vector<ToldEvent>& one,
-                                const std::vector<ToldEvent>& other) {
+std::vector<AlignedRow> aligned(const std::vector<DescribedEvent>& one,
+                                const std::vector<DescribedEvent>& other) {
     const Lengths lengths = lengths_of(one, other);
     std::vector<AlignedRow> rows;
     std::size_t i = 0;

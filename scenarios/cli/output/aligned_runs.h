@@ -10,7 +10,7 @@
 namespace assize::scenarios {
 
 /// An event of a run in words, and its place in the log.
-struct ToldEvent {
+struct DescribedEvent {
     std::size_t index;
     std::string who;   // "broker-1"; empty if no process stated it.
     std::string what;  // "crashed"
@@ -18,15 +18,15 @@ struct ToldEvent {
 
 /// One row of two runs side by side: an event that happened in both, or in only one of them.
 struct AlignedRow {
-    std::optional<ToldEvent> one = std::nullopt;
-    std::optional<ToldEvent> other = std::nullopt;
+    std::optional<DescribedEvent> one = std::nullopt;
+    std::optional<DescribedEvent> other = std::nullopt;
     /// Requires: the row has an event.
-    const ToldEvent& event() const { return one ? *one : *other; }
+    const DescribedEvent& event() const { return one ? *one : *other; }
 };
 
 /// Aligns the events of two runs, whatever their times: events with the same process and the same
 /// words share a row, as many as possible. Both runs stay in order.
-std::vector<AlignedRow> aligned(const std::vector<ToldEvent>& one,
-                                const std::vector<ToldEvent>& other);
+std::vector<AlignedRow> aligned(const std::vector<DescribedEvent>& one,
+                                const std::vector<DescribedEvent>& other);
 
 }  // namespace assize::scenarios

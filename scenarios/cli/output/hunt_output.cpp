@@ -33,7 +33,7 @@ std::int64_t runs_that_ended(const HuntResult& result, Outcome::Ending ending) {
 }
 
 /// A reason other than its failures for which a hunt does not pass.
-struct HuntTrouble {
+struct HuntError {
     ExitCode code = ExitCode::kHeld;
     std::string why = {};
 };
@@ -46,7 +46,7 @@ std::vector<std::string_view> missing_probes(const HuntResult& result) {
     return missing;
 }
 
-HuntTrouble trouble_of(const HuntResult& result, const HuntDemands& demands) {
+HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) {
     using enum Outcome::Ending;
     if (result.interrupted) {
         return {ExitCode::kInterrupted, "interrupted: the failures that were found are kept"};
@@ -70,7 +70,7 @@ HuntTrouble trouble_of(const HuntResult& result, const HuntDemands& demands) {
     return {};
 }
 
-ExitCode exit_code_of_hunt(const HuntResult& result, const HuntTrouble& trouble) {
+ExitCode exit_code_of_hunt(const HuntResult& result, const HuntError& trouble) {
     if (result.interrupted) return ExitCode::kInterrupted;
     if (!result.errors.empty()) return ExitCode::kCannotWrite;
     if (has_kind(result, kDeterminismProperty)) return ExitCode::kNonDeterminism;
@@ -85,9 +85,9 @@ void add_all_probes(CLI::App& parser, bool& all_probes) {
                     "Exit code 1 also if no run reached one of the rare moments (probes)");
 }
 
-ExitCode end_hunt(HuntResult result, const HuntDemands& demands, const HuntFiles& files,
+ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const HuntFiles& files,
                   const CommonOptions& common) {
-    const HuntTrouble trouble = trouble_of(result, demands);
+    const HuntError trouble = trouble_of(result, demands);
     for (std::string& error : files.write(result, trouble.why)) {
         result.errors.push_back(std::move(error));
     }

@@ -8,7 +8,7 @@
 namespace assize::scenarios {
 
 /// The conditions for a hunt to pass, besides having no failure.
-struct HuntDemands {
+struct HuntRequirements {
     bool all_probes = false;
     bool all_parts = false;  // All shards are in it, and have ended.
 };
@@ -22,7 +22,7 @@ void add_all_probes(CLI::App& parser, bool& all_probes);
 /// Returns the exit code: that of the worst failure, unless the hunt was interrupted or could not
 /// write its results. kUndecided if a run exceeded its limits, no run was decided, or a part is
 /// missing.
-ExitCode end_hunt(HuntResult result, const HuntDemands& demands, const HuntFiles& files,
+ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const HuntFiles& files,
                   const CommonOptions& common);
 
 }  // namespace assize::scenarios

@@ -62,11 +62,11 @@ public:
             kind.failure.property != kCrashProperty && kind.failure.property != kDeterminismProperty
                 ? "  " + kind.failure.property
                 : "";
-        const std::size_t first = paper_.lines().size();
-        paper_.line(fmt::format("{}{}   {}{}", label, name, many(kind.runs, "run"),
-                                kind.was_known ? "; known from the corpus" : ""));
+        const std::size_t first = wrapper_.lines().size();
+        wrapper_.line(fmt::format("{}{}   {}{}", label, name, many(kind.runs, "run"),
+                                  kind.was_known ? "; known from the corpus" : ""));
         if (color_ == reports::Color::kYes) {
-            paper_.lines()[first].insert(label.size(), "\x1b[0m").insert(0, "\x1b[1;31m");
+            wrapper_.lines()[first].insert(label.size(), "\x1b[0m").insert(0, "\x1b[1;31m");
         }
         write("", kind.failure.summary);
         write("expected", kind.failure.expected);
@@ -76,7 +76,7 @@ public:
         if (kind.runs > 0) write("seeds", seeds_of(kind));
         write("plan", plan_of_kind(kind));
         write_command("reproduce", kind.reproduce);
-        paper_.blank();
+        wrapper_.blank();
     }
 
     void write_numbers() {
@@ -90,12 +90,12 @@ public:
                                       seed_text(open.seed)));
         }
         if (result_.replayed > 0) {
-            std::vector<std::string> standings;
-            for (const auto& [standing, count] : result_.corpus) {
-                standings.push_back(fmt::format("{} {}", count, standing));
+            std::vector<std::string> corpus_statuses;
+            for (const auto& [corpus_status, count] : result_.corpus) {
+                corpus_statuses.push_back(fmt::format("{} {}", count, corpus_status));
             }
             write("corpus", fmt::format("{}: {}", many(result_.replayed, "plan"),
-                                        fmt::join(standings, ", ")));
+                                        fmt::join(corpus_statuses, ", ")));
         }
         if (!result_.probes.empty()) {
             write("probes",
@@ -107,19 +107,19 @@ public:
     }
 
     void write(std::string_view head, const std::string& text) {
-        if (!text.empty()) paper_.text(reports::padded(head, kHeadColumns), text);
+        if (!text.empty()) wrapper_.text(reports::padded(head, kHeadColumns), text);
     }
     /// Never clipped or broken: users copy it.
     void write_command(std::string_view head, const std::string& command) {
-        paper_.lines().push_back(reports::padded(head, kHeadColumns) + command);
+        wrapper_.lines().push_back(reports::padded(head, kHeadColumns) + command);
     }
 
-    std::string text() const { return fmt::format("{}\n", fmt::join(paper_.lines(), "\n")); }
+    std::string text() const { return fmt::format("{}\n", fmt::join(wrapper_.lines(), "\n")); }
 
 private:
     const HuntResult& result_;
     const reports::Color color_;
-    reports::TextWrapper paper_{kPageColumns};
+    reports::TextWrapper wrapper_{kPageColumns};
 };
 
 /// Escapes a text for a workflow command. `more` has the characters that end a property.

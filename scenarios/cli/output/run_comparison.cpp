@@ -64,8 +64,8 @@ public:
 
     const std::set<std::size_t>& places() const { return places_; }
 
-    std::vector<ToldEvent> events() const {
-        std::vector<ToldEvent> events;
+    std::vector<DescribedEvent> events() const {
+        std::vector<DescribedEvent> events;
         for (const std::size_t place : places_) {
             events.push_back({place, describer_.who(place), describer_.line(place)});
         }

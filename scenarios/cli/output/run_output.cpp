@@ -9,37 +9,37 @@
 
 namespace assize::scenarios {
 
-sim::Result<void, std::string> write_record(RunFolder& folder, const LiveRun& kept) {
+sim::Result<void, std::string> write_record(RunFolder& folder, const LiveRun& live_run) {
     folder.add(kTraceFile);
-    if (auto written = folder.write(kHistoryFile, kept.history); !written) return written;
+    if (auto written = folder.write(kHistoryFile, live_run.history); !written) return written;
     return folder.become_latest();
 }
 
 sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSummary& summary,
-                                             const LiveRun& kept, const std::string& plan_text,
+                                             const LiveRun& live_run, const std::string& plan_text,
                                              StepTimer& phases) {
     summary.folder = folder.path().string();
     for (const std::string_view file : {kReportFile, kTimelineSvgFile, kTimelineTextFile, kPlanFile,
                                         kVerdictFile, kHistoryFile, kTraceFile}) {
         summary.files.emplace_back(file);
     }
-    if (kept.result.served) summary.files.emplace_back(kSessionFile);
-    if (auto written = write_timelines(folder, summary, kept.log); !written) return written;
+    if (live_run.result.served) summary.files.emplace_back(kSessionFile);
+    if (auto written = write_timelines(folder, summary, live_run.log); !written) return written;
     phases.done("drawing");
-    const std::string report = reports::html_report(summary, kept.log, plan_text);
+    const std::string report = reports::html_report(summary, live_run.log, plan_text);
     if (auto written = folder.write(kReportFile, report); !written) return written;
     phases.done("report.html");
     return folder.write(kVerdictFile, reports::to_verdict_json(summary));
 }
 
-void print_report(const reports::RunSummary& summary, const LiveRun& kept,
+void print_report(const reports::RunSummary& summary, const LiveRun& live_run,
                   const CommonOptions& common) {
     if (common.json) {
         fmt::print("{}", reports::to_verdict_json(summary));
         return;
     }
     if (common.quiet) return;
-    fmt::print("{}", reports::terminal_report(summary, kept.log, terminal_options(common)));
+    fmt::print("{}", reports::terminal_report(summary, live_run.log, terminal_options(common)));
 }
 
 }  // namespace assize::scenarios

@@ -30,16 +30,16 @@ private:
 };
 
 /// Writes the files that each run has, even without a verdict.
-sim::Result<void, std::string> write_record(RunFolder& folder, const LiveRun& kept);
+sim::Result<void, std::string> write_record(RunFolder& folder, const LiveRun& live_run);
 
 /// Writes the files of a run with a verdict, and lists them in `summary`. The verdict comes last:
 /// it completes the folder.
 sim::Result<void, std::string> write_reports(RunFolder& folder, reports::RunSummary& summary,
-                                             const LiveRun& kept, const std::string& plan_text,
+                                             const LiveRun& live_run, const std::string& plan_text,
                                              StepTimer& phases);
 
 /// Prints the page of a run, or its verdict as JSON.
-void print_report(const reports::RunSummary& summary, const LiveRun& kept,
+void print_report(const reports::RunSummary& summary, const LiveRun& live_run,
                   const CommonOptions& common);
 
 }  // namespace assize::scenarios

@@ -44,13 +44,13 @@ void add_need(FaultRow& row, const NeededFault& needed, const ExaminedRun& run,
 }
 
 std::vector<FaultRow> faults_of(const WhyReport& report) {
-    const std::vector<FaultList> stories = faults_in(report.run.log);
+    const std::vector<FaultList> fault_lists = faults_in(report.run.log);
     const auto phase = start_of_faults(report.run.log);
     std::vector<FaultRow> rows;
     for (std::size_t i = 0; i < report.run.plan.faults.size(); ++i) {
         FaultRow row{.fault = i, .what = std::string(name_of(report.run.plan.faults[i].action))};
-        const auto story = std::ranges::find(stories, i, &FaultList::fault);
-        if (story != stories.end()) {
+        const auto story = std::ranges::find(fault_lists, i, &FaultList::fault);
+        if (story != fault_lists.end()) {
             row.what = story->what;
             row.at = story->at;
         }
@@ -69,11 +69,11 @@ std::string range_of(const FaultRow& row) {
                        reports::milliseconds(*row.latest));
 }
 
-void write_needs(reports::TextWrapper& paper, const WhyReport& report) {
+void write_needs(reports::TextWrapper& wrapper, const WhyReport& report) {
     const std::vector<FaultRow> faults = faults_of(report);
-    paper.blank();
-    paper.line(fmt::format("What is needed   {} of {} faults", report.explanation.needed.size(),
-                           faults.size()));
+    wrapper.blank();
+    wrapper.line(fmt::format("What is needed   {} of {} faults", report.explanation.needed.size(),
+                             faults.size()));
     std::size_t what = 0;
     for (const FaultRow& row : faults) {
         if (row.is_needed) what = std::max(what, row.what.size());
@@ -85,10 +85,10 @@ void write_needs(reports::TextWrapper& paper, const WhyReport& report) {
             continue;
         }
         const std::string at = row.at ? reports::milliseconds(*row.at) : "-";
-        paper.text(fmt::format("  {:>10}  ", at),
-                   fmt::format("{:<{}}   {}", row.what, what, range_of(row)));
+        wrapper.text(fmt::format("  {:>10}  ", at),
+                     fmt::format("{:<{}}   {}", row.what, what, range_of(row)));
     }
-    if (!rest.empty()) paper.phrases("  not needed  ", rest, "; ", 14);
+    if (!rest.empty()) wrapper.phrases("  not needed  ", rest, "; ", 14);
 }
 
 std::string share_of(const Likelihood& likelihood) {
@@ -108,11 +108,11 @@ std::string point_in_words(const WhyReport& report) {
     return "none: after each step some futures do not fail";
 }
 
-void write_futures(reports::TextWrapper& paper, const WhyReport& report) {
+void write_futures(reports::TextWrapper& wrapper, const WhyReport& report) {
     const auto& steps = report.explanation.steps;
     if (steps.empty()) return;
-    paper.blank();
-    paper.text("Point of no return   ", point_in_words(report));
+    wrapper.blank();
+    wrapper.text("Point of no return   ", point_in_words(report));
     std::string head = "  step         ";
     std::string before = "  fail before  ";
     std::string after = "  fail after   ";
@@ -121,7 +121,7 @@ void write_futures(reports::TextWrapper& paper, const WhyReport& report) {
         before += fmt::format("{:>7}", share_of(steps[i].before));
         after += fmt::format("{:>7}", share_of(steps[i].after));
     }
-    for (const std::string& line : {head, before, after}) paper.line(line);
+    for (const std::string& line : {head, before, after}) wrapper.line(line);
 }
 
 /// The events that changed something about the subject of the failure.
@@ -143,15 +143,15 @@ Slice slice_of(const WhyReport& report) {
 }
 
 /// Commands are never clipped, so that they can be copied.
-void write_commands(reports::TextWrapper& paper, const WhyReport& report) {
+void write_commands(reports::TextWrapper& wrapper, const WhyReport& report) {
     const std::string& run = report.run.path;
-    paper.blank();
+    wrapper.blank();
     if (const Slice slice = slice_of(report); !slice.events.empty()) {
-        paper.lines().push_back(
+        wrapper.lines().push_back(
             fmt::format("all {} events about {}   assize log {} --about {} --changed",
                         slice.events.size(), slice.about, run, slice.about));
     }
-    paper.lines().push_back(
+    wrapper.lines().push_back(
         fmt::format("the nearest run that does not fail   assize diff {}", run));
 }
 
@@ -170,21 +170,21 @@ Json time_or_null(const std::optional<sim::Instant>& at) {
 std::string to_text(const WhyReport& report) {
     const reports::RunSummary& summary = report.run.summary;
     const reports::Headline headline = reports::headline_of(summary.verdict);
-    reports::TextWrapper paper(kReportWidth);
-    paper.phrases("", {headline.label + " " + headline.sentence, report.property.name}, "  ", 10);
-    if (!headline.detail.empty()) paper.text("          ", headline.detail);
-    paper.text("expected  ", report.property.expected);
-    paper.text("observed  ", report.property.observed);
-    paper.blank();
-    paper.line(fmt::format("How it happened   ({} of {} events; details: assize show {} <#>)",
-                           report.property.witness.size(), reports::grouped(summary.stats.events),
-                           report.run.path));
-    reports::write_witness_steps(paper, report.property.witness, report.run.log,
+    reports::TextWrapper wrapper(kReportWidth);
+    wrapper.phrases("", {headline.label + " " + headline.sentence, report.property.name}, "  ", 10);
+    if (!headline.detail.empty()) wrapper.text("          ", headline.detail);
+    wrapper.text("expected  ", report.property.expected);
+    wrapper.text("observed  ", report.property.observed);
+    wrapper.blank();
+    wrapper.line(fmt::format("How it happened   ({} of {} events; details: assize show {} <#>)",
+                             report.property.witness.size(), reports::grouped(summary.stats.events),
+                             report.run.path));
+    reports::write_witness_steps(wrapper, report.property.witness, report.run.log,
                                  reports::StepLines::kAsItTakes);
-    write_needs(paper, report);
-    write_futures(paper, report);
-    write_commands(paper, report);
-    return fmt::format("{}\n", fmt::join(paper.lines(), "\n"));
+    write_needs(wrapper, report);
+    write_futures(wrapper, report);
+    write_commands(wrapper, report);
+    return fmt::format("{}\n", fmt::join(wrapper.lines(), "\n"));
 }
 
 std::string to_json(const WhyReport& report) {

@@ -13,10 +13,10 @@ bool has(const std::vector<std::int32_t>& brokers, std::int32_t broker) {
 }
 
 bool is_elected_from_elr(const model::PartitionChanged& fact, const sim::Event& event,
-                         const ProbeState& past) {
+                         const ProbeState& probe_state) {
     const auto name = subject_of(event, "leader_epoch");
     if (!fact.leader_elected || fact.unclean || !fact.leader || !name) return false;
-    const ProbeState::Partition& before = past.partitions.at(*name);
+    const ProbeState::Partition& before = probe_state.partitions.at(*name);
     return has(before.elr, *fact.leader) && !has(before.isr, *fact.leader);
 }
 
@@ -32,8 +32,8 @@ constexpr Rule kControllerRules[]{
     rule<model::PartitionChanged>(
         "controller.election-from-elr",
         "a leader was elected from the eligible leader replicas, outside of the ISR (KIP-966)",
-        [](const auto& fact, const sim::Event& event, const ProbeState& past) {
-            return is_elected_from_elr(fact, event, past);
+        [](const auto& fact, const sim::Event& event, const ProbeState& probe_state) {
+            return is_elected_from_elr(fact, event, probe_state);
         }),
     rule<model::PartitionChanged>(
         "controller.unclean-shutdown",
@@ -46,18 +46,18 @@ constexpr Rule kControllerRules[]{
     rule<model::ControllerActivated>(
         "controller.two-active",
         "a controller became active while another one did not know that it was replaced",
-        [](const auto&, const sim::Event&, const ProbeState& past) {
-            return !past.active_controllers.empty();
+        [](const auto&, const sim::Event&, const ProbeState& probe_state) {
+            return !probe_state.active_controllers.empty();
         }),
     rule<model::ControllerResigned>(
         "controller.decisions-reverted",
         "a controller resigned with decisions that were not committed",
         [](const auto& fact) { return fact.committed_end < fact.decided_end; }),
-    rule<model::KraftElectionWon>("controller.epoch-without-leader",
-                                  "an epoch of the metadata quorum ended without a leader",
-                                  [](const auto& fact, const sim::Event&, const ProbeState& past) {
-                                      return !fact.pre_vote && fact.epoch > past.metadata_epoch + 1;
-                                  }),
+    rule<model::KraftElectionWon>(
+        "controller.epoch-without-leader", "an epoch of the metadata quorum ended without a leader",
+        [](const auto& fact, const sim::Event&, const ProbeState& probe_state) {
+            return !fact.pre_vote && fact.epoch > probe_state.metadata_epoch + 1;
+        }),
     rule<model::KraftStateChanged>(
         "controller.quorum-unreachable",
         "the leader of the metadata quorum resigned, because no majority fetched from it",

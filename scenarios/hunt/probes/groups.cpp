@@ -13,9 +13,9 @@ constexpr std::array<std::string_view, 5> kFencingErrors{"ILLEGAL_GENERATION", "
                                                          "FENCED_INSTANCE_ID", "STALE_MEMBER_EPOCH",
                                                          "FENCED_MEMBER_EPOCH"};
 
-bool is_any_group_committing(const sim::Event& event, const ProbeState& past) {
+bool is_any_group_committing(const sim::Event& event, const ProbeState& probe_state) {
     return std::ranges::any_of(event.about.subjects, [&](const sim::Subject& subject) {
-        return subject.kind == "group" && past.is_committing(subject.name);
+        return subject.kind == "group" && probe_state.is_committing(subject.name);
     });
 }
 
@@ -32,8 +32,8 @@ constexpr Rule kGroupRules[]{
     rule<model::CoordinatorLoaded>(
         "groups.coordinator-moved-during-commit",
         "the coordinator of a group moved during an offset commit",
-        [](const auto&, const sim::Event& event, const ProbeState& past) {
-            return is_any_group_committing(event, past);
+        [](const auto&, const sim::Event& event, const ProbeState& probe_state) {
+            return is_any_group_committing(event, probe_state);
         }),
     rule<model::GroupMemberRemoved>(
         "groups.session-expired", "a coordinator removed a member without heartbeats",

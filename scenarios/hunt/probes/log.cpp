@@ -9,12 +9,12 @@ namespace {
 constexpr Rule kLogRules[]{
     rule<sim::FileLostPower>("log.torn-page", "a power loss tore an unsynced page of a file",
                              [](const auto& fact) { return fact.pages_torn > 0; }),
-    rule<model::LogLoaded>("log.torn-tail-removed",
-                           "a log was loaded after a power loss, and its damaged end was removed",
-                           [](const auto& fact, const sim::Event& event, const ProbeState& past) {
-                               return fact.bytes_cut > 0 &&
-                                      past.has_lost_power(event.emitter->process);
-                           }),
+    rule<model::LogLoaded>(
+        "log.torn-tail-removed",
+        "a log was loaded after a power loss, and its damaged end was removed",
+        [](const auto& fact, const sim::Event& event, const ProbeState& probe_state) {
+            return fact.bytes_cut > 0 && probe_state.has_lost_power(event.emitter->process);
+        }),
     rule<model::LogLoaded>(
         "log.segments-removed",
         "a log was loaded, and whole segments after a damaged batch were removed",
@@ -29,10 +29,10 @@ constexpr Rule kLogRules[]{
         [](const auto& fact) { return fact.records_after < fact.records_before; }),
     rule<model::LogStartMoved>(
         "log.deleted-unread", "retention deleted records that no consumer had read",
-        [](const auto& fact, const sim::Event& event, const ProbeState& past) {
+        [](const auto& fact, const sim::Event& event, const ProbeState& probe_state) {
             const auto name = subject_of(event, "records");
             return fact.reason == model::LogStartReason::kRetention && name &&
-                   fact.to > past.partitions.at(*name).consumed;
+                   fact.to > probe_state.partitions.at(*name).consumed;
         }),
     rule<model::LogDirectoryFailed>("log.directory-failed",
                                     "a broker took a log directory offline after an I/O error"),

@@ -7,34 +7,34 @@ namespace assize::scenarios::probes {
 
 namespace {
 
-const ProbeState::Partition& partition_of(const sim::Event& event, const ProbeState& past,
+const ProbeState::Partition& partition_of(const sim::Event& event, const ProbeState& probe_state,
                                           std::string_view subject) {
     static const ProbeState::Partition kUnknown;
     const auto name = subject_of(event, subject);
-    return name ? past.partitions.at(*name) : kUnknown;
+    return name ? probe_state.partitions.at(*name) : kUnknown;
 }
 
 constexpr Rule kReplicationRules[]{
     rule<model::BecameLeader>(
         "replication.two-leaders",
         "a replica became the leader while another one did not know that it was replaced",
-        [](const auto&, const sim::Event& event, const ProbeState& past) {
+        [](const auto&, const sim::Event& event, const ProbeState& probe_state) {
             return std::ranges::any_of(
-                partition_of(event, past, "leader_epoch").leaders,
+                partition_of(event, probe_state, "leader_epoch").leaders,
                 [&](sim::ProcessId leader) { return leader != event.emitter->process; });
         }),
     rule<model::BatchAppended>(
         "replication.old-leader-appends",
         "a leader appended records of a client although another one led in a newer epoch",
-        [](const auto& fact, const sim::Event& event, const ProbeState& past) {
+        [](const auto& fact, const sim::Event& event, const ProbeState& probe_state) {
             return fact.origin == model::AppendedBy::kClient &&
-                   fact.leader_epoch < partition_of(event, past, "records").leader_epoch;
+                   fact.leader_epoch < partition_of(event, probe_state, "records").leader_epoch;
         }),
     rule<model::BatchAppended>(
         "replication.fenced-leader-appends",
         "a leader appended records of a client although the controller had fenced its broker",
-        [](const auto& fact, const sim::Event&, const ProbeState& past) {
-            return fact.origin == model::AppendedBy::kClient && past.is_fenced(fact.broker);
+        [](const auto& fact, const sim::Event&, const ProbeState& probe_state) {
+            return fact.origin == model::AppendedBy::kClient && probe_state.is_fenced(fact.broker);
         }),
     rule<model::TruncationDecided>("replication.divergence-found",
                                    "a fetch showed that the log of a follower had diverged",
@@ -45,8 +45,8 @@ constexpr Rule kReplicationRules[]{
     rule<model::LogTruncated>(
         "replication.truncated-below-consumed",
         "a replica truncated records that a consumer had read",
-        [](const auto& fact, const sim::Event& event, const ProbeState& past) {
-            return fact.to < partition_of(event, past, "records").consumed;
+        [](const auto& fact, const sim::Event& event, const ProbeState& probe_state) {
+            return fact.to < partition_of(event, probe_state, "records").consumed;
         }),
     rule<model::LogRestarted>(
         "replication.log-restarted",

@@ -3,7 +3,7 @@
 #include <span>
 #include <string_view>
 
-#include "scenarios/hunt/probes/past.h"
+#include "scenarios/hunt/probes/probe_state.h"
 #include "sim/fact.h"
 #include "sim/trace.h"
 
@@ -14,19 +14,20 @@ struct Rule {
     std::string_view name;
     std::string_view meaning;
     const sim::FactKind* kind;
-    bool (*holds)(const sim::Event& event, const ProbeState& past);
+    bool (*holds)(const sim::Event& event, const ProbeState& probe_state);
 };
 
 /// Makes a rule of a condition without captures: `bool(const F&)`, or
 /// `bool(const F&, const sim::Event&, const ProbeState&)`.
 template <sim::Fact F, class Condition>
 constexpr Rule rule(std::string_view name, std::string_view meaning, Condition) {
-    return {name, meaning, &sim::kFactKind<F>, [](const sim::Event& event, const ProbeState& past) {
+    return {name, meaning, &sim::kFactKind<F>,
+            [](const sim::Event& event, const ProbeState& probe_state) {
                 const F& fact = *static_cast<const F*>(event.fact);
                 if constexpr (requires { Condition{}(fact); }) {
                     return Condition{}(fact);
                 } else {
-                    return Condition{}(fact, event, past);
+                    return Condition{}(fact, event, probe_state);
                 }
             }};
 }

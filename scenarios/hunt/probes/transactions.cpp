@@ -9,9 +9,10 @@ namespace {
 
 /// Returns true if any transaction that the new coordinator has loaded was in this state.
 bool has_transaction_in(ProbeState::Transaction::State state, const sim::Event& event,
-                        const ProbeState& past) {
+                        const ProbeState& probe_state) {
     return std::ranges::any_of(event.about.subjects, [&](const sim::Subject& subject) {
-        return subject.kind == "transaction" && past.transactions.at(subject.name).state == state;
+        return subject.kind == "transaction" &&
+               probe_state.transactions.at(subject.name).state == state;
     });
 }
 
@@ -21,21 +22,21 @@ constexpr Rule kTransactionRules[]{
         [](const auto& fact) { return fact.reason == model::kTransactionTimeoutReason; }),
     rule<model::TransactionCoordinatorLoaded>(
         "transactions.coordinator-moved-while-open", "the coordinator of an open transaction moved",
-        [](const auto&, const sim::Event& event, const ProbeState& past) {
-            return has_transaction_in(ProbeState::Transaction::State::kOngoing, event, past);
+        [](const auto&, const sim::Event& event, const ProbeState& probe_state) {
+            return has_transaction_in(ProbeState::Transaction::State::kOngoing, event, probe_state);
         }),
     rule<model::TransactionCoordinatorLoaded>(
         "transactions.coordinator-moved-during-end",
         "the coordinator of a transaction moved between its decision and its last marker",
-        [](const auto&, const sim::Event& event, const ProbeState& past) {
-            return has_transaction_in(ProbeState::Transaction::State::kDecided, event, past);
+        [](const auto&, const sim::Event& event, const ProbeState& probe_state) {
+            return has_transaction_in(ProbeState::Transaction::State::kDecided, event, probe_state);
         }),
     rule<model::TransactionStateChanged>(
         "transactions.producer-id-replaced",
         "a transactional id got a new producer id: its epochs were used up, or its state was lost",
-        [](const auto& fact, const sim::Event& event, const ProbeState& past) {
+        [](const auto& fact, const sim::Event& event, const ProbeState& probe_state) {
             const auto name = subject_of(event, "transaction");
-            const std::int64_t before = name ? past.transactions.at(*name).producer_id : -1;
+            const std::int64_t before = name ? probe_state.transactions.at(*name).producer_id : -1;
             return before >= 0 && before != fact.producer_id;
         }),
     rule<model::TransactionVerified>(

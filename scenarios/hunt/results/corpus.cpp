@@ -21,7 +21,7 @@ namespace {
 /// Line of the comment in the file of a failure that was fixed.
 constexpr std::string_view kFixed = "# fixed\n";
 
-sim::Result<KeptFailure, std::string> read_kept(const std::string& path) {
+sim::Result<CorpusEntry, std::string> read_corpus_entry(const std::string& path) {
     const auto text = read_whole_file(path);
     if (!text) return sim::Failure(text.error());
     const std::string comment = comment_at_top(*text);
@@ -31,16 +31,16 @@ sim::Result<KeptFailure, std::string> read_kept(const std::string& path) {
             "{}: the comment at the top does not say which failure this is; see assize corpus add",
             path));
     }
-    KeptFailure kept{.path = path,
-                     .plan = {},
-                     .failure = std::move(*failure),
-                     .is_marked_fixed = comment.find(kFixed) != std::string::npos};
+    CorpusEntry corpus_entry{.path = path,
+                             .plan = {},
+                             .failure = std::move(*failure),
+                             .is_marked_fixed = comment.find(kFixed) != std::string::npos};
     if (auto plan = read_plan(*text, path)) {
-        kept.plan = std::move(*plan);
+        corpus_entry.plan = std::move(*plan);
     } else {
-        kept.error = to_string(plan.error());
+        corpus_entry.error = to_string(plan.error());
     }
-    return kept;
+    return corpus_entry;
 }
 
 /// Returns false for failures that are no violation of a property, such as crashes.
@@ -66,30 +66,31 @@ std::string place_in_corpus(const Failure& failure) {
     return fmt::format("{}/{}.toml", failure.property, failure.signature);
 }
 
-bool KeptFailure::is_open() const {
+bool CorpusEntry::is_open() const {
     if (is_marked_fixed) return false;
     if (!error.empty() || !can_be_expected(failure)) return true;
     const auto expected = plan.expect.find(failure.property);
     return expected != plan.expect.end() && expected->second == checkers::Status::kViolated;
 }
 
-sim::Result<std::vector<KeptFailure>, std::string> read_corpus(const std::string& folder) {
+sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string& folder) {
     std::error_code ignored;
     if (fs::is_regular_file(folder, ignored)) {
         return sim::Failure(fmt::format("{} is a file; a corpus is a folder", folder));
     }
-    std::vector<KeptFailure> corpus;
+    std::vector<CorpusEntry> corpus;
     for (const std::string& path : plan_files_in(folder)) {
-        auto kept = read_kept(path);
-        if (!kept) return sim::Failure(kept.error());
-        corpus.push_back(std::move(*kept));
+        auto corpus_entry = read_corpus_entry(path);
+        if (!corpus_entry) return sim::Failure(corpus_entry.error());
+        corpus.push_back(std::move(*corpus_entry));
     }
     return corpus;
 }
 
-const KeptFailure* find_open(const std::vector<KeptFailure>& corpus, const Failure& failure) {
-    const auto found = std::ranges::find_if(corpus, [&](const KeptFailure& kept) {
-        return kept.failure.signature == failure.signature && kept.error.empty() && kept.is_open();
+const CorpusEntry* find_open(const std::vector<CorpusEntry>& corpus, const Failure& failure) {
+    const auto found = std::ranges::find_if(corpus, [&](const CorpusEntry& corpus_entry) {
+        return corpus_entry.failure.signature == failure.signature && corpus_entry.error.empty() &&
+               corpus_entry.is_open();
     });
     return found == corpus.end() ? nullptr : &*found;
 }
@@ -105,17 +106,18 @@ sim::Result<std::string, std::string> keep(const std::string& folder, const Plan
     return path.string();
 }
 
-sim::Result<void, std::string> mark_fixed(const KeptFailure& kept) {
-    const auto text = read_whole_file(kept.path);
+sim::Result<void, std::string> mark_fixed(const CorpusEntry& corpus_entry) {
+    const auto text = read_whole_file(corpus_entry.path);
     if (!text) return sim::Failure(text.error());
-    Plan plan = kept.plan;
-    plan.expect.erase(kept.failure.property);
-    return write_whole_file(kept.path, fmt::format("{}{}\n{}", comment_at_top(*text), kFixed,
-                                                   to_toml(plan, Defaults::kOmitted)));
+    Plan plan = corpus_entry.plan;
+    plan.expect.erase(corpus_entry.failure.property);
+    return write_whole_file(
+        corpus_entry.path,
+        fmt::format("{}{}\n{}", comment_at_top(*text), kFixed, to_toml(plan, Defaults::kOmitted)));
 }
 
-std::string_view to_string(CorpusStatus standing) {
-    switch (standing) {
+std::string_view to_string(CorpusStatus corpus_status) {
+    switch (corpus_status) {
         case CorpusStatus::kStillFails: return "still fails";
         case CorpusStatus::kFixed: return "fixed";
         case CorpusStatus::kStillHolds: return "still holds";
@@ -126,14 +128,15 @@ std::string_view to_string(CorpusStatus standing) {
     return "";
 }
 
-CorpusStatus standing_of(const KeptFailure& kept, const Outcome& outcome) {
-    if (!kept.error.empty() || outcome.ending == Outcome::Ending::kNoVerdict)
+CorpusStatus corpus_status_of(const CorpusEntry& corpus_entry, const Outcome& outcome) {
+    if (!corpus_entry.error.empty() || outcome.ending == Outcome::Ending::kNoVerdict)
         return CorpusStatus::kStale;
     const bool fails = !outcome.failures.empty();
-    if (!kept.is_open()) return fails ? CorpusStatus::kFailsAgain : CorpusStatus::kStillHolds;
+    if (!corpus_entry.is_open())
+        return fails ? CorpusStatus::kFailsAgain : CorpusStatus::kStillHolds;
     if (!fails) return CorpusStatus::kFixed;
     const auto same =
-        std::ranges::find(outcome.failures, kept.failure.signature, &Failure::signature);
+        std::ranges::find(outcome.failures, corpus_entry.failure.signature, &Failure::signature);
     return same == outcome.failures.end() ? CorpusStatus::kFailsAnew : CorpusStatus::kStillFails;
 }
 

@@ -17,7 +17,7 @@ namespace assize::scenarios {
 // to be violated, so that `assize run` of the file ends with exit code 0.
 
 /// A plan file of the corpus.
-struct KeptFailure {
+struct CorpusEntry {
     std::string path;
     Plan plan;
     Failure failure;               // As recorded in the header of the file.
@@ -37,10 +37,10 @@ std::string place_in_corpus(const Failure& failure);
 /// Returns all files of a corpus, sorted by path. A folder that does not exist is empty.
 /// Fails: it is no folder; a file cannot be read, or lacks the comment that says which failure it
 /// is.
-sim::Result<std::vector<KeptFailure>, std::string> read_corpus(const std::string& folder);
+sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string& folder);
 
 /// Returns the plan of the open failure with the same signature; null if there is none.
-const KeptFailure* find_open(const std::vector<KeptFailure>& corpus, const Failure& failure);
+const CorpusEntry* find_open(const std::vector<CorpusEntry>& corpus, const Failure& failure);
 
 /// Writes the plan of an open failure, and returns its path. Replaces an older file of the same
 /// signature; no incomplete file is ever visible. `note` is added to the header as comments; it
@@ -50,7 +50,7 @@ sim::Result<std::string, std::string> keep(const std::string& folder, const Plan
                                            const Failure& failure, const std::string& note = {});
 
 /// Turns a file into a regression test: from now on its plan must hold. Fails: like keep().
-sim::Result<void, std::string> mark_fixed(const KeptFailure& kept);
+sim::Result<void, std::string> mark_fixed(const CorpusEntry& corpus_entry);
 
 /// The result of a plan of the corpus, compared with its file.
 enum class CorpusStatus : std::uint8_t {
@@ -61,9 +61,9 @@ enum class CorpusStatus : std::uint8_t {
     kFailsAnew,   // An open failure was replaced by one with another signature.
     kStale,       // The run has no verdict: the plan does not fit this version of Assize.
 };
-std::string_view to_string(CorpusStatus standing);
+std::string_view to_string(CorpusStatus corpus_status);
 
 /// Compares the outcome of the plan with the file.
-CorpusStatus standing_of(const KeptFailure& kept, const Outcome& outcome);
+CorpusStatus corpus_status_of(const CorpusEntry& corpus_entry, const Outcome& outcome);
 
 }  // namespace assize::scenarios

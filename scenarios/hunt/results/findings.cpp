@@ -61,8 +61,8 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     FailureKind* kind = find_kind(result_.kinds, failure);
     // Only the first shard runs the corpus. The others rely on its files.
     if (!kind && options_.shard.index > 0) {
-        const KeptFailure* kept = find_open(options_.corpus, failure);
-        if (kept) kind = &add_known(*kept, failure, outcome);
+        const CorpusEntry* corpus_entry = find_open(options_.corpus, failure);
+        if (corpus_entry) kind = &add_known(*corpus_entry, failure, outcome);
     }
     if (!kind) kind = &add_kind(failure, options_.source.plan(seed), outcome);
     const auto shortest = shortest_.find(failure.signature);
@@ -83,32 +83,32 @@ void Findings::add_open(std::uint64_t seed, const Outcome& outcome) {
     }
 }
 
-void Findings::add_replayed(const KeptFailure& kept, const Outcome& outcome) {
+void Findings::add_replayed(const CorpusEntry& corpus_entry, const Outcome& outcome) {
     ++result_.replayed;
-    ++result_.corpus[std::string(to_string(standing_of(kept, outcome)))];
+    ++result_.corpus[std::string(to_string(corpus_status_of(corpus_entry, outcome)))];
     if (outcome.failures.empty()) return;
     const auto recorded =
-        std::ranges::find(outcome.failures, kept.failure.signature, &Failure::signature);
+        std::ranges::find(outcome.failures, corpus_entry.failure.signature, &Failure::signature);
     const bool is_recorded = recorded != outcome.failures.end();
     const Failure& failure = is_recorded ? *recorded : outcome.failures.front();
     if (find_kind(result_.kinds, failure)) return;
     if (is_recorded) {
-        add_known(kept, failure, outcome);
+        add_known(corpus_entry, failure, outcome);
         return;
     }
-    add_kind(failure, kept.plan, outcome);
+    add_kind(failure, corpus_entry.plan, outcome);
     report();
 }
 
-FailureKind& Findings::add_known(const KeptFailure& kept, const Failure& failure,
+FailureKind& Findings::add_known(const CorpusEntry& corpus_entry, const Failure& failure,
                                  const Outcome& outcome) {
     return result_.kinds.emplace_back(FailureKind{.failure = failure,
                                                   .trace_hash = outcome.trace_hash,
-                                                  .reproduce = "assize replay " + kept.path,
-                                                  .plan_file = kept.path,
+                                                  .reproduce = "assize replay " + corpus_entry.path,
+                                                  .plan_file = corpus_entry.path,
                                                   .was_known = true,
-                                                  .faults = kept.plan.faults.size(),
-                                                  .faults_found = kept.plan.faults.size()});
+                                                  .faults = corpus_entry.plan.faults.size(),
+                                                  .faults_found = corpus_entry.plan.faults.size()});
 }
 
 void Findings::add_difference(const Plan& plan, const Outcome& first, const Outcome& second) {
@@ -147,11 +147,11 @@ std::string Findings::origin_of(const FailureKind& kind) const {
 /// A failure that cannot be written is not lost: the result has its seed.
 void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string& note) {
     if (kind.failure.signature.ends_with(kNotAsExpected)) return;  // The scenario has it all.
-    const auto kept = keep(options_.keep_in, plan, kind.failure, note);
-    if (kept) {
-        kind.plan_file = *kept;
+    const auto corpus_entry = keep(options_.keep_in, plan, kind.failure, note);
+    if (corpus_entry) {
+        kind.plan_file = *corpus_entry;
     } else {
-        result_.errors.push_back(kept.error());
+        result_.errors.push_back(corpus_entry.error());
     }
 }
 

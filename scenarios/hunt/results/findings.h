@@ -18,7 +18,7 @@ public:
     explicit Findings(const HuntOptions& options);
 
     void add_fresh(std::uint64_t seed, const Outcome& outcome);
-    void add_replayed(const KeptFailure& kept, const Outcome& outcome);
+    void add_replayed(const CorpusEntry& corpus_entry, const Outcome& outcome);
     /// Adds a run whose trace was another one when it was run again.
     void add_difference(const Plan& plan, const Outcome& first, const Outcome& second);
     /// Replaces the plan of a kind by a smaller one.
@@ -41,7 +41,8 @@ private:
     };
 
     FailureKind& add_kind(const Failure& failure, const Plan& plan, const Outcome& outcome);
-    FailureKind& add_known(const KeptFailure& kept, const Failure& failure, const Outcome& outcome);
+    FailureKind& add_known(const CorpusEntry& corpus_entry, const Failure& failure,
+                           const Outcome& outcome);
     std::string origin_of(const FailureKind& kind) const;
     void keep_plan(FailureKind& kind, const Plan& plan, const std::string& note);
     void report() const;

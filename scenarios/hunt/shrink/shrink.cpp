@@ -45,7 +45,7 @@ Shrunk Shrinker::go() {
     Plan before = shrunk_.plan;
     do {
         before = shrunk_.plan;
-        for (const Simplification& each : time_savers()) simplify(each);
+        for (const Simplification& each : shortening_simplifications()) simplify(each);
         for (const Parts& each : all_parts()) remove(each);
         for (const Simplification& each : clarifications()) simplify(each);
     } while (shrunk_.plan != before && !trials_.is_over());

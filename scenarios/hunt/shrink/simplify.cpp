@@ -4,7 +4,7 @@
 
 namespace assize::scenarios {
 
-std::span<const Simplification> time_savers() {
+std::span<const Simplification> shortening_simplifications() {
     static constexpr std::array kAll{
         Simplification{.name = "end earlier", .candidates = end_earlier},
         Simplification{.name = "begin earlier", .candidates = begin_earlier},
@@ -19,7 +19,7 @@ std::span<const Simplification> clarifications() {
         Simplification{.name = "clients", .candidates = simplify_clients},
         Simplification{.name = "cluster", .candidates = reset_cluster},
         Simplification{.name = "targets", .candidates = name_targets, .runs_plan = true},
-        Simplification{.name = "single messages", .candidates = single_out},
+        Simplification{.name = "single messages", .candidates = narrow_rules},
         Simplification{.name = "times of faults", .candidates = round_fault_times},
         Simplification{.name = "times of records", .candidates = round_send_times},
         Simplification{.name = "other seeds", .candidates = remove_faults_and_reseed},

@@ -35,7 +35,7 @@ std::vector<Plan> round_send_times(const Plan& plan);
 /// Replaces roles by the processes that had them, and events by the times at which they occurred.
 std::vector<Plan> name_targets(const Plan& plan);
 /// Replaces rules for all messages or disk operations by rules for the nth one.
-std::vector<Plan> single_out(const Plan& plan);
+std::vector<Plan> narrow_rules(const Plan& plan);
 /// Removes faults and changes the seed. Without a fault all later latencies differ, so a failure
 /// that needs an unlikely coincidence can disappear with any fault, needed or not.
 std::vector<Plan> remove_faults_and_reseed(const Plan& plan);
@@ -50,7 +50,7 @@ std::vector<Plan> reset_cluster(const Plan& plan);
 std::vector<Plan> simplify_clients(const Plan& plan);
 
 /// Returns the simplifications that save time for later runs.
-std::span<const Simplification> time_savers();
+std::span<const Simplification> shortening_simplifications();
 /// Returns all others.
 std::span<const Simplification> clarifications();
 

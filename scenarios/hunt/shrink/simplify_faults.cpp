@@ -91,7 +91,7 @@ std::vector<Plan> name_targets(const Plan& plan) {
     return plans;
 }
 
-std::vector<Plan> single_out(const Plan& plan) {
+std::vector<Plan> narrow_rules(const Plan& plan) {
     constexpr std::uint64_t kNthMost = 3;
     std::vector<Plan> plans;
     for (std::size_t i = 0; i < plan.faults.size(); ++i) {

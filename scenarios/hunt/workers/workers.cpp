@@ -36,7 +36,7 @@ public:
           seats_(static_cast<std::size_t>(std::max(options.count, 1))) {}
 
     bool has_room() const {
-        return std::ranges::any_of(seats_, [](const Seat& seat) { return !seat.task; });
+        return std::ranges::any_of(seats_, [](const WorkerSlot& seat) { return !seat.task; });
     }
     void give(std::uint64_t job);
     std::optional<Done> take(const std::function<bool()>& interrupted);
@@ -47,29 +47,30 @@ private:
         Stopwatch begun = {};
         int kills = 0;  // Processes that were killed from outside while they ran it.
     };
-    struct Seat {
+    struct WorkerSlot {
         std::unique_ptr<WorkerProcess> process = nullptr;
         std::optional<Task> task = std::nullopt;  // None: free.
     };
 
-    void begin(Seat& seat);
+    void begin(WorkerSlot& seat);
     void wait_for_news() const;
-    std::optional<Outcome> look_at(Seat& seat);
-    std::optional<Outcome> bury(Seat& seat);
-    std::optional<Outcome> stop_if_too_long(Seat& seat) const;
+    std::optional<Outcome> look_at(WorkerSlot& seat);
+    std::optional<Outcome> bury(WorkerSlot& seat);
+    std::optional<Outcome> stop_if_too_long(WorkerSlot& seat) const;
 
     const Options options_;
     const WorkerJobs jobs_;
-    std::vector<Seat> seats_;
+    std::vector<WorkerSlot> seats_;
 };
 
 void Workers::Impl::give(std::uint64_t job) {
-    const auto seat = std::ranges::find_if(seats_, [](const Seat& each) { return !each.task; });
+    const auto seat =
+        std::ranges::find_if(seats_, [](const WorkerSlot& each) { return !each.task; });
     INVARIANT(seat != seats_.end(), "give() requires has_room()");
     // All processes are forked at once, so that they have the same memory.
-    const bool is_first =
-        std::ranges::none_of(seats_, [](const Seat& each) { return each.process != nullptr; });
-    for (Seat& each : seats_) {
+    const bool is_first = std::ranges::none_of(
+        seats_, [](const WorkerSlot& each) { return each.process != nullptr; });
+    for (WorkerSlot& each : seats_) {
         if (is_first) each.process = std::make_unique<WorkerProcess>(jobs_);
     }
     seat->task = Task{.job = job};
@@ -77,7 +78,7 @@ void Workers::Impl::give(std::uint64_t job) {
 }
 
 /// Sends the task to the process of this seat, or to a new one if that has ended.
-void Workers::Impl::begin(Seat& seat) {
+void Workers::Impl::begin(WorkerSlot& seat) {
     seat.task->begun = Stopwatch();
     if (seat.process && seat.process->give(seat.task->job)) return;
     seat.process = std::make_unique<WorkerProcess>(jobs_);
@@ -85,10 +86,11 @@ void Workers::Impl::begin(Seat& seat) {
 }
 
 std::optional<Workers::Done> Workers::Impl::take(const std::function<bool()>& interrupted) {
-    while (std::ranges::any_of(seats_, [](const Seat& seat) { return seat.task.has_value(); })) {
+    while (
+        std::ranges::any_of(seats_, [](const WorkerSlot& seat) { return seat.task.has_value(); })) {
         if (interrupted && interrupted()) return std::nullopt;
         wait_for_news();
-        for (Seat& seat : seats_) {
+        for (WorkerSlot& seat : seats_) {
             if (!seat.task) continue;
             std::optional<Outcome> outcome = look_at(seat);
             if (!outcome) outcome = stop_if_too_long(seat);
@@ -102,7 +104,7 @@ std::optional<Workers::Done> Workers::Impl::take(const std::function<bool()>& in
 
 void Workers::Impl::wait_for_news() const {
     std::vector<pollfd> sockets;
-    for (const Seat& seat : seats_) {
+    for (const WorkerSlot& seat : seats_) {
         if (!seat.task) continue;
         sockets.push_back({.fd = seat.process->descriptor(), .events = POLLIN, .revents = 0});
     }
@@ -110,7 +112,7 @@ void Workers::Impl::wait_for_news() const {
 }
 
 /// Returns none if the task is still running.
-std::optional<Outcome> Workers::Impl::look_at(Seat& seat) {
+std::optional<Outcome> Workers::Impl::look_at(WorkerSlot& seat) {
     WorkerProcess::Answer answer = seat.process->read();
     switch (answer.kind) {
         case WorkerProcess::Answer::Kind::kNotYet: return std::nullopt;
@@ -121,7 +123,7 @@ std::optional<Outcome> Workers::Impl::look_at(Seat& seat) {
 }
 
 /// Returns none if the task was not the reason for the end of its process, and was begun again.
-std::optional<Outcome> Workers::Impl::bury(Seat& seat) {
+std::optional<Outcome> Workers::Impl::bury(WorkerSlot& seat) {
     const WorkerProcess::Death death = seat.process->death();
     seat.process.reset();
     if (!death.from_outside) return crashed(death.message);
@@ -133,7 +135,7 @@ std::optional<Outcome> Workers::Impl::bury(Seat& seat) {
                    .why = fmt::format("its process was killed {} times", kMaxKills)};
 }
 
-std::optional<Outcome> Workers::Impl::stop_if_too_long(Seat& seat) const {
+std::optional<Outcome> Workers::Impl::stop_if_too_long(WorkerSlot& seat) const {
     if (seat.task->begun.elapsed_ns() < options_.wall_seconds * kSecondNs) return std::nullopt;
     seat.process.reset();
     return Outcome{.ending = Outcome::Ending::kOverLimit,

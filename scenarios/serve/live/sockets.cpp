@@ -55,7 +55,7 @@ void Sockets::accept(std::size_t index, const ServedBroker& broker) {
         if (clients_.size() <= clients_max_) continue;
         // The oldest connection without a request makes room: at the latest the new one.
         const auto silent = std::ranges::find_if(
-            clients_, [](const auto& each) { return !each.second.has_spoken(); });
+            clients_, [](const auto& each) { return !each.second.has_received_frame(); });
         drop(silent->first, DropReason::kTooManyConnections);
     }
 }

@@ -52,12 +52,12 @@ ClientProcesses::Client& ClientProcesses::client(std::string_view client_id) {
 }
 
 sim::Incarnation ClientProcesses::nth(Client& client, std::size_t index) {
-    if (index < client.lives.size()) return client.lives[index];
+    if (index < client.incarnations.size()) return client.incarnations[index];
     const auto name = index == 0 ? client.name : fmt::format("{}.{}", client.name, index + 1);
     sim::Process& process = host_.start(name, [this](sim::Fiber& fiber) {
         ending_.wait_until(fiber, sim::Deadline::never(), [this] { return ended_; });
     });
-    return client.lives.emplace_back(process.incarnation());
+    return client.incarnations.emplace_back(process.incarnation());
 }
 
 }  // namespace assize::scenarios::serve

@@ -32,7 +32,7 @@ public:
 private:
     struct Client {
         std::string name;
-        std::vector<sim::Incarnation> lives = {};
+        std::vector<sim::Incarnation> incarnations = {};
         std::size_t producers = 0;
         std::size_t consumers = 0;
     };

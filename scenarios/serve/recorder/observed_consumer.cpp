@@ -40,7 +40,7 @@ void ObservedConsumer::deliver(const model::TopicPartition& partition, model::Of
         setup_.topics.push_back(partition.topic);
     }
     const auto [next, is_new] = next_.try_emplace(partition, from);
-    if (is_new || next->second != from) emit_assigned(life_, partition, from);
+    if (is_new || next->second != from) emit_assigned(incarnation_, partition, from);
 
     std::vector<model::client::AbortedTransaction> aborted;
     if (setup_.reads_committed && fetched.aborted_transactions) {
@@ -54,7 +54,7 @@ void ObservedConsumer::deliver(const model::TopicPartition& partition, model::Of
         const auto some = records.take(kRecordsAtOnce);
         if (!some || some->empty()) break;
         for (const model::wire::Record& record : *some) {
-            emit_delivered(life_, partition, names_.labelled(partition, record));
+            emit_delivered(incarnation_, partition, names_.labelled(partition, record));
         }
         delivered_ += std::ssize(*some);
     }

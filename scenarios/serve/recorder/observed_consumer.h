@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "checkers/core/setup.h"
+#include "checkers/core/run_config.h"
 #include "model/wire/messages/fetch.h"
 #include "scenarios/serve/recorder/record_names.h"
 #include "scenarios/serve/recorder/topic_names.h"
@@ -18,14 +18,14 @@ namespace assize::scenarios::serve {
 class ObservedConsumer {
 public:
     /// Requires: `names` and `topics` outlive this object.
-    ObservedConsumer(sim::Incarnation life, checkers::ConsumerSetup setup, const RecordNames& names,
-                     const TopicNames& topics)
-        : life_(life), setup_(std::move(setup)), names_(names), topics_(topics) {}
+    ObservedConsumer(sim::Incarnation incarnation, checkers::ConsumerSetup setup,
+                     const RecordNames& names, const TopicNames& topics)
+        : incarnation_(incarnation), setup_(std::move(setup)), names_(names), topics_(topics) {}
 
     void on_fetched(model::BrokerId broker, const model::wire::FetchRequest& request,
                     const model::wire::FetchResponse& response);
 
-    const sim::Incarnation& incarnation() const { return life_; }
+    const sim::Incarnation& incarnation() const { return incarnation_; }
     /// Its topics are those of which it has got records.
     const checkers::ConsumerSetup& setup() const { return setup_; }
     std::int64_t delivered() const { return delivered_; }
@@ -35,7 +35,7 @@ private:
     void deliver(const model::TopicPartition& partition, model::Offset from,
                  const model::wire::FetchResponse::Response::Partition& fetched);
 
-    sim::Incarnation life_;
+    sim::Incarnation incarnation_;
     checkers::ConsumerSetup setup_;
     const RecordNames& names_;
     const TopicNames& topics_;

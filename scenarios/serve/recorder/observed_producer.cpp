@@ -10,13 +10,13 @@
 
 namespace assize::scenarios::serve {
 
-ObservedProducer::ObservedProducer(sim::Incarnation life, checkers::ProducerSetup setup,
+ObservedProducer::ObservedProducer(sim::Incarnation incarnation, checkers::ProducerSetup setup,
                                    RecordNames& names)
-    : life_(life),
+    : incarnation_(incarnation),
       setup_(std::move(setup)),
-      name_(life.process().simulation().trace().intern(setup_.name)),
+      name_(incarnation.process().simulation().trace().intern(setup_.name)),
       names_(names),
-      transactions_(life, setup_.transactional_id) {}
+      transactions_(incarnation, setup_.transactional_id) {}
 
 template <class Fact>
 void ObservedProducer::emit(const Fact& fact, const ObservedBatch& batch) const {
@@ -27,7 +27,7 @@ void ObservedProducer::emit(const Fact& fact, const ObservedBatch& batch) const 
         }
         runs.back().end += 1;
     }
-    life_.emit(fact, {.changed = sim::Changed::kYes, .subjects = runs});
+    incarnation_.emit(fact, {.changed = sim::Changed::kYes, .subjects = runs});
 }
 
 const ObservedBatch& ObservedProducer::on_sent(const model::TopicPartition& partition,
@@ -76,7 +76,7 @@ void ObservedProducer::invoke(std::int64_t number, const ObservedBatch& batch,
                               const model::wire::Record& record) {
     Send& send = send_at(number);
     send = {.batch = &batch,
-            .at = life_.process().simulation().now(),
+            .at = incarnation_.process().simulation().now(),
             .key = printable_key(record),
             .value_bytes = record.value ? static_cast<std::int32_t>(record.value->size()) : 0};
     const std::string value = fmt::format("{}/{}", setup_.name, number);
@@ -89,8 +89,8 @@ void ObservedProducer::invoke(std::int64_t number, const ObservedBatch& batch,
     if (const auto stamp = view.producer(); stamp && view.is_transactional()) {
         fact.transaction = transactions_.join(*stamp);
     }
-    life_.emit(fact,
-               {.changed = sim::Changed::kYes, .subjects = {{"send", name_, number, number + 1}}});
+    incarnation_.emit(
+        fact, {.changed = sim::Changed::kYes, .subjects = {{"send", name_, number, number + 1}}});
 }
 
 void ObservedProducer::on_acknowledged(const ObservedBatch& batch,
@@ -134,17 +134,17 @@ void ObservedProducer::end(std::int64_t number, std::optional<std::int64_t> offs
     const std::string partition = to_string(send.batch->partition);
     std::vector<sim::Subject> subjects{{"send", name_, number, number + 1}};
     if (offset) {
-        const sim::NameId place = life_.process().simulation().trace().intern(partition);
+        const sim::NameId place = incarnation_.process().simulation().trace().intern(partition);
         subjects.push_back({"records", place, *offset, *offset + 1});
     }
     const auto outcome = send.acknowledged ? model::SendOutcome::kOk : model::SendOutcome::kInfo;
-    life_.emit(model::SendEnded{.send = number,
-                                .value = fmt::format("{}/{}", setup_.name, number),
-                                .outcome = outcome,
-                                .partition = partition,
-                                .offset = offset,
-                                .error = send.acknowledged ? "" : send.error},
-               {.changed = sim::Changed::kYes, .subjects = subjects});
+    incarnation_.emit(model::SendEnded{.send = number,
+                                       .value = fmt::format("{}/{}", setup_.name, number),
+                                       .outcome = outcome,
+                                       .partition = partition,
+                                       .offset = offset,
+                                       .error = send.acknowledged ? "" : send.error},
+                      {.changed = sim::Changed::kYes, .subjects = subjects});
 }
 
 ObservedProducer::Send& ObservedProducer::send_at(std::int64_t number) {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/core/setup.h"
+#include "checkers/core/run_config.h"
 #include "model/facts/trial.h"
 #include "scenarios/serve/recorder/observed_transactions.h"
 #include "scenarios/serve/recorder/send_numbers.h"
@@ -30,7 +30,8 @@ public:
     };
 
     /// Requires: `names` outlives this object.
-    ObservedProducer(sim::Incarnation life, checkers::ProducerSetup setup, RecordNames& names);
+    ObservedProducer(sim::Incarnation incarnation, checkers::ProducerSetup setup,
+                     RecordNames& names);
 
     /// Notes an attempt to send `bytes`, a valid batch with these records.
     /// Checkers tell batches apart by their checksums. So a batch without a producer id that
@@ -46,7 +47,7 @@ public:
     /// Ends the open sends with an unknown outcome.
     void finish();
 
-    const sim::Incarnation& incarnation() const { return life_; }
+    const sim::Incarnation& incarnation() const { return incarnation_; }
     const checkers::ProducerSetup& setup() const { return setup_; }
     const std::vector<Send>& sends() const { return sends_; }
     ObservedTransactions& transactions() { return transactions_; }
@@ -62,7 +63,7 @@ private:
     Send& send_at(std::int64_t number);
     std::int8_t acks() const { return static_cast<std::int8_t>(setup_.acks); }
 
-    sim::Incarnation life_;
+    sim::Incarnation incarnation_;
     checkers::ProducerSetup setup_;
     sim::NameId name_;
     RecordNames& names_;

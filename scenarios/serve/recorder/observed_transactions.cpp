@@ -7,9 +7,9 @@ namespace assize::scenarios::serve {
 
 template <class Fact>
 void ObservedTransactions::emit(const Fact& fact, std::int64_t epoch) const {
-    const sim::NameId name = life_.process().simulation().trace().intern(id_);
-    life_.emit(fact, {.changed = sim::Changed::kYes,
-                      .subjects = {{"transaction", name, epoch, epoch + 1}}});
+    const sim::NameId name = incarnation_.process().simulation().trace().intern(id_);
+    incarnation_.emit(fact, {.changed = sim::Changed::kYes,
+                             .subjects = {{"transaction", name, epoch, epoch + 1}}});
 }
 
 std::int64_t ObservedTransactions::join(const model::wire::ProducerStamp& stamp) {

@@ -15,7 +15,8 @@ namespace assize::scenarios::serve {
 /// successful EndTxn. After an error its outcome stays unknown.
 class ObservedTransactions {
 public:
-    ObservedTransactions(sim::Incarnation life, std::string id) : life_(life), id_(std::move(id)) {}
+    ObservedTransactions(sim::Incarnation incarnation, std::string id)
+        : incarnation_(incarnation), id_(std::move(id)) {}
 
     /// Returns the number of the transaction that a new record belongs to, from 1.
     std::int64_t join(const model::wire::ProducerStamp& stamp);
@@ -40,7 +41,7 @@ private:
     template <class Fact>
     void emit(const Fact& fact, std::int64_t epoch) const;
 
-    sim::Incarnation life_;
+    sim::Incarnation incarnation_;
     std::string id_;
     std::map<std::int64_t, Open> open_;  // By epoch: a fenced producer may still be at work.
     std::int64_t count_ = 0;

@@ -35,10 +35,10 @@ void ConsumerWorkload::run(sim::Fiber& fiber) {
     }
 }
 
-void ConsumerWorkload::hand_over(const sim::Incarnation& life,
+void ConsumerWorkload::hand_over(const sim::Incarnation& incarnation,
                                  const model::client::PartitionRecords& some) {
     for (const model::wire::Record& record : some.records) {
-        emit_delivered(life, some.partition, record);
+        emit_delivered(incarnation, some.partition, record);
         delivered_ += 1;
     }
 }

@@ -71,10 +71,10 @@ void GroupMember::poll(sim::Fiber& fiber) {
     note_progress(fiber);
 }
 
-void GroupMember::deliver(const sim::Incarnation& life, const Records& records) {
+void GroupMember::deliver(const sim::Incarnation& incarnation, const Records& records) {
     for (const model::client::PartitionRecords& some : records) {
         for (const model::wire::Record& record : some.records) {
-            emit_delivered(life, some.partition, record);
+            emit_delivered(incarnation, some.partition, record);
             state_.delivered += 1;
         }
     }

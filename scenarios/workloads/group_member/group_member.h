@@ -48,7 +48,7 @@ private:
 
     void subscribe();
     void poll(sim::Fiber& fiber);
-    void deliver(const sim::Incarnation& life, const Records& records);
+    void deliver(const sim::Incarnation& incarnation, const Records& records);
     bool commit_first(sim::Fiber& fiber, const Records& records);
     void read_again(const Records& records);
     bool commits_processed() const;

@@ -12,9 +12,9 @@ MemberWorkload::MemberWorkload(const ConsumerPlan& plan, model::config::Consumer
     : plan_(plan), config_(std::move(config)), bootstrap_(std::move(bootstrap)), bug_(bug) {}
 
 void MemberWorkload::use_clients(sim::Fiber& fiber) {
-    GroupMember life(
+    GroupMember member(
         fiber, {.plan = plan_, .config = config_, .bootstrap = bootstrap_, .bug = bug_}, state_);
-    life.run(fiber);
+    member.run(fiber);
 }
 
 }  // namespace assize::scenarios

@@ -58,10 +58,10 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
     if (committed && transform_all(fiber, *polled)) note_progress(fiber);
 }
 
-void PipelineWorker::deliver(const sim::Incarnation& life, const Records& records) {
+void PipelineWorker::deliver(const sim::Incarnation& incarnation, const Records& records) {
     for (const model::client::PartitionRecords& some : records) {
         for (const model::wire::Record& record : some.records) {
-            emit_delivered(life, some.partition, record);
+            emit_delivered(incarnation, some.partition, record);
             lasting_.state.delivered += 1;
         }
     }

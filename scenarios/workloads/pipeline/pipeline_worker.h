@@ -60,7 +60,7 @@ private:
     void on_partitions_lost(sim::Fiber& fiber, const Partitions& partitions) override;
 
     void poll(sim::Fiber& fiber);
-    void deliver(const sim::Incarnation& life, const Records& records);
+    void deliver(const sim::Incarnation& incarnation, const Records& records);
     Partitions take_partitions_to_restore(sim::Fiber& fiber);
     bool transform_all(sim::Fiber& fiber, const Records& records);
     bool transform(sim::Fiber& fiber, const model::TopicPartition& partition,

@@ -14,14 +14,15 @@ PipelineWorkload::PipelineWorkload(const PipelinePlan& plan, Setup setup)
 
 void PipelineWorkload::use_clients(sim::Fiber& fiber) {
     journal_.give_up_open(fiber.incarnation());
-    PipelineWorker life(fiber,
-                        {.plan = plan_,
-                         .consumer = setup_.consumer,
-                         .producer = setup_.producer,
-                         .bootstrap = setup_.bootstrap,
-                         .bug = setup_.bug},
-                        {.state = state_, .journal = journal_, .aborts = aborts_, .sends = sends_});
-    life.run(fiber);
+    PipelineWorker worker(
+        fiber,
+        {.plan = plan_,
+         .consumer = setup_.consumer,
+         .producer = setup_.producer,
+         .bootstrap = setup_.bootstrap,
+         .bug = setup_.bug},
+        {.state = state_, .journal = journal_, .aborts = aborts_, .sends = sends_});
+    worker.run(fiber);
 }
 
 }  // namespace assize::scenarios

@@ -78,21 +78,21 @@ void ProducerWorkload::send(sim::Fiber& fiber, model::client::Producer& producer
     send.repeats = attempt.first_send;
     // The value also contains the first send of the same record.
     if (attempt.first_send) send.text = "again " + journal_.identity_of(*attempt.first_send);
-    const sim::Incarnation life = fiber.incarnation();
+    const sim::Incarnation incarnation = fiber.incarnation();
     journal_.send(fiber, producer, std::move(send),
-                  [this, life, number, attempt](const model::client::SendResult& result) {
+                  [this, incarnation, number, attempt](const model::client::SendResult& result) {
                       if (!plan_.resend) return;
-                      if (!result) resend_later(life, number, attempt);
+                      if (!result) resend_later(incarnation, number, attempt);
                       changed_.notify_all();
                   });
 }
 
-void ProducerWorkload::resend_later(const sim::Incarnation& life, std::int64_t number,
+void ProducerWorkload::resend_later(const sim::Incarnation& incarnation, std::int64_t number,
                                     Attempt attempt) {
     if (attempt.retries == plan_.resend->times) return;
     attempt.retries += 1;
     if (!attempt.first_send) attempt.first_send = number;
-    resends_.push_back({.due = life.process().simulation().now() + plan_.resend->after,
+    resends_.push_back({.due = incarnation.process().simulation().now() + plan_.resend->after,
                         .attempt = std::move(attempt)});
 }
 

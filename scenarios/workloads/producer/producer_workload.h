@@ -56,7 +56,7 @@ private:
     std::optional<sim::Instant> next_due() const;
     Attempt take_next();
     void send(sim::Fiber& fiber, model::client::Producer& producer, const Attempt& attempt);
-    void resend_later(const sim::Incarnation& life, std::int64_t number, Attempt attempt);
+    void resend_later(const sim::Incarnation& incarnation, std::int64_t number, Attempt attempt);
 
     const ProducerPlan& plan_;
     const model::config::ProducerConfig config_;

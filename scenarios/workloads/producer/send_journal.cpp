@@ -54,8 +54,8 @@ std::string SendJournal::identity_of(std::int64_t number) const {
 
 bool SendJournal::send(sim::Fiber& fiber, model::client::Producer& producer, JournalSend send,
                        Done done) {
-    const sim::Incarnation life = fiber.incarnation();
-    emit_invoked(life, send);
+    const sim::Incarnation incarnation = fiber.incarnation();
+    emit_invoked(incarnation, send);
     std::string value = identity_of(send.number);
     if (!send.text.empty()) value += " " + send.text;
     model::client::ProducerRecord record{.topic = std::move(send.topic),
@@ -66,10 +66,10 @@ bool SendJournal::send(sim::Fiber& fiber, model::client::Producer& producer, Jou
     record.number = send.number;
     std::string& partition = open_[send.number];
     if (send.partition) partition = to_string(model::TopicPartition{record.topic, *send.partition});
-    const auto on_end = [this, life, number = send.number,
+    const auto on_end = [this, incarnation, number = send.number,
                          done = std::move(done)](const model::client::SendResult& result) {
-        if (!life.alive()) return;
-        on_result(life, number, result);
+        if (!incarnation.alive()) return;
+        on_result(incarnation, number, result);
         if (done) done(result);
     };
     const auto taken = producer.send(fiber, record, on_end);
@@ -77,22 +77,22 @@ bool SendJournal::send(sim::Fiber& fiber, model::client::Producer& producer, Jou
     return taken.has_value();
 }
 
-void SendJournal::emit_invoked(const sim::Incarnation& life, const JournalSend& send) const {
+void SendJournal::emit_invoked(const sim::Incarnation& incarnation, const JournalSend& send) const {
     const std::string value = identity_of(send.number);
-    const sim::NameId name = life.process().simulation().trace().intern(process_);
-    life.emit(SendInvoked{.send = send.number,
-                          .topic = send.topic,
-                          .partition = send.partition,
-                          .key = send.key,
-                          .value = value,
-                          .acks = static_cast<std::int8_t>(acks_),
-                          .repeats = send.repeats,
-                          .transaction = send.transaction},
-              {.changed = sim::Changed::kYes,
-               .subjects = {{"send", name, send.number, send.number + 1}}});
+    const sim::NameId name = incarnation.process().simulation().trace().intern(process_);
+    incarnation.emit(SendInvoked{.send = send.number,
+                                 .topic = send.topic,
+                                 .partition = send.partition,
+                                 .key = send.key,
+                                 .value = value,
+                                 .acks = static_cast<std::int8_t>(acks_),
+                                 .repeats = send.repeats,
+                                 .transaction = send.transaction},
+                     {.changed = sim::Changed::kYes,
+                      .subjects = {{"send", name, send.number, send.number + 1}}});
 }
 
-void SendJournal::on_result(const sim::Incarnation& life, std::int64_t number,
+void SendJournal::on_result(const sim::Incarnation& incarnation, std::int64_t number,
                             const model::client::SendResult& result) {
     const std::string value = identity_of(number);
     SendEnded fact{.send = number,
@@ -112,30 +112,30 @@ void SendJournal::on_result(const sim::Incarnation& life, std::int64_t number,
         fact.error = model::wire::to_string(result.error().code);
     }
     fact.partition = partition;
-    end(life, fact);
+    end(incarnation, fact);
 }
 
-void SendJournal::give_up_open(const sim::Incarnation& life) {
+void SendJournal::give_up_open(const sim::Incarnation& incarnation) {
     while (!open_.empty()) {
         const auto [number, partition] = *open_.begin();
         const std::string value = identity_of(number);
-        end(life, {.send = number,
-                   .value = value,
-                   .outcome = SendOutcome::kInfo,
-                   .partition = partition,
-                   .offset = std::nullopt,
-                   .error = "CLIENT_CRASHED"});
+        end(incarnation, {.send = number,
+                          .value = value,
+                          .outcome = SendOutcome::kInfo,
+                          .partition = partition,
+                          .offset = std::nullopt,
+                          .error = "CLIENT_CRASHED"});
     }
 }
 
-void SendJournal::end(const sim::Incarnation& life, const SendEnded& fact) {
-    sim::Trace& trace = life.process().simulation().trace();
+void SendJournal::end(const sim::Incarnation& incarnation, const SendEnded& fact) {
+    sim::Trace& trace = incarnation.process().simulation().trace();
     std::vector<sim::Subject> subjects{{"send", trace.intern(process_), fact.send, fact.send + 1}};
     if (fact.offset) {
         subjects.push_back(
             {"records", trace.intern(fact.partition), *fact.offset, *fact.offset + 1});
     }
-    life.emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
+    incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
     open_.erase(fact.send);
 }
 

@@ -50,7 +50,7 @@ public:
     bool send(sim::Fiber& fiber, model::client::Producer& producer, JournalSend send,
               Done done = {});
     /// Ends the sends of an earlier incarnation of the process with an unknown outcome.
-    void give_up_open(const sim::Incarnation& life);
+    void give_up_open(const sim::Incarnation& incarnation);
 
     /// Returns "<process>/<number>", the part of a record's value that is unique.
     std::string identity_of(std::int64_t number) const;
@@ -59,10 +59,10 @@ public:
     std::int64_t acknowledged() const { return acknowledged_; }
 
 private:
-    void emit_invoked(const sim::Incarnation& life, const JournalSend& send) const;
-    void on_result(const sim::Incarnation& life, std::int64_t number,
+    void emit_invoked(const sim::Incarnation& incarnation, const JournalSend& send) const;
+    void on_result(const sim::Incarnation& incarnation, std::int64_t number,
                    const model::client::SendResult& result);
-    void end(const sim::Incarnation& life, const model::SendEnded& fact);
+    void end(const sim::Incarnation& incarnation, const model::SendEnded& fact);
 
     const std::string process_;
     const model::config::Acks acks_;

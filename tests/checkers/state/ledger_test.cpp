@@ -22,7 +22,7 @@ using model::SendOutcome;
 std::string offsets(const Script& script, const char* partition = "orders-0") {
     std::string text;
     const std::uint32_t number = script.ledger().find_partition(partition);
-    script.ledger().account().offsets(number).for_each(
+    script.ledger().record_index().offsets(number).for_each(
         [&](std::int64_t offset, const OffsetRow& row) {
             if (!text.empty()) text += " ";
             text += std::to_string(offset) + ":" + std::string(to_string(row.fate));
@@ -58,9 +58,9 @@ TEST(Ledger, a_record_that_was_read_is_in_no_batch_that_was_written_later) {
     script.batch(2, {1});
     script.append(2, 2, 0, 1, Script::Altered::kSilently);
     script.final_read(0, 1, {});
-    const auto places = script.ledger().account().places_of({0, 0});
-    ASSERT_EQ(places.size(), 1u);
-    EXPECT_EQ(script.ledger().logs().written()[places.front().written].leader_epoch, 0);
+    const auto locations = script.ledger().record_index().locations_of({0, 0});
+    ASSERT_EQ(locations.size(), 1u);
+    EXPECT_EQ(script.ledger().logs().written()[locations.front().written].leader_epoch, 0);
 }
 
 TEST(Ledger, a_batch_is_known_by_the_checksum_of_each_producer_epoch) {
@@ -72,9 +72,9 @@ TEST(Ledger, a_batch_is_known_by_the_checksum_of_each_producer_epoch) {
     script.identity(7, 1);
     script.again(1);
     script.append(1, 1, 0);
-    const auto places = script.ledger().account().places_of({0, 0});
-    ASSERT_EQ(places.size(), 1u);
-    EXPECT_EQ(places.front().offset, 0);
+    const auto locations = script.ledger().record_index().locations_of({0, 0});
+    ASSERT_EQ(locations.size(), 1u);
+    EXPECT_EQ(locations.front().offset, 0);
 }
 
 TEST(Ledger, a_batch_that_was_lost_replaces_no_record_that_was_read) {
@@ -93,7 +93,7 @@ TEST(Ledger, a_batch_that_was_lost_replaces_no_record_that_was_read) {
     script.truncate(1, 1, 0);
     script.delete_below(1);
     script.final_read(1, 1, {});
-    const auto* row = script.ledger().account().offsets(0).find(0);
+    const auto* row = script.ledger().record_index().offsets(0).find(0);
     ASSERT_TRUE(row);
     EXPECT_EQ(row->send.number, 0u);
 }
@@ -145,10 +145,10 @@ TEST(Ledger, a_batch_is_found_in_the_log_by_its_checksum) {
     script.batch(2, {1});
     script.append(1, 2, 0);
     script.append(1, 1, 1);
-    const auto& account = script.ledger().account();
+    const auto& record_index = script.ledger().record_index();
     const auto place_of = [&](std::uint32_t send) {
-        const auto places = account.places_of({0, send});
-        return places.size() == 1 ? places[0].offset : -1;
+        const auto locations = record_index.locations_of({0, send});
+        return locations.size() == 1 ? locations[0].offset : -1;
     };
     EXPECT_EQ(place_of(0), 1);
     EXPECT_EQ(place_of(1), 0);
@@ -163,7 +163,8 @@ TEST(Ledger, that_no_leader_wrote_a_batch_proves_that_its_sends_are_in_no_log) {
     script.give_up(2);
     script.final_read(0, 1, {{0, 0}});
     EXPECT_EQ(script.fate(1), SendFate::kNeverWritten);
-    EXPECT_EQ(script.ledger().account().row_of({0, 1}).because, "no leader ever wrote its batch");
+    EXPECT_EQ(script.ledger().record_index().row_of({0, 1}).because,
+              "no leader ever wrote its batch");
 }
 
 TEST(Ledger, a_send_in_no_batch_never_left_its_producer) {
@@ -172,7 +173,7 @@ TEST(Ledger, a_send_in_no_batch_never_left_its_producer) {
     script.send(1);
     script.end_send(1, SendOutcome::kInfo, std::nullopt, "REQUEST_TIMED_OUT");
     EXPECT_EQ(script.fate(1), SendFate::kNeverWritten);
-    EXPECT_EQ(script.ledger().account().row_of({0, 1}).because, "it never left its producer");
+    EXPECT_EQ(script.ledger().record_index().row_of({0, 1}).because, "it never left its producer");
 }
 
 TEST(Ledger, a_leader_that_alters_a_batch_says_which_one_it_was) {
@@ -185,12 +186,12 @@ TEST(Ledger, a_leader_that_alters_a_batch_says_which_one_it_was) {
     script.send(1);
     script.batch(2, {1});
     script.append(2, 2, 0, 1, Script::Altered::kAsTold);
-    const auto& account = script.ledger().account();
+    const auto& record_index = script.ledger().record_index();
     const auto& written = script.ledger().logs().written();
-    ASSERT_EQ(account.places_of({0, 0}).size(), 1u);
-    EXPECT_EQ(written[account.places_of({0, 0})[0].written].leader_epoch, 0);
-    ASSERT_EQ(account.places_of({0, 1}).size(), 1u);
-    EXPECT_EQ(written[account.places_of({0, 1})[0].written].leader_epoch, 1);
+    ASSERT_EQ(record_index.locations_of({0, 0}).size(), 1u);
+    EXPECT_EQ(written[record_index.locations_of({0, 0})[0].written].leader_epoch, 0);
+    ASSERT_EQ(record_index.locations_of({0, 1}).size(), 1u);
+    EXPECT_EQ(written[record_index.locations_of({0, 1})[0].written].leader_epoch, 1);
 }
 
 TEST(Ledger, where_a_log_alters_batches_silently_the_location_of_a_send_is_unknown) {
@@ -278,7 +279,7 @@ TEST(Ledger, an_offset_at_which_nobody_wrote_is_a_hole) {
     script.whole(0, 0);
     script.whole(1, 3);
     script.final_read(0, 5, {{0, 0}, {3, 1}});
-    const auto& holes = script.ledger().account().holes();
+    const auto& holes = script.ledger().record_index().holes();
     ASSERT_EQ(holes.size(), 2u);
     EXPECT_EQ(holes[0].begin, 1);
     EXPECT_EQ(holes[0].end, 3);

@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "checkers/core/setup.h"
+#include "checkers/core/run_config.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

@@ -442,13 +442,13 @@ std::string Script::status(std::string_view property) {
     return std::string(to_string(found.status)) + (found.promise == Promise::kPromised ? "*" : "");
 }
 
-const std::vector<GroupAccount>& Script::groups() {
+const std::vector<GroupSummary>& Script::groups() {
     return finish().groups;
 }
 
 ledger::SendFate Script::fate(std::int64_t number) const {
     const ledger::SendRef send = ledger_.sends().find(value_of(number));
-    return ledger_.account().row_of(send).fate;
+    return ledger_.record_index().row_of(send).fate;
 }
 
 // --- The trace.

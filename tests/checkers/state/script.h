@@ -133,7 +133,7 @@ public:
     ledger::SendFate fate(std::int64_t number) const;
 
     /// The records that groups processed, repeated and skipped. Nothing may be told afterwards.
-    const std::vector<GroupAccount>& groups();
+    const std::vector<GroupSummary>& groups();
 
     /// The answer about the run. Nothing may be told afterwards.
     const Verdict& finish();

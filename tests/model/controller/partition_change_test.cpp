@@ -10,9 +10,9 @@ namespace assize::model::controller {
 namespace {
 
 /// Brokers 1, 2 and 3 hold one partition; each function returns its new state.
-class PartitionStory : public ClusterState {
+class EventsOfPartition : public ClusterState {
 public:
-    explicit PartitionStory(std::int32_t min_isr = 1, bool elr = false) : ClusterState(3) {
+    explicit EventsOfPartition(std::int32_t min_isr = 1, bool elr = false) : ClusterState(3) {
         add_partition({1, 2, 3});
         config.min_insync_replicas = min_isr;
         if (elr) enable_elr();
@@ -78,7 +78,7 @@ private:
 
 // Semantics 2.9, without ELR.
 TEST(ElectionTest, the_first_in_sync_by_order_of_replicas_takes_over_and_the_last_one_stays_in) {
-    PartitionStory story;
+    EventsOfPartition story;
     EXPECT_EQ(story.leave(1), "replicas 1,2,3 isr 2,3 leader 2 epochs 1/1");
     EXPECT_EQ(story.leave(3), "replicas 1,2,3 isr 2 leader 2 epochs 1/2");
     EXPECT_EQ(story.leave(2), "replicas 1,2,3 isr 2 leader none epochs 2/3");
@@ -90,7 +90,7 @@ TEST(ElectionTest, the_first_in_sync_by_order_of_replicas_takes_over_and_the_las
 }
 
 TEST(ElectionTest, the_variant_that_elects_outside_the_isr_takes_the_first_who_is_up) {
-    PartitionStory story;
+    EventsOfPartition story;
     story.config.bug = PlantedBug::kElectOutsideIsr;
     story.leave(1);
     story.leave(3);
@@ -99,12 +99,12 @@ TEST(ElectionTest, the_variant_that_elects_outside_the_isr_takes_the_first_who_i
 }
 
 TEST(ElectionTest, an_isr_that_shrinks_is_no_new_leader_epoch) {
-    PartitionStory story;
+    EventsOfPartition story;
     EXPECT_EQ(story.leave(3), "replicas 1,2,3 isr 1,2 leader 1 epochs 0/1");
 }
 
 TEST(ElectionTest, operators_are_told_why_there_is_no_election) {
-    PartitionStory story;
+    EventsOfPartition story;
     EXPECT_EQ(story.elect(ElectionType::kPreferred), "ELECTION_NOT_NEEDED");
     EXPECT_EQ(story.elect(ElectionType::kUnclean), "ELECTION_NOT_NEEDED");
     story.leave(1);
@@ -115,7 +115,7 @@ TEST(ElectionTest, operators_are_told_why_there_is_no_election) {
 }
 
 TEST(ElectionTest, an_unclean_election_leaves_the_leader_alone_and_recovering) {
-    PartitionStory story;
+    EventsOfPartition story;
     story.leave(1);
     story.leave(2);
     story.leave(3);
@@ -129,7 +129,7 @@ TEST(ElectionTest, an_unclean_election_leaves_the_leader_alone_and_recovering) {
 }
 
 TEST(ElectionTest, a_topic_may_allow_unclean_elections_at_once) {
-    PartitionStory story;
+    EventsOfPartition story;
     story.set_topic_config("unclean.leader.election.enable", "true");
     story.leave(1);
     story.leave(2);
@@ -138,7 +138,7 @@ TEST(ElectionTest, a_topic_may_allow_unclean_elections_at_once) {
 }
 
 TEST(ElectionTest, nobody_leads_from_a_directory_that_is_offline) {
-    PartitionStory story;
+    EventsOfPartition story;
     wire::BrokerRegistrationChangeRecord record;
     record.broker_id = 2;
     record.broker_epoch = 20;
@@ -149,7 +149,7 @@ TEST(ElectionTest, nobody_leads_from_a_directory_that_is_offline) {
 
 // Semantics 2.10 (KIP-966), min ISR 2.
 TEST(ElrTest, a_replica_that_leaves_an_isr_that_is_too_small_stays_eligible) {
-    PartitionStory story(2, true);
+    EventsOfPartition story(2, true);
     EXPECT_EQ(story.leave(3), "replicas 1,2,3 isr 1,2 leader 1 epochs 0/1");
     EXPECT_EQ(story.leave(1), "replicas 1,2,3 isr 2 elr 1 leader 2 epochs 1/2");
     EXPECT_EQ(story.leave(2), "replicas 1,2,3 isr  elr 1,2 last 2 leader none epochs 2/3");
@@ -159,14 +159,14 @@ TEST(ElrTest, a_replica_that_leaves_an_isr_that_is_too_small_stays_eligible) {
 }
 
 TEST(ElrTest, a_replica_that_may_have_lost_data_is_not_eligible) {
-    PartitionStory story(2, true);
+    EventsOfPartition story(2, true);
     story.leave(3);
     story.leave(1);
     EXPECT_EQ(story.come_after_data_loss(1), "replicas 1,2,3 isr 2 leader 2 epochs 1/3");
 }
 
 TEST(ElrTest, the_last_leader_recovers_what_nobody_else_has) {
-    PartitionStory story(2, true);
+    EventsOfPartition story(2, true);
     story.leave(3);
     story.leave(1);
     story.leave(2);
@@ -179,7 +179,7 @@ TEST(ElrTest, the_last_leader_recovers_what_nobody_else_has) {
 
 // The new leader may lack records that the others have, so they are no longer eligible.
 TEST(ElrTest, an_unclean_election_leaves_no_other_replica_eligible) {
-    PartitionStory story(3, true);
+    EventsOfPartition story(3, true);
     story.leave(1);
     story.leave(2);
     EXPECT_EQ(story.leave(3), "replicas 1,2,3 isr  elr 1,2,3 last 3 leader none epochs 3/3");
@@ -190,7 +190,7 @@ TEST(ElrTest, an_unclean_election_leaves_no_other_replica_eligible) {
 
 // Semantics 2.13.
 TEST(ReassignmentTest, a_reassignment_completes_when_all_new_replicas_are_in_sync) {
-    PartitionStory story;
+    EventsOfPartition story;
     story.add_broker(4);
     EXPECT_EQ(story.reassign({4, 2, 1, 3}, {4}, {1, 3}),
               "replicas 4,2,1,3 isr 1,2,3 adding 4 removing 1,3 leader 1 epochs 0/1");
@@ -198,12 +198,12 @@ TEST(ReassignmentTest, a_reassignment_completes_when_all_new_replicas_are_in_syn
 }
 
 TEST(ReassignmentTest, removing_replicas_alone_completes_at_once_and_is_a_new_leader_epoch) {
-    PartitionStory story;
+    EventsOfPartition story;
     EXPECT_EQ(story.reassign({1, 2, 3}, {}, {3}), "replicas 1,2 isr 1,2 leader 1 epochs 1/1");
 }
 
 TEST(ReassignmentTest, a_reassignment_does_not_wait_for_a_replica_that_does_not_move) {
-    PartitionStory story;
+    EventsOfPartition story;
     story.add_broker(4);
     story.leave(2);
     story.reassign({1, 2, 4, 3}, {4}, {3});
@@ -211,7 +211,7 @@ TEST(ReassignmentTest, a_reassignment_does_not_wait_for_a_replica_that_does_not_
 }
 
 TEST(ReassignmentTest, a_reassignment_waits_for_all_that_remain_when_it_removes_more_than_it_adds) {
-    PartitionStory story;
+    EventsOfPartition story;
     story.add_broker(4);
     story.leave(2);
     story.reassign({4, 2, 1, 3}, {4}, {1, 3});
@@ -222,7 +222,7 @@ TEST(ReassignmentTest, a_reassignment_waits_for_all_that_remain_when_it_removes_
 }
 
 TEST(ReassignmentTest, a_new_replica_is_put_into_its_brokers_only_directory) {
-    PartitionStory story;
+    EventsOfPartition story;
     story.add_broker(4);
     story.reassign({4, 2, 1, 3}, {4}, {1, 3});
     EXPECT_EQ(story.partition().directory_of(BrokerId(4)), Uuid(6, 4));
@@ -230,7 +230,7 @@ TEST(ReassignmentTest, a_new_replica_is_put_into_its_brokers_only_directory) {
 }
 
 TEST(PartitionChangeBuilderTest, nothing_new_is_no_record) {
-    PartitionStory story;
+    EventsOfPartition story;
     EXPECT_EQ(story.builder().build(), std::nullopt);
 }
 

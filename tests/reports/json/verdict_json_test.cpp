@@ -69,22 +69,22 @@ TEST(VerdictJson, WhatIsReadIsWhatWasWritten) {
 TEST(VerdictJson, HoldsTheAccountOfTheRunAndTheAdvice) {
     using namespace sim::literals;
     RunSummary run = losing_run();
-    checkers::RunImpact& account = run.verdict.account;
-    account.deleted_unread = {{"retention.ms", 4}};
-    account.failed = {{"REQUEST_TIMED_OUT", 3, 1}};
-    account.outages = {{.partition = "orders-0",
-                        .longest_without_leader = 9600_ms,
-                        .leaderless_since = sim::Instant::origin() + 7123456_us,
-                        .elections = 2}};
-    account.latency = {{checkers::FaultPeriod::kDuring, 40, 2100_us, 9_s, 10_s}};
+    checkers::RunImpact& run_impact = run.verdict.run_impact;
+    run_impact.deleted_unread = {{"retention.ms", 4}};
+    run_impact.failed = {{"REQUEST_TIMED_OUT", 3, 1}};
+    run_impact.outages = {{.partition = "orders-0",
+                           .longest_without_leader = 9600_ms,
+                           .leaderless_since = sim::Instant::origin() + 7123456_us,
+                           .elections = 2}};
+    run_impact.latency = {{checkers::FaultPeriod::kDuring, 40, 2100_us, 9_s, 10_s}};
     run.verdict.advice = {{"durability.acked-survives", "producer-1", "acks", "1", "all", "time"}};
     const std::string text = to_verdict_json(run);
     const auto again = read_verdict_json(text, "verdict.json");
     ASSERT_TRUE(again) << again.error();
     EXPECT_EQ(to_verdict_json(*again), text);
-    EXPECT_EQ(again->verdict.account.outages[0].leaderless_since,
-              account.outages[0].leaderless_since);
-    EXPECT_EQ(again->verdict.account.outages[0].below_min_isr_since, std::nullopt);
+    EXPECT_EQ(again->verdict.run_impact.outages[0].leaderless_since,
+              run_impact.outages[0].leaderless_since);
+    EXPECT_EQ(again->verdict.run_impact.outages[0].below_min_isr_since, std::nullopt);
     const json verdict = json::parse(text);
     EXPECT_EQ(verdict["account"]["harms"][0]["harm"], "lost");
     EXPECT_EQ(verdict["account"]["latency"][0]["worst_ms"], 10000);
@@ -96,10 +96,10 @@ TEST(VerdictJson, HoldsTheAccountsOfGroups) {
     const auto run = read_verdict_json(text, "verdict.json");
     ASSERT_TRUE(run) << run.error();
     EXPECT_EQ(to_verdict_json(*run), text);
-    const json account = json::parse(text)["groups"][0];
-    EXPECT_EQ(account["processed_once"], 812);
-    EXPECT_EQ(account["causes"][0]["kind"], "crash_before_commit");
-    EXPECT_EQ(account["causes"][0]["records"], 3);
+    const json summary = json::parse(text)["groups"][0];
+    EXPECT_EQ(summary["processed_once"], 812);
+    EXPECT_EQ(summary["causes"][0]["kind"], "crash_before_commit");
+    EXPECT_EQ(summary["causes"][0]["records"], 3);
 }
 
 TEST(VerdictJson, HoldsTheAccountsOfPipelinesAndErrors) {

@@ -190,14 +190,15 @@ TEST(Terminal, ALossLeadsThoughNothingPromisedToPreventIt) {
 
 TEST(Terminal, ARefusalIsExplainedWithoutAProperty) {
     RunSummary run = quiet_run();
-    run.verdict.account = {.sent = 40,
-                           .failed = {{"MESSAGE_TOO_LARGE", 40, 0}},
-                           .harms = {{.harm = checkers::Harm::kRefused,
-                                      .records = 40,
-                                      .of = 40,
-                                      .what = "records sent",
-                                      .property = "",
-                                      .sentence = "they exceed max.request.size of producer-1"}}};
+    run.verdict.run_impact = {
+        .sent = 40,
+        .failed = {{"MESSAGE_TOO_LARGE", 40, 0}},
+        .impacts = {{.impact = checkers::Impact::kRefused,
+                     .records = 40,
+                     .of = 40,
+                     .what = "records sent",
+                     .property = "",
+                     .sentence = "they exceed max.request.size of producer-1"}}};
     EXPECT_EQ(
         report(run),
         R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  3 brokers, 3 controllers
@@ -216,7 +217,7 @@ reproduce  assize run scenarios/rolling_crash.toml --seed 41
 
 TEST(Terminal, WhatElseHappenedStandsBelowTheHeadline) {
     RunSummary run = losing_run();
-    run.verdict.account.harms.front().property = "";
+    run.verdict.run_impact.impacts.front().property = "";
     run.verdict.properties[1].name = "control.metadata-durable";
     const std::string text = report(run);
     EXPECT_NE(text.find("VIOLATED  control.metadata-durable"), std::string::npos) << text;

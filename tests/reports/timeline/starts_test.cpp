@@ -1,4 +1,4 @@
-#include "reports/timeline/starts.h"
+#include "reports/timeline/failed_starts.h"
 
 #include <gtest/gtest.h>
 

@@ -9,8 +9,8 @@ namespace assize::scenarios {
 namespace {
 
 /// Returns an event for each letter, numbered from `first`.
-std::vector<ToldEvent> events(const std::string& letters, std::size_t first = 0) {
-    std::vector<ToldEvent> events;
+std::vector<DescribedEvent> events(const std::string& letters, std::size_t first = 0) {
+    std::vector<DescribedEvent> events;
     for (const char letter : letters) events.push_back({first++, "broker-1", {letter}});
     return events;
 }

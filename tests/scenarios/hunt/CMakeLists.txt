@@ -5,7 +5,7 @@ assize_test(
   ../format/arbitrary_plan.cpp
   ../run/plans.cpp
   hunt_test.cpp
-  kept_failures_test.cpp
+  regressions_test.cpp
   probes_test.cpp
   results/corpus_test.cpp
   results/hunt_files_test.cpp
@@ -22,4 +22,4 @@ assize_test(
   DEPENDS
   assize::scenarios)
 target_compile_definitions(scenarios_hunt_test
-                           PRIVATE ASSIZE_KEPT_FAILURES="${CMAKE_CURRENT_SOURCE_DIR}/kept")
+                           PRIVATE ASSIZE_REGRESSIONS="${CMAKE_CURRENT_SOURCE_DIR}/regressions")

@@ -78,8 +78,8 @@ TEST(PipelineWorkload, CannotRestoreStatesFromDeletedResults) {
                    fault_at(2200_ms, fault::DeleteRecords{"totals-1"})};
     const checkers::Verdict verdict = run(plan).verdict;
     EXPECT_EQ(verdict.result, checkers::Result::kHeld) << "it is not promised";
-    ASSERT_FALSE(verdict.account.harms.empty());
-    EXPECT_EQ(verdict.account.harms.front().harm, checkers::Harm::kWrong);
+    ASSERT_FALSE(verdict.run_impact.impacts.empty());
+    EXPECT_EQ(verdict.run_impact.impacts.front().impact, checkers::Impact::kWrong);
 }
 
 TEST(PipelineWorkload, IsRefusedWithATimeoutAboveTheMaximum) {
@@ -88,10 +88,10 @@ TEST(PipelineWorkload, IsRefusedWithATimeoutAboveTheMaximum) {
     plan.phases.healing.within = 10_s;
     const checkers::Verdict verdict = run(plan).verdict;
     EXPECT_NE(verdict.result, checkers::Result::kViolated);
-    ASSERT_FALSE(verdict.account.harms.empty());
-    const checkers::ImpactTotal& harm = verdict.account.harms.back();
-    EXPECT_EQ(harm.harm, checkers::Harm::kRefused);
-    EXPECT_TRUE(harm.sentence.starts_with("accounting-1 was told INVALID_TRANSACTION_TIMEOUT"));
+    ASSERT_FALSE(verdict.run_impact.impacts.empty());
+    const checkers::ImpactTotal& impact = verdict.run_impact.impacts.back();
+    EXPECT_EQ(impact.impact, checkers::Impact::kRefused);
+    EXPECT_TRUE(impact.sentence.starts_with("accounting-1 was told INVALID_TRANSACTION_TIMEOUT"));
 }
 
 TEST(PipelineWorkload, RestoresTheStatesOfKeysThatItTakesOver) {

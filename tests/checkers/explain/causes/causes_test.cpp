@@ -47,12 +47,12 @@ TEST(Causes, later_truncations_do_not_hide_the_one_that_lost_the_record) {
 }
 
 TEST(Causes, a_truncation_that_is_the_violation_is_not_hidden_by_earlier_precursors) {
-    const std::vector<Cause> precursors = {{.steps = {{sim::EventId(1), "earlier"}}},
-                                           {.steps = {{sim::EventId(5), "decided"}},
-                                            .kind = Cause::Kind::kTruncation,
-                                            .effect = sim::EventId(6)}};
-    EXPECT_EQ(causes_among(precursors, sim::EventId(6)).back().role, "decided");
-    EXPECT_EQ(causes_among(precursors, sim::EventId(7)).back().role, "earlier");
+    const std::vector<Cause> causes = {{.steps = {{sim::EventId(1), "earlier"}}},
+                                       {.steps = {{sim::EventId(5), "decided"}},
+                                        .kind = Cause::Kind::kTruncation,
+                                        .effect = sim::EventId(6)}};
+    EXPECT_EQ(causes_among(causes, sim::EventId(6)).back().role, "decided");
+    EXPECT_EQ(causes_among(causes, sim::EventId(7)).back().role, "earlier");
 }
 
 /// Returns the roles for a leader that commits a record without broker 2, after it has asked to
@@ -80,7 +80,7 @@ TEST(Causes, a_smaller_isr_is_a_cause_only_until_its_answer) {
     EXPECT_THAT(commit_without_broker_2(true), testing::ElementsAre("violated here"));
 }
 
-/// Gives the facts of a trial to a collector of precursors.
+/// Gives the facts of a trial to a collector of causes.
 class Tap final : public sim::TraceSubscriber {
 public:
     template <class Collector>
@@ -97,11 +97,11 @@ private:
     Router router_;
 };
 
-/// Returns the precursors of a restart that loses the only record of the metadata log.
+/// Returns the causes of a restart that loses the only record of the metadata log.
 std::vector<Cause> lose_committed_metadata(bool is_synced) {
     ToldTrial trial;
-    MetadataCauses precursors(trial.trace());
-    Tap tap(trial, precursors);
+    MetadataCauses causes(trial.trace());
+    Tap tap(trial, causes);
     const char* log = kMetadataLabel.data();
     model::BatchAppended appended{};
     appended.broker = 2;
@@ -112,7 +112,7 @@ std::vector<Cause> lose_committed_metadata(bool is_synced) {
     model::LogLoaded loaded{};
     loaded.broker = 2;
     trial.tell("broker-2", loaded, log);
-    return {precursors.all().begin(), precursors.all().end()};
+    return {causes.all().begin(), causes.all().end()};
 }
 
 TEST(Causes, a_commit_is_a_cause_of_lost_metadata_only_if_it_came_before_the_sync) {

@@ -15,14 +15,14 @@ namespace {
 
 using model::SendOutcome;
 
-const ImpactTotal* harm_in(const RunImpact& account, Harm harm) {
-    const auto found = std::ranges::find(account.harms, harm, &ImpactTotal::harm);
-    return found == account.harms.end() ? nullptr : &*found;
+const ImpactTotal* impact_in(const RunImpact& run_impact, Impact impact) {
+    const auto found = std::ranges::find(run_impact.impacts, impact, &ImpactTotal::impact);
+    return found == run_impact.impacts.end() ? nullptr : &*found;
 }
 
-std::int64_t failed_in(const RunImpact& account) {
+std::int64_t failed_in(const RunImpact& run_impact) {
     return std::accumulate(
-        account.failed.begin(), account.failed.end(), std::int64_t{0},
+        run_impact.failed.begin(), run_impact.failed.end(), std::int64_t{0},
         [](std::int64_t sum, const FailedSends& each) { return sum + each.records; });
 }
 
@@ -30,11 +30,11 @@ TEST(Account, of_records_that_all_arrive_has_no_harm) {
     Script script;
     for (int i = 0; i < 3; ++i) script.whole(i, i);
     script.final_read(0, 3, {{0, 0}, {1, 1}, {2, 2}});
-    const RunImpact& account = script.finish().account;
-    EXPECT_EQ(account.sent, 3);
-    EXPECT_EQ(account.acknowledged, 3);
-    EXPECT_EQ(account.lost, 0);
-    EXPECT_TRUE(account.harms.empty());
+    const RunImpact& run_impact = script.finish().run_impact;
+    EXPECT_EQ(run_impact.sent, 3);
+    EXPECT_EQ(run_impact.acknowledged, 3);
+    EXPECT_EQ(run_impact.lost, 0);
+    EXPECT_TRUE(run_impact.impacts.empty());
     EXPECT_TRUE(script.finish().advice.empty());
 }
 
@@ -49,10 +49,10 @@ TEST(Account, a_record_that_a_new_leader_lacks_is_lost_also_if_that_was_not_prom
     script.truncate(1, 2, 1);
     script.final_read(0, 1, {{0, 0}});
     const Verdict& verdict = script.finish();
-    EXPECT_EQ(verdict.account.lost, 1);
-    ASSERT_FALSE(verdict.account.harms.empty());
-    const ImpactTotal& worst = verdict.account.harms.front();
-    EXPECT_EQ(worst.harm, Harm::kLost);
+    EXPECT_EQ(verdict.run_impact.lost, 1);
+    ASSERT_FALSE(verdict.run_impact.impacts.empty());
+    const ImpactTotal& worst = verdict.run_impact.impacts.front();
+    EXPECT_EQ(worst.impact, Impact::kLost);
     EXPECT_EQ(worst.records, 1);
     EXPECT_EQ(worst.of, 2);
     EXPECT_EQ(worst.property, property::kAckedSurvives);
@@ -74,14 +74,14 @@ TEST(Account, sends_that_failed_count_by_error_and_may_be_in_the_log_all_the_sam
     script.give_up(2);
     script.send(2);  // It has no end.
     script.final_read(0, 1, {{0, 0}});
-    const RunImpact& account = script.finish().account;
-    EXPECT_EQ(account.sent, 3);
-    EXPECT_EQ(account.acknowledged, 0);
-    EXPECT_EQ(account.unanswered, 1);
-    ASSERT_EQ(account.failed.size(), 1u);
-    EXPECT_EQ(account.failed[0].error, "REQUEST_TIMED_OUT");
-    EXPECT_EQ(account.failed[0].records, 2);
-    EXPECT_EQ(account.failed[0].in_log, 1);
+    const RunImpact& run_impact = script.finish().run_impact;
+    EXPECT_EQ(run_impact.sent, 3);
+    EXPECT_EQ(run_impact.acknowledged, 0);
+    EXPECT_EQ(run_impact.unanswered, 1);
+    ASSERT_EQ(run_impact.failed.size(), 1u);
+    EXPECT_EQ(run_impact.failed[0].error, "REQUEST_TIMED_OUT");
+    EXPECT_EQ(run_impact.failed[0].records, 2);
+    EXPECT_EQ(run_impact.failed[0].in_log, 1);
 }
 
 TEST(Account, records_that_are_too_large_are_refused_with_the_limit_that_they_exceed) {
@@ -90,7 +90,7 @@ TEST(Account, records_that_are_too_large_are_refused_with_the_limit_that_they_ex
     script.end_send(0, SendOutcome::kFail, std::nullopt, "MESSAGE_TOO_LARGE");
     script.final_read(0, 0, {});
     const Verdict& verdict = script.finish();
-    const ImpactTotal* refused = harm_in(verdict.account, Harm::kRefused);
+    const ImpactTotal* refused = impact_in(verdict.run_impact, Impact::kRefused);
     ASSERT_TRUE(refused);
     EXPECT_EQ(refused->records, 1);
     EXPECT_EQ(refused->sentence,
@@ -110,8 +110,8 @@ TEST(Account, a_consumer_whose_position_is_reset_to_the_end_skips_what_lies_betw
     script.read("consumer-1", {{3, 3}});
     script.final_read(0, 4, {{0, 0}, {1, 1}, {2, 2}, {3, 3}});
     const Verdict& verdict = script.finish();
-    EXPECT_EQ(verdict.account.skipped, 2);
-    const ImpactTotal* skipped = harm_in(verdict.account, Harm::kSkipped);
+    EXPECT_EQ(verdict.run_impact.skipped, 2);
+    const ImpactTotal* skipped = impact_in(verdict.run_impact, Impact::kSkipped);
     ASSERT_TRUE(skipped);
     EXPECT_EQ(skipped->records, 2);
     EXPECT_EQ(skipped->of, 4);
@@ -126,11 +126,11 @@ TEST(Account, records_that_nobody_read_before_they_were_deleted_count_by_limit) 
     script.read("consumer-1", {{0, 0}});
     script.delete_below(2, model::LogStartReason::kDeleteRecords);
     script.final_read(2, 3, {{2, 2}});
-    const RunImpact& account = script.finish().account;
-    ASSERT_EQ(account.deleted_unread.size(), 1u);
-    EXPECT_EQ(account.deleted_unread[0].limit, "DeleteRecords");
-    EXPECT_EQ(account.deleted_unread[0].records, 1);
-    EXPECT_EQ(account.lost, 0);
+    const RunImpact& run_impact = script.finish().run_impact;
+    ASSERT_EQ(run_impact.deleted_unread.size(), 1u);
+    EXPECT_EQ(run_impact.deleted_unread[0].limit, "DeleteRecords");
+    EXPECT_EQ(run_impact.deleted_unread[0].records, 1);
+    EXPECT_EQ(run_impact.lost, 0);
 }
 
 TEST(Account, two_copies_that_nobody_read_twice_are_deleted_and_no_duplicate) {
@@ -143,7 +143,7 @@ TEST(Account, two_copies_that_nobody_read_twice_are_deleted_and_no_duplicate) {
     script.ack(1, 1);
     script.delete_below(2);
     script.final_read(2, 2, {});
-    EXPECT_EQ(script.finish().account.repeated, 0);
+    EXPECT_EQ(script.finish().run_impact.repeated, 0);
     EXPECT_EQ(script.fate(0), ledger::SendFate::kDeleted);
     EXPECT_EQ(script.status(property::kAtMostOnce), "held");
 }
@@ -183,20 +183,21 @@ RC_GTEST_PROP(Account, adds_up_for_any_outcome_of_the_sends, ()) {
         script.truncate(1, end, kept);
     }
     script.final_read(0, std::min<std::int64_t>(kept, end), there);
-    const RunImpact& account = script.finish().account;
-    RC_ASSERT(account.sent == sends);
-    RC_ASSERT(account.sent == account.acknowledged + failed_in(account) + account.unanswered);
-    RC_ASSERT(account.acknowledged == acknowledged);
-    RC_ASSERT(account.lost == lost);
+    const RunImpact& run_impact = script.finish().run_impact;
+    RC_ASSERT(run_impact.sent == sends);
+    RC_ASSERT(run_impact.sent ==
+              run_impact.acknowledged + failed_in(run_impact) + run_impact.unanswered);
+    RC_ASSERT(run_impact.acknowledged == acknowledged);
+    RC_ASSERT(run_impact.lost == lost);
     std::int64_t measured = 0;
-    for (const LatencyAccount& each : account.latency) {
+    for (const LatencySummary& each : run_impact.latency) {
         RC_ASSERT(each.median <= each.p99);
         RC_ASSERT(each.p99 <= each.worst);
         measured += each.sends;
     }
     RC_ASSERT(measured == acknowledged);
-    const ImpactTotal* harm = harm_in(account, Harm::kLost);
-    RC_ASSERT((harm ? harm->records : 0) == lost);
+    const ImpactTotal* impact = impact_in(run_impact, Impact::kLost);
+    RC_ASSERT((impact ? impact->records : 0) == lost);
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ TEST(Outages, a_partition_whose_leader_never_fails_has_no_outage) {
     trial.begin();
     trial.wait(5_s);
     trial.write(0);
-    EXPECT_TRUE(trial.finish().account.outages.empty());
+    EXPECT_TRUE(trial.finish().run_impact.outages.empty());
 }
 
 TEST(Outages, a_partition_has_no_leader_from_the_crash_on_until_another_leads) {
@@ -29,15 +29,15 @@ TEST(Outages, a_partition_has_no_leader_from_the_crash_on_until_another_leads) {
     trial.elect(2, 1, {2, 3});
     trial.wait(5_s);
     trial.write(0, 2, 1, {2, 3});
-    const RunImpact& account = trial.finish().account;
-    ASSERT_EQ(account.outages.size(), 1u);
-    const PartitionOutage& outage = account.outages[0];
+    const RunImpact& run_impact = trial.finish().run_impact;
+    ASSERT_EQ(run_impact.outages.size(), 1u);
+    const PartitionOutage& outage = run_impact.outages[0];
     EXPECT_EQ(outage.partition, "orders-0");
     EXPECT_EQ(outage.longest_without_leader, 9_s);
     EXPECT_EQ(outage.leaderless_since, sim::Instant::at(5_s));
     EXPECT_EQ(outage.elections, 1);
     EXPECT_EQ(outage.unclean_elections, 0);
-    EXPECT_EQ(account.elections, 1);
+    EXPECT_EQ(run_impact.elections, 1);
 }
 
 TEST(Outages, a_paused_leader_is_none_and_an_outage_may_last_to_the_end) {
@@ -52,7 +52,7 @@ TEST(Outages, a_paused_leader_is_none_and_an_outage_may_last_to_the_end) {
     trial.wait(7_s);
     trial.phase(model::Phase::kFinalCheck);
     trial.pause("consumer-1");
-    EXPECT_EQ(trial.finish().account.outages.at(0).longest_without_leader, 7_s);
+    EXPECT_EQ(trial.finish().run_impact.outages.at(0).longest_without_leader, 7_s);
 }
 
 TEST(Outages, too_few_replicas_in_sync_are_measured_apart) {
@@ -76,7 +76,7 @@ TEST(Outages, too_few_replicas_in_sync_are_measured_apart) {
     trial.wait(4_s);
     isr({model::BrokerId(1), model::BrokerId(2)});
     trial.wait(9_s);
-    const PartitionOutage outage = trial.finish().account.outages.at(0);
+    const PartitionOutage outage = trial.finish().run_impact.outages.at(0);
     EXPECT_EQ(outage.longest_below_min_isr, 4_s);
     EXPECT_EQ(outage.longest_without_leader, 0_s);
 }
@@ -88,7 +88,7 @@ TEST(Outages, an_unclean_election_is_counted_as_such) {
     trial.crash("broker-1");
     trial.decide({.leader = 2, .leader_epoch = 1, .isr = {2}, .unclean = true});
     trial.lead(2, 1, {2});
-    EXPECT_EQ(trial.finish().account.outages.at(0).unclean_elections, 1);
+    EXPECT_EQ(trial.finish().run_impact.outages.at(0).unclean_elections, 1);
 }
 
 TEST(Outages, the_latency_of_sends_is_told_before_during_and_after_the_faults) {
@@ -108,7 +108,7 @@ TEST(Outages, the_latency_of_sends_is_told_before_during_and_after_the_faults) {
                                              .targets = "broker-1",
                                              .area = model::FaultArea::kDeath});
     send(2_ms);
-    const std::vector<LatencyAccount>& latency = trial.finish().account.latency;
+    const std::vector<LatencySummary>& latency = trial.finish().run_impact.latency;
     ASSERT_EQ(latency.size(), 3u);
     EXPECT_EQ(latency[0].period, FaultPeriod::kBefore);
     EXPECT_EQ(latency[0].sends, 4);

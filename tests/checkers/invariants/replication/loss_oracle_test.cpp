@@ -507,7 +507,7 @@ protected:
 TEST_F(FalseSync, may_leave_a_gap_in_the_log_of_a_later_leader) {
     sync_and_restart("lies", 3);
     trial.elect(2, 1);
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kSilentDifference));
+    EXPECT_THAT(excuses(), ElementsAre(Excuse::kUndetectedDivergence));
     EXPECT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 0, 0));
     EXPECT_FALSE(trial.judge().contract().excuse_for_loss("orders-0", 3, 0)) << "written later";
 }

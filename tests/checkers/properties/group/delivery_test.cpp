@@ -15,9 +15,9 @@ constexpr auto kAtLeastOnce = property::kAtLeastOnce;
 constexpr auto kAtMostOnce = property::kAtMostOnce;
 
 /// "8 crash_before_commit: consumer-1 ...", for the first cause.
-std::string cause_of(const GroupAccount& account) {
-    if (account.causes.empty()) return "none";
-    const GroupCause& cause = account.causes.front();
+std::string cause_of(const GroupSummary& summary) {
+    if (summary.causes.empty()) return "none";
+    const GroupCause& cause = summary.causes.front();
     return std::to_string(cause.records) + " " + cause.kind + ": " + cause.cause;
 }
 
@@ -32,9 +32,9 @@ TEST(GroupDelivery, a_partition_that_moves_after_the_commit_repeats_and_skips_no
     script.give_back("consumer-1");
     script.take("consumer-2", 4);
     script.work("consumer-2", 4, 6);
-    const GroupAccount account = script.end(6);
-    EXPECT_EQ(account.processed_once, 6);
-    EXPECT_EQ(account.repeated + account.skipped + account.behind, 0);
+    const GroupSummary summary = script.end(6);
+    EXPECT_EQ(summary.processed_once, 6);
+    EXPECT_EQ(summary.repeated + summary.skipped + summary.behind, 0);
     EXPECT_EQ(script.status(kAtLeastOnce), "held*");
     EXPECT_EQ(script.status(kAtMostOnce), "held");
     EXPECT_THAT(script.verdict(kAtMostOnce).reason,
@@ -46,9 +46,9 @@ TEST(GroupDelivery, a_group_that_began_at_the_end_has_no_claim_to_earlier_record
     script.write(6);
     script.take("consumer-1", 4, PositionReason::kReset);
     script.work("consumer-1", 4, 6);
-    const GroupAccount account = script.end(6);
-    EXPECT_EQ(account.processed_once, 2);
-    EXPECT_EQ(account.skipped, 0);
+    const GroupSummary summary = script.end(6);
+    EXPECT_EQ(summary.processed_once, 2);
+    EXPECT_EQ(summary.skipped, 0);
     EXPECT_EQ(script.status(kAtLeastOnce), "held*");
 }
 
@@ -74,9 +74,9 @@ TEST(GroupDelivery, records_that_were_deleted_before_the_group_came_to_them_were
     script.move_to("consumer-1", 4);
     script.work("consumer-1", 4, 6);
     script.final_read(4, 6, {{4, 4}, {5, 5}});
-    const GroupAccount account = script.groups().at(0);
-    EXPECT_EQ(account.never_seen, 2);
-    EXPECT_EQ(account.skipped, 0);
+    const GroupSummary summary = script.groups().at(0);
+    EXPECT_EQ(summary.never_seen, 2);
+    EXPECT_EQ(summary.skipped, 0);
     EXPECT_EQ(script.status(kAtLeastOnce), "held*");
 }
 
@@ -184,10 +184,10 @@ TEST(GroupDelivery, a_crash_between_processing_and_commit_repeats_records) {
     script.die("consumer-1");
     script.take("consumer-2", 2);
     script.work("consumer-2", 2, 6);
-    const GroupAccount account = script.end(6);
-    EXPECT_EQ(account.processed_once, 3);
-    EXPECT_EQ(account.repeated, 3);
-    EXPECT_EQ(cause_of(account),
+    const GroupSummary summary = script.end(6);
+    EXPECT_EQ(summary.processed_once, 3);
+    EXPECT_EQ(summary.repeated, 3);
+    EXPECT_EQ(cause_of(summary),
               "3 crash_before_commit: consumer-1 crashed after it had processed "
               "orders-0@2..4 and before it committed");
     EXPECT_EQ(script.status(kAtLeastOnce), "held*");
@@ -217,7 +217,7 @@ TEST(GroupDelivery, a_partition_that_moves_before_the_commit_repeats_records) {
 
 /// consumer-1 gets two records, and consumer-2 takes the partition at that position. Then
 /// consumer-1 gets them again before it notices that. Nobody processes them.
-GroupAccount account_after_seek_of_zombie(std::int64_t position) {
+GroupSummary account_after_seek_of_zombie(std::int64_t position) {
     GroupScript script(CommitTime::kBeforeProcessing);
     script.write(2);
     script.take("consumer-1", 0, PositionReason::kReset);
@@ -232,15 +232,15 @@ GroupAccount account_after_seek_of_zombie(std::int64_t position) {
 }
 
 TEST(GroupDelivery, the_seek_of_a_zombie_does_not_bring_back_what_the_next_owner_has_skipped) {
-    const GroupAccount account = account_after_seek_of_zombie(2);
-    EXPECT_EQ(account.skipped, 2);
-    EXPECT_EQ(account.behind, 0);
+    const GroupSummary summary = account_after_seek_of_zombie(2);
+    EXPECT_EQ(summary.skipped, 2);
+    EXPECT_EQ(summary.behind, 0);
 }
 
 TEST(GroupDelivery, a_next_owner_that_began_before_the_records_of_a_zombie_is_behind) {
-    const GroupAccount account = account_after_seek_of_zombie(0);
-    EXPECT_EQ(account.skipped, 0);
-    EXPECT_EQ(account.behind, 2);
+    const GroupSummary summary = account_after_seek_of_zombie(0);
+    EXPECT_EQ(summary.skipped, 0);
+    EXPECT_EQ(summary.behind, 2);
 }
 
 TEST(GroupDelivery, a_zombie_repeats_what_the_next_owner_processes) {
@@ -319,9 +319,9 @@ TEST(GroupDelivery, a_crash_between_commit_and_processing_skips_records) {
     script.die("consumer-1");
     script.take("consumer-2", 4);
     script.work("consumer-2", 4, 6);
-    const GroupAccount account = script.end(6);
-    EXPECT_EQ(account.skipped, 3);
-    EXPECT_EQ(cause_of(account),
+    const GroupSummary summary = script.end(6);
+    EXPECT_EQ(summary.skipped, 3);
+    EXPECT_EQ(cause_of(summary),
               "3 commit_before_processing: consumer-1 committed offset 4, and "
               "crashed before it had processed orders-0@1..3");
     EXPECT_EQ(script.status(kAtMostOnce), "held*");

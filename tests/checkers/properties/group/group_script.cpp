@@ -168,12 +168,12 @@ void GroupScript::offsets_high_watermark(std::string_view broker, std::int64_t t
          {{"records", trace().intern("__consumer_offsets-0"), 0, to}});
 }
 
-GroupAccount GroupScript::end(std::int64_t count) {
+GroupSummary GroupScript::end(std::int64_t count) {
     Reads reads;
     for (std::int64_t n = 0; n < count; ++n) reads.push_back({n, n});
     final_read(0, count, reads);
-    const std::vector<GroupAccount>& accounts = groups();
-    return accounts.empty() ? GroupAccount{} : accounts.front();
+    const std::vector<GroupSummary>& summaries = groups();
+    return summaries.empty() ? GroupSummary{} : summaries.front();
 }
 
 }  // namespace assize::checkers

@@ -60,7 +60,7 @@ public:
     void offsets_high_watermark(std::string_view broker, std::int64_t to);
 
     /// The final read finds the records [0, count). Returns the account of the group.
-    GroupAccount end(std::int64_t count);
+    GroupSummary end(std::int64_t count);
 
 private:
     std::int32_t generation_ = 0;

@@ -167,7 +167,7 @@ TEST(Atomicity, rejects_a_definite_failure_that_took_effect) {
     EXPECT_EQ(script.verdict(property::kAtomicity).summary,
               "transaction 1 of producer-1 was refused, but is committed");
     const auto& errors = script.finish().errors;
-    const auto found = std::ranges::find(errors, "commit_transaction", &ErrorAccount::request);
+    const auto found = std::ranges::find(errors, "commit_transaction", &ErrorSummary::request);
     ASSERT_NE(found, errors.end());
     EXPECT_EQ(found->error, "INVALID_TXN_STATE");
     EXPECT_EQ(found->outcome, "fail");

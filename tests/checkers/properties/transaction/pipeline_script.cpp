@@ -163,7 +163,7 @@ void PipelineScript::commit_alone(std::string_view worker, std::int64_t offset) 
          {});
 }
 
-PipelineAccount PipelineScript::end(std::int64_t inputs) {
+PipelineSummary PipelineScript::end(std::int64_t inputs) {
     Reads reads;
     for (std::int64_t n = 0; n < inputs; ++n) reads.push_back({n, n});
     partition("orders-0").producer("producer-1").final_read(0, inputs, reads);
@@ -172,8 +172,8 @@ PipelineAccount PipelineScript::end(std::int64_t inputs) {
         producer(result_of_[each.offset]).read("reader-1", {each});
     }
     final_read_ended(0, results_end_);
-    const auto& accounts = finish().pipelines;
-    return accounts.empty() ? PipelineAccount{} : accounts.front();
+    const auto& summaries = finish().pipelines;
+    return summaries.empty() ? PipelineSummary{} : summaries.front();
 }
 
 }  // namespace assize::checkers

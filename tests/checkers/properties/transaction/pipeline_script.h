@@ -38,7 +38,7 @@ public:
     void break_fold() { breaks_fold_ = true; }
 
     /// The final read finds all inputs and results. Returns the account of the pipeline.
-    PipelineAccount end(std::int64_t inputs);
+    PipelineSummary end(std::int64_t inputs);
 
 private:
     void transform(std::int64_t input);

@@ -11,9 +11,9 @@ namespace {
 constexpr auto kExactly = property::kExactlyOnce;
 
 /// "3 torn_transaction: ...", for the first cause.
-std::string first_cause(const PipelineAccount& account) {
-    if (account.causes.empty()) return "none";
-    const GroupCause& cause = account.causes.front();
+std::string first_cause(const PipelineSummary& summary) {
+    if (summary.causes.empty()) return "none";
+    const GroupCause& cause = summary.causes.front();
     return std::to_string(cause.records) + " " + cause.kind + ": " + cause.cause;
 }
 
@@ -55,11 +55,11 @@ TEST(PipelineDelivery, each_input_has_one_committed_result) {
     script.work("sums-2", 3, 6);
     script.send_offset(6);
     script.decide(true);
-    const PipelineAccount account = script.end(6);
-    EXPECT_EQ(account.processed_once, 6);
-    EXPECT_EQ(account.repeated + account.lost + account.behind + account.wrong_folds, 0);
-    EXPECT_EQ(account.committed, 2);
-    EXPECT_EQ(account.aborted, 1);
+    const PipelineSummary summary = script.end(6);
+    EXPECT_EQ(summary.processed_once, 6);
+    EXPECT_EQ(summary.repeated + summary.lost + summary.behind + summary.wrong_folds, 0);
+    EXPECT_EQ(summary.committed, 2);
+    EXPECT_EQ(summary.aborted, 1);
     EXPECT_EQ(script.status(kExactly), "held*");
     EXPECT_EQ(script.verdict(kExactly).reason,
               "pipeline sums commits its offsets and results in one transaction");
@@ -99,10 +99,10 @@ TEST(PipelineDelivery, a_torn_transaction_repeats_inputs) {
     script.work("sums-2", 0, 3);
     script.send_offset(3);
     script.decide(true);
-    const PipelineAccount account = script.end(3);
-    EXPECT_EQ(account.repeated, 2);
-    EXPECT_EQ(account.processed_once, 1);
-    EXPECT_EQ(first_cause(account),
+    const PipelineSummary summary = script.end(3);
+    EXPECT_EQ(summary.repeated, 2);
+    EXPECT_EQ(summary.processed_once, 1);
+    EXPECT_EQ(first_cause(summary),
               "2 torn_transaction: transaction 1 of sums-1 was torn: the result of orders-0@0..1 "
               "is committed, and its offset is not");
     EXPECT_EQ(script.status(kExactly), "violated*");
@@ -137,9 +137,9 @@ TEST(PipelineDelivery, a_torn_transaction_loses_inputs) {
     script.work("sums-2", 2, 3);
     script.send_offset(3);
     script.decide(true);
-    const PipelineAccount account = script.end(3);
-    EXPECT_EQ(account.lost, 2);
-    EXPECT_THAT(first_cause(account), testing::StartsWith("2 torn_transaction: "));
+    const PipelineSummary summary = script.end(3);
+    EXPECT_EQ(summary.lost, 2);
+    EXPECT_THAT(first_cause(summary), testing::StartsWith("2 torn_transaction: "));
     EXPECT_EQ(script.status(kExactly), "violated*");
     EXPECT_EQ(script.verdict(kExactly).summary,
               "pipeline sums has no committed result of orders-0@0");
@@ -158,8 +158,8 @@ TEST(PipelineDelivery, offsets_outside_of_the_transaction_repeat_inputs_after_a_
     script.work("sums-2", 0, 3);
     script.decide(true);
     script.commit_alone("sums-2", 3);
-    const PipelineAccount account = script.end(3);
-    EXPECT_EQ(first_cause(account),
+    const PipelineSummary summary = script.end(3);
+    EXPECT_EQ(first_cause(summary),
               "2 crash_before_commit: sums-1 crashed after it had processed orders-0@0..1 and "
               "before it committed");
     EXPECT_EQ(script.status(kExactly), "violated");
@@ -178,8 +178,8 @@ TEST(PipelineDelivery, a_worker_that_lost_its_partition_commits_all_the_same) {
     script.work("sums-1", 0, 2);
     script.send_offset(2);
     script.decide(true);
-    const PipelineAccount account = script.end(2);
-    EXPECT_EQ(first_cause(account),
+    const PipelineSummary summary = script.end(2);
+    EXPECT_EQ(first_cause(summary),
               "2 zombie: sums-1 processed orders-0@0..1 after sums-2 had taken orders-0 over");
     EXPECT_EQ(script.status(kExactly), "violated");
     EXPECT_THAT(script.verdict(kExactly).reason, testing::HasSubstr("KIP-447"));

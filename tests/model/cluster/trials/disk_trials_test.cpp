@@ -59,10 +59,10 @@ TEST(DiskTrials, GuaranteesHoldWhenADiskFailsToSync) {
     });
 }
 
-void try_moving(Trial& trial, const std::function<void()>& harm) {
+void try_moving(Trial& trial, const std::function<void()>& impact) {
     trial.start_moving_replicas();
     trial.go_on(2_s, 5_s);
-    harm();
+    impact();
     trial.go_on(2_s, 5_s);
 }
 

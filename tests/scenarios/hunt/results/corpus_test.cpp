@@ -31,7 +31,7 @@ protected:
         EXPECT_TRUE(path) << path.error();
         return path ? *path : "";
     }
-    KeptFailure only() const {
+    CorpusEntry only() const {
         const auto corpus = read_corpus(folder_);
         EXPECT_TRUE(corpus && corpus->size() == 1);
         return corpus->at(0);
@@ -50,7 +50,7 @@ TEST_F(Corpus, IsEmptyWithoutAFolder) {
 TEST_F(Corpus, GivesBackWhatWasKept) {
     const std::string path = keep_lost("Found by a test.");
     EXPECT_EQ(path, folder_ + "/durability.acked-survives/" + kLost.signature + ".toml");
-    const KeptFailure kept = only();
+    const CorpusEntry kept = only();
     EXPECT_EQ(kept.path, path);
     EXPECT_EQ(kept.failure.signature, kLost.signature);
     EXPECT_EQ(kept.failure.observed, "nothing at all");
@@ -76,7 +76,7 @@ TEST_F(Corpus, KeepsCrashesWhichNoPlanCanExpect) {
 TEST_F(Corpus, TurnsAFixedFailureIntoARegressionTest) {
     keep_lost("A note.");
     ASSERT_TRUE(mark_fixed(only()));
-    const KeptFailure kept = only();
+    const CorpusEntry kept = only();
     EXPECT_FALSE(kept.is_open());
     EXPECT_EQ(kept.plan, small_plan());
     EXPECT_EQ(kept.failure.signature, kLost.signature);
@@ -92,7 +92,7 @@ TEST_F(Corpus, NamesAFileThatIsNoPlanOfACorpus) {
 
 TEST_F(Corpus, CallsAPlanStaleThatCannotBeReadAnyMore) {
     std::ofstream(keep_lost(), std::ios::app) << "\n[[fault]]\nat = \"1s\"\nmelt = \"broker-1\"\n";
-    EXPECT_EQ(standing_of(only(), {}), CorpusStatus::kStale);
+    EXPECT_EQ(corpus_status_of(only(), {}), CorpusStatus::kStale);
 }
 
 TEST_F(Corpus, ComparesAnOutcomeWithWhatWasRecorded) {
@@ -102,13 +102,13 @@ TEST_F(Corpus, ComparesAnOutcomeWithWhatWasRecorded) {
     Outcome other = same;
     other.failures[0].signature = "order.partition-1";
 
-    KeptFailure kept = only();
-    EXPECT_EQ(standing_of(kept, same), CorpusStatus::kStillFails);
-    EXPECT_EQ(standing_of(kept, other), CorpusStatus::kFailsAnew);
-    EXPECT_EQ(standing_of(kept, held), CorpusStatus::kFixed);
+    CorpusEntry kept = only();
+    EXPECT_EQ(corpus_status_of(kept, same), CorpusStatus::kStillFails);
+    EXPECT_EQ(corpus_status_of(kept, other), CorpusStatus::kFailsAnew);
+    EXPECT_EQ(corpus_status_of(kept, held), CorpusStatus::kFixed);
     kept.is_marked_fixed = true;
-    EXPECT_EQ(standing_of(kept, held), CorpusStatus::kStillHolds);
-    EXPECT_EQ(standing_of(kept, same), CorpusStatus::kFailsAgain);
+    EXPECT_EQ(corpus_status_of(kept, held), CorpusStatus::kStillHolds);
+    EXPECT_EQ(corpus_status_of(kept, same), CorpusStatus::kFailsAgain);
 }
 
 TEST(PlanComment, NamesTheNeededFaultsAndTheirTimes) {

@@ -21,7 +21,7 @@ rc::Seq<Plan> smaller_plans(const Plan& plan) {
             }
         }
     }
-    for (const auto& simplifications : {time_savers(), clarifications()}) {
+    for (const auto& simplifications : {shortening_simplifications(), clarifications()}) {
         for (const Simplification& each : simplifications) {
             if (!each.runs_plan)
                 std::ranges::move(each.candidates(plan), std::back_inserter(plans));

@@ -1,0 +1,50 @@
+#include "checkers/core/run_config.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace assize::checkers {
+
+const TopicSetup* RunConfig::topic(std::string_view name) const {
+    const auto found = std::ranges::find(topics, name, &TopicSetup::name);
+    return found == topics.end() ? nullptr : &*found;
+}
+
+const TopicSetup* RunConfig::topic_at(std::int32_t node, std::string_view name) const {
+    const auto own = std::ranges::find(nodes, node, &NodeSetup::id);
+    if (own == nodes.end()) return topic(name);
+    const auto found = std::ranges::find(own->topics, name, &TopicSetup::name);
+    return found == own->topics.end() ? topic(name) : &*found;
+}
+
+const ProducerSetup* RunConfig::producer(std::string_view name) const {
+    const auto found = std::ranges::find(producers, name, &ProducerSetup::name);
+    return found == producers.end() ? nullptr : &*found;
+}
+
+const ConsumerSetup* RunConfig::consumer(std::string_view name) const {
+    const auto found = std::ranges::find(consumers, name, &ConsumerSetup::name);
+    return found == consumers.end() ? nullptr : &*found;
+}
+
+const PipelineSetup* RunConfig::pipeline(std::string_view group) const {
+    const auto found = std::ranges::find(pipelines, group, &PipelineSetup::group);
+    return found == pipelines.end() ? nullptr : &*found;
+}
+
+std::vector<std::string> RunConfig::partitions_of(std::string_view name) const {
+    std::vector<std::string> partitions;
+    const TopicSetup* found = topic(name);
+    for (std::int32_t i = 0; found && i < found->partitions; ++i) {
+        partitions.push_back(fmt::format("{}-{}", name, i));
+    }
+    return partitions;
+}
+
+std::string RunConfig::node_name(std::int32_t id) const {
+    const auto found = std::ranges::find(nodes, id, &NodeSetup::id);
+    return found == nodes.end() ? fmt::format("broker-{}", id) : found->name;
+}
+
+}  // namespace assize::checkers

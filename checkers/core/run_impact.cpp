@@ -1,0 +1,29 @@
+#include "checkers/core/run_impact.h"
+
+namespace assize::checkers {
+
+std::string_view to_string(Impact impact) {
+    switch (impact) {
+        case Impact::kLost: return "lost";
+        case Impact::kTorn: return "torn";
+        case Impact::kSkipped: return "skipped";
+        case Impact::kRepeated: return "repeated";
+        case Impact::kWrong: return "wrong";
+        case Impact::kReordered: return "reordered";
+        case Impact::kStuck: return "stuck";
+        case Impact::kRefused: return "refused";
+        case Impact::kUnstable: return "unstable";
+    }
+    return "?";
+}
+
+std::string_view to_string(FaultPeriod period) {
+    switch (period) {
+        case FaultPeriod::kBefore: return "before";
+        case FaultPeriod::kDuring: return "during";
+        case FaultPeriod::kAfter: return "after";
+    }
+    return "?";
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,107 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// The kinds of impact that a run can have on its users, the worst first.
+enum class Impact : std::uint8_t {
+    kLost,       // Acknowledged to a producer, and in no log.
+    kTorn,       // A transaction that took effect in part, or aborted records read as committed.
+    kSkipped,    // Records that a consumer passed, or that retention deleted before it read them.
+    kRepeated,   // Records that took effect more than once.
+    kWrong,      // Results of a pipeline that do not follow from its inputs.
+    kReordered,  // Records that were read in another order than they were sent or written.
+    kStuck,      // Sends, consumers or partitions that made no progress to the end of the run.
+    kRefused,    // Sends or producers that failed although nothing was wrong with the cluster.
+    kUnstable,   // Elections of leaders although nothing was wrong with the cluster.
+};
+std::string_view to_string(Impact impact);
+
+/// The records that one kind of impact affected. There may be several of one kind: records that are
+/// in the log twice, and records that a group processed twice.
+struct ImpactTotal {
+    Impact impact;
+    std::int64_t records;  // At least 1.
+    std::int64_t of;       // All that it could have befallen: 60 068 acknowledged records.
+    std::string what;      // What is counted, in the plural: "acknowledged records".
+    std::string property;  // Whose verdict explains it; empty if none does.
+    std::string sentence;  // The explanation if no property has one.
+};
+
+/// The sends that failed with one error.
+struct FailedSends {
+    std::string error;  // Kafka's name.
+    std::int64_t records = 0;
+    std::int64_t in_log = 0;  // Of these: records that are in the log all the same.
+};
+
+/// Records that were deleted before a consumer had read them.
+struct DeletedUnread {
+    std::string limit;  // "retention.ms", "retention.bytes", "DeleteRecords" or "topic deletion".
+    std::int64_t records = 0;
+};
+
+/// Units: virtual time, [from, to).
+struct TimeSpan {
+    sim::Instant from;
+    sim::Instant to;
+
+    bool operator==(const TimeSpan&) const = default;
+};
+
+/// The times at which a partition could not be used. Times that lasted to the end of the run
+/// count up to there.
+struct PartitionOutage {
+    std::string partition;  // "orders-0"
+    sim::Duration longest_without_leader = sim::Duration::zero();
+    std::optional<sim::Instant> leaderless_since = std::nullopt;  // When that began.
+    /// With fewer replicas in sync than min.insync.replicas: acks=all is refused.
+    sim::Duration longest_below_min_isr = sim::Duration::zero();
+    std::optional<sim::Instant> below_min_isr_since = std::nullopt;
+    std::vector<TimeSpan> without_leader = {};  // All such times, in order.
+    std::vector<TimeSpan> below_min_isr = {};
+    std::int64_t elections = 0;  // Changes of its leader, the first one not counted.
+    std::int64_t unclean_elections = 0;
+};
+
+/// The part of a run by its faults: from the first that began until all was healed is "during".
+enum class FaultPeriod : std::uint8_t { kBefore, kDuring, kAfter };
+std::string_view to_string(FaultPeriod period);
+
+/// The time from a send to its acknowledgement, over all sends that began in one period.
+struct LatencySummary {
+    FaultPeriod period;
+    std::int64_t sends = 0;  // Acknowledged ones, at least 1.
+    sim::Duration median = sim::Duration::zero();
+    sim::Duration p99 = sim::Duration::zero();
+    sim::Duration worst = sim::Duration::zero();
+};
+
+/// The results of a run for its users, in numbers that add up.
+/// Invariant: sent = acknowledged + the records of `failed` + unanswered.
+struct RunImpact {
+    std::int64_t sent = 0;
+    std::int64_t acknowledged = 0;
+    std::int64_t unanswered = 0;  // Sends that had no end when the run ended.
+    std::int64_t lost = 0;        // Acknowledged, and in no log, though nothing deleted them.
+    std::int64_t repeated = 0;    // Records that are in the log more than once.
+    std::int64_t reordered = 0;   // Records that a reader was given out of order.
+    std::int64_t skipped = 0;     // Records that a consumer passed without being given them.
+    std::vector<DeletedUnread> deleted_unread = {};  // By limit; empty if there were none.
+    std::vector<FailedSends> failed = {};            // By error, the one of most records first.
+    std::vector<PartitionOutage> outages =
+        {};                      // The longest first; partitions without any are not here.
+    std::int64_t elections = 0;  // In all partitions.
+    std::vector<LatencySummary> latency =
+        {};  // By period; those without an acknowledged send are not here.
+    std::vector<ImpactTotal> impacts = {};  // The worst first; empty if nothing befell anybody.
+};
+
+}  // namespace assize::checkers

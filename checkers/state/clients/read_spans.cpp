@@ -1,0 +1,218 @@
+#include "checkers/state/clients/read_spans.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "checkers/core/field.h"
+#include "checkers/state/clients/provenance.h"
+
+namespace assize::checkers::ledger {
+
+void ReadSpans::on(const model::ReaderAssigned& fact, const sim::Event& event) {
+    if (!event.emitter) return;
+    const std::uint32_t reader = readers_.of(trace_.name(event.emitter->process));
+    const std::uint32_t partition = partitions_.of(fact.partition);
+    ReadSpan& read_span = begin(event, reader, partition);
+    read_span.assigned = event.id;
+    if (fact.from) read_span.from = *fact.from;
+}
+
+void ReadSpans::on(const model::RecordDelivered& fact, const sim::Event& event) {
+    const SendRef send = sends_.find(fact.value);
+    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, send));
+    if (!read_span) return;
+    if (partitions_.has_renewed()) take_turn_of_later_topic(*read_span, fact.partition);
+    delivered_ += 1;
+    const Delivery delivery{.offset = fact.offset, .event = event.id, .send = send};
+    read_span->deliveries.push_back(delivery);
+    check(fact, *read_span, delivery);
+}
+
+/// Copies the last change of the position from the latest topic of that name. A consumer has one
+/// position for a name, and an earlier topic can return after metadata was lost.
+void ReadSpans::take_turn_of_later_topic(ReadSpan& read_span, std::string_view name) {
+    const std::uint32_t latest = current(read_span.reader, partitions_.of(name));
+    if (latest == kNoNumber || &all_[latest] == &read_span) return;
+    const ReadSpan& later = all_[latest];
+    if (later.incarnation != read_span.incarnation || later.turns.empty()) return;
+    auto turn = later.turns.back();
+    if (!read_span.deliveries.empty() && turn.event < read_span.deliveries.back().event) return;
+    if (later.deliveries.size() > turn.index) turn.position = later.deliveries.back().offset + 1;
+    turn.index = read_span.deliveries.size();
+    read_span.turns.push_back(turn);
+}
+
+void ReadSpans::on(const model::ConsumerPositionSet& fact, const sim::Event& event) {
+    ReadSpan* read_span = read_span_of(event, partitions_.of(fact.partition));
+    if (!read_span || read_span->end == ReadSpanEnd::kRevoked) return;
+    read_span->turns.push_back({.index = read_span->deliveries.size(),
+                                .event = event.id,
+                                .position = fact.position_after.value(),
+                                .reason = fact.reason});
+}
+
+void ReadSpans::on(const model::FinalReadEnded& fact, const sim::Event& event) {
+    ReadSpan* read_span = read_span_of(event, partitions_.of(fact.partition));
+    if (!read_span) return;
+    read_span->final_read = event.id;
+    read_span->final_from = fact.from;
+    read_span->final_end = fact.end;
+}
+
+void ReadSpans::on(const model::PartitionAssigned& fact, const sim::Event& event) {
+    if (!event.emitter) return;
+    const std::uint32_t reader = readers_.of(trace_.name(event.emitter->process));
+    const std::uint32_t partition = partitions_.of(fact.partition);
+    const std::uint32_t before = current(reader, partition);
+    ReadSpan& read_span = begin(event, reader, partition);
+    read_span.assigned = event.id;
+    read_span.group = groups_.of(fact.group);
+    read_span.generation = fact.generation;
+    if (before != kNoNumber && all_[before].incarnation == read_span.incarnation)
+        read_span.before = before;
+}
+
+/// Keeps the read span as the current one: its records may still be processed.
+void ReadSpans::on(const model::PartitionRevoked& fact, const sim::Event& event) {
+    ReadSpan* read_span = read_span_of(event, partitions_.of(fact.partition));
+    if (!read_span || read_span->over != kNoEvent) return;
+    read_span->over = event.id;
+    read_span->end = fact.lost ? ReadSpanEnd::kLost : ReadSpanEnd::kRevoked;
+}
+
+void ReadSpans::on(const model::RecordProcessed& fact, const sim::Event& event) {
+    const SendRef send = sends_.find(fact.value);
+    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, send));
+    if (!read_span) return;
+    processed_ += 1;
+    if (!read_span->is_of_group()) read_span->group = groups_.of(fact.group);
+    processed_by(*read_span, fact.offset)
+        .processed.push_back({.offset = fact.offset, .event = event.id, .send = send});
+}
+
+void ReadSpans::on(const model::RecordTransformed& fact, const sim::Event& event) {
+    const SendRef input = sends_.find(fact.value);
+    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, input));
+    if (!read_span) return;
+    if (!read_span->is_of_group()) read_span->group = groups_.of(fact.group);
+    Transformation made{.offset = fact.offset,
+                        .event = event.id,
+                        .input = input,
+                        .output = static_cast<std::uint32_t>(fact.send),
+                        .count = 0,
+                        .fold = 0};
+    const auto origin = Provenance::parse(fact.output);
+    if (origin && origin->partition == fact.partition && origin->offset == fact.offset) {
+        made.count = origin->count;
+        made.fold = origin->fold;
+    }
+    processed_by(*read_span, fact.offset).transformed.push_back(made);
+}
+
+ReadSpan& ReadSpans::processed_by(ReadSpan& current, std::int64_t offset) {
+    for (ReadSpan* read_span = &current;; read_span = &all_[read_span->before]) {
+        const std::vector<Delivery>& given = read_span->deliveries;
+        std::size_t& next = read_span->processed_next;
+        if (next >= given.size() || given[next].offset != offset) {
+            const auto found = std::ranges::find(given.rbegin(), given.rend(), offset,
+                                                 [](const Delivery& each) { return each.offset; });
+            if (found == given.rend()) {
+                if (read_span->before == kNoNumber) return current;
+                continue;
+            }
+            next = static_cast<std::size_t>(given.rend() - found) - 1;
+        }
+        next += 1;
+        return *read_span;
+    }
+}
+
+void ReadSpans::on_process_died(const sim::Event& event) {
+    if (!event.emitter) return;
+    const std::uint32_t reader = readers_.find(trace_.name(event.emitter->process));
+    if (reader == kNoNumber || reader >= current_.size()) return;
+    const bool in_order = text_in(event, "death") == "returned";
+    for (std::uint32_t& number : current_[reader]) {
+        if (number == kNoNumber) continue;
+        ReadSpan& read_span = all_[number];
+        number = kNoNumber;
+        if (read_span.over != kNoEvent) continue;
+        read_span.over = event.id;
+        read_span.end = in_order ? ReadSpanEnd::kStopped : ReadSpanEnd::kDied;
+    }
+}
+
+const ReadSpan* ReadSpans::final_of(std::uint32_t partition) const {
+    for (auto it = all_.rbegin(); it != all_.rend(); ++it) {
+        if (it->partition == partition && it->is_final()) return &*it;
+    }
+    return nullptr;
+}
+
+std::uint32_t ReadSpans::partition_of(std::string_view name, SendRef send) const {
+    const std::uint32_t latest = partitions_.of(name);
+    if (!partitions_.has_renewed() || !send.known()) return latest;
+    const std::uint32_t written = sends_.at(send).partition;
+    const bool same_name =
+        written != kNoNumber && partitions_.first_of(written) == partitions_.first_of(latest);
+    return same_name ? written : latest;
+}
+
+ReadSpan* ReadSpans::read_span_of(const sim::Event& event, std::uint32_t partition) {
+    if (!event.emitter) return nullptr;
+    const std::uint32_t reader = readers_.of(trace_.name(event.emitter->process));
+    const std::uint32_t known = current(reader, partition);
+    const std::uint32_t incarnation = event.emitter->incarnation.value();
+    if (known != kNoNumber && all_[known].incarnation == incarnation) return &all_[known];
+    return &begin(event, reader, partition);
+}
+
+ReadSpan& ReadSpans::begin(const sim::Event& event, std::uint32_t reader, std::uint32_t partition) {
+    std::uint32_t& now = current(reader, partition);
+    if (now != kNoNumber && all_[now].over == kNoEvent) {
+        all_[now].over = event.id;
+        all_[now].end = ReadSpanEnd::kAssigned;
+    }
+    now = static_cast<std::uint32_t>(all_.size());
+    return all_.emplace_back(ReadSpan{.reader = reader,
+                                      .partition = partition,
+                                      .incarnation = event.emitter->incarnation.value()});
+}
+
+std::uint32_t& ReadSpans::current(std::uint32_t reader, std::uint32_t partition) {
+    if (current_.size() <= reader) current_.resize(reader + 1);
+    auto& of_reader = current_[reader];
+    if (of_reader.size() <= partition) of_reader.resize(partition + 1, kNoNumber);
+    return of_reader[partition];
+}
+
+void ReadSpans::check(const model::RecordDelivered& fact, const ReadSpan& read_span,
+                      const Delivery& delivery) {
+    if (!delivery.send.known()) {
+        add_phantom(Phantom::Kind::kNeverSent, fact, read_span, delivery);
+        return;
+    }
+    const Send& send = sends_.at(delivery.send);
+    const bool same_key =
+        fact.key ? send.key != kNoNumber && words_[send.key] == *fact.key : send.key == kNoNumber;
+    if (!same_key) add_phantom(Phantom::Kind::kOtherKey, fact, read_span, delivery);
+    if (send.partition != kNoNumber && send.partition != read_span.partition) {
+        add_phantom(Phantom::Kind::kOtherPartition, fact, read_span, delivery);
+    }
+}
+
+void ReadSpans::add_phantom(Phantom::Kind kind, const model::RecordDelivered& fact,
+                            const ReadSpan& read_span, const Delivery& delivery) {
+    phantom_count_ += 1;
+    if (phantoms_.size() == kMaxPhantoms) return;
+    phantoms_.push_back({.kind = kind,
+                         .reader = read_span.reader,
+                         .partition = read_span.partition,
+                         .offset = delivery.offset,
+                         .event = delivery.event,
+                         .send = delivery.send,
+                         .value = std::string(fact.value),
+                         .key = fact.key});
+}
+
+}  // namespace assize::checkers::ledger

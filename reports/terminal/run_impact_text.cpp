@@ -1,0 +1,164 @@
+#include "reports/terminal/run_impact_text.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <string_view>
+#include <tuple>
+#include <utility>
+
+#include "reports/trace/timeline.h"
+
+namespace assize::reports {
+
+namespace {
+
+using checkers::FaultPeriod;
+using checkers::LatencySummary;
+using checkers::PartitionOutage;
+using checkers::RunImpact;
+
+void add_count(std::vector<std::string>& phrases, std::int64_t number, std::string_view what) {
+    if (number > 0) phrases.push_back(fmt::format("{} {}", grouped(number), what));
+}
+
+ImpactLine records_line(const RunImpact& run_impact) {
+    ImpactLine line{
+        .of = "records",
+        .phrases = {run_impact.sent == run_impact.acknowledged
+                        ? fmt::format("{} acknowledged", grouped(run_impact.acknowledged))
+                        : fmt::format("{} of {} acknowledged", grouped(run_impact.acknowledged),
+                                      grouped(run_impact.sent))}};
+    add_count(line.phrases, run_impact.lost, "lost");
+    add_count(line.phrases, run_impact.repeated, "repeated");
+    add_count(line.phrases, run_impact.reordered, "out of order");
+    add_count(line.phrases, run_impact.skipped, "skipped");
+    for (const checkers::DeletedUnread& deleted : run_impact.deleted_unread) {
+        add_count(line.phrases, deleted.records, fmt::format("deleted unread ({})", deleted.limit));
+    }
+    return line;
+}
+
+// "3 failed with REQUEST_TIMED_OUT (1 of them is in the log)"
+ImpactLine sends_line(const RunImpact& run_impact) {
+    ImpactLine line{.of = "sends", .phrases = {}};
+    for (const checkers::FailedSends& failed : run_impact.failed) {
+        std::string phrase =
+            fmt::format("{} failed with {}", grouped(failed.records), failed.error);
+        if (failed.in_log > 0) {
+            phrase += fmt::format(" ({} of them {} in the log)", grouped(failed.in_log),
+                                  failed.in_log == 1 ? "is" : "are");
+        }
+        line.phrases.push_back(std::move(phrase));
+    }
+    add_count(line.phrases, run_impact.unanswered, "without an answer to the end of the run");
+    return line;
+}
+
+// --- Partitions that could not be used.
+
+// Shorter outages, as of an election, disturb no client.
+constexpr sim::Duration kNoticed = sim::Duration::milliseconds(100);
+
+// Adds the longest time of one kind, with the number of other partitions that had such a time.
+void add_longest(std::vector<std::string>& phrases, const std::vector<PartitionOutage>& outages,
+                 sim::Duration PartitionOutage::*time, std::string_view what) {
+    const auto longest = std::ranges::max_element(outages, {}, time);
+    const auto is_noticed = [&](const PartitionOutage& each) { return each.*time >= kNoticed; };
+    if (longest == outages.end() || !is_noticed(*longest)) return;
+    const auto others = std::ranges::count_if(outages, is_noticed) - 1;
+    std::string phrase =
+        fmt::format("{} {} for {}", longest->partition, what, short_duration((*longest).*time));
+    if (others > 0) phrase += fmt::format(" ({} more for less)", grouped(others));
+    phrases.push_back(std::move(phrase));
+}
+
+ImpactLine outages_line(const RunImpact& run_impact) {
+    ImpactLine line{.of = "outages", .phrases = {}};
+    add_longest(line.phrases, run_impact.outages, &PartitionOutage::longest_without_leader,
+                "had no leader");
+    add_longest(line.phrases, run_impact.outages, &PartitionOutage::longest_below_min_isr,
+                "had fewer in-sync replicas than min.insync.replicas");
+    if (run_impact.elections == 0) return line;
+    std::int64_t unclean = 0;
+    for (const PartitionOutage& each : run_impact.outages) unclean += each.unclean_elections;
+    std::string phrase = fmt::format("{} election{}", grouped(run_impact.elections),
+                                     run_impact.elections == 1 ? "" : "s");
+    if (unclean > 0) phrase += fmt::format(" ({} unclean)", grouped(unclean));
+    line.phrases.push_back(std::move(phrase));
+    return line;
+}
+
+// --- Latency.
+
+std::string_view when(FaultPeriod period) {
+    switch (period) {
+        case FaultPeriod::kBefore: return " before faults";
+        case FaultPeriod::kDuring: return " during";
+        case FaultPeriod::kAfter: return " after";
+    }
+    return "?";
+}
+
+// "5.8/6.1/31 ms": a unit stands once if all have the same.
+std::string in_one(const LatencySummary& latency) {
+    std::string words;
+    std::string unit;
+    for (const sim::Duration each : {latency.median, latency.p99, latency.worst}) {
+        const std::string text = short_duration(each);
+        const std::size_t space = text.find(' ');
+        const std::string next = text.substr(space);
+        if (!words.empty()) words += (next == unit ? "" : unit) + "/";
+        words += text.substr(0, space);
+        unit = next;
+    }
+    return words + unit;
+}
+
+// Without faults there is one period, and no word of it.
+ImpactLine latency_line(const RunImpact& run_impact) {
+    ImpactLine line{.of = "latency", .phrases = {}};
+    for (const LatencySummary& each : run_impact.latency) {
+        const bool is_alone = run_impact.latency.size() == 1 && each.period == FaultPeriod::kBefore;
+        line.phrases.push_back(fmt::format("{}{}{}",
+                                           line.phrases.empty() ? "median/99%/worst " : "",
+                                           in_one(each), is_alone ? "" : when(each.period)));
+    }
+    return line;
+}
+
+}  // namespace
+
+std::vector<ImpactLine> in_lines(const RunImpact& run_impact) {
+    std::vector<ImpactLine> lines{records_line(run_impact), sends_line(run_impact),
+                                  outages_line(run_impact), latency_line(run_impact)};
+    std::erase_if(lines, [](const ImpactLine& line) { return line.phrases.empty(); });
+    return lines;
+}
+
+std::vector<std::string> in_words(const std::vector<checkers::Advice>& advice) {
+    const auto change = [](const checkers::Advice& each) {
+        return std::tie(each.key, each.proposed, each.present, each.cost);
+    };
+    std::vector<std::string> words;
+    for (std::size_t i = 0; i < advice.size(); ++i) {
+        const auto is_same = [&](const checkers::Advice& other) {
+            return change(other) == change(advice[i]);
+        };
+        if (std::any_of(advice.begin(), advice.begin() + static_cast<std::ptrdiff_t>(i), is_same)) {
+            continue;
+        }
+        std::vector<std::string_view> where;
+        for (const checkers::Advice& each : advice) {
+            const bool is_known = std::ranges::find(where, each.where) != where.end();
+            if (is_same(each) && !is_known) where.push_back(each.where);
+        }
+        words.push_back(fmt::format("{}={} instead of {} ({}): {}", advice[i].key,
+                                    advice[i].proposed, advice[i].present, fmt::join(where, ", "),
+                                    advice[i].cost));
+    }
+    return words;
+}
+
+}  // namespace assize::reports

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "checkers/verdict.h"
+
+namespace assize::reports {
+
+/// One line of the impact of a run: "records" and "205 acknowledged, 113 lost".
+struct ImpactLine {
+    std::string of;
+    std::vector<std::string> phrases;
+};
+
+/// Returns what users saw of a run, in a few lines: their records, the sends that failed, the times
+/// without a leader, and the latency of sends. Only the first line is always there; the others are
+/// left out if they would say nothing.
+std::vector<ImpactLine> in_lines(const checkers::RunImpact& run_impact);
+
+/// Returns the changes of the configuration that would have prevented the impacts, one each:
+/// "acks=all instead of 1 at producer-1: a send waits for all in-sync replicas". The same change at
+/// several clients is one.
+std::vector<std::string> in_words(const std::vector<checkers::Advice>& advice);
+
+}  // namespace assize::reports

@@ -1,0 +1,248 @@
+#pragma once
+
+#include <fmt/format.h>
+
+#include <cstdint>
+#include <limits>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "scenarios/format/parse_context.h"
+#include "scenarios/format/value.h"
+#include "scenarios/plan/suggest.h"
+#include "sim/latency.h"
+#include "sim/random.h"
+#include "sim/time.h"
+
+namespace assize::scenarios::file {
+
+// A codec defines how one type of value is read, written, and described for tools (JSON
+// Schema):
+//
+//     struct Codec {
+//         using type = ...;
+//         static std::optional<type> read(Reading&, const Value&);  // None: an error was added.
+//         static Value write(const type&);
+//         static Table schema(Language);
+//     };
+
+/// Returns {"type": name}.
+Table schema_of_type(std::string_view name);
+
+struct TextCodec {
+    using type = std::string;
+    static std::optional<type> read(ParseContext& context, const Value& value);
+    static Value write(const type& text) { return Value::of(text); }
+    static Table schema(Language) { return schema_of_type("string"); }
+};
+
+/// A text, a number or a flag, read as the text that TOML has for it.
+struct ScalarCodec {
+    using type = std::string;
+    static std::optional<type> read(ParseContext& context, const Value& value);
+    static Value write(const type& text) { return Value::of(text); }
+    static Table schema(Language);
+};
+
+struct FlagCodec {
+    using type = bool;
+    static std::optional<type> read(ParseContext& context, const Value& value);
+    static Value write(type flag) { return Value::of(flag); }
+    static Table schema(Language) { return schema_of_type("boolean"); }
+};
+
+std::optional<std::int64_t> read_number(ParseContext& context, const Value& value,
+                                        std::int64_t least, std::int64_t most);
+Table number_schema(std::int64_t least, std::int64_t most);
+
+template <class T, std::int64_t least, std::int64_t most = std::numeric_limits<T>::max()>
+struct NumberCodec {
+    using type = T;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const auto number = read_number(context, value, least, most);
+        if (!number) return std::nullopt;
+        return static_cast<T>(*number);
+    }
+    static Value write(type number) { return Value::of(static_cast<std::int64_t>(number)); }
+    static Table schema(Language) { return number_schema(least, most); }
+};
+
+/// A number from 0 to 2^64 - 1; from 2^63 on as text, because of the limit of TOML's integers.
+struct SeedCodec {
+    using type = std::uint64_t;
+    static std::optional<type> read(ParseContext& context, const Value& value);
+    static Value write(type seed);
+    static Table schema(Language);
+};
+
+std::optional<sim::Duration> read_duration(ParseContext& context, const Value& value,
+                                           sim::Duration least, sim::Duration most);
+Table duration_schema();
+
+inline constexpr std::int64_t kHour = 3'600'000'000'000;
+
+/// Limits are in nanoseconds.
+template <std::int64_t least, std::int64_t most = 24 * kHour>
+struct DurationCodec {
+    using type = sim::Duration;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        return read_duration(context, value, sim::Duration::nanoseconds(least),
+                             sim::Duration::nanoseconds(most));
+    }
+    static Value write(type duration);
+    static Table schema(Language) { return duration_schema(); }
+};
+Value write_duration(sim::Duration duration);
+template <std::int64_t least, std::int64_t most>
+Value DurationCodec<least, most>::write(type duration) {
+    return write_duration(duration);
+}
+
+std::optional<std::int64_t> read_bytes(ParseContext& context, const Value& value,
+                                       std::int64_t least, std::int64_t most);
+std::optional<std::int64_t> read_bandwidth(ParseContext& context, const Value& value,
+                                           std::int64_t most);
+Table bytes_schema();
+Value write_bytes(std::int64_t bytes);
+Value write_bandwidth(std::int64_t bytes_per_second);
+
+template <std::int64_t least, std::int64_t most>
+struct BytesCodec {
+    using type = std::int64_t;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        return read_bytes(context, value, least, most);
+    }
+    static Value write(type bytes) { return write_bytes(bytes); }
+    static Table schema(Language) { return bytes_schema(); }
+};
+
+/// In bytes per second.
+template <std::int64_t most>
+struct BandwidthCodec {
+    using type = std::int64_t;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        return read_bandwidth(context, value, most);
+    }
+    static Value write(type bytes) { return write_bandwidth(bytes); }
+    static Table schema(Language) { return bytes_schema(); }
+};
+
+/// A number of percent, or a text such as "0.5%".
+struct ChanceCodec {
+    using type = sim::Chance;
+    static std::optional<type> read(ParseContext& context, const Value& value);
+    static Value write(type chance);
+    static Table schema(Language);
+};
+
+/// "200us"; ["100us", "300us"] for a range; { least, mean_excess }; { quantiles }.
+struct LatencyCodec {
+    using type = sim::LatencyDistribution;
+    static std::optional<type> read(ParseContext& context, const Value& value);
+    static Value write(const type& law);
+    static Table schema(Language);
+};
+
+/// One of several words. `Words::all()` returns pairs of a word and its meaning.
+template <class Words>
+struct WordCodec {
+    using type = typename Words::type;
+    static std::vector<std::string> words() {
+        std::vector<std::string> words;
+        for (const auto& [word, meaning] : Words::all()) words.emplace_back(word);
+        return words;
+    }
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const std::string* text = value.text();
+        if (text) {
+            for (const auto& [word, meaning] : Words::all()) {
+                if (word == *text) return meaning;
+            }
+        }
+        context.expect(value, fmt::format("one of {}", fmt::join(words(), ", ")),
+                       text ? did_you_mean(*text, words()) : "");
+        return std::nullopt;
+    }
+    static Value write(const type& meant) {
+        for (const auto& [word, meaning] : Words::all()) {
+            if (meaning == meant) return Value::of(word);
+        }
+        return Value::of("?");
+    }
+    static Table schema(Language) {
+        Array all;
+        for (const std::string& word : words()) all.push_back(Value::of(word));
+        Table schema;
+        schema.add("enum", Value::of(std::move(all)));
+        return schema;
+    }
+};
+
+Table list_schema(Table of, std::size_t least);
+
+/// An array with a minimum size.
+template <class Codec, std::size_t least = 0>
+struct ListCodec {
+    using type = std::vector<typename Codec::type>;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const Array* array = value.array();
+        if (!array) {
+            context.expect(value,
+                           value.table() ? "an array of tables: [[...]], not [...]" : "an array");
+            return std::nullopt;
+        }
+        if (array->size() < least) {
+            context.refuse(value.location, fmt::format("expected an array of at least {}, found {}",
+                                                       least, array->size()));
+            return std::nullopt;
+        }
+        type list;
+        list.reserve(array->size());
+        for (const Value& each : *array) {
+            if (auto read = Codec::read(context, each)) list.push_back(std::move(*read));
+        }
+        return list;
+    }
+    static Value write(const type& list) {
+        Array array;
+        array.reserve(list.size());
+        for (const auto& each : list) array.push_back(Codec::write(each));
+        return Value::of(std::move(array));
+    }
+    static Table schema(Language language) { return list_schema(Codec::schema(language), least); }
+};
+
+Table map_schema(Table of);
+
+/// A table whose keys are names. `KeyRule::validate(Reading&, const Entry&)` checks the keys.
+template <class Codec, class KeyRule>
+struct MapCodec {
+    using type = std::map<std::string, typename Codec::type>;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const Table* table = value.table();
+        if (!table) {
+            context.expect(value, "a table");
+            return std::nullopt;
+        }
+        type map;
+        for (const Entry& each : table->entries) {
+            KeyRule::validate(context, each);
+            if (auto read = Codec::read(context, each.value)) {
+                map.insert_or_assign(each.key, std::move(*read));
+            }
+        }
+        return map;
+    }
+    static Value write(const type& map) {
+        Table table;
+        for (const auto& [key, value] : map) table.add(key, Codec::write(value));
+        return Value::of(std::move(table));
+    }
+    static Table schema(Language language) { return KeyRule::schema(Codec::schema(language)); }
+};
+
+}  // namespace assize::scenarios::file

@@ -1,0 +1,112 @@
+#include "scenarios/format/member_codecs.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "model/config/client_config.h"
+#include "model/config/parse.h"
+#include "scenarios/format/fields.h"
+#include "scenarios/format/settings_codec.h"
+#include "scenarios/format/tables.h"
+#include "scenarios/format/units.h"
+
+namespace assize::scenarios::file {
+
+namespace {
+
+void validate_times(ParseContext& context, const Value& table, std::string_view key,
+                    const std::vector<sim::Duration>& times, const ClientCount& clients) {
+    if (times.empty()) return;
+    if (times.size() > 1 && times.size() != static_cast<std::size_t>(clients.count)) {
+        context.refuse(location_of(table, key),
+                       fmt::format("expected one time, or one for each of the {} {}s ('{}'), "
+                                   "found {}",
+                                   clients.count, clients.noun, clients.key, times.size()));
+    }
+    validate_time(context, location_of(table, key), std::ranges::max(times));
+}
+
+// Requires: each array has one time, or one for each client.
+bool leaves_before_it_joins(const std::vector<sim::Duration>& joins,
+                            const std::vector<sim::Duration>& leaves) {
+    if (joins.empty() || leaves.empty()) return false;
+    for (std::size_t i = 0; i < std::max(joins.size(), leaves.size()); ++i) {
+        const sim::Duration joined = joins.size() == 1 ? joins.front() : joins[i];
+        const sim::Duration left = leaves.size() == 1 ? leaves.front() : leaves[i];
+        if (left <= joined) return true;
+    }
+    return false;
+}
+
+std::optional<model::config::ConfigError> error_of(const model::config::Settings& settings) {
+    const auto config = model::config::parse<model::config::ProducerConfig>(settings);
+    if (config) return std::nullopt;
+    return config.error();
+}
+
+// Returns the position of the setting without which the others would be valid, if there is one.
+SourceLocation location_of_config_error(const FlatSettings& flat,
+                                        const model::config::Settings& settings,
+                                        SourceLocation otherwise) {
+    for (const auto& [key, location] : flat.locations) {
+        model::config::Settings others = settings;
+        others.erase(key);
+        if (!error_of(others)) return location;
+    }
+    return otherwise;
+}
+
+}  // namespace
+
+std::optional<TimesCodec::type> TimesCodec::read(ParseContext& context, const Value& value) {
+    if (value.array()) return ListCodec<One, 1>::read(context, value);
+    const auto one = One::read(context, value);
+    if (!one) return std::nullopt;
+    return type{*one};
+}
+
+Value TimesCodec::write(const type& times) {
+    return times.size() == 1 ? One::write(times.front()) : ListCodec<One>::write(times);
+}
+
+Table TimesCodec::schema(Language language) {
+    return either(One::schema(language), ListCodec<One, 1>::schema(language));
+}
+
+void validate_time(ParseContext& context, SourceLocation location, sim::Duration time) {
+    context.validate_later(location, [time](const Scenario& scenario) {
+        if (time < scenario.phases.faults) return std::string();
+        return fmt::format("the faults phase lasts {}: {} is after its end",
+                           to_text(scenario.phases.faults), to_text(time));
+    });
+}
+
+void validate_joins_and_leaves(ParseContext& context, const Value& table,
+                               const std::vector<sim::Duration>& joins,
+                               const std::vector<sim::Duration>& leaves,
+                               const ClientCount& clients) {
+    const std::size_t errors = context.error_count();
+    validate_times(context, table, "joins", joins, clients);
+    validate_times(context, table, "leaves", leaves, clients);
+    if (context.error_count() == errors && leaves_before_it_joins(joins, leaves)) {
+        context.refuse(location_of(table, "leaves"),
+                       fmt::format("a {} leaves after it has joined", clients.noun));
+    }
+}
+
+void validate_idempotence(ParseContext& context, const Value& table, std::string_view config,
+                          const model::config::Settings& settings) {
+    model::config::Settings transactional = settings;
+    transactional["transactional.id"] = "any";
+    const auto error = error_of(transactional);
+    // Other errors are reported with the settings themselves.
+    if (!error || error_of(settings)) return;
+    const Entry* entry = table.table()->find(config);
+    const auto flat = entry ? read_flat(context, entry->value) : std::nullopt;
+    context.refuse(
+        flat ? location_of_config_error(*flat, transactional, table.location) : table.location,
+        error->message);
+}
+
+}  // namespace assize::scenarios::file

@@ -1,0 +1,66 @@
+#include "scenarios/format/parse_context.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace assize::scenarios::file {
+
+ParseContext::ParseContext(Language language, std::string path, std::vector<std::string> options,
+                           std::size_t broker_file_lines)
+    : language_(language),
+      path_(std::move(path)),
+      options_(std::move(options)),
+      broker_file_lines_(broker_file_lines) {}
+
+void ParseContext::refuse(SourceLocation location, std::string message) {
+    Error error{.location = location, .message = std::move(message)};
+    if (std::ranges::find(errors_, error) == errors_.end()) errors_.push_back(std::move(error));
+}
+
+void ParseContext::expect(const Value& value, std::string_view what, std::string_view meant) {
+    refuse(value.location, fmt::format("expected {}, found {}{}", what, describe(value), meant));
+}
+
+void ParseContext::validate_later(SourceLocation location, Validator validate) {
+    pending_.push_back({.location = location, .validate = std::move(validate)});
+}
+
+void ParseContext::validate_once(const std::string& key, SourceLocation location,
+                                 Validator validate) {
+    if (once_.insert(key).second) validate_later(location, std::move(validate));
+}
+
+void ParseContext::validate(const Scenario& scenario) {
+    if (!names_are_certain_) return;
+    for (const Pending& each : pending_) {
+        if (std::string wrong = each.validate(scenario); !wrong.empty()) {
+            refuse(each.location, std::move(wrong));
+        }
+    }
+    pending_.clear();
+}
+
+std::vector<FileError> ParseContext::errors() const {
+    std::vector<Error> sorted = errors_;
+    std::ranges::stable_sort(sorted, {}, [](const Error& error) {
+        // Options have no line number.
+        return std::tuple(error.location.line, error.location.column, error.location.option);
+    });
+    std::vector<FileError> errors;
+    for (Error& error : sorted) {
+        const SourceLocation& location = error.location;
+        const bool of_option = location.option > 0;
+        errors.push_back({
+            .path = of_option ? options_[static_cast<std::size_t>(location.option - 1)] : path_,
+            .line = location.line,
+            .column = location.column,
+            .message = std::move(error.message),
+        });
+    }
+    return errors;
+}
+
+}  // namespace assize::scenarios::file

@@ -1,0 +1,159 @@
+#include "scenarios/format/settings_codec.h"
+
+#include <charconv>
+#include <utility>
+
+#include "model/config/key_text.h"
+#include "model/config/unsupported.h"
+#include "scenarios/format/tables.h"
+
+namespace assize::scenarios::file {
+
+namespace {
+
+// No suggestions for longer keys, since the comparison with all keys would take too long.
+constexpr std::size_t kKeyLettersMost = 200;
+
+// Returns the value as text, as in Kafka's own files, or none.
+std::optional<std::string> setting_text(const Value& value) {
+    if (const std::string* text = value.text()) return *text;
+    if (const std::int64_t* number = value.number()) return std::to_string(*number);
+    if (const bool* flag = std::get_if<bool>(&value.is)) return *flag ? "true" : "false";
+    if (const auto* fraction = std::get_if<Fraction>(&value.is)) return fraction->text;
+    const Array* array = value.array();
+    if (!array) return std::nullopt;
+    std::string list;
+    for (const Value& each : *array) {
+        if (!each.text()) return std::nullopt;
+        list += (list.empty() ? "" : ",") + *each.text();
+    }
+    return list;
+}
+
+void flatten(ParseContext& context, const Table& table, const std::string& prefix,
+             FlatSettings& flat) {
+    for (const Entry& each : table.entries) {
+        const std::string key = prefix + each.key;
+        if (key.size() > kKeyLettersMost) {
+            context.refuse(each.location, "Kafka has no key that long");
+            continue;
+        }
+        if (const Table* below = each.value.table()) {
+            flatten(context, *below, key + ".", flat);
+            continue;
+        }
+        const auto text = setting_text(each.value);
+        if (!text) {
+            context.expect(each.value, "a text, a number, true or false, or an array of texts");
+            continue;
+        }
+        const auto before = flat.locations.find(key);
+        // An option overrides the file, even with another spelling of the key.
+        if (before != flat.locations.end() && before->second.option > each.location.option)
+            continue;
+        if (before != flat.locations.end() && before->second.option == each.location.option) {
+            context.refuse(each.location, fmt::format("the key '{}' is listed twice", key));
+            continue;
+        }
+        flat.settings[key] = *text;
+        flat.locations[key] = each.location;
+    }
+}
+
+std::string describe_key(model::config::Scope scope, const model::config::KeyFacts& key) {
+    const auto reason = reason_without_effect(scope, key.name);
+    std::string description =
+        reason ? fmt::format("no effect here: {}", *reason) : std::string(key.documentation);
+    if (const auto allowed = allowed_values(key); !allowed.empty()) description += "; " + allowed;
+    if (key.default_text && !key.default_text->empty()) {
+        description += fmt::format("; default: {}", *key.default_text);
+    }
+    return description;
+}
+
+Table key_schema(model::config::Scope scope, const model::config::KeyFacts& key) {
+    using model::config::KeyType;
+    Array types;
+    types.push_back(Value::of("string"));
+    switch (key.type) {
+        case KeyType::kBoolean: types.push_back(Value::of("boolean")); break;
+        case KeyType::kInt:
+        case KeyType::kShort:
+        case KeyType::kLong: types.push_back(Value::of("integer")); break;
+        case KeyType::kDouble: types.push_back(Value::of("number")); break;
+        case KeyType::kList: types.push_back(Value::of("array")); break;
+        case KeyType::kPassword:
+        case KeyType::kString:
+        case KeyType::kClass: types.push_back(Value::of("integer")); break;  // acks = 1
+    }
+    Table schema;
+    schema.add("description", Value::of(describe_key(scope, key)));
+    schema.add("type", Value::of(std::move(types)));
+    return schema;
+}
+
+// A broker creates all partitions of a topic within one event, where no limit of a run applies.
+void refuse_too_many_partitions(ParseContext& context, const FlatSettings& flat) {
+    for (const char* key : {"num.partitions", "offsets.topic.num.partitions",
+                            "transaction.state.log.num.partitions"}) {
+        const auto found = flat.settings.find(key);
+        if (found == flat.settings.end()) continue;
+        const std::string& text = found->second;
+        const std::size_t begin = text.find_first_not_of(" \t\r\n+");
+        if (begin == std::string::npos) continue;
+        std::int32_t count = 0;  // Stays 0 for a text that validate_settings() refuses.
+        std::from_chars(text.data() + begin, text.data() + text.size(), count);
+        if (count <= kPartitionsMost) continue;
+        context.refuse(flat.locations.find(key)->second,
+                       fmt::format("'{}' is {}; a simulated topic has at most {} partitions", key,
+                                   count, kPartitionsMost));
+    }
+}
+
+}  // namespace
+
+std::optional<FlatSettings> read_flat(ParseContext& context, const Value& value) {
+    const Table* table = value.table();
+    if (!table) {
+        context.expect(value, "a table of Kafka's keys");
+        return std::nullopt;
+    }
+    FlatSettings flat;
+    flatten(context, *table, "", flat);
+    return flat;
+}
+
+Value write_settings(const model::config::Settings& settings) {
+    Table table;
+    for (const auto& [key, text] : settings) table.add(key, Value::of(text));
+    return Value::of(std::move(table));
+}
+
+void note_node_keys(ParseContext& context, const FlatSettings& flat) {
+    refuse_too_many_partitions(context, flat);
+    for (const auto& [key, location] : flat.locations) {
+        context.node_keys.push_back({.node = context.node, .key = key, .location = location});
+    }
+}
+
+void refuse_unsupported_keys(ParseContext& context, const FlatSettings& flat) {
+    for (const auto& [key, value] : flat.settings) {
+        if (auto refusal = model::config::refusal_of(key)) {
+            context.refuse(flat.locations.find(key)->second, std::move(*refusal));
+        }
+    }
+}
+
+// TOML reads a dotted key without quotes as nested tables, so these are allowed as well.
+Table settings_schema(model::config::Scope scope) {
+    Table properties;
+    for (const model::config::KeyFacts& each : model::config::facts_of(scope)) {
+        properties.add(std::string(each.name), Value::of(key_schema(scope, each)));
+    }
+    Table schema = schema_of_type("object");
+    schema.add("properties", Value::of(std::move(properties)));
+    schema.add("additionalProperties", Value::of(schema_of_type("object")));
+    return schema;
+}
+
+}  // namespace assize::scenarios::file

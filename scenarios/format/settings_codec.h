@@ -1,0 +1,102 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/config/parse.h"
+#include "model/config/unsupported.h"
+#include "scenarios/format/codecs.h"
+#include "scenarios/format/parse_context.h"
+#include "scenarios/format/value.h"
+
+namespace assize::scenarios::file {
+
+/// A flattened table of Kafka's keys: `"min.insync.replicas" = 2` and `min.insync.replicas = 2` are
+/// the same. Values are numbers, booleans, texts and, for lists, arrays of texts.
+struct FlatSettings {
+    model::config::Settings settings = {};
+    std::map<std::string, SourceLocation, std::less<>> locations = {};
+};
+std::optional<FlatSettings> read_flat(ParseContext& context, const Value& value);
+
+Value write_settings(const model::config::Settings& settings);
+Table settings_schema(model::config::Scope scope);
+
+/// Returns true if an unknown broker key is accepted: a key of an earlier release, or one from a
+/// file of the user.
+template <class C>
+bool is_ignored_key(const ParseContext& context, const std::string& key, const FlatSettings& flat) {
+    constexpr model::config::Scope kOf = model::config::kScope<C>;
+    const auto location = flat.locations.find(key);
+    if (kOf != model::config::Scope::kBroker || model::config::find_key(kOf, key)) return false;
+    if (model::config::reason_retired(key)) return true;
+    return location != flat.locations.end() && context.allows_unknown_key(location->second);
+}
+
+/// Reports unknown keys and invalid values.
+/// C: as for model::config::parse_onto().
+template <class C>
+void validate_settings(ParseContext& context, const FlatSettings& flat) {
+    model::config::Settings left = flat.settings;
+    bool failed = false;
+    while (true) {
+        const auto parsed = model::config::parse_onto(C(), left);
+        if (parsed) return;
+        const model::config::ConfigError& error = parsed.error();
+        const bool is_about_one =
+            error.message.starts_with("Invalid value") || error.message.starts_with("Unknown");
+        // Conflicts with an invalid key are not reported.
+        if (failed && !is_about_one) return;
+        const auto location = flat.locations.find(error.key);
+        if (is_ignored_key<C>(context, error.key, flat)) {
+            left.erase(error.key);
+            continue;
+        }
+        const SourceLocation fallback =
+            flat.locations.empty() ? SourceLocation{} : flat.locations.begin()->second;
+        context.refuse(location == flat.locations.end() ? fallback : location->second,
+                       error.message);
+        failed = true;
+        if (!is_about_one || left.erase(error.key) == 0) return;
+    }
+}
+
+/// Kafka's keys of a producer, a consumer, a topic or a node, checked one by one.
+template <class C>
+struct SettingsCodec {
+    using type = model::config::Settings;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const std::size_t errors = context.error_count();
+        auto flat = read_flat(context, value);
+        if (flat) {
+            validate_settings<C>(context, *flat);
+            note_locations(context, *flat);
+        }
+        context.discount_errors_since(errors);
+        if (!flat) return std::nullopt;
+        return std::move(flat->settings);
+    }
+    static Value write(const type& settings) { return write_settings(settings); }
+    static Table schema(Language) { return settings_schema(model::config::kScope<C>); }
+
+private:
+    static void note_locations(ParseContext& context, const FlatSettings& flat);
+};
+
+/// Stores the positions of keys of nodes, and rejects more partitions than a simulation can hold;
+/// refuse_unsupported_keys() rejects unsupported client keys.
+void note_node_keys(ParseContext& context, const FlatSettings& flat);
+void refuse_unsupported_keys(ParseContext& context, const FlatSettings& flat);
+
+template <class C>
+void SettingsCodec<C>::note_locations(ParseContext& context, const FlatSettings& flat) {
+    if constexpr (std::is_same_v<C, model::config::BrokerConfig>) {
+        note_node_keys(context, flat);
+    } else {
+        refuse_unsupported_keys(context, flat);
+    }
+}
+
+}  // namespace assize::scenarios::file

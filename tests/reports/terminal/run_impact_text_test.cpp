@@ -1,0 +1,91 @@
+#include "reports/terminal/run_impact_text.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <gtest/gtest.h>
+
+#include <string>
+
+namespace assize::reports {
+namespace {
+
+using namespace sim::literals;
+using checkers::FaultPeriod;
+using checkers::RunImpact;
+
+std::string text_of(const RunImpact& run_impact) {
+    std::string text;
+    for (const ImpactLine& line : in_lines(run_impact)) {
+        text += fmt::format("{}: {}\n", line.of, fmt::join(line.phrases, "; "));
+    }
+    return text;
+}
+
+TEST(RunImpact, IsOneLineWhenNothingWentWrong) {
+    EXPECT_EQ(text_of({.sent = 1205, .acknowledged = 1205}), "records: 1 205 acknowledged\n");
+}
+
+TEST(RunImpact, CountsWhatBecameOfRecords) {
+    EXPECT_EQ(text_of({.sent = 210,
+                       .acknowledged = 205,
+                       .lost = 113,
+                       .repeated = 2,
+                       .reordered = 4,
+                       .skipped = 8,
+                       .deleted_unread = {{"retention.ms", 40}}}),
+              "records: 205 of 210 acknowledged; 113 lost; 2 repeated; 4 out of order; 8 skipped; "
+              "40 deleted unread (retention.ms)\n");
+}
+
+TEST(RunImpact, NamesTheErrorsOfSendsAndTheRecordsThatAreInTheLogAllTheSame) {
+    EXPECT_EQ(text_of({.sent = 9,
+                       .acknowledged = 2,
+                       .unanswered = 1,
+                       .failed = {{"REQUEST_TIMED_OUT", 5, 2}, {"NOT_ENOUGH_REPLICAS", 1, 0}}}),
+              "records: 2 of 9 acknowledged\n"
+              "sends: 5 failed with REQUEST_TIMED_OUT (2 of them are in the log); 1 failed with "
+              "NOT_ENOUGH_REPLICAS; 1 without an answer to the end of the run\n");
+}
+
+TEST(RunImpact, HasTheLongestOutageOfEachKind) {
+    EXPECT_EQ(text_of({.outages = {{.partition = "orders-0",
+                                    .longest_without_leader = 9600_ms,
+                                    .elections = 2,
+                                    .unclean_elections = 1},
+                                   {.partition = "orders-1",
+                                    .longest_without_leader = 300_ms,
+                                    .longest_below_min_isr = 12_s,
+                                    .elections = 1}},
+                       .elections = 3}),
+              "records: 0 acknowledged\n"
+              "outages: orders-0 had no leader for 9.6 s (1 more for less); orders-1 had fewer "
+              "in-sync replicas than min.insync.replicas for 12 s; 3 elections (1 unclean)\n");
+}
+
+TEST(RunImpact, ComparesLatenciesWithThoseOfTheFaults) {
+    RunImpact run_impact{.latency = {{FaultPeriod::kBefore, 40, 2100_us, 5_ms, 9_ms}}};
+    EXPECT_EQ(text_of(run_impact),
+              "records: 0 acknowledged\nlatency: median/99%/worst 2.1/5.0/9.0 ms\n");
+    run_impact.latency.push_back({FaultPeriod::kDuring, 40, 2_ms, 9_s, 10_s});
+    EXPECT_EQ(text_of(run_impact),
+              "records: 0 acknowledged\nlatency: median/99%/worst 2.1/5.0/9.0 ms before faults; "
+              "2.0 ms/9.0/10 s during\n");
+}
+
+TEST(Advice, NamesTheChangeItsPlacesAndItsCost) {
+    checkers::Advice acks{.property = "durability.acked-survives",
+                          .where = "producer-1",
+                          .key = "acks",
+                          .present = "1",
+                          .proposed = "all",
+                          .cost = "a send waits for all in-sync replicas"};
+    checkers::Advice same = acks;
+    same.where = "producer-2";
+    EXPECT_EQ(in_words(std::vector{acks, same}),
+              (std::vector<std::string>{"acks=all instead of 1 (producer-1, producer-2): a send "
+                                        "waits for all in-sync replicas"}));
+    EXPECT_TRUE(in_words(std::vector<checkers::Advice>()).empty());
+}
+
+}  // namespace
+}  // namespace assize::reports

@@ -9,15 +9,15 @@ assize_sources(
   offsets_topic.h
   property_table.h
   router.h
-  run_account.h
+  run_impact.h
   run_clock.h
-  setup.h
+  run_config.h
   witness.h
   SOURCES
   field.cpp
   offsets_topic.cpp
   property_table.cpp
   router.cpp
-  run_account.cpp
-  setup.cpp
+  run_impact.cpp
+  run_config.cpp
   witness.cpp)

@@ -35,7 +35,7 @@ struct PropertyRow {
     Property property;
     std::string_view name;
     PropertyCategory category;
-    std::string_view meaning;  // One clause, for users.
+    std::string_view meaning;  // One guarantee, for users.
 };
 
 /// Returns the table, sorted by name.

@@ -62,7 +62,7 @@ NamesResult member_of(const World& world, std::string_view group, std::size_t nu
     if (number >= members.size()) {
         return nobody(fmt::format("{} has {} members", group, members.size()));
     }
-    if (world.outside()) return world.clients();
+    if (world.external_clients()) return world.clients();
     const std::string& name = members[number];
     if (!world.is_client(name)) return nobody(fmt::format("{} has not joined {}", name, group));
     return Names{name};
@@ -88,7 +88,7 @@ NamesResult selected_by(const World& world, const file::TargetText& target, cons
         case kMember: return member_of(world, target.name, static_cast<std::size_t>(target.nth));
         default: break;
     }
-    if (world.outside()) return world.clients();  // They replace each client of the plan.
+    if (world.external_clients()) return world.clients();  // They replace each client of the plan.
     return nobody(fmt::format("there is no '{}'", text));
 }
 

@@ -140,10 +140,10 @@ bool GroupStabilises::is_pending(const Contract& contract) const {
 }
 
 PropertyVerdict GroupStabilises::finish(const Contract& contract) {
-    Clause clause = contract.of(Property::kGroupStabilises);
+    Guarantee guarantee = contract.of(Property::kGroupStabilises);
     PropertyVerdict verdict{.name = std::string(to_string(Property::kGroupStabilises)),
-                            .promise = clause.promise,
-                            .reason = std::move(clause.reason)};
+                            .promise = guarantee.promise,
+                            .reason = std::move(guarantee.reason)};
     std::optional<std::string> excuse;
     std::int64_t rebalances = 0, judged = 0;
     sim::Duration longest = sim::Duration::zero();

@@ -27,7 +27,8 @@ bool keeps_fixed_parts(const Plan& plan, const Plan& candidate, Fixed fixed) {
 Candidates::Candidates(Plan plan, Options options) : plan_(std::move(plan)), options_(options) {}
 
 std::vector<Plan> Candidates::next(std::size_t most) {
-    const std::size_t steps = time_savers().size() + all_parts().size() + clarifications().size();
+    const std::size_t steps =
+        shortening_simplifications().size() + all_parts().size() + clarifications().size();
     std::vector<Plan> plans;
     positions_.clear();
     while (plans.size() < most && step_ < steps) {
@@ -54,7 +55,7 @@ void Candidates::accept(Plan plan, std::size_t index) {
 }
 
 std::optional<Plan> Candidates::generate() {
-    const std::size_t first_parts = time_savers().size();
+    const std::size_t first_parts = shortening_simplifications().size();
     const std::size_t end_of_parts = first_parts + all_parts().size();
     if (step_ >= first_parts && step_ < end_of_parts) {
         const Parts& parts = all_parts()[step_ - first_parts];
@@ -64,8 +65,9 @@ std::optional<Plan> Candidates::generate() {
         position_ += chunk_;
         return without(plan_, parts, position_ - chunk_, position_);
     }
-    const Simplification& simplification =
-        step_ < first_parts ? time_savers()[step_] : clarifications()[step_ - end_of_parts];
+    const Simplification& simplification = step_ < first_parts
+                                               ? shortening_simplifications()[step_]
+                                               : clarifications()[step_ - end_of_parts];
     if (simplification.runs_plan && !options_.may_run_plan) return std::nullopt;
     if (!simplified_) simplified_ = simplification.candidates(plan_);
     if (position_ >= simplified_->size()) return std::nullopt;

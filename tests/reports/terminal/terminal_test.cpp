@@ -191,14 +191,15 @@ TEST(Terminal, ALossLeadsThoughNothingPromisedToPreventIt) {
 
 TEST(Terminal, ARefusalIsExplainedWithoutAProperty) {
     RunSummary run = quiet_run();
-    run.verdict.account = {.sent = 40,
-                           .failed = {{"MESSAGE_TOO_LARGE", 40, 0}},
-                           .harms = {{.harm = checkers::Harm::kRefused,
-                                      .records = 40,
-                                      .of = 40,
-                                      .what = "records sent",
-                                      .property = "",
-                                      .sentence = "they exceed max.request.size of producer-1"}}};
+    run.verdict.run_impact = {
+        .sent = 40,
+        .failed = {{"MESSAGE_TOO_LARGE", 40, 0}},
+        .impacts = {{.impact = checkers::Impact::kRefused,
+                     .records = 40,
+                     .of = 40,
+                     .what = "records sent",
+                     .property = "",
+                     .sentence = "they exceed max.request.size of producer-1"}}};
     EXPECT_EQ(
         report(run),
         R"(assize 0.1.0 (1f3c9aa)  scenarios/rolling_crash.toml  seed 41  3 brokers, 3 controllers
@@ -216,21 +217,21 @@ reproduce  assize run scenarios/rolling_crash.toml --seed 41
 }
 
 TEST(Terminal, TheHeadlineUsesTheStandardNameOfTheAnomaly) {
-    const auto expect_label = [](checkers::Harm harm, const char* property, std::string label) {
+    const auto expect_label = [](checkers::Impact impact, const char* property, std::string label) {
         RunSummary run = quiet_run();
-        run.verdict.account.harms = {{harm, 1, 2, "records", property, "the reason"}};
+        run.verdict.run_impact.impacts = {{impact, 1, 2, "records", property, "the reason"}};
         EXPECT_EQ(headline_of(run.verdict).label, label);
     };
-    expect_label(checkers::Harm::kRepeated, "delivery.at-most-once", "DUPLICATED");
-    expect_label(checkers::Harm::kTorn, "atomicity.transaction", "TORN");
-    expect_label(checkers::Harm::kTorn, "isolation.read-committed", "ABORTED READ");
-    expect_label(checkers::Harm::kReordered, "order.partition", "REORDERED");
-    expect_label(checkers::Harm::kReordered, "order.offset-stable", "OFFSET CONFLICT");
+    expect_label(checkers::Impact::kRepeated, "delivery.at-most-once", "DUPLICATED");
+    expect_label(checkers::Impact::kTorn, "atomicity.transaction", "TORN");
+    expect_label(checkers::Impact::kTorn, "isolation.read-committed", "ABORTED READ");
+    expect_label(checkers::Impact::kReordered, "order.partition", "REORDERED");
+    expect_label(checkers::Impact::kReordered, "order.offset-stable", "OFFSET CONFLICT");
 }
 
 TEST(Terminal, WhatElseHappenedStandsBelowTheHeadline) {
     RunSummary run = losing_run();
-    run.verdict.account.harms.front().property = "";
+    run.verdict.run_impact.impacts.front().property = "";
     run.verdict.properties[1].name = "control.metadata-durable";
     const std::string text = report(run);
     EXPECT_NE(text.find("VIOLATED  control.metadata-durable"), std::string::npos) << text;

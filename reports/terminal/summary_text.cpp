@@ -28,7 +28,7 @@ std::vector<std::string> causes_in_words(const std::vector<checkers::GroupCause>
     for (const checkers::GroupCause& cause : causes) {
         const bool is_repeat = cause.anomaly == checkers::GroupAnomaly::kRepeated;
         words.push_back(fmt::format("{}: {} {}", cause.cause, count_of(cause.records, things),
-                                    is_repeat ? "repeated" : skipped));
+                                    is_repeat ? "duplicated" : skipped));
     }
     return words;
 }
@@ -44,8 +44,8 @@ std::string_view requests_in_words(std::string_view request) {
 
 SummaryText in_words(const checkers::GroupSummary& summary) {
     return {.of = "group",
-            .text = fmt::format("{}: {} processed once, {} repeated, {} skipped{}{}", summary.group,
-                                count_of(summary.processed_once, "record"),
+            .text = fmt::format("{}: {} processed once, {} duplicated, {} skipped{}{}",
+                                summary.group, count_of(summary.processed_once, "record"),
                                 grouped(summary.repeated), grouped(summary.skipped),
                                 and_some(summary.never_seen, "deleted before it read them"),
                                 and_some(summary.behind, "not processed yet")),
@@ -54,7 +54,7 @@ SummaryText in_words(const checkers::GroupSummary& summary) {
 
 SummaryText in_words(const checkers::PipelineSummary& summary) {
     std::string words = fmt::format(
-        "{} writes {}: {} took effect once, {} repeated, {} lost{}{}", summary.group,
+        "{} writes {}: {} took effect once, {} duplicated, {} lost{}{}", summary.group,
         summary.output, count_of(summary.processed_once, "input"), grouped(summary.repeated),
         grouped(summary.lost), and_some(summary.behind, "not processed yet"),
         and_some(summary.wrong_folds, "wrong results"));

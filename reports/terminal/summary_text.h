@@ -12,12 +12,12 @@ namespace assize::reports {
 /// A summary of a verdict in words.
 struct SummaryText {
     std::string_view of;  // "group", "pipeline" or "errors".
-    std::string text;     // "billing: 812 records processed once, 14 repeated, 0 skipped"
-    std::vector<std::string> causes;  // "consumer-2 crashed ...: 8 records repeated"
+    std::string text;     // "billing: 812 records processed once, 14 duplicated, 0 skipped"
+    std::vector<std::string> causes;  // "consumer-2 crashed ...: 8 records duplicated"
 };
 
 SummaryText in_words(const checkers::GroupSummary& summary);
-/// "enrich writes totals: 812 inputs took effect once, 3 repeated, 0 lost"
+/// "enrich writes totals: 812 inputs took effect once, 3 duplicated, 0 lost"
 SummaryText in_words(const checkers::PipelineSummary& summary);
 /// "3 of 17 sends that failed with REQUEST_TIMED_OUT took effect"
 SummaryText in_words(const checkers::ErrorSummary& summary);

@@ -26,15 +26,15 @@ void add_count(std::vector<std::string>& phrases, std::int64_t number, std::stri
 ImpactLine records_line(const RunImpact& run_impact) {
     ImpactLine line{
         .of = "records",
-        .phrases = {summary.sent == summary.acknowledged
-                        ? fmt::format("{} acknowledged", grouped(summary.acknowledged))
-                        : fmt::format("{} of {} acknowledged", grouped(summary.acknowledged),
-                                      grouped(summary.sent))}};
-    add_count(line.phrases, summary.lost, "lost");
-    add_count(line.phrases, summary.repeated, "duplicated");
-    add_count(line.phrases, summary.reordered, "out of order");
-    add_count(line.phrases, summary.skipped, "skipped");
-    for (const checkers::DeletedUnread& deleted : summary.deleted_unread) {
+        .phrases = {run_impact.sent == run_impact.acknowledged
+                        ? fmt::format("{} acknowledged", grouped(run_impact.acknowledged))
+                        : fmt::format("{} of {} acknowledged", grouped(run_impact.acknowledged),
+                                      grouped(run_impact.sent))}};
+    add_count(line.phrases, run_impact.lost, "lost");
+    add_count(line.phrases, run_impact.repeated, "duplicated");
+    add_count(line.phrases, run_impact.reordered, "out of order");
+    add_count(line.phrases, run_impact.skipped, "skipped");
+    for (const checkers::DeletedUnread& deleted : run_impact.deleted_unread) {
         add_count(line.phrases, deleted.records, fmt::format("deleted unread ({})", deleted.limit));
     }
     return line;

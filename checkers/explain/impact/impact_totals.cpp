@@ -224,16 +224,16 @@ private:
 
 void count_by_verdict(RunImpact& run_impact, const Verdict& verdict) {
     // It also knows of records that were deleted before they were due.
-    summary.lost = std::max(summary.lost, violations_of(verdict, Property::kAckedSurvives));
-    summary.skipped = std::max(exposure_of(verdict, Property::kAtLeastOnce, "passed_by_consumers"),
+    run_impact.lost = std::max(run_impact.lost, violations_of(verdict, Property::kAckedSurvives));
+    run_impact.skipped = std::max(exposure_of(verdict, Property::kAtLeastOnce, "passed_by_consumers"),
                                violations_of(verdict, Property::kNoSkip));
-    for (const GroupSummary& group : verdict.groups) summary.skipped += group.skipped;
-    for (const PipelineSummary& pipeline : verdict.pipelines) summary.skipped += pipeline.lost;
+    for (const GroupSummary& group : verdict.groups) run_impact.skipped += group.skipped;
+    for (const PipelineSummary& pipeline : verdict.pipelines) run_impact.skipped += pipeline.lost;
     // Each record of a key that was overtaken was overtaken in its partition, too.
-    summary.reordered = std::max(violations_of(verdict, Property::kOrderProducer),
+    run_impact.reordered = std::max(violations_of(verdict, Property::kOrderProducer),
                                  violations_of(verdict, Property::kOrderKey)) +
                         violations_of(verdict, Property::kOrderPartition);
-    if (summary.lost == 0) summary.reordered += violations_of(verdict, Property::kOffsetStable);
+    if (run_impact.lost == 0) run_impact.reordered += violations_of(verdict, Property::kOffsetStable);
 }
 
 std::vector<ImpactTotal> impacts_of(const RunImpact& run_impact, const Verdict& verdict) {

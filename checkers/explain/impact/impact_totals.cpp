@@ -225,15 +225,17 @@ private:
 void count_by_verdict(RunImpact& run_impact, const Verdict& verdict) {
     // It also knows of records that were deleted before they were due.
     run_impact.lost = std::max(run_impact.lost, violations_of(verdict, Property::kAckedSurvives));
-    run_impact.skipped = std::max(exposure_of(verdict, Property::kAtLeastOnce, "passed_by_consumers"),
-                               violations_of(verdict, Property::kNoSkip));
+    run_impact.skipped =
+        std::max(exposure_of(verdict, Property::kAtLeastOnce, "passed_by_consumers"),
+                 violations_of(verdict, Property::kNoSkip));
     for (const GroupSummary& group : verdict.groups) run_impact.skipped += group.skipped;
     for (const PipelineSummary& pipeline : verdict.pipelines) run_impact.skipped += pipeline.lost;
     // Each record of a key that was overtaken was overtaken in its partition, too.
     run_impact.reordered = std::max(violations_of(verdict, Property::kOrderProducer),
-                                 violations_of(verdict, Property::kOrderKey)) +
-                        violations_of(verdict, Property::kOrderPartition);
-    if (run_impact.lost == 0) run_impact.reordered += violations_of(verdict, Property::kOffsetStable);
+                                    violations_of(verdict, Property::kOrderKey)) +
+                           violations_of(verdict, Property::kOrderPartition);
+    if (run_impact.lost == 0)
+        run_impact.reordered += violations_of(verdict, Property::kOffsetStable);
 }
 
 std::vector<ImpactTotal> impacts_of(const RunImpact& run_impact, const Verdict& verdict) {

@@ -393,6 +393,16 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Duplicate& found
     const std::string name = builder.name(found.send);
     if (!found.read_span) {
         const bool same = found.one.partition == found.other.partition;
+        verdict.summary =
+            same ? fmt::format("record {} of {} was written twice, at {} and {}", name,
+                               builder.partition(found.one.partition), found.one.offset,
+                               found.other.offset)
+                 : fmt::format("record {} was written twice, at {} and {}", name,
+                               builder.location(found.one), builder.location(found.other));
+        verdict.observed = fmt::format("{} and {} are both {}", builder.location(found.one),
+                                       builder.location(found.other), name);
+    } else {
+        const std::string& reader = builder.reader(*found.read_span);
         verdict.summary = fmt::format("{} read record {} of {} twice, at {} and {}", reader, name,
                                       builder.partition(found.one.partition), found.one.offset,
                                       found.other.offset);

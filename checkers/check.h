@@ -30,7 +30,7 @@ struct CheckerSetOptions {
     Alarm on_violation = {};
 };
 
-/// Judges a run: sees each fact, and returns at the end which guarantees held.
+/// Checks a run: sees each fact, and returns at the end which guarantees held.
 /// It must see the run from its first fact on. Memory and time are linear in the facts.
 class CheckerSet final : public sim::TraceSubscriber {
 public:
@@ -56,7 +56,7 @@ public:
 
 private:
     void add_checkers();
-    /// Adds a checker that judges facts while the run goes on.
+    /// Adds a checker that checks facts while the run goes on.
     template <class Checker>
     void add(std::unique_ptr<Checker> checker);
     void on_broken(Property property, const Guarantee& guarantee);

@@ -38,7 +38,7 @@ constexpr bool moves_messages(OpKind kind) {
     return kind == OpKind::kSend || kind == OpKind::kPoll || kind == OpKind::kTxn;
 }
 
-/// A message that an operation tried to send, and where it went, when that was told.
+/// A message that an operation tried to send, and its offset, if the history has it.
 class Sent {
 public:
     explicit Sent(MessageId message_sent) : message(message_sent) {}

@@ -18,7 +18,7 @@ enum class Status : std::uint8_t {
     kHeld,
     kViolated,
     kVacuous,    // Nothing in the run could have broken it.
-    kUndecided,  // It cannot be told: what it takes did not come in time, or is not known.
+    kUndecided,  // The evidence did not arrive in time, or is not in the trace.
 };
 std::string_view to_string(Status status);
 
@@ -56,7 +56,7 @@ struct PropertyVerdict {
     std::vector<SubjectRange> subjects = {};  // What to slice a timeline by.
     std::int64_t cases = 0;                   // How many there are in all.
 
-    /// What was put at risk, by name: "acknowledged": 412, "crashes_before_replication": 2.
+    /// What was put at risk, by name: "acknowledged": 412, "lost": 2.
     std::map<std::string, std::int64_t> exposure = {};
     /// The group or pipeline (its group.id) whose records the first case is about; else empty. Not
     /// written to files.

@@ -8,7 +8,7 @@
 namespace assize::model {
 
 /// A planted bug in the cluster, to test whether the checkers detect it: used in tests and by
-/// `assize run --bug`. It is not part of Kafka's configuration: `ClusterConfig::variant`
+/// `assize run --bug`. It is not part of Kafka's configuration: `ClusterConfig::bug`
 /// selects it.
 ///
 /// Each changes a single rule that is correct in Kafka. docs/planted-bugs.md has the version of

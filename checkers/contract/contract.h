@@ -41,8 +41,8 @@ struct Guarantee {
 };
 
 /// The guarantees that a run has to keep. They follow from its configuration and from the faults
-/// that happened; contract_faults.cpp has the guarantees for faults, and liveness/ those for
-/// progress. Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for
+/// that happened; contract_faults.cpp has the exceptions for faults, and caveats/ other known
+/// causes. Source: docs/kafka/rules.md#loss-of-records, #promises-after-faults; P6 and P7 for
 /// producers.
 class Contract {
 public:

@@ -1,4 +1,4 @@
-// The guarantees for faults: docs/kafka/rules.md#promises-after-faults. Each names the fault that
+// The exceptions for faults: docs/kafka/rules.md#promises-after-faults. Each names the fault that
 // happened, and applies only to what follows from it.
 
 #include <fmt/format.h>

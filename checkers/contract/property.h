@@ -12,7 +12,7 @@ namespace assize::checkers {
 /// Called at once when a property breaks, while the run goes on.
 using Alarm = std::function<void(Property property)>;
 
-/// Judges one property, and answers at the end of the run. A checker that judges facts while the
+/// Checks one property, and answers at the end of the run. A checker that checks facts while the
 /// run goes on has a function `on_event` (router.h). When it is called, the contract and its oracle
 /// of losses have seen the event already. Memory and time are linear in the facts.
 class PropertyChecker {

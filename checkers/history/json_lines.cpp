@@ -17,8 +17,8 @@ namespace {
 constexpr std::size_t kMaxLine = 64 << 20;
 constexpr std::size_t kMaxValueDepth = 100;
 
-// The characters of a line, which tells how far the parser has come: it tells places of errors
-// only, and we need those of values.
+// An iterator over a line that exposes the position of the parser. The parser reports only the
+// positions of errors, and we need those of values.
 class Cursor {
 public:
     using iterator_category = std::input_iterator_tag;

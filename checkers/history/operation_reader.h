@@ -21,7 +21,7 @@ namespace assize::checkers {
 /// file has no invocations at all. A `commit` is read if it names its `group`: its value has the
 /// offset of the next message by key. Operations of the nemesis, and of an `f` that moves no
 /// messages, are skipped and counted. An unknown name that looks like a known one is taken for a
-/// slip; other unknown names belong to somebody else. Departs from Jepsen: keys and values are
+/// typo; other unknown names belong to somebody else. Departs from Jepsen: keys and values are
 /// compared as 3, "3" and :3 are written, without the quotes or the colon for keys, since JSON has
 /// but texts as names; a value may not be null.
 class OperationReader {

@@ -34,7 +34,7 @@ void check_within_operations(const Logs& logs, Findings& findings);
 /// Departs: a poll of an empty list does not make Jepsen's checker's position unknown.
 void check_along_processes(const Logs& logs, Findings& findings);
 
-/// group-loses-records, group-delivers-twice, committed-offset-regress (ours): judged by the
+/// group-loses-records, group-delivers-twice, committed-offset-regress (ours): checked against the
 /// offsets that a group committed. In a history that names groups these are its commits. Otherwise
 /// a poll that ended well after `subscribe` has committed what it returned, as in Jepsen's
 /// workload.
@@ -47,8 +47,8 @@ void check_append_order(const Logs& logs, Findings& findings);
 /// G0, G1c, G0-realtime, G1c-realtime: circles of operations of which each must come before the
 /// next. Finds at least one in each strongly connected component that has one, and shows a short
 /// one.
-/// Departs: a circle is judged by its own edges. One without the order of appends is found, and is
-/// an anomaly, whatever ww-deps says.
+/// Departs: a cycle is classified by its own edges. One without the order of appends is found, and
+/// is an anomaly, whatever ww-deps says.
 void check_cycles(const Logs& logs, WwDeps ww_deps, Findings& findings);
 
 }  // namespace assize::checkers

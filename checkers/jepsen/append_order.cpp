@@ -9,7 +9,7 @@ namespace assize::checkers {
 
 namespace {
 
-// Who sent a message that lies behind, and was told so before anybody else that lies there.
+// The message at a later offset whose send was acknowledged first.
 struct Acknowledged {
     MessageId message;
     OpId writer;
@@ -46,7 +46,7 @@ public:
     }
 
 private:
-    // Of a duplicate that copy counts with which nobody can complain.
+    // Of a duplicate, the copy that causes no anomaly counts.
     void compare(const Logs::Entry& entry, const std::optional<Acknowledged>& behind) {
         const History& history = logs_.history();
         const auto writer = logs_.writer_of(entry.message);

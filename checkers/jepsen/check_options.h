@@ -17,7 +17,7 @@ enum class SubVia : std::uint8_t { kAssign, kSubscribe };
 enum class WwDeps : std::uint8_t { kNo, kYes };
 
 /// The configuration under which a history came about, with Kafka's defaults: what it does not
-/// promise is no failure. Source: the rules in allowed.cpp.
+/// promise is no failure. Source: the rules in anomaly.cpp.
 struct KafkaContract {
     enum class Acks : std::uint8_t { kNone, kLeader, kAll };
 
@@ -29,14 +29,14 @@ struct KafkaContract {
     bool unclean_leader_election_enable = false;
 };
 
-/// Reads a file of Kafka's own form: `key=value` lines, with comments after #. Of all keys those
+/// Reads a file in Kafka's format: `key=value` lines, with comments after #. Of all keys those
 /// matter that clients and brokers use: acks, enable.idempotence, retries,
 /// max.in.flight.requests.per.connection, isolation.level, transactional.id and
 /// unclean.leader.election.enable. Other keys of Kafka's are passed over.
 /// Fails: at a value out of range, a key given twice, or one that looks like a typo.
 tl::expected<KafkaContract, ReadError> read_contract(std::istream& stream);
 
-/// In which setting a history is judged. Without a contract, Jepsen's rules hold.
+/// The setting in which a history is checked. Without a contract, Jepsen's rules hold.
 struct Setting {
     SubVia sub_via = SubVia::kAssign;
     WwDeps ww_deps = WwDeps::kNo;

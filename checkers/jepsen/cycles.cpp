@@ -14,7 +14,7 @@ namespace {
 using enum AnomalyKind;
 
 // Which cycles are looked for, each kind with the edges it may have. What is found by an earlier
-// search with fewer kinds of edges is not told again.
+// search with fewer kinds of edges is not reported again.
 struct Search {
     AnomalyKind kind;
     Trait trait;
@@ -55,7 +55,7 @@ Anomaly anomaly_of(const Logs& logs, const DependencyGraph& graph, AnomalyKind k
             .ops = ops};
 }
 
-// A poll that returned before the send began is the plainest cycle, and is told each time.
+// A poll that returned before the send began is the plainest cycle, and is reported each time.
 std::vector<bool> check_reads_of_the_future(const Logs& logs, const DependencyGraph& graph,
                                             Findings& findings) {
     const History& history = logs.history();
@@ -100,7 +100,7 @@ public:
     }
 
 private:
-    // The nodes of the cycles that were told, and what edges those had.
+    // The nodes of the cycles that were reported, and what edges those had.
     struct Told {
         Dependencies counted;
         std::vector<bool> nodes;

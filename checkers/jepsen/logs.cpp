@@ -35,7 +35,7 @@ void Logs::note_writers_and_readers() {
 }
 
 void Logs::collect_entries() {
-    // Most messages are told again and again to lie where they were told first.
+    // Most messages are observed many times, always at the same offset.
     constexpr std::int64_t kNowhere = -1;
     std::vector<std::int64_t> first_told(history_.messages(), kNowhere);
     const auto tell = [&](MessageId message, std::int64_t offset) {

@@ -11,7 +11,7 @@
 namespace assize::checkers {
 
 /// What a history shows of the logs: for each key which messages lie at which offsets, and for each
-/// message who sent it and whether it was surely polled. The ground that the judges stand on.
+/// message who sent it and whether it was surely polled. The input of the anomaly checks.
 ///
 /// What any poll returned lies in the log, for polls must be right even in a transaction that
 /// aborts. What was sent lies there when the operation *must have committed*: it ended well, or

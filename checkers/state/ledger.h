@@ -23,15 +23,15 @@
 
 namespace assize::checkers::ledger {
 
-/// Every send and every offset, accounted for: what users asked and were told, what leaders wrote
+/// The record of every send and offset: the requests of users and their results, what leaders wrote
 /// and replicas dropped, what readers were given, what consumer groups processed and committed; and
 /// what all that adds up to.
 ///
 /// Facts name batches by checksum, where logs speak, and by their users' numbers, where producers
 /// do: producer_batch_sent has both, and so connects them. Values connect records with sends. Where
 /// a leader alters a batch (LogAppendTime) batch_appended says which checksum it came with. Should
-/// it not, offsets that users were told and records that were delivered have to do, and a send of
-/// which neither is known remains an open question.
+/// it not, acknowledged offsets and delivered records have to do, and a send of which neither is
+/// known remains an open question.
 ///
 /// Memory and time are linear in the records: about 350 bytes for each, with three readers.
 /// Source: docs/kafka/invariants.md#histories-of-clients, C1 to C7.

@@ -190,7 +190,7 @@ void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendR
     if (batch.survives && !read) {
         row.fate = batch.control ? OffsetFate::kControl : OffsetFate::kUnread;
     }
-    // Without being told, what the batch holds is what was delivered from there.
+    // If the send is unknown, the batch holds the record that was delivered from that offset.
     const SendRef whose = send.known() ? send : row.send;
     if (!whose.known() || batch.control) return;
     RecordLocation* at = location(whose, batch.partition, offset);

@@ -67,7 +67,7 @@ enum class SendFate : std::uint8_t {
     kCut,           // It was in a log and was cut off, before anybody acknowledged it.
     kLost,          // It was acknowledged, and is nowhere.
     kNeverWritten,  // No log ever had it: its producer says so, or no leader wrote such a batch.
-    kOpen,          // That cannot be told.
+    kOpen,          // The trace does not show it.
 };
 std::string_view to_string(SendFate fate);
 

@@ -44,7 +44,7 @@ public:
     using CommitResult = sim::Result<void, ConsumerError>;
     using OnCommitted = std::function<void(const CommitResult&)>;
 
-    /// `bootstrap`: addresses of some brokers; not empty. `variant`: a planted bug, if it is one of
+    /// `bootstrap`: addresses of some brokers; not empty. `bug`: a planted bug, if it is one of
     /// consumers (kOwnedPartitionsWithoutGeneration, kAutoCommitAhead).
     Consumer(sim::Fiber& owner, std::vector<sim::Address> bootstrap, config::ConsumerConfig config,
              std::optional<PlantedBug> bug = std::nullopt);

@@ -166,7 +166,7 @@ struct BrokerConfig {
 
     /// The keys that the node's file sets, as text, for DescribeConfigs. Null if there are none.
     std::shared_ptr<const Settings> file = nullptr;
-    /// ClusterConfig::variant.
+    /// ClusterConfig::bug.
     std::optional<PlantedBug> bug = std::nullopt;
 
     const Settings& settings_of_file() const {

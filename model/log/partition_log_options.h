@@ -10,7 +10,7 @@ struct PartitionLogOptions {
     TopicPartition partition;
     Uuid topic_id = {};  // Zero: as `partition.metadata` has it.
     LogConfig config = {};
-    bool clean_shutdown = false;          // The last life of the process ended in order.
+    bool clean_shutdown = false;          // The last incarnation of the process ended in order.
     Offset recovery_point = Offset(0);    // As checkpointed.
     Offset log_start_offset = Offset(0);  // As checkpointed.
     Offset high_watermark = Offset(0);    // As checkpointed.

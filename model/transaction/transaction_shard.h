@@ -106,7 +106,7 @@ public:
     std::vector<wire::ListTransactionsResponse::TransactionState> list(
         const wire::ListTransactionsRequest& request, std::int64_t now_ms) const;
 
-    // --- The state of a shard: transaction_shard_upkeep.cpp.
+    // --- The state of a shard: transaction_shard_expiry.cpp.
 
     void replay(const coordinator::Record& record, Offset at, Offset committed);
     void on_loaded(Offset end, coordinator::Now now);

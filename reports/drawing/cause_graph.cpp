@@ -98,7 +98,7 @@ std::vector<std::size_t> ranked_events(const EventLog& log, const checkers::Verd
     };
     for (const auto& step : witness) ranks[step.first] = 0;
     for (const auto& step : witness) add(step.first, 0);
-    // A fault can do harm by preventing events, so it need not be in the past of the witness.
+    // A fault can matter by preventing events, so it need not be in the past of the witness.
     std::set<std::int64_t> rules;
     for (std::size_t i = 0; i < witness.rbegin()->first; ++i) {
         const auto rule = log[i].message ? log.number(i, "rule") : std::nullopt;

@@ -99,7 +99,7 @@ void Painter::paint_period(const Timeline::Period& period, std::int32_t half, st
                                         clean(period.text), fate)}});
 }
 
-// --- Faults that last: a band along each lane that they strike, and a wall where no message
+// --- Faults that last: a band along each lane that they hit, and a wall where no message
 // passes.
 
 std::int32_t Painter::band_half(std::size_t band) const {

@@ -8,8 +8,8 @@
 
 namespace assize::reports {
 
-/// Returns report.html: one file that needs no network and works from file://. It has the story,
-/// the summary, a timeline with zoom and search, properties, plots, configuration and commands.
+/// Returns report.html: one file that needs no network and works from file://. It has the
+/// explanation, the impact, a searchable timeline, properties, plots, configuration and commands.
 ///
 /// The page (page.html, *.css, *.js in this folder, and dygraphs) is fixed when Assize is built;
 /// the run is data in it: JSON, and the events as compressed columns, about 8 bytes an event.

@@ -8,7 +8,7 @@
 
 namespace assize::reports {
 
-/// One line of the impact of a run: "records" and "205 acknowledged, 113 lost".
+/// One line of the summary of a run: "records" and "205 acknowledged, 113 lost".
 struct ImpactLine {
     std::string of;
     std::vector<std::string> phrases;

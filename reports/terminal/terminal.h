@@ -20,7 +20,7 @@ struct TerminalOptions {
 /// What `assize run` prints of a run: the broken promise first, then how it happened, the command
 /// that reproduces it last. A run that holds is three lines. At most 100 columns; newline at the
 /// end of each line.
-/// The log may be empty when no events were kept: then the witness is told by ids.
+/// The log may be empty when no events were kept: then the witness shows only event ids.
 std::string terminal_report(const RunSummary& run, const EventLog& log,
                             const TerminalOptions& options = {});
 

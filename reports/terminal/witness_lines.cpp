@@ -72,7 +72,7 @@ std::string shortened(const std::string& text, std::size_t columns) {
     return words.empty() ? clipped(text, columns) : words + std::string(kMore);
 }
 
-// Leaves out of what happened what its role needs room for: that is what it means for the story.
+// Shortens the text of each event to make room for its role, which explains why it is a step.
 void shorten(const TextWrapper& wrapper, std::vector<Step>& steps) {
     for (Step& step : steps) {
         const std::size_t role = step.role.empty() ? 0 : kGap + columns_of(step.role);

@@ -184,7 +184,7 @@ void Assembly::add_mark(const Shown& shown, std::string_view process) {
                                .step = shown.step});
 }
 
-/// Marks the lanes that a fault strikes, unless they have marks for its effects. A fault of the
+/// Marks the lanes that a fault hits, unless they have marks for its effects. A fault of the
 /// network is a caption across all lanes.
 void Assembly::add_fault(const RowParts& row, const Shown& fault) {
     const EventLog& log = parts_.log;

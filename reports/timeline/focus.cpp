@@ -29,7 +29,7 @@ bool stands_for_partition(const checkers::SubjectRange& range) {
            (range.end <= range.begin || range.begin < range.end - kRecordsMost);
 }
 
-// Shows only the first of several records that a group repeats: the others have the same story.
+// Shows only the first of several records that a group repeats: the others have the same cause.
 checkers::SubjectRange first_of(checkers::SubjectRange range) {
     range.end = std::min(range.end, range.begin + 1);
     return range;

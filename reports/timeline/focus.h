@@ -14,7 +14,7 @@ namespace assize::reports {
 /// if there is none, or if it has neither witness nor subjects.
 const checkers::PropertyVerdict* shown_property(const checkers::Verdict& verdict);
 
-/// Returns the subjects of a property, and the groups and transactions that its witness tells of.
+/// Returns the subjects of a property, and the groups and transactions that its witness mentions.
 std::vector<checkers::SubjectRange> shown_subjects(const EventLog& log,
                                                    const checkers::PropertyVerdict& property);
 

@@ -12,7 +12,7 @@
 namespace assize::reports {
 
 /// Returns the state of each lane's process from row to row, with its role for a partition
-/// ("orders-0"; empty: none): up or down, leader by its own account, in the ISR of the controller,
+/// ("orders-0"; empty: none): up or down, leader in its own view, in the ISR of the controller,
 /// reader for its consumer group. `last_of_row` has the place in the log where each row ends.
 std::vector<Timeline::LaneState> lane_states(const EventLog& log, const Describer& describer,
                                              const GroupHistory& groups,

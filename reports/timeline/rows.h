@@ -24,7 +24,7 @@ struct RowParts {
 };
 
 /// Joins the events of one process at one moment, a fault with the events of the processes that it
-/// strikes, and the sending of a batch with its arrival. Requires: the selection outlives the
+/// hits, and the sending of a batch with its arrival. Requires: the selection outlives the
 /// result.
 std::vector<RowParts> join_rows(const EventLog& log, const LaneNames& lanes,
                                 const Selection& selection);

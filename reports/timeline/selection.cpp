@@ -96,8 +96,8 @@ void Selector::find_window(Selection& selection) const {
     selection.end = std::max(selection.begin, selection.end);
 }
 
-// Returns the last commit, because it decides where the next owner of a partition begins. The story
-// of a group starts there, not when the record was written.
+// Returns the last commit, because it decides where the next owner of a partition begins. The
+// timeline of a group starts there, not when the record was written.
 std::size_t Selector::last_commit_before(std::size_t index) const {
     const EventLog& log = known_.log;
     const auto committed = log.name_of("offset_committed");

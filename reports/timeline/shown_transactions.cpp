@@ -35,7 +35,7 @@ void ShownTransactions::learn_spans() {
     }
 }
 
-// A transaction that is told for its late request alone is told only from its end on.
+// A transaction that is shown only for its late request is shown from its end on.
 void ShownTransactions::choose_spans(const std::vector<std::size_t>& steps) {
     for (Span& span : spans_) span.is_told = steps.empty();
     for (const std::size_t step : steps) {

@@ -354,7 +354,7 @@ void TextRows::draw_level(TextLine& line, const Timeline::Arrow& arrow,
 std::string TextRows::words_within(const Timeline::Arrow& arrow, std::string_view told,
                                    std::size_t room) const {
     std::string label = label_of(arrow);
-    // The direction tells a response from a request.
+    // The direction distinguishes a response from a request.
     const std::size_t response = label.find("Response");
     const std::size_t needed = columns(label) + (told.empty() ? 0 : columns(told) + 3);
     if (needed > room && response != std::string::npos) label.erase(response, 8);

@@ -72,11 +72,11 @@ struct Timeline {
         kNetworkFault,  // A fault of the network, or its effect on a connection.
         kFault,         // Another fault of the plan, or an operator's act.
         kRepair,        // A fault ended.
-        kPhase,         // The trial entered its next phase.
+        kPhase,         // The run entered its next phase.
         kSend,          // A user gave a record to a producer, or the producer sent it.
-        kPromise,       // A user was told that a record is written.
-        kRefusal,       // A user was told that a request failed.
-        kUnknown,       // A user was told that a request may have failed.
+        kPromise,       // A client learned that a record is written.
+        kRefusal,       // A client learned that a request failed.
+        kUnknown,       // A client learned that a request may have failed.
         kDelivery,      // A consumer returned a record to its user, or read past its offset.
         kProcessing,    // The application of a consumer group processed a record.
         kCommit,        // An offset was committed for a group, or removed, or returned.
@@ -155,8 +155,8 @@ struct Timeline {
         std::optional<sim::EventId> ended;  // None: not before the end of the timeline.
     };
 
-    /// A period in the life of a group, a consumer or a transaction, drawn beside the state of the
-    /// lane.
+    /// A period in the history of a group, a consumer or a transaction, drawn beside the state of
+    /// the lane.
     enum class PeriodKind : std::uint8_t {
         kGeneration,  // A group is in a generation.
         kRebalance,   // A group changes to the next one.

@@ -4,7 +4,7 @@
 
 namespace assize::reports::words {
 
-/// Faults of the plan, and the phases of a trial.
+/// Faults of the plan, and the phases of a run.
 inline constexpr EventWords kFaultWords[] = {
     {"phase_began", "", "phase: {phase:words}", "phase: {phase:words}", Mark::kPhase, kMust,
      kAlways},

@@ -36,7 +36,7 @@ public:
 
     /// Notes that the run advances, and has that many events. Returns true if it is at a limit.
     bool step(std::uint64_t events);
-    /// Called after the last event: judging a long run takes time without steps.
+    /// Called after the last event: checking a long run takes time without steps.
     void stop_timer();
     /// Returns the first limit that was reached, such as "--max-events 1000".
     std::optional<std::string> reached() const;

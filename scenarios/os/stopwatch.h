@@ -14,7 +14,7 @@ private:
     std::int64_t begun_ns_;
 };
 
-/// Returns another number each time, for the seeds of hunts. The user is told the seed.
+/// Returns another number each time, for the seeds of hunts. The seed is printed.
 std::uint64_t seed_of_now();
 
 }  // namespace assize::scenarios

@@ -38,7 +38,7 @@ struct RunOptions {
         nullptr;  // Real clients. Null: the clients of the plan run.
     /// Called periodically with the number of events. Returns true at a limit of the caller.
     std::function<bool(std::uint64_t)> over_limit = {};
-    /// Called after the last event, before the run is judged.
+    /// Called after the last event, before the run is checked.
     std::function<void()> on_last_event = {};
 };
 
@@ -56,7 +56,7 @@ struct RunStats {
 struct RunError {
     enum class Kind : std::uint8_t {
         kNoVerdict,  // The run says nothing about the cluster.
-        kIdleFault,  // A fault never struck. The verdict is about the run without it.
+        kIdleFault,  // A fault hit nothing. The verdict is about the run without it.
     };
     std::string what;
     int line = 0;  // In the plan's file, if known.
@@ -68,7 +68,7 @@ struct RunResult {
     checkers::Verdict verdict;
     std::uint64_t trace_hash = 0;
     RunStats stats;
-    /// Topics that could not be created, a cluster that did not start, faults that never struck.
+    /// Topics that could not be created, a cluster that did not start, faults that hit nothing.
     std::vector<RunError> errors = {};
     std::vector<std::string> file_errors = {};  // Files that could not be written.
     /// Notes for the user: failed requests of an operator, random faults without effect.
@@ -80,7 +80,7 @@ struct RunResult {
     bool served = false;         // It had real clients in place of those of the plan.
     std::optional<std::string> livelock = std::nullopt;  // Its description, if one stopped the run.
 
-    /// Returns true if an error of the plan left nothing to judge.
+    /// Returns true if an error of the plan left nothing to check.
     bool lacks_verdict() const {
         return std::ranges::any_of(
             errors, [](const RunError& error) { return error.kind == RunError::Kind::kNoVerdict; });

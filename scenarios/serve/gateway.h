@@ -41,7 +41,7 @@ struct Backlog {
 /// real time: equal inputs at equal instants give equal traces.
 class Gateway final : public sim::TraceSubscriber {
 public:
-    /// Requires: this object and `witness` outlive the simulation.
+    /// Requires: this object and `recorder` outlive the simulation.
     Gateway(sim::Process& process, std::vector<ServedBroker> brokers, Recorder& recorder);
 
     /// Applies an input now, outside of all fibers. Ignores one for a connection that has ended.

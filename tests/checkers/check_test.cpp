@@ -91,7 +91,7 @@ TEST(SumUp, properties_are_sorted_and_expectations_marked) {
     EXPECT_FALSE(verdict.expectations[1].met);
 }
 
-// --- The judge itself.
+// --- CheckerSet itself.
 
 TEST(CheckerSet, each_property_is_answered_once) {
     ToldTrial trial;

@@ -99,7 +99,7 @@ private:
              .sentence = {}});
         const PropertyVerdict* isolation = verdict_.find(Property::kReadCommitted);
         if (!isolation || isolation->status != Status::kViolated) return;
-        // With read_uncommitted it is no harm to read a record before it is committed.
+        // With read_uncommitted a consumer may read a record before it is committed.
         const bool is_promised = isolation->promise == Promise::kPromised;
         add({.impact = Impact::kTorn,
              .records = is_promised ? isolation->cases : exposure_of(*isolation, "aborted"),
@@ -230,7 +230,7 @@ void count_by_verdict(RunImpact& run_impact, const Verdict& verdict) {
                  violations_of(verdict, Property::kNoSkip));
     for (const GroupSummary& group : verdict.groups) run_impact.skipped += group.skipped;
     for (const PipelineSummary& pipeline : verdict.pipelines) run_impact.skipped += pipeline.lost;
-    // Each record of a key that was overtaken was overtaken in its partition, too.
+    // Each record of a key that was reordered was reordered in its partition, too.
     run_impact.reordered = std::max(violations_of(verdict, Property::kOrderProducer),
                                     violations_of(verdict, Property::kOrderKey)) +
                            violations_of(verdict, Property::kOrderPartition);

@@ -19,7 +19,7 @@ namespace assize::checkers {
 
 /// Measures how long partitions had no leader, or too few replicas in sync, and counts elections.
 ///
-/// A partition has a leader while a process that runs leads it, by its own account: from a crash on
+/// A partition has a leader while a process that runs leads it, in its own view: from a crash on
 /// it has none, although the controller may take seconds to notice. Nothing counts before the first
 /// leader, nor after the deletion of a topic. Internal topics are left out.
 class Outages {

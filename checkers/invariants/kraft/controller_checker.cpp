@@ -32,7 +32,7 @@ std::string list(const Numbers& numbers) {
 constexpr std::string_view kByOperator = "elect_leaders_unclean";
 
 /// Returns true if a reassignment was cancelled while only added replicas were in sync. Then the
-/// first original replica becomes the ISR, even if it is fenced: the loss oracle judges that as an
+/// first original replica becomes the ISR, even if it is fenced: the loss oracle treats that as an
 /// unclean election. Source: docs/kafka/rules.md#reassignment.
 bool is_unclean_revert(const PartitionChanged& before, const PartitionChanged& now) {
     const bool was_reassigning = !before.adding.empty() || !before.removing.empty();

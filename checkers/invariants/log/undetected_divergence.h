@@ -29,7 +29,7 @@ struct UndetectedDivergence {
     sim::EventId since;
 };
 
-/// Returns a clause about the replica: "its disk had lost ...".
+/// Returns a phrase about the replica: "its disk had lost ...".
 std::string_view to_string(UndetectedDivergence::Cause cause);
 
 /// The replicas with an UndetectedDivergence. Source: docs/kafka/rules.md#promises-after-faults.

@@ -135,7 +135,7 @@ std::int64_t LossOracle::committed_end(const PartitionShadow& partition) {
 }
 
 /// O2. A loss stays allowed until the next replica leads, whatever happens to the logs until then.
-/// If a broker from outside was elected, its own damage allows nothing: E is what it was before.
+/// If a broker outside of E was elected, its own damage allows nothing: E is what it was before.
 void LossOracle::note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost) {
     if (ghost.is_led_from_outside) return;
     Taints all;

@@ -97,7 +97,7 @@ private:
         return fate == SendFate::kLost || fate == SendFate::kNeverWritten;
     }
 
-    /// Returns the place that the producer was told, or else the last one that was written.
+    /// Returns the acknowledged location, or else the last one that was written.
     const RecordLocation& best(SendRef send, const std::vector<RecordLocation>& locations) const {
         const std::int64_t told = ledger_.sends().at(send).offset;
         const auto found = std::ranges::find(locations, told, &RecordLocation::offset);

@@ -23,8 +23,8 @@ struct FalseFailure {
     RecordLocation location;
 };
 
-/// Returns true if the record was read or committed. Truncated records that nobody read do no harm,
-/// and neither do the records of aborted transactions.
+/// Returns true if the record was read or committed. Truncated records that nobody read have no
+/// impact, and neither do the records of aborted transactions.
 bool is_there(const Ledger& ledger, const RecordLocation& location) {
     const bool is_aborted = location.written != kNoNumber &&
                             ledger.logs().fate_of(ledger.logs().written()[location.written]) ==

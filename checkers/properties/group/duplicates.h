@@ -29,7 +29,7 @@ struct Repeats {
 };
 
 /// Finds the repeats, and of each the cause: why a consumer began at or below a record that had
-/// been processed already. Without guarantees.
+/// been processed already. Does not consult the contract.
 /// Requires: the history outlives the result.
 Repeats find_repeats(const PartitionHistory& history);
 

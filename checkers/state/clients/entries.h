@@ -232,7 +232,7 @@ struct CommittedOffset {
     std::int32_t coordinator_epoch;
     std::int64_t written_at;
     sim::EventId written;
-    sim::EventId acknowledged = kNoEvent;  // Its consumer was told so.
+    sim::EventId acknowledged = kNoEvent;  // Its consumer got the response.
     sim::EventId removed = kNoEvent;       // It expired, or was deleted.
     model::OffsetRemoval removal = model::OffsetRemoval::kExpired;
     sim::EventId truncated = kNoEvent;  // A later coordinator loaded a log without it.

@@ -14,7 +14,7 @@
 
 namespace assize::checkers::ledger {
 
-/// What users asked of producers, what they were told, and in which batches it travelled.
+/// The sends of applications, their results, and the batches that carried them.
 class Sends {
 public:
     /// Requires: all outlive this.

@@ -22,7 +22,7 @@ class GroupLeader {
 public:
     using Assignments = std::vector<wire::SyncGroupRequest::Assignment>;
 
-    /// `variant`: kOwnedPartitionsWithoutGeneration lets members keep everything that they claim.
+    /// `bug`: kOwnedPartitionsWithoutGeneration lets members keep everything that they claim.
     GroupLeader(Metadata& metadata, std::optional<PlantedBug> bug)
         : metadata_(metadata), bug_(bug) {}
 

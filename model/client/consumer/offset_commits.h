@@ -36,7 +36,7 @@ public:
     using Result = sim::Result<void, wire::ErrorCode>;
     using OnDone = std::function<void(const Result&)>;
 
-    /// `variant`: kAutoCommitAhead also commits records that poll() has not returned yet.
+    /// `bug`: kAutoCommitAhead also commits records that poll() has not returned yet.
     OffsetCommits(const config::ConsumerConfig& config, Coordinator& coordinator,
                   Assignment& assignment, sim::TaskGroup& tasks, sim::Random random,
                   std::optional<PlantedBug> bug);

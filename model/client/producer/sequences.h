@@ -72,7 +72,7 @@ public:
     void on_acknowledged(const ProducerBatch& batch);
     /// Called when a batch was split, or failed in another way than below.
     void remove(const ProducerBatch& batch);
-    /// Called when a batch has failed for good. `refused`: the leader rejected it, and its numbers
+    /// Called when a batch has failed for good. kRefused: the leader rejected it, and its numbers
     /// can be used again.
     enum class Failure : std::uint8_t { kRefused, kUnknown };
     void on_failed(const ProducerBatch& batch, wire::ErrorCode error, Failure failure);

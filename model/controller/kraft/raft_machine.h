@@ -150,7 +150,7 @@ private:
                                    const wire::FetchSnapshotRequest::Topic::Partition& from,
                                    wire::FetchSnapshotResponse::Topic::Partition& answer);
 
-    // --- Responses (raft_machine_answers.cpp).
+    // --- Responses (raft_machine_responses.cpp).
     /// Handles the epoch and leader in a response. Returns true if the caller should handle the
     /// rest.
     bool is_of_use(sim::Fiber& fiber, BrokerId from, const QuorumStatus& standing);

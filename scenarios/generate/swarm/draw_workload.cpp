@@ -28,7 +28,7 @@ void compact(Draws& draws, model::config::Settings& config) {
     config["delete.retention.ms"] = "1000";
 }
 
-// A batch must fit into a segment: see small_batches().
+// A batch must fit into a segment: see `batch.size` of the producers below.
 void retain_little(Draws& draws, model::config::Settings& config) {
     config["internal.segment.bytes"] = "4096";
     if (draws.percent(70)) config["retention.bytes"] = draws.one_of<std::string>({"4096", "12288"});

@@ -15,7 +15,7 @@
 
 namespace assize::scenarios {
 
-/// Runs variations of a plan, and tells which of them still fail in the same way.
+/// Runs variations of a plan, and reports which of them still fail in the same way.
 ///
 /// Results depend only on the plans, not on the number of workers. Outcomes are cached, so equal
 /// plans run once. Plans that a plan file could not contain are not run: they do not fail.

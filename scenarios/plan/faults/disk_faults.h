@@ -19,7 +19,7 @@ struct Disk {
         .lasting = Lasting::kUntilEnd};
     Target target;
     sim::DiskFault fault;
-    /// DiskForm reads the keys of `fault`, which depend on each other.
+    /// DiskCodec reads the keys of `fault`, which depend on each other.
     static void keys(auto add) {
         add(Key<&Disk::target, as::Target>{"target", "the node with that disk", kRequired});
     }

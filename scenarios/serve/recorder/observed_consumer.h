@@ -14,7 +14,7 @@ namespace assize::scenarios::serve {
 
 /// The real consumers of one client id and isolation level. The records of a Fetch response count
 /// as delivered, except those that a correct client drops. A fetch that does not continue the last
-/// one counts as a new assignment: the wire does not tell a seek from a mistake.
+/// one counts as a new assignment: the wire does not distinguish a seek from a mistake.
 class ObservedConsumer {
 public:
     /// Requires: `names` and `topics` outlive this object.

@@ -15,7 +15,7 @@ constexpr sim::Duration kPollTimeout = 200_ms;
 /// The pause after an error of a partition. Most of them last for a while.
 constexpr sim::Duration kPauseAfterError = 100_ms;
 
-/// The time between the last record and the commit, in which a fault can strike.
+/// The time between the last record and the commit, in which a fault can occur.
 constexpr sim::Duration kBeforeCommit = 1_us;
 
 /// Returns the offsets after these records.

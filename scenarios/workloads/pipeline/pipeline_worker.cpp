@@ -18,7 +18,7 @@ constexpr sim::Duration kWorkerPollTimeout = 200_ms;
 constexpr sim::Duration kPauseAfterPollError = 100_ms;
 /// After so many aborts in a row each poll has that pause: a leader may refuse an output for ever.
 constexpr std::int32_t kAbortsWithoutPause = 20;
-/// The time between a transaction and a commit by the consumer, in which a fault can strike.
+/// The time between a transaction and a commit by the consumer, in which a fault can occur.
 constexpr sim::Duration kBeforeConsumerCommits = 1_us;
 
 }  // namespace

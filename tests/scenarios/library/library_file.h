@@ -7,8 +7,8 @@
 
 namespace assize::scenarios {
 
-/// Reads scenarios/NAME.toml, with the settings of `--set`. Throws std::invalid_argument if the
-/// file has errors.
+/// Reads NAME.toml from scenarios/library/, with the settings of `--set`. Throws
+/// std::invalid_argument if the file has errors.
 Scenario read_library_file(const std::string& name, std::span<const std::string> settings = {});
 
 }  // namespace assize::scenarios

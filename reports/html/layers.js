@@ -9,7 +9,7 @@ class Layers {
     const changes = [];
     for (let i = 0; i < events.size; ++i) if (events.changed[i]) changes.push(i);
     this.all = {
-      slice: {name: "Story", events: Int32Array.from(run.slice)},
+      slice: {name: "Witness", events: Int32Array.from(run.slice)},
       changes: {name: "State changes", events: Int32Array.from(changes)},
       everything: {name: "Everything", events: Int32Array.from({length: events.size}, (_, i) => i)},
     };

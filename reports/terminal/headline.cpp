@@ -51,7 +51,7 @@ std::string upper(std::string_view word) {
 }
 
 // Uses the standard name of the anomaly, which can be more specific than the kind of impact.
-std::string label_of_harm(const ImpactTotal& impact) {
+std::string label_of_impact(const ImpactTotal& impact) {
     if (impact.impact == Impact::kRepeated) return "DUPLICATED";
     if (impact.property == "isolation.read-committed") return "ABORTED READ";
     if (impact.property == "order.offset-stable") return "OFFSET CONFLICT";
@@ -64,7 +64,7 @@ std::string amount_of(const ImpactTotal& impact) {
 }
 
 std::string in_capitals(const ImpactTotal& impact) {
-    return fmt::format("{} {}", label_of_harm(impact), amount_of(impact));
+    return fmt::format("{} {}", label_of_impact(impact), amount_of(impact));
 }
 
 // --- A headline for each kind of lead.
@@ -99,7 +99,7 @@ Headline affected(const Lead& lead) {
     const ImpactTotal& impact = *lead.impact;
     const bool is_expected = lead.expectation && lead.expectation->met;
     return {.tone = is_expected ? Tone::kGood : Tone::kUnsure,
-            .label = label_of_harm(impact),
+            .label = label_of_impact(impact),
             .about = lead.property,
             .sentence = amount_of(impact) + (is_expected ? ", as expected" : ""),
             .detail = lead.property ? lead.property->summary : impact.sentence,

@@ -98,7 +98,10 @@ inline rc::Gen<ClusterScenario> cluster() {
 
 /// Generates scenarios with this cluster, random topics and clients, and no faults.
 inline rc::Gen<Scenario> workload(const ClusterScenario& on) {
-    return rc::gen::exec([on] { return draw_workload_for(on, Draws(pick_below)); });
+    return rc::gen::exec([on] {
+        current_case = {.fixed = Fixed::kCluster};
+        return draw_workload_for(on, Draws(pick_below));
+    });
 }
 
 /// Generates plans of a scenario with random faults. Shrinking keeps its cluster and its clients.

@@ -25,6 +25,15 @@ namespace gen = scenarios::gen;
 
 namespace scenarios::gtest {
 
+/// Keeps the state of the generators from passing to the next test. GoogleTest owns the listener.
+inline const bool kResetsCase = [] {
+    struct Reset : ::testing::EmptyTestEventListener {
+        void OnTestStart(const ::testing::TestInfo&) override { current_case = {}; }
+    };
+    ::testing::UnitTest::GetInstance()->listeners().Append(new Reset);
+    return true;
+}();
+
 inline const ::testing::TestInfo& current_test() {
     return *::testing::UnitTest::GetInstance()->current_test_info();
 }

@@ -104,7 +104,8 @@ private:
         add({.impact = Impact::kTorn,
              .records = is_promised ? isolation->cases : exposure_of(*isolation, "aborted"),
              .of = exposure_of(*isolation, "delivered"),
-             .what = "records that consumers got, from aborted transactions",
+             .what = is_promised ? "records that consumers got, from aborted or open transactions"
+                                 : "records that consumers got, from aborted transactions",
              .property = isolation->name,
              .sentence = {}});
     }

@@ -73,7 +73,7 @@ public:
                     std::shared_ptr<PartitionLog>& log;
                     ~Forget() { log.reset(); }
                 } forget{log_};
-                ending = live(fiber, directory, actions, next);
+                ending = run(fiber, directory, actions, next);
             });
             world_.run_until_idle();
             clean_ = ending == Step::kClose;

@@ -61,7 +61,7 @@ std::string LogTrial::run(const std::vector<Command>& commands) {
                 std::shared_ptr<PartitionLog>& log;
                 ~Forget() { log.reset(); }
             } forget{log_};
-            ending = live(fiber, directory);
+            ending = run(fiber, directory);
         });
         world_.run_until_idle();
         clean_ = ending == Ending::kClean;

@@ -22,6 +22,7 @@ struct WitnessedLog {
     EventLog log;
     checkers::PropertyVerdict property{.name = "durability.acked-survives",
                                        .promise = checkers::Promise::kPromised,
+                                       .reason = {},
                                        .status = checkers::Status::kViolated};
 
     void add(std::string_view process, std::string_view kind,

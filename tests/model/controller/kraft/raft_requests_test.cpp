@@ -73,7 +73,7 @@ public:
     }
 
     static std::string show(ErrorCode error) { return std::string(to_string(error)); }
-    static std::string show(const Standing& standing) {
+    static std::string show(const QuorumStatus& standing) {
         std::string text =
             fmt::format("{} epoch={}", to_string(standing.error), standing.leader.epoch.value());
         if (standing.leader.leader) {

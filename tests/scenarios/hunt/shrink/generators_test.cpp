@@ -11,11 +11,17 @@
 namespace assize::scenarios {
 namespace {
 
+struct SilentListener : rc::detail::TestListener {
+    void onTestCaseFinished(const rc::detail::CaseDescription&) override {}
+    void onShrinkTried(const rc::detail::CaseDescription&, bool) override {}
+    void onTestFinished(const rc::detail::TestMetadata&, const rc::detail::TestResult&) override {}
+};
+
 /// Returns the plan that RapidCheck prints for a property that fails.
 Plan counterexample_of(const rc::Gen<Plan>& plans, const std::function<bool(const Plan&)>& holds) {
     rc::detail::TestParams params;
     params.seed = 1;
-    rc::detail::TestListenerAdapter silent;
+    SilentListener silent;
     const auto result = rc::detail::checkTestable(
         [&] {
             const Plan plan = *plans;

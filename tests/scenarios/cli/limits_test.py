@@ -99,7 +99,7 @@ class Limits(unittest.TestCase):
             process = subprocess.Popen([PROGRAM, "run", self.path, "--out", self.out],
                                        stderr=subprocess.PIPE, text=True)
             self.addCleanup(process.kill)
-            while process.poll() is None and not list(self.out.glob("*/*.part")):
+            while process.poll() is None and not list(self.out.glob("*/trace*.part")):
                 time.sleep(0.01)
             process.send_signal(each)
             _, errors = process.communicate(timeout=PATIENCE)

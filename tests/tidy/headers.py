@@ -66,11 +66,14 @@ class Headers:
         stub.write_text(f'#include "{file}"\n', encoding="utf-8")
         output = stub.with_suffix(".pch")
         command = [*CLANG, *(f"-I{folder}" for folder in self.folders)]
-        if base := self.precompiled.get(self.base(file)):
-            command += ["-include-pch", base]
         command += ["-xc++-header", "-fpch-instantiate-templates", "-o", output] if is_base else [
             "-fsyntax-only"]
-        done = subprocess.run([*command, stub], capture_output=True, text=True, check=False)
+        base = self.precompiled.get(self.base(file))
+        # clang 14 can lose a macro in a chain of precompiled headers, so try again without.
+        for start in [["-include-pch", base], []] if base else [[]]:
+            done = subprocess.run([*command, *start, stub], capture_output=True, text=True)
+            if done.returncode == 0:
+                break
         if done.returncode != 0:
             return f"{file} does not compile alone:\n{done.stderr}"
         self.precompiled[file] = output

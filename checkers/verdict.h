@@ -56,7 +56,7 @@ struct PropertyVerdict {
     std::vector<SubjectRange> subjects = {};  // What to slice a timeline by.
     std::int64_t cases = 0;                   // How many there are in all.
 
-    /// What was put at risk, by name: "acknowledged": 412, "lost": 2.
+    /// Counts of the things at risk, by name: "acknowledged": 412, "lost": 2.
     std::map<std::string, std::int64_t> exposure = {};
     /// The group or pipeline (its group.id) whose records the first case is about; else empty. Not
     /// written to files.

@@ -46,7 +46,7 @@ public:
     }
 
 private:
-    // Of a duplicate, the copy that causes no anomaly counts.
+    // A duplicate counts as the copy that causes no anomaly.
     void compare(const Logs::Entry& entry, const std::optional<Acknowledged>& behind) {
         const History& history = logs_.history();
         const auto writer = logs_.writer_of(entry.message);

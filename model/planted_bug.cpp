@@ -17,7 +17,7 @@ struct Described {
 };
 
 // In the order of the enum.
-constexpr std::array<Described, 33> kDescribed{{
+constexpr std::array<Described, 42> kDescribed{{
     {PlantedBug::kAcknowledgeBeforeIsr, "acknowledge_before_isr",
      "acks=all is answered before the ISR has the records", ""},
     {PlantedBug::kTruncateToHighWatermark, "truncate_to_high_watermark",
@@ -84,6 +84,24 @@ constexpr std::array<Described, 33> kDescribed{{
      "KAFKA-17754"},
     {PlantedBug::kMetadataNotFlushed, "metadata_not_flushed",
      "controllers confirm metadata before it is on disk", "KAFKA-10533"},
+    {PlantedBug::kFailedSendIgnored, "failed_send_ignored",
+     "a producer commits a transaction in which a send failed", ""},
+    {PlantedBug::kFetchUnstableOffsets, "fetch_unstable_offsets",
+     "a consumer fetches committed offsets without waiting for open transactions", "KIP-447"},
+    {PlantedBug::kElrForgetsMembers, "elr_forgets_members",
+     "the ELR loses its members at the next change of the partition", ""},
+    {PlantedBug::kEpochBumpAfterAppend, "epoch_bump_after_append",
+     "a producer raises its epoch to retry a batch that was appended", ""},
+    {PlantedBug::kNoCommitBeforeRevocation, "no_commit_before_revocation",
+     "a consumer does not auto-commit before its partitions are revoked", ""},
+    {PlantedBug::kLaggingFollowerStays, "lagging_follower_stays",
+     "a leader never removes a lagging follower from the ISR", ""},
+    {PlantedBug::kSilentBrokerNotFenced, "silent_broker_not_fenced",
+     "the controller does not fence a broker whose session expired", ""},
+    {PlantedBug::kSessionExpiresLate, "session_expires_late",
+     "a silent member is removed only after three session timeouts", ""},
+    {PlantedBug::kTransactionNeverTimesOut, "transaction_never_times_out",
+     "a coordinator does not abort a transaction after its timeout", ""},
 }};
 
 constexpr auto kBugs = [] {

@@ -104,6 +104,28 @@ enum class PlantedBug : std::uint8_t {
     /// Controllers confirm and commit metadata before it is on disk. Committed metadata is lost
     /// when a majority loses power (KAFKA-10533).
     kMetadataNotFlushed,
+    /// A failed send does not fail its transaction, which is then committed without those records.
+    kFailedSendIgnored,
+    /// A consumer fetches committed offsets without `requireStable`, as before KIP-447. It starts
+    /// before records whose transaction is about to commit, and processes them again.
+    kFetchUnstableOffsets,
+    /// The controller computes the ELR from the previous ISR only, not from the previous ELR. A
+    /// replica with all committed records is no longer eligible, and one without them is elected.
+    kElrForgetsMembers,
+    /// An idempotent producer raises its epoch after NOT_ENOUGH_REPLICAS_AFTER_APPEND. The leader
+    /// has the batch, and does not recognize the retry as a duplicate.
+    kEpochBumpAfterAppend,
+    /// A consumer with enable.auto.commit does not commit before it gives up partitions. Their next
+    /// owner repeats the records since the last periodic commit.
+    kNoCommitBeforeRevocation,
+    /// A leader ignores replica.lag.time.max.ms: a follower leaves the ISR only if it is fenced.
+    kLaggingFollowerStays,
+    /// The controller ignores broker.session.timeout.ms: a broker without heartbeats stays active.
+    kSilentBrokerNotFenced,
+    /// A coordinator removes a member without heartbeats only after three session timeouts.
+    kSessionExpiresLate,
+    /// A coordinator ignores transaction.timeout.ms: only a producer ends a transaction.
+    kTransactionNeverTimesOut,
 };
 
 /// Returns the enumerator in snake case: "acknowledge_before_isr".

@@ -20,7 +20,8 @@ std::unique_ptr<TransactionState> transactions_of(const config::ProducerConfig& 
         .transactional_id = config.transactional_id,
         .timeout_ms =
             static_cast<std::int32_t>(config.transaction_timeout / sim::Duration::milliseconds(1)),
-        .retry_backoff = config.retry_backoff});
+        .retry_backoff = config.retry_backoff,
+        .bug = config.bug});
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 
 #include "model/config/broker_config.h"
 #include "model/config/values.h"
+#include "model/planted_bug.h"
 #include "sim/time.h"
 
 namespace assize::model::config {
@@ -46,6 +47,9 @@ struct ProducerConfig {
     bool partitioner_ignore_keys = false;
     std::optional<std::string> transactional_id = std::nullopt;
     sim::Duration transaction_timeout = 60_s;
+
+    /// ClusterConfig::bug. Not a configuration key of Kafka.
+    std::optional<PlantedBug> bug = std::nullopt;
 
     bool operator==(const ProducerConfig&) const = default;
 };

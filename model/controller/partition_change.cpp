@@ -107,6 +107,7 @@ void PartitionChangeBuilder::settle_elr() {
         elr_.clear();
         return;
     }
+    if (view_.config.bug == PlantedBug::kElrForgetsMembers) elr_.clear();
     const BrokerIds candidates = metadata::joined(elr_, before_.isr);
     elr_.clear();
     for (BrokerId broker : candidates) {

@@ -315,7 +315,7 @@ void QuorumController::run_due_tasks(sim::MonotonicInstant now) {
 // Source: ReplicationControlManager.maybeFenceOneStaleBroker.
 void QuorumController::fence_stale_broker(sim::MonotonicInstant now) {
     const auto stale = heartbeats_.find_stale(latest_image(), now);
-    if (!stale) return;
+    if (!stale || options_.config.bug == PlantedBug::kSilentBrokerNotFenced) return;
     fencing_.next = now + kFencingIntervalAfterExpiry;
     // If the log refuses the records, this controller is no longer the leader.
     (void)append({.name = "fence_stale_broker", .reason = "session_expired", .atomic = false},

@@ -90,7 +90,7 @@ void Partition::maybe_shrink_isr(sim::WallInstant now) {
     auto* leader = std::get_if<LeaderState>(&role_);
     if (!leader) return;
     const BrokerIds lagging = leader->out_of_sync(leader_log(), now);
-    if (lagging.empty()) return;
+    if (lagging.empty() || context_.config.bug == PlantedBug::kLaggingFollowerStays) return;
     leader->isr().propose_shrink(lagging);
     submit_proposal(nullptr);
 }

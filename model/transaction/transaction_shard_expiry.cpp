@@ -88,6 +88,7 @@ TransactionShard::Outcome<> TransactionShard::expire_next(coordinator::Now now) 
 }
 
 void TransactionShard::find_timed_out(coordinator::Now now) {
+    if (context_.config.bug == PlantedBug::kTransactionNeverTimesOut) return;
     for (const auto& [id, transaction] : transactions_) {
         const bool is_due = !transaction.pending && is_timed_out(transaction.metadata, now.wall_ms);
         if (is_due) tasks_.schedule({Task::kAbort, id}, now.monotonic);

@@ -71,6 +71,7 @@ Workloads::Status Workloads::add_producer(const ProducerPlan& plan) {
     auto config = config_of<model::config::ProducerConfig>(plan.name, settings_of(plan));
     if (!config) return sim::Failure(std::move(config.error()));
     const auto bootstrap = world_.cluster().bootstrap();
+    config->bug = world_.plan().cluster.bug;
     const sim::Instant begin = world_.simulation().now();
     if (plan.transactions) {
         const ChosenAborts aborts(world_.plan().seed, plan.name, plan.transactions->abort_ratio);
@@ -91,6 +92,7 @@ Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
         if (!consumer) return sim::Failure(std::move(consumer.error()));
         auto producer = config_of<model::config::ProducerConfig>(worker.name, worker.producer);
         if (!producer) return sim::Failure(std::move(producer.error()));
+        producer->bug = world_.plan().cluster.bug;
         workers_.push_back(std::make_unique<PipelineWorkload>(
             plan, PipelineWorkload::Setup{.name = worker.name,
                                           .consumer = *consumer,

@@ -17,13 +17,16 @@ bool may_succeed_later(wire::ErrorCode error) {
 
 CommittedPositions::CommittedPositions(const config::ConsumerConfig& config,
                                        Coordinator& coordinator, Assignment& assignment,
-                                       sim::TaskGroup& tasks, sim::Random random)
+                                       sim::TaskGroup& tasks, sim::Random random,
+                                       std::optional<PlantedBug> bug)
     : config_(config),
       coordinator_(coordinator),
       assignment_(assignment),
       tasks_(tasks),
       backoff_(config.retry_backoff, config.retry_backoff_max),
-      random_(random) {}
+      random_(random),
+      require_stable_(bug == PlantedBug::kFetchUnstableOffsets ? RequireStable::kNo
+                                                               : RequireStable::kYes) {}
 
 sim::Result<CommittedOffsets, wire::ErrorCode> CommittedPositions::fetch(
     sim::Fiber& fiber, const std::vector<TopicPartition>& partitions, sim::Deadline deadline) {
@@ -42,7 +45,7 @@ sim::Result<CommittedOffsets, wire::ErrorCode> CommittedPositions::attempt(
     if (!found) return sim::Failure(found.error());
     return fetch_offsets(
         fiber, coordinator_,
-        {.partitions = partitions, .require_stable = RequireStable::kYes, .member = identity()},
+        {.partitions = partitions, .require_stable = require_stable_, .member = identity()},
         deadline);
 }
 

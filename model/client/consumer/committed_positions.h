@@ -11,6 +11,7 @@
 #include "model/client/coordinator.h"
 #include "model/client/offsets.h"
 #include "model/config/client_config.h"
+#include "model/planted_bug.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "sim/fiber.h"
@@ -27,7 +28,8 @@ namespace assize::model::client {
 class CommittedPositions {
 public:
     CommittedPositions(const config::ConsumerConfig& config, Coordinator& coordinator,
-                       Assignment& assignment, sim::TaskGroup& tasks, sim::Random random);
+                       Assignment& assignment, sim::TaskGroup& tasks, sim::Random random,
+                       std::optional<PlantedBug> bug);
 
     /// Sets the member; null if the consumer is not subscribed.
     void act_for(Membership* member) { member_ = member; }
@@ -61,6 +63,7 @@ private:
     sim::TaskGroup& tasks_;
     const Backoff backoff_;
     sim::Random random_;
+    const RequireStable require_stable_;
     Membership* member_ = nullptr;
     bool under_way_ = false;
     std::uint32_t failures_ = 0;  // Failed attempts of look_up(), in a row.

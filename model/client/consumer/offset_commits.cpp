@@ -240,6 +240,7 @@ OffsetCommits::Result OffsetCommits::commit_before_revocation(sim::Fiber& fiber,
                                                               sim::Deadline deadline) {
     const Offsets offsets = to_commit_automatically();
     if (!config_.enable_auto_commit || offsets.empty()) return {};
+    if (bug_ == PlantedBug::kNoCommitBeforeRevocation) return {};
     call_back();
     fiber.yield();  // As in commit().
     Commit commit = begin(fiber, offsets, CommitTrigger::kAuto);

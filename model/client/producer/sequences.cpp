@@ -93,7 +93,9 @@ void ProducerSequences::on_expired(const ProducerBatch& batch) {
 
 bool ProducerSequences::may_retry(const ProducerBatch& batch, wire::ErrorCode error) {
     PartitionSequences& partition = of(batch.partition());
-    if (error == wire::ErrorCode::kUnknownProducerId && !transactional_) {
+    const bool bumps = bug_ == PlantedBug::kEpochBumpAfterAppend &&
+                       error == wire::ErrorCode::kNotEnoughReplicasAfterAppend;
+    if ((error == wire::ErrorCode::kUnknownProducerId || bumps) && !transactional_) {
         request_epoch(partition);
         return true;
     }

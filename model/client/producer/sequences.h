@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/client/producer/batch.h"
+#include "model/planted_bug.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
 
@@ -51,7 +52,8 @@ class ProducerSequences {
 public:
     enum class Of : std::uint8_t { kIdempotentProducer, kTransactionalProducer };
 
-    explicit ProducerSequences(Of of) : transactional_(of == Of::kTransactionalProducer) {}
+    explicit ProducerSequences(Of of, std::optional<PlantedBug> bug = std::nullopt)
+        : transactional_(of == Of::kTransactionalProducer), bug_(bug) {}
 
     /// Returns none before the first one was obtained, and after the last epoch was used.
     const std::optional<ProducerIdentity>& identity() const { return identity_; }
@@ -104,6 +106,7 @@ private:
     static void close_gap(PartitionSequences& partition, const ProducerBatch& failed);
 
     const bool transactional_;
+    const std::optional<PlantedBug> bug_;
     std::optional<ProducerIdentity> identity_;
     std::map<TopicPartition, PartitionSequences> partitions_;
     std::int32_t unresolved_ = 0;  // Number of partitions with an unresolved sequence number.

@@ -169,7 +169,7 @@ void TransactionState::on_send_failed(wire::ErrorCode error) {
     const ErrorEffect effect = effect_of_failed_batch(error);
     if (effect == ErrorEffect::kFatal) {
         fail_producer(error);
-    } else if (is_transactional()) {
+    } else if (is_transactional() && options_.bug != PlantedBug::kFailedSendIgnored) {
         if (!version_2_ && !is_ending()) needs_new_epoch_ = true;
         fail_transaction(error);
     }

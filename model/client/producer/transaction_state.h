@@ -14,6 +14,7 @@
 #include "model/client/producer/transaction_errors.h"
 #include "model/client/producer/transaction_request.h"
 #include "model/client/producer/transaction_result.h"
+#include "model/planted_bug.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "sim/result.h"
@@ -56,6 +57,7 @@ public:
         std::optional<std::string> transactional_id = std::nullopt;
         std::int32_t timeout_ms = 60'000;
         sim::Duration retry_backoff = sim::Duration::milliseconds(100);
+        std::optional<PlantedBug> bug = std::nullopt;
     };
     using Call = TransactionCallPtr;
     using CallResult = sim::Result<Call, TransactionError>;
@@ -63,7 +65,8 @@ public:
     explicit TransactionState(Options options)
         : options_(std::move(options)),
           sequences_(options_.transactional_id ? ProducerSequences::Of::kTransactionalProducer
-                                               : ProducerSequences::Of::kIdempotentProducer) {}
+                                               : ProducerSequences::Of::kIdempotentProducer,
+                     options_.bug) {}
 
     TransactionPhase phase() const { return phase_; }
     bool is_transactional() const { return options_.transactional_id.has_value(); }

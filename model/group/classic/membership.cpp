@@ -10,7 +10,8 @@ using wire::ErrorCode;
 
 void ClassicGroups::renew_session(const ClassicGroup& group, const ClassicMember& member,
                                   coordinator::Now now) {
-    schedule({TimerKind::kSession, group.id(), member.id}, member.session_timeout, now);
+    const int timeouts = config_.bug == PlantedBug::kSessionExpiresLate ? 3 : 1;
+    schedule({TimerKind::kSession, group.id(), member.id}, member.session_timeout * timeouts, now);
 }
 
 wire::HeartbeatResponse ClassicGroups::heartbeat(const wire::HeartbeatRequest& request,

@@ -75,11 +75,11 @@ ErrorCode ConsumerGroups::check_fetch(const wire::OffsetFetchRequest::Group& req
 void ConsumerGroups::start_session(const std::string& group, const std::string& member,
                                    const ConsumerMember& state, coordinator::Now now) {
     const auto& classic = state.metadata.classic_member_metadata;
-    timers_.schedule(
-        {TimerKind::kSession, group, member},
-        now.monotonic +
-            (classic ? sim::Duration::milliseconds(classic->session_timeout_ms)
-                     : setting(group, "consumer.session.timeout.ms", settings_.session_timeout)));
+    const sim::Duration timeout =
+        classic ? sim::Duration::milliseconds(classic->session_timeout_ms)
+                : setting(group, "consumer.session.timeout.ms", settings_.session_timeout);
+    const int timeouts = settings_.bug == PlantedBug::kSessionExpiresLate ? 3 : 1;
+    timers_.schedule({TimerKind::kSession, group, member}, now.monotonic + timeout * timeouts);
 }
 
 sim::Duration ConsumerGroups::setting(const std::string& group, std::string_view key,

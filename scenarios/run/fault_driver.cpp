@@ -143,6 +143,7 @@ void FaultDriver::begin(FaultProgress& course, std::optional<sim::EventId> cause
                                       .sides = std::move(sides)},
                     {.changed = sim::Changed::kYes, .causes = causes});
     begun_ += 1;
+    course.began_at = simulation.now();
     course.state = FaultProgress::State::kBegun;
     if (course.effect->ask) return ask(course);
     course.effect->act();
@@ -169,8 +170,8 @@ void FaultDriver::state_answer(sim::Fiber& fiber, const FaultProgress& course,
                                 .message = answer.message},
         {.changed = sim::Changed::kYes});
     if (answer.error.empty()) return;
-    refusals_.push_back(fmt::format("operator request failed ({}): {}{}{}", what, answer.error,
-                                    answer.message.empty() ? "" : ": ", answer.message));
+    notes_.push_back(fmt::format("operator request failed ({}): {}{}{}", what, answer.error,
+                                 answer.message.empty() ? "" : ": ", answer.message));
 }
 
 /// Schedules the end of the fault, unless it lasts until the healing.
@@ -218,10 +219,23 @@ void FaultDriver::heal(const std::set<std::string>& living) {
     healed_ = true;
     down_counts_.crash_all_but(living);
     for (FaultProgress& course : courses_) {
+        note_if_cut_short(course);
         end(course);
     }
     down_counts_.heal(living);
     answer_rule_.reset();
+}
+
+/// The last random faults of a run are usually cut short. They get a note only if their duration
+/// could not fit into the phase at any time.
+void FaultDriver::note_if_cut_short(const FaultProgress& course) {
+    const FaultPlan& plan = *course.plan;
+    if (!plan.lasts || !began(course)) return;
+    const sim::Duration lasted = world_.simulation().now() - course.began_at;
+    if (*plan.lasts <= (plan.drawn ? world_.plan().phases.faults : lasted)) return;
+    notes_.push_back(fmt::format(
+        "fault {} ({}) lasted {} instead of {}: it ended with the faults phase (phases.faults)",
+        course.number + 1, name_of(plan.action), to_words(lasted), to_words(*plan.lasts)));
 }
 
 void FaultDriver::tend(const std::set<std::string>& living) {

@@ -55,8 +55,9 @@ public:
     std::vector<std::string> idle() const;
     /// Returns the number of random faults that began, but had no effect.
     std::int64_t begun_idle() const;
-    /// Returns the errors of the operator's requests.
-    const std::vector<std::string>& refusals() const { return refusals_; }
+    /// Returns a note for each failed request of the operator, and for each fault that heal() ended
+    /// before its time.
+    const std::vector<std::string>& notes() const { return notes_; }
 
 private:
     /// A fault of the plan and its progress.
@@ -76,6 +77,7 @@ private:
         std::optional<PatternWatch> before = std::nullopt;
         sim::Instant since = sim::Instant::origin();  // Earlier facts do not count.
         std::optional<Effect> effect = std::nullopt;
+        sim::Instant began_at = sim::Instant::origin();
         std::string why_not = {};  // The reason of the last failed attempt to begin.
     };
 
@@ -91,6 +93,7 @@ private:
     void state_answer(sim::Fiber& fiber, const FaultProgress& course, const std::string& what,
                       const Effect::Answer& answer);
     void state_end(const FaultProgress& course);
+    void note_if_cut_short(const FaultProgress& course);
     static std::optional<std::string> why_idle(const FaultProgress& course);
     static bool began(const FaultProgress& course);
 
@@ -101,7 +104,7 @@ private:
     std::optional<sim::RuleGuard> answer_rule_;
     FaultTools tools_;
     std::vector<FaultProgress> courses_;
-    std::vector<std::string> refusals_;
+    std::vector<std::string> notes_;
     std::int64_t begun_ = 0;
     bool listening_ = false;
     bool healed_ = false;

@@ -314,7 +314,7 @@ void Run::finish() {
     result_.stats.virtual_time = simulation_.now().since_origin();
     if (faults_) {
         result_.stats.faults = faults_->begun();
-        std::ranges::copy(faults_->refusals(), std::back_inserter(result_.notes));
+        std::ranges::copy(faults_->notes(), std::back_inserter(result_.notes));
     }
     if (faults_ && final_read_) {
         result_.stats.faults_idle = faults_->begun_idle();

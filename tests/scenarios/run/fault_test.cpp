@@ -418,6 +418,19 @@ TEST(FaultsThatNeverFire, AreErrorsAlsoIfTheyHitNothing) {
               "fault 1 (message) never fired: it was active, but nothing matched it");
 }
 
+TEST(FaultsThatAreCutShort, GetANote) {
+    Plan plan = small_plan();
+    plan.phases.faults = 4_s;
+    const fault::Pause pause{"consumer-1"};
+    plan.faults = {fault_at(1_s, pause, 3_s), fault_at(1_s, pause, 4_s), fault_at(1_s, pause),
+                   fault_at(3_s, pause, 2_s), fault_at(3_s, pause, 5_s)};
+    plan.faults[3].drawn = plan.faults[4].drawn = true;
+    const std::string why = ": it ended with the faults phase (phases.faults)";
+    EXPECT_EQ(run(plan).notes,
+              (std::vector<std::string>{"fault 2 (pause) lasted 3s instead of 4s" + why,
+                                        "fault 5 (pause) lasted 1s instead of 5s" + why}));
+}
+
 TEST(FaultsThatNeverFire, AreNotesWhenTheyAreOptional) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Message{.api = "CreateTopics"}, 1_s)};

@@ -72,6 +72,15 @@ struct SettingKeyRule {
     static Table schema(Table of) { return map_schema(std::move(of)); }
 };
 
+void validate_random_kinds(ParseContext& context, SourceLocation location,
+                           const std::vector<std::string>& kinds) {
+    context.validate_later(location, [kinds](const Scenario& scenario) -> std::string {
+        return scenario.topics.empty() && need_a_topic(kinds)
+                   ? "some of these kinds need a [[topic]]"
+                   : "";
+    });
+}
+
 }  // namespace
 
 template <>
@@ -107,12 +116,7 @@ void StructValidator<RandomFaults>::validate(ParseContext& context, const Value&
                                return fmt::format("these would be {} faults; a run has at most {}",
                                                   count, kRandomFaultsMost);
                            });
-    context.validate_later(location_of(value, "kinds"),
-                           [kinds = faults.kinds](const Scenario& scenario) -> std::string {
-                               return scenario.topics.empty() && need_a_topic(kinds)
-                                          ? "some of these kinds need a [[topic]]"
-                                          : "";
-                           });
+    validate_random_kinds(context, location_of(value, "kinds"), faults.kinds);
 }
 
 template <>
@@ -158,6 +162,11 @@ const std::vector<Field<HuntScenario>>& fields() {
             "in_runs", "true: assize run also adds the drawn faults and order; default: false"),
     };
     return kFields;
+}
+
+void StructValidator<HuntScenario>::validate(ParseContext& context, const Value& value,
+                                             HuntScenario& hunt) {
+    validate_random_kinds(context, location_of(value, "faults"), hunt.faults);
 }
 
 }  // namespace assize::scenarios::file

@@ -57,7 +57,6 @@ struct BrokerCodec {
     static Table schema(Language) { return number_schema(0, 1 << 30); }
 };
 
-inline constexpr std::int32_t kPartitionsMost = 1000;
 using PartitionCount = NumberCodec<std::int32_t, 1, kPartitionsMost>;
 
 /// The maximum number of clients in one table.
@@ -152,6 +151,10 @@ struct StructValidator<SchedulePlan> {
 template <>
 struct StructValidator<RandomFaults> {
     static void validate(ParseContext& context, const Value& value, RandomFaults& faults);
+};
+template <>
+struct StructValidator<HuntScenario> {
+    static void validate(ParseContext& context, const Value& value, HuntScenario& hunt);
 };
 template <>
 struct StructValidator<EventPattern> {

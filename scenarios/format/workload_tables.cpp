@@ -21,6 +21,8 @@ constexpr std::int64_t kRateMost = 100'000;
 constexpr std::int32_t kValueBytesMost = 1 << 20;
 /// Limits for all records of a run, which its plan lists one by one.
 constexpr std::int64_t kSendsMost = 200'000;
+// A scenario is limited by its average. The number that is drawn for its plan can be higher.
+constexpr std::int64_t kSendsOfPlanMost = kSendsMost + kSendsMost / 10;
 constexpr std::int64_t kSentBytesMost = 1ll << 30;
 
 using PartitionNumber = NumberCodec<std::int32_t, 0, kPartitionsMost - 1>;
@@ -396,7 +398,7 @@ namespace {
 // Returns the average number of records of one of these producers, limited to just above the
 // maximum.
 std::int64_t sends_of_one(const ProducerScenario& producer, sim::Duration time) {
-    constexpr std::int64_t kTooMany = kSendsMost + 1;
+    constexpr std::int64_t kTooMany = kSendsOfPlanMost + 1;
     std::int64_t sends = static_cast<std::int64_t>(producer.sends.size());
     if (producer.every) sends = time / *producer.every + 1;
     if (producer.rate) {
@@ -430,6 +432,7 @@ void validate_amounts(ParseContext& context, const Value& file, const Scenario& 
     const Array& values = *file.table()->find("producer")->value.array();
     if (values.size() != scenario.producers.size()) return;
     const sim::Duration time = scenario.phases.warm_up + scenario.phases.faults;
+    const std::int64_t sends_most = context.is_plan() ? kSendsOfPlanMost : kSendsMost;
     std::int64_t sends = 0;
     std::int64_t bytes = 0;
     for (std::size_t i = 0; i < scenario.producers.size(); ++i) {
@@ -441,12 +444,12 @@ void validate_amounts(ParseContext& context, const Value& file, const Scenario& 
         const SourceLocation location = location_of(value, producer.rate    ? "rate"
                                                            : producer.every ? "every"
                                                                             : "sends");
-        if (sends > kSendsMost) {
+        if (sends > sends_most) {
             return context.refuse(
                 location,
                 fmt::format("a run sends at most {} records in all; with these it would be "
                             "more, in {} of warm-up and faults",
-                            kSendsMost, to_text(time)));
+                            sends_most, to_text(time)));
         }
         if (bytes > kSentBytesMost) {
             return context.refuse(

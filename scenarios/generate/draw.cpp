@@ -34,6 +34,8 @@ Target random_follower(const TargetText& target, const Scenario& scenario, sim::
         target.partition ? *target.partition : random_partition(scenario.topics, random);
     const std::int32_t followers = find_topic(scenario, partition.topic)->replication_factor - 1;
     const auto nth = random.between(0, std::max(0, followers - 1));
+    // A plan cannot name a follower that does not exist, but it can name an empty set of them.
+    if (followers == 0) return fmt::format("followers({})", to_string(partition));
     return fmt::format("follower({}, {})", to_string(partition), nth);
 }
 

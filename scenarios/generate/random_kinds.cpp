@@ -17,7 +17,7 @@ using sim::Chance;
 using sim::Duration;
 using sim::operator""_ms;
 
-// All nodes but the target, or some of them.
+// All nodes but the target, or some of them. The only node of a cluster talks to clients only.
 std::vector<Target> others_of(const RandomScene& scene) {
     const auto target = parse_target(scene.target);
     if (target->kind == TargetText::Kind::kLeader) {
@@ -26,7 +26,8 @@ std::vector<Target> others_of(const RandomScene& scene) {
     if (target->kind != TargetText::Kind::kName) return {"controllers"};
     std::vector<Target> others = names_of_nodes(scene.scenario);
     std::erase(others, scene.target);
-    if (others.empty() || scene.random.happens(Chance::percent(50))) return others;
+    if (others.empty()) return {"clients"};
+    if (scene.random.happens(Chance::percent(50))) return others;
     std::vector<Target> some;
     for (const Target& each : others) {
         if (scene.random.happens(Chance::percent(50))) some.push_back(each);
@@ -50,6 +51,7 @@ FaultAction split(RandomScene& scene) {
         (with_target ? first : second).push_back(node);
     }
     if (first.empty()) std::swap(first, second);
+    if (second.empty() && first.size() == 1) second = {"clients"};
     if (second.empty()) {
         second.push_back(first.back());
         first.pop_back();
@@ -189,7 +191,8 @@ FaultAction add_partitions(RandomScene& scene) {
     const TopicPlan& topic =
         scene.scenario.topics[scene.random.below(scene.scenario.topics.size())];
     const auto more = static_cast<std::int32_t>(scene.random.between(1, 2));
-    return fault::AddPartitions{.topic = topic.name, .count = topic.partitions + more};
+    return fault::AddPartitions{.topic = topic.name,
+                                .count = std::min(topic.partitions + more, kPartitionsMost)};
 }
 FaultAction alter_min_isr(RandomScene& scene) {
     const TopicPlan& topic =

@@ -8,6 +8,8 @@
 
 namespace assize::scenarios {
 
+inline constexpr std::int32_t kPartitionsMost = 1000;
+
 /// A topic to create.
 struct TopicPlan {
     std::string name;

@@ -1,5 +1,7 @@
 #include "scenarios/generate/plan_of.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -7,6 +9,7 @@
 
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
+#include "scenarios/generate/random_faults.h"
 #include "tests/scenarios/format/files.h"
 
 namespace assize::scenarios {
@@ -125,6 +128,50 @@ TEST(PlanOfAScenario, DrawsRandomFaultsThatKeepWithinTheirBounds) {
         }
     }
     EXPECT_EQ(kinds.size(), 20u) << "some have the same action";
+}
+
+void expect_readable(const Plan& plan) {
+    const auto back = read_plan(to_toml(plan), "plan.toml");
+    EXPECT_TRUE(back) << to_string(back.error());
+}
+
+TEST(PlanOfAScenario, CanBeReadWithAnyRandomFaultInAnyCluster) {
+    for (const char* cluster :
+         {"brokers = 1, roles = 'combined'", "brokers = 2, roles = 'combined'",
+          "brokers = 1, controllers = 1"}) {
+        for (const char* target :
+             {"random node", "random client", "random leader", "random follower",
+              "random member of g", "controller", "coordinator(g)", "nodes"}) {
+            SCOPED_TRACE(fmt::format("{}: {}", cluster, target));
+            const Scenario scenario = scenario_of(fmt::format(
+                "cluster = {{ {} }}\n"
+                "topic = [{{ name = 't', partitions = 1000, replication_factor = 1 }}]\n"
+                "producer = [{{ topic = 't', rate = 1 }}]\n"
+                "consumer = [{{ topics = ['t'], group = 'g' }}]\n"
+                "random_faults = [{{ every = '100ms', at_once = 100, targets = ['{}'], "
+                "kinds = ['{}'], moments = ['{}'] }}]\n",
+                cluster, target, fmt::join(file::random_fault_kinds(), "', '"),
+                fmt::join(file::random_moment_names(), "', '")));
+            expect_readable(plan_of(scenario, 1));
+        }
+    }
+}
+
+TEST(PlanOfAScenario, CanBeReadWithMoreSendsThanAScenarioMayHaveOnAverage) {
+    const Scenario scenario = scenario_of(
+        "topic = [{ name = 't' }]\nproducer = [{ topic = 't', rate = 9999 }]\n"
+        "phases = { warm_up = '1s', faults = '19s' }\n");
+    for (std::uint64_t seed = 0; seed < 20; ++seed) {
+        const Plan plan = plan_of(scenario, seed);
+        if (plan.producers.at(0).sends.size() > 200'000) return expect_readable(plan);
+    }
+    FAIL() << "no seed drew more than the average";
+}
+
+TEST(PlanOfAScenario, IsNotDrawnWithFaultsOfAHuntThatNeedAMissingTopic) {
+    const auto scenario = read_scenario("hunt = { faults = ['reassign'] }", "s.toml");
+    ASSERT_FALSE(scenario);
+    EXPECT_EQ(to_string(scenario.error()), "s.toml:1:19: some of these kinds need a [[topic]]\n");
 }
 
 TEST(PlanOfAScenario, HealsACoreThatCanKeepThePromises) {

@@ -18,12 +18,16 @@ function showStory(run, select) {
   for (const each of headline.also ?? []) section.append(element("p", {class: "also"}, each));
   if (about) section.append(propertyInWords(about));
   else if (run.title) section.append(element("p", {class: "quiet"}, run.title));
-  if (run.story.length) {
-    section.append(element("h3", {}, "How it happened"),
-                   element("ol", {class: "steps"},
-                           run.story.map((step, index) => stepItem(run, step, index, select))));
-  }
   section.append(numbers(run));
+  if (!run.story.length) return;
+  addToWitness(element("ol", {class: "steps"},
+                       run.story.map((step, index) => stepItem(run, step, index, select))));
+}
+
+// Steps and faults can be many. They follow the timeline, so that it begins on the first screen.
+function addToWitness(part) {
+  byId("witness").hidden = byId("witness-link").hidden = false;
+  byId("witness").append(part);
 }
 
 function propertyInWords(about) {
@@ -63,7 +67,7 @@ function showFaults(timeline) {
       ? lasting(events.time[fault.to] - events.time[fault.from]) : "to the end"),
     element("td", {}, element("a", {href: `#e${events.id(fault.from)}`},
                               withArrows(fault.what)))));
-  byId("story").append(element("details", {open: faults.length <= 8},
+  addToWitness(element("details", {open: faults.length <= 8},
     element("summary", {}, element("h3", {}, `Faults (${grouped(faults.length)})`)),
     element("table", {class: "narrow"}, element("thead", {}, element("tr", {},
       element("th", {class: "number"}, "at / ms"), element("th", {class: "number"}, "for"),

@@ -87,8 +87,7 @@ Headline violated(const Lead& lead) {
     std::string label = "VIOLATED";
     if (is_expected) label += ", as expected";
     if (!is_promised(*lead.property)) label += ", not promised";
-    Headline headline{is_expected ? Tone::kGood : Tone::kBad, std::move(label), lead.property,
-                      lead.property->summary};
+    Headline headline{Tone::kBad, std::move(label), lead.property, lead.property->summary};
     if (!lead.impact) return headline;
     headline.sentence = in_capitals(*lead.impact);
     headline.detail = lead.property->summary;
@@ -98,7 +97,7 @@ Headline violated(const Lead& lead) {
 Headline affected(const Lead& lead) {
     const ImpactTotal& impact = *lead.impact;
     const bool is_expected = lead.expectation && lead.expectation->met;
-    return {.tone = is_expected ? Tone::kGood : Tone::kUnsure,
+    return {.tone = Tone::kUnsure,
             .label = label_of_impact(impact),
             .about = lead.property,
             .sentence = amount_of(impact) + (is_expected ? ", as expected" : ""),
@@ -171,6 +170,7 @@ Headline headline_of(const Verdict& verdict) {
     const Lead lead = checkers::lead_of(verdict);
     Headline headline = headline_for(lead, verdict);
     headline.also = others(lead, verdict);
+    if (headline.tone == Tone::kGood && !headline.also.empty()) headline.tone = Tone::kUnsure;
     return headline;
 }
 

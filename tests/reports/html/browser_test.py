@@ -113,6 +113,12 @@ class Report(unittest.TestCase):
         self.assertIn("log end 42 → 41", steps[3])
         self.assertIn("violated here", steps[4])
 
+    def test_the_timeline_begins_on_the_first_screen_of_a_laptop(self):
+        for run in ("losing", "harmed", "repeating", "torn", "quiet"):
+            self.open(run)
+            top = self.run_js("return document.getElementById('view').getBoundingClientRect().top")
+            self.assertLess(top, 550, run)
+
     def test_texts_of_the_run_are_shown_and_nothing_else_is_done_with_them(self):
         self.open("quiet")
         self.assertIn("</script><script>document.title = 'broken'", self.text("#story"))

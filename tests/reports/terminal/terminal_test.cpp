@@ -339,6 +339,20 @@ TEST(Terminal, NothingIsWiderThanAPageHoweverLongTheNames) {
     EXPECT_LE(count, 40);
 }
 
+TEST(Terminal, HarmIsNotGreenEvenIfItIsExpected) {
+    const auto is_green = [](const RunSummary& run) {
+        return terminal_report(run, losing_events(), {.color = Color::kYes}).find("\x1b[1;32m") !=
+               std::string::npos;
+    };
+    EXPECT_TRUE(is_green(quiet_run()));
+    RunSummary run = losing_run();
+    run.verdict.result = checkers::Result::kHeld;
+    run.verdict.expectations = {{"durability.acked-survives", checkers::Status::kViolated, true}};
+    EXPECT_FALSE(is_green(run));
+    run.verdict.properties[1].promise = checkers::Promise::kNone;
+    EXPECT_FALSE(is_green(run));
+}
+
 TEST(Terminal, ColoursAddNothingButEscapes) {
     const std::string plain = report(losing_run());
     std::string colored =

@@ -37,6 +37,22 @@ const PropertyVerdict* Verdict::find(std::string_view name) const {
     return found == properties.end() ? nullptr : &*found;
 }
 
+bool Verdict::is_accepted(const PropertyVerdict& property) const {
+    if (property.choice == CaveatChoice::kDenied) return false;
+    const Expectation* expectation = expectation_of(*this, property);
+    return expectation ? expectation->met : property.choice == CaveatChoice::kAllowed;
+}
+
+std::vector<const CaveatInfo*> Verdict::caveats() const {
+    std::vector<const CaveatInfo*> all;
+    for (const PropertyVerdict& each : properties) {
+        all.insert(all.end(), each.caveats.begin(), each.caveats.end());
+    }
+    std::ranges::sort(all, {}, &CaveatInfo::id);
+    all.erase(std::unique(all.begin(), all.end()), all.end());
+    return all;
+}
+
 const PropertyVerdict* Verdict::leading() const {
     return lead_of(*this).property;
 }
@@ -74,8 +90,7 @@ private:
     }
 
     bool is_expected(const PropertyVerdict& property) const {
-        const Expectation* expectation = expectation_of(verdict_, property);
-        return expectation && expectation->met;
+        return verdict_.is_accepted(property);
     }
 
     bool is_broken(const PropertyVerdict& property) const {
@@ -122,12 +137,12 @@ private:
             return by_impact(impacts.front());
         for (const ImpactTotal& each : impacts) {
             const PropertyVerdict* property = verdict_.find(each.property);
-            if (property && property->status == Status::kViolated && is_expected(*property)) {
+            if (property && property->has_violation() && is_expected(*property)) {
                 return by_impact(each);
             }
         }
         for (const PropertyVerdict& each : verdict_.properties) {
-            if (each.status == Status::kViolated && is_expected(each)) {
+            if (each.has_violation() && is_expected(each)) {
                 return about(Lead::Kind::kExpected, each);
             }
         }
@@ -171,10 +186,11 @@ void mark_incomplete(Verdict& verdict) {
     });
     const auto is_unexpected_violation = [&](const PropertyVerdict& each) {
         if (each.status != Status::kViolated) return false;
+        if (each.choice == CaveatChoice::kDenied) return true;
         const auto expected =
             std::ranges::find(verdict.expectations, each.name, &Expectation::property);
         if (expected != verdict.expectations.end()) return !expected->met;
-        return each.promise != Promise::kNone;
+        return each.promise != Promise::kNone && !verdict.is_accepted(each);
     };
     verdict.result = std::ranges::any_of(verdict.properties, is_unexpected_violation)
                          ? Result::kViolated

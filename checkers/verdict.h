@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checkers/core/advice.h"
+#include "checkers/core/caveat_info.h"
 #include "checkers/core/property_table.h"
 #include "checkers/core/run_impact.h"
 #include "sim/trace.h"
@@ -22,7 +23,7 @@ enum class Status : std::uint8_t {
 };
 std::string_view to_string(Status status);
 
-/// Whether the configuration, with the faults that really happened, promises a property.
+/// Whether Kafka promises a property: by the configuration, and within its documented limits.
 enum class Promise : bool { kNone, kPromised };
 
 /// One event of a witness, and what it has to do with it: "the promise", "drops x=41".
@@ -61,6 +62,14 @@ struct PropertyVerdict {
     /// The group or pipeline (its group.id) whose records the first case is about; else empty. Not
     /// written to files.
     std::string group = {};
+
+    /// The known cause of the first case, which `reason` then describes. Null if it has none.
+    const CaveatInfo* caveat = nullptr;
+    CaveatChoice choice = CaveatChoice::kNone;    // For that caveat.
+    std::vector<const CaveatInfo*> caveats = {};  // The known causes of all cases, sorted by id.
+
+    /// Returns true if the run has a violation, even if an open caveat leaves that undecided.
+    bool has_violation() const { return status == Status::kViolated || caveat; }
 };
 
 /// The kinds of faults of a consumer group with a record.
@@ -121,20 +130,22 @@ struct ErrorSummary {
     std::int64_t undecided = 0;  // The run does not show it.
 };
 
-/// What a scenario said beforehand about a property. Without a word of it: what is promised, holds.
+/// A statement of a scenario about a property or a caveat. Without one, what is promised must hold.
 struct Expectation {
     std::string property;
     Status expected = Status::kHeld;
     bool met = false;
+    /// If not empty, a violation must have this cause, which is allowed. `property` is empty then.
+    std::string caveat = {};
 };
 
 enum class Result : std::uint8_t { kHeld, kViolated, kUndecided };
 std::string_view to_string(Result result);
 
 /// The answer about a run.
-/// Invariant: properties are sorted by name. kViolated when a promised property is violated that
-/// was not expected to be, or an expectation is not met; else kUndecided when a promised property
-/// is undecided and was not expected to be; else kHeld.
+/// Invariant: properties are sorted by name. kViolated when a promised property is violated, or an
+/// expectation is not met; else kUndecided when a promised property is undecided; else kHeld.
+/// Properties for which is_accepted() is true do not count.
 struct Verdict {
     Result result = Result::kUndecided;
     std::vector<PropertyVerdict> properties;
@@ -144,7 +155,13 @@ struct Verdict {
     std::vector<ErrorSummary> errors = {};        // By request and error.
     RunImpact run_impact = {};
     std::vector<Advice> advice = {};  // For the impacts of the run, the worst first.
+    /// True if a cause occurred that may explain any later violation, in any part of the cluster.
+    bool has_unscoped_caveat = false;
 
+    /// Returns true if the status of a property is the expected one, or its caveat is allowed.
+    bool is_accepted(const PropertyVerdict& property) const;
+    /// Returns the known causes of the violations of all properties, sorted by id.
+    std::vector<const CaveatInfo*> caveats() const;
     /// Returns null if there is no such property. Names come from files and the command line.
     const PropertyVerdict* find(std::string_view name) const;
     const PropertyVerdict* find(Property property) const { return find(to_string(property)); }

@@ -4,6 +4,7 @@ assize_sources(
   HEADERS
   advice.h
   broker_number.h
+  caveat_info.h
   event_of.h
   field.h
   offsets_topic.h
@@ -12,8 +13,10 @@ assize_sources(
   run_impact.h
   run_clock.h
   run_config.h
+  violation.h
   witness.h
   SOURCES
+  caveat_info.cpp
   field.cpp
   offsets_topic.cpp
   property_table.cpp

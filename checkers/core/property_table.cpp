@@ -33,6 +33,8 @@ constexpr auto kPropertyTable = std::to_array<PropertyRow>({
      "the committed offset of a group decreases only if a member commits a lower one"},
     {Property::kOffsetsSurvive, "group.offsets-survive", PropertyCategory::kGroup,
      "a group reads the last offset that it committed successfully"},
+    {Property::kOrderlyHandover, "group.orderly-handover", PropertyCategory::kGroup,
+     "a member that gives a partition back in order leaves no processed record to be repeated"},
     {Property::kGroupProtocol, "group.protocol", PropertyCategory::kGroup,
      "coordinators admit, assign, fence and remove members by the rules"},
     {Property::kSingleOwner, "group.single-owner", PropertyCategory::kGroup,

@@ -13,7 +13,7 @@ enum class Property : std::uint8_t {
     kBrokerLifecycle, kMetadataDurable, kOneLeaderPerEpoch, kQuorumProtocol,
     kAtLeastOnce, kAtMostOnce, kExactlyOnce, kNoPhantom,
     kAckedSurvives,
-    kCommitMonotonic, kOffsetsSurvive, kGroupProtocol, kSingleOwner,
+    kCommitMonotonic, kOffsetsSurvive, kOrderlyHandover, kGroupProtocol, kSingleOwner,
     kReadCommitted,
     kClusterRecovers, kConsumersCatchUp, kGroupStabilises, kSendsEnd, kTransactionsClose,
     kLogIntegrity,

@@ -1,0 +1,62 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace assize::checkers {
+
+/// The party that a known cause of violations is due to.
+enum class CaveatKind : std::uint8_t {
+    kLimit,              // Kafka's documentation names it, or it follows from an unsafe setting.
+    kOutsideFaultModel,  // Kafka does not claim to tolerate the fault.
+    kKafkaBug,           // Kafka's documentation promises otherwise.
+    kModelGap,           // The model differs from Kafka.
+};
+/// Returns "limit", "outside-fault-model", "kafka-bug" or "model-gap".
+std::string_view to_string(CaveatKind kind);
+
+/// The ground for believing that Kafka does what the model does.
+enum class Evidence : std::uint8_t { kModelOnly, kSource, kDocumented, kReproduced };
+/// Returns "model-only", "source", "documented" or "reproduced".
+std::string_view to_string(Evidence evidence);
+
+/// A known cause of violations, as users see it. Ids are a contract (docs/caveats.md).
+struct CaveatInfo {
+    std::string_view id;  // "producer-snapshot-keeps-one-batch"
+    CaveatKind kind;
+    Evidence evidence;
+    std::string_view summary;    // Cause and effect, in a sentence without a full stop.
+    std::string_view reference;  // Kafka's source, documentation, KIP or ticket.
+    std::string_view versions;   // Those that the evidence is about.
+    std::string_view workaround;
+    std::string_view scenario;  // The name of an example in the library.
+
+    /// Returns true if a violation with this cause leaves its guarantee undecided.
+    bool is_open() const {
+        return kind == CaveatKind::kModelGap || evidence == Evidence::kModelOnly;
+    }
+};
+
+/// The user's choice of how violations with a known cause count.
+enum class CaveatChoice : std::uint8_t {
+    kNone,     // A bug of Kafka fails the run, an open caveat leaves it undecided, others pass.
+    kAllowed,  // The run passes.
+    kDenied,   // The run fails.
+};
+
+/// The choices for all caveats, by id.
+struct CaveatPolicy {
+    using Ids = std::set<std::string, std::less<>>;
+
+    Ids allowed = {};
+    Ids denied = {};          // Takes precedence.
+    bool allows_all = false;  // As in a hunt, which looks for unknown causes.
+
+    CaveatChoice choice_for(std::string_view id) const;
+    bool operator==(const CaveatPolicy&) const = default;
+};
+
+}  // namespace assize::checkers

@@ -2,10 +2,12 @@ assize_library(
   checkers
   HEADERS
   check.h
+  decision.h
   history.h
   verdict.h
   SOURCES
   check.cpp
+  decision.cpp
   verdict.cpp
   DEPENDS
   PUBLIC
@@ -22,9 +24,10 @@ add_subdirectory(history)
 add_subdirectory(jepsen)
 add_subdirectory(state)
 add_subdirectory(invariants)
-add_subdirectory(contract)
-add_subdirectory(caveats)
 add_subdirectory(properties)
+add_subdirectory(contract)
+add_subdirectory(attribution)
+add_subdirectory(caveats)
 add_subdirectory(explain)
 
 assize_unit(assize_checkers events -O2)

@@ -7,7 +7,6 @@
 #include "checkers/explain/impact/transaction_errors.h"
 #include "checkers/properties/delivery/acked_survives.h"
 #include "checkers/properties/group/commit_monotonic.h"
-#include "checkers/properties/group/offsets_survive.h"
 #include "checkers/properties/group/single_owner.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/liveness/cluster_recovers.h"
@@ -16,6 +15,8 @@
 #include "checkers/properties/liveness/sends_end.h"
 #include "checkers/properties/liveness/transactions_close.h"
 #include "checkers/properties/order/key_order.h"
+#include "checkers/caveats/catalogue.h"
+#include "checkers/decision.h"
 #include "checkers/properties/order/producer_sequence.h"
 
 namespace assize::checkers {
@@ -26,17 +27,16 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
       options_(std::move(options)),
       retention_(setup_, trace),
       white_box_(trace,
-                 [this](const Violation& violation) {
-                     const Property property = property_of_invariant(violation.invariant);
-                     on_broken(property, contract_.of_violation(violation, property));
+                 [this](const InvariantViolation& violation) {
+on_violation(property_of_invariant(violation.invariant), violation_of(violation, white_box_));
                  }),
-      contract_(setup_, trace, white_box_),
-      ledger_(trace) {
+      ledger_(trace),
+      attribution_(caveat_catalogue(), run_, groups_, offsets_survive_) {
     white_box_.set_unclean_rule(
-        [this](std::string_view partition) { return contract_.may_elect_uncleanly(partition); });
+        [this](std::string_view partition) { return run_.may_elect_uncleanly(partition); });
     if (setup_.elr) white_box_.enable_elr();
     const auto may_compact = [this](std::string_view partition) {
-        return contract_.may_compact(partition);
+        return run_.may_compact(partition);
     };
     white_box_.set_compaction_rule(may_compact);
     white_box_.set_retention_rule(
@@ -66,19 +66,21 @@ void CheckerSet::add(std::unique_ptr<Checker> checker) {
 void CheckerSet::add_checkers() {
     router_.add(clock_);
     router_.add(retention_);
-    contract_.add_to(router_);
+    router_.add(run_);
+    attribution_.add_to(router_);
+    router_.add<&CheckerSet::on_healing_ended>(*this);
     causes_.add_to(router_);
     router_.add(ledger_);
     router_.add(impact_collector_);
     add(std::make_unique<AckedSurvives>(trace_, ledger_));
     add(std::make_unique<ProducerSequence>(trace_, white_box_));
-    add(std::make_unique<ClusterRecovers>(trace_, contract_));
+    add(std::make_unique<ClusterRecovers>(run_));
     add(std::make_unique<SendsEnd>(trace_, setup_, clock_));
     add(std::make_unique<TransactionsClose>(white_box_.transactions(), ledger_, clock_));
     add(std::make_unique<ConsumersCatchUp>(trace_, ledger_, groups_));
     add(std::make_unique<GroupStabilises>(trace_, setup_, clock_, white_box_.losses()));
-    add(std::make_unique<SingleOwner>(trace_, white_box_, contract_));
-    add(std::make_unique<OffsetsSurvive>(trace_, ledger_, white_box_));
+    add(std::make_unique<SingleOwner>(trace_, white_box_));
+    router_.add(offsets_survive_);
     add(std::make_unique<KeyOrder>(ledger_));
     router_.add(exposure_);
     router_.add(subjects_);
@@ -90,7 +92,7 @@ void CheckerSet::add_checkers() {
     for (auto& property : ledger_properties(ledger_, groups_))
         checkers_.push_back(std::move(property));
     for (const auto& checker : checkers_) {
-        checker->set_alarm([this](Property broken) { on_broken(broken, contract_.of(broken)); });
+        checker->set_alarm(std::bind_front(&CheckerSet::on_violation, this));
     }
 }
 
@@ -98,29 +100,58 @@ void CheckerSet::on_event(const sim::Event& event) {
     router_.on_event(event);
 }
 
-void CheckerSet::on_broken(Property property, const Guarantee& guarantee) {
-    if (is_broken_ || guarantee.promise == Promise::kNone) return;
-    is_broken_ = true;
-    if (options_.on_violation) options_.on_violation(property);
+void CheckerSet::on_violation(Property property, const Violation& violation) {
+    if (is_broken_ || !options_.on_violation || !contract_.of(property, violation).is_promised()) return;
+    if (!attribution_.cause_of(violation)) attribution_.observe({violation.anomaly});
+    is_broken_ = !attribution_.cause_of(violation);
+    if (is_broken_) options_.on_violation(property);
+}
+
+void CheckerSet::on_healing_ended(const EventOf<model::HealingEnded>&) {
+    if (run_.healing().has_failed()) attribution_.observe({Anomaly::kNoRecovery});
 }
 
 bool CheckerSet::is_pending() const {
-    return std::ranges::any_of(checkers_,
-                               [&](const auto& checker) { return checker->is_pending(contract_); });
+    return std::ranges::any_of(checkers_, [&](const auto& checker) { return checker->is_pending(run_); });
 }
 
-Verdict CheckerSet::finish(const std::vector<Expectation>& expectations) {
+/// Most runs violate no promise, and need no caveat to look at them.
+void CheckerSet::observe_causes() {
+    Anomalies wanted;
+    for (const Findings& findings : findings_) {
+        for (const Violation& each : findings.violations) {
+            if (wanted.contains(each.anomaly) || !contract_.of(findings.property, each).is_promised()) continue;
+            wanted = wanted | Anomalies{each.anomaly};
+        }
+    }
+    attribution_.observe(wanted);
+}
+
+Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatPolicy policy) {
+    for (const auto& checker : checkers_) findings_.push_back(checker->finish(run_));
+    findings_.push_back(offsets_survive_.finish(run_));
+    observe_causes();
+    for (const Expectation& each : expectations) {
+        if (!each.caveat.empty()) policy.allowed.insert(each.caveat);
+    }
+    const Decision decision(contract_, attribution_, policy);
     std::vector<PropertyVerdict> properties;
-    for (const auto& checker : checkers_) properties.push_back(checker->finish(contract_));
+    for (const Findings& each : findings_) properties.push_back(decision.verdict_on(each));
     causes_.explain(properties);
     Verdict verdict = sum_up(std::move(properties), expectations);
-    verdict.groups = groups_.summaries(contract_);
-    verdict.pipelines = summaries_of_pipelines(groups_, ledger_, contract_);
+    verdict.has_unscoped_caveat = std::ranges::count(attribution_.occurrences(), Scope(), &Occurrence::scope) > 0;
+    const auto promise_of = [&](const Incident& incident) {
+        const Property property = setup_.pipeline(ledger_.group_name(incident.group)) ? Property::kExactlyOnce
+                                  : incident.anomaly == GroupAnomaly::kRepeated ? Property::kAtMostOnce : Property::kAtLeastOnce;
+        return decision.promise_broken_by(property, violation_of(incident, run_));
+    };
+    verdict.groups = groups_.summaries(run_, promise_of);
+    verdict.pipelines = summaries_of_pipelines(groups_, run_, promise_of);
     verdict.errors = errors_of(ledger_);
-    verdict.run_impact = impact_collector_.add_up(verdict, contract_);
+    verdict.run_impact = impact_collector_.add_up(verdict, run_);
     if (!verdict.run_impact.impacts.empty()) {
         verdict.advice =
-            advise(verdict, setup_, find_affected_sends(ledger_, groups_.parts(contract_)));
+            advise(verdict, setup_, find_affected_sends(ledger_, groups_.parts(run_)));
     }
     return verdict;
 }
@@ -132,20 +163,31 @@ Verdict sum_up(std::vector<PropertyVerdict> properties, std::vector<Expectation>
     bool undecided = false;
     for (Expectation& expectation : verdict.expectations) {
         const PropertyVerdict* property = verdict.find(expectation.property);
-        expectation.met = property && property->status == expectation.expected;
+        expectation.met = expectation.caveat.empty()
+            ? property && property->status == expectation.expected
+            : std::ranges::count(verdict.caveats(), expectation.caveat, &CaveatInfo::id) > 0;
         violated = violated || !expectation.met;
     }
     for (const PropertyVerdict& property : verdict.properties) {
-        if (property.promise == Promise::kNone) continue;
-        const bool expected = std::ranges::any_of(verdict.expectations, [&](const auto& each) {
-            return each.property == property.name && each.expected == property.status;
-        });
-        if (expected) continue;
+        if (property.promise == Promise::kNone || verdict.is_accepted(property)) continue;
         violated = violated || property.status == Status::kViolated;
         undecided = undecided || property.status == Status::kUndecided;
     }
     verdict.result = violated ? Result::kViolated : undecided ? Result::kUndecided : Result::kHeld;
     return verdict;
+}
+
+std::vector<const CaveatInfo*> list_caveats() {
+    std::vector<const CaveatInfo*> all;
+    for (const Caveat* caveat : caveat_catalogue()) all.push_back(&caveat->info);
+    return all;
+}
+
+const CaveatInfo* find_caveat(std::string_view id) {
+    for (const Caveat* caveat : caveat_catalogue()) {
+        if (caveat->info.id == id) return &caveat->info;
+    }
+    return nullptr;
 }
 
 }  // namespace assize::checkers

@@ -5,10 +5,10 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <functional>
 #include <vector>
 
 #include "checkers/contract/contract.h"
-#include "checkers/contract/property.h"
 #include "checkers/core/router.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/core/run_config.h"
@@ -20,14 +20,17 @@
 #include "checkers/properties/white_box_property.h"
 #include "checkers/state/ledger.h"
 #include "checkers/verdict.h"
+#include "checkers/attribution/attribution.h"
+#include "checkers/properties/property.h"
+#include "checkers/properties/group/offsets_survive.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
 
 struct CheckerSetOptions {
-    /// Called once, at the first event that breaks a promised property: it may stop the run.
-    /// Not called for violations that only the end of a run can show, such as a loss.
-    Alarm on_violation = {};
+    /// Called once, at the first event that breaks a promised property for no known cause: it may
+    /// stop the run. Not called for violations that only the end of a run can show, such as a loss.
+    std::function<void(Property)> on_violation = {};
 };
 
 /// Checks a run: sees each fact, and returns at the end which guarantees held.
@@ -44,7 +47,7 @@ public:
 
     /// The answer, with a property each. Requires: it is called once, after the last fact.
     /// An expectation of a property that there is not is never met.
-    Verdict finish(const std::vector<Expectation>& expectations);
+    Verdict finish(const std::vector<Expectation>& expectations, CaveatPolicy policy = {});
 
     /// Returns true if a liveness property is not met yet. A run that ends now violates it.
     bool is_pending() const;
@@ -53,13 +56,18 @@ public:
     RunConfig& setup() { return setup_; }
     const Contract& contract() const { return contract_; }
     const WhiteBox& white_box() const { return white_box_; }
+    const Attribution& attribution() const { return attribution_; }
+    /// Returns the violations of all properties. Requires: finish() was called.
+    const std::vector<Findings>& findings() const { return findings_; }
 
 private:
     void add_checkers();
     /// Adds a checker that checks facts while the run goes on.
     template <class Checker>
     void add(std::unique_ptr<Checker> checker);
-    void on_broken(Property property, const Guarantee& guarantee);
+    void on_violation(Property property, const Violation& violation);
+    void on_healing_ended(const EventOf<model::HealingEnded>& event);
+    void observe_causes();
 
     RunConfig setup_;
     sim::Trace& trace_;
@@ -68,19 +76,28 @@ private:
     CheckerSetOptions options_;
     RetentionSettings retention_;
     WhiteBox white_box_;
-    Contract contract_;
     ledger::Ledger ledger_;
-    Causes causes_{trace_, contract_.processes(), white_box_.shadows(), ledger_};
+    RunState run_{setup_, trace_, clock_, white_box_, ledger_};
+    Contract contract_{setup_, run_.healing()};
+    Causes causes_{trace_, run_.processes(), white_box_.shadows(), ledger_};
     GroupDelivery groups_{ledger_};
+    OffsetsSurvive offsets_survive_{trace_, ledger_, white_box_};
+    Attribution attribution_;
     ImpactCollector impact_collector_{trace_, ledger_, groups_, clock_};
     WhiteBoxExposure exposure_;
     ViolationSubjects subjects_{trace_, white_box_};
     std::vector<std::unique_ptr<PropertyChecker>> checkers_;
+    std::vector<Findings> findings_;
     bool is_broken_ = false;
 };
 
 /// Returns the verdict that follows from properties and expectations. Sorts the properties and
 /// fills in which expectations are met.
 Verdict sum_up(std::vector<PropertyVerdict> properties, std::vector<Expectation> expectations);
+
+/// Returns the known causes of violations, sorted by id.
+std::vector<const CaveatInfo*> list_caveats();
+/// Returns null if no caveat has that id.
+const CaveatInfo* find_caveat(std::string_view id);
 
 }  // namespace assize::checkers

@@ -3,7 +3,10 @@ assize_sources(
   checkers
   HEADERS
   contract.h
-  property.h
+  groups.h
+  guarantee.h
+  producers.h
   SOURCES
   contract.cpp
-  contract_faults.cpp)
+  groups.cpp
+  producers.cpp)

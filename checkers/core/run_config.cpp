@@ -33,6 +33,10 @@ const PipelineSetup* RunConfig::pipeline(std::string_view group) const {
     return found == pipelines.end() ? nullptr : &*found;
 }
 
+bool RunConfig::is_node(std::string_view process) const {
+    return std::ranges::count(nodes, process, &NodeSetup::name) > 0;
+}
+
 std::vector<std::string> RunConfig::partitions_of(std::string_view name) const {
     std::vector<std::string> partitions;
     const TopicSetup* found = topic(name);

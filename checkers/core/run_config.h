@@ -163,6 +163,8 @@ struct RunConfig {
     /// Returns null if no pipeline has this group.
     const PipelineSetup* pipeline(std::string_view group) const;
 
+    bool is_node(std::string_view process) const;
+
     /// Returns "orders-0", "orders-1" and so on; nothing for an unknown topic.
     std::vector<std::string> partitions_of(std::string_view name) const;
     /// Returns the name of its process, or "broker-7" for an unknown node.

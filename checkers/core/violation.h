@@ -41,7 +41,8 @@ enum class Anomaly : std::uint8_t {
     kLocalInvariant,       // An invariant that compares a log with its own disk is violated ...
     kRoleInvariant,        // ... one about roles, epochs and timeouts ...
     kReplicaInvariant,     // ... one about the records of replicas ...
-    kTransactionInvariant  // ... or one about transactions.
+    kTransactionInvariant,  // ... or one about transactions.
+    kUnverifiedWrite,  // A leader wrote a batch of a transaction that lacks its partition.
 };
 
 /// A set of anomalies.
@@ -85,6 +86,7 @@ struct Scope {
     Range offsets = {};
     Range leader_epochs = {};  // In which the records were written; -1 if that is unknown.
     std::string client = {};   // The name of its process.
+    std::string peer = {};  // A second client of a violation. A cause may have touched either.
     std::string group = {};
     std::string transactional_id = {};
     Range transactions = {};  // Indexes in the ledger's transactions.

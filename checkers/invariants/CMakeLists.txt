@@ -21,6 +21,7 @@ assize_sources(
   replication/loss_oracle.h
   replication/replication_checker.h
   replication/stale_min_isr.h
+  transaction/forgotten_records.h
   transaction/open_transaction_checker.h
   transaction/transaction_checker.h
   violation.h
@@ -48,6 +49,7 @@ assize_sources(
   replication/loss_oracle_leaders.cpp
   replication/replication_checker.cpp
   replication/stale_min_isr.cpp
+  transaction/forgotten_records.cpp
   transaction/open_transaction_checker.cpp
   transaction/transaction_checker.cpp
   violation.cpp

@@ -98,7 +98,7 @@ constexpr auto kStatements = std::to_array<InvariantText>({
     {Invariant::kG9, "G9", "offsets of partitions that a group reads do not expire"},
     {Invariant::kP5, "P5", "a producer id and its epoch belong to one producer"},
     {Invariant::kP9, "P9",
-     "an idempotent producer has at most five batches of a partition in flight"},
+     "an idempotent producer has at most five batches of a partition in flight to one broker"},
     {Invariant::kT1, "T1", "a transaction changes its state as the protocol says"},
     {Invariant::kT2, "T2",
      "a partition of __transaction_state has one coordinator in a leader epoch"},
@@ -142,7 +142,7 @@ std::vector<Invariant> all_invariants() {
     return all;
 }
 
-std::string to_string(const Violation& violation) {
+std::string to_string(const InvariantViolation& violation) {
     std::string events;
     for (const sim::EventId id : violation.witnesses) {
         events += fmt::format("{}{}", events.empty() ? "" : ", ", id.value());
@@ -153,7 +153,9 @@ std::string to_string(const Violation& violation) {
 }
 
 void Violations::add(Invariant invariant, Finding finding) {
-    const auto known = std::ranges::count(all_, invariant, &Violation::invariant);
+    const auto known = std::ranges::count_if(all_, [&](const InvariantViolation& each) {
+        return each.invariant == invariant && each.partition == finding.partition;
+    });
     if (static_cast<std::size_t>(known) >= kMaxEach) return;
     std::erase_if(finding.witnesses,
                   [this](sim::EventId id) { return id.value() == 0 || id == event_; });
@@ -167,7 +169,8 @@ void Violations::add(Invariant invariant, Finding finding) {
                     .witnesses = std::move(finding.witnesses),
                     .seen_at = event_,
                     .causes = std::move(finding.causes),
-                    .partition = std::move(finding.partition)});
+                    .partition = std::move(finding.partition),
+.producer_id = finding.producer_id});
     if (on_violation_) on_violation_(all_.back());
 }
 

@@ -29,7 +29,7 @@ enum class Invariant {
 std::string_view to_string(Invariant invariant);
 
 /// A violation of an invariant, with the events that show it.
-struct Violation {
+struct InvariantViolation {
     Invariant invariant;
     std::string statement;  // The rule that must hold.
     std::string about;      // The partition or node.
@@ -39,20 +39,21 @@ struct Violation {
     sim::EventId seen_at;
     std::vector<WitnessStep> causes = {};  // Earlier events that led to it.
     std::string partition = {};            // The log that it is about, if there is one.
+    std::int64_t producer_id = -1;  // The same.
 };
 
 /// Returns one line: "R6 of orders-0: <statement>: expected ..., observed ... (events 3, 17)".
-std::string to_string(const Violation& violation);
+std::string to_string(const InvariantViolation& violation);
 
 /// Returns the invariant as a sentence.
 std::string_view statement_of(Invariant invariant);
 std::vector<Invariant> all_invariants();
 
-/// Collects violations, at most `kMaxEach` for each invariant.
+/// Collects violations, at most `kMaxEach` for each invariant and partition.
 class Violations {
 public:
     static constexpr std::size_t kMaxEach = 20;
-    using Callback = std::function<void(const Violation&)>;
+    using Callback = std::function<void(const InvariantViolation&)>;
 
     explicit Violations(Callback on_violation = {}) : on_violation_(std::move(on_violation)) {}
 
@@ -68,15 +69,16 @@ public:
         std::string observed;
         std::vector<sim::EventId> witnesses = {};  // Without the current event.
         std::vector<WitnessStep> causes = {};
+        std::int64_t producer_id = -1;
     };
     void add(Invariant invariant, Finding finding);
 
-    const std::vector<Violation>& all() const { return all_; }
+    const std::vector<InvariantViolation>& all() const { return all_; }
 
 private:
     Callback on_violation_;
     sim::EventId event_{0};
-    std::vector<Violation> all_;
+    std::vector<InvariantViolation> all_;
 };
 
 }  // namespace assize::checkers

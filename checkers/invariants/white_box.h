@@ -48,9 +48,9 @@ public:
     void on_event(const sim::Event& event) override;
 
     /// Returns all violations, ordered by time.
-    const std::vector<Violation>& violations() const { return violations_.all(); }
+    const std::vector<InvariantViolation>& violations() const { return violations_.all(); }
     /// Returns null if all invariants held.
-    const Violation* first_violation() const {
+    const InvariantViolation* first_violation() const {
         return violations().empty() ? nullptr : &violations().front();
     }
 

@@ -34,7 +34,7 @@ bool is_of_groups(AnomalyKind kind) {
            kind == kGroupLosesRecords;
 }
 
-// What a configuration does not promise, though no fault is known that would excuse it.
+// Anomalies that a configuration allows, whatever the faults.
 bool is_allowed_by(const KafkaContract& contract, AnomalyKind kind, Trait trait) {
     if (contract.acks != KafkaContract::Acks::kAll) {
         // What one replica acknowledged goes with it, and another record takes its offset.

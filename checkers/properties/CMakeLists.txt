@@ -15,7 +15,7 @@ assize_sources(
   group/offsets_survive.h
   group/pipeline_causes.h
   group/pipeline_results.h
-  group/guarantees.h
+  group/orderly_handover.h
   group/single_owner.h
   group/skips.h
   ledger_property.h
@@ -32,6 +32,9 @@ assize_sources(
   order/producer_order.h
   order/producer_sequence.h
   partition_events.h
+  property.h
+  refusals.h
+  run_state.h
   transaction/atomicity.h
   transaction/read_committed.h
   unchecked_records.h
@@ -53,7 +56,7 @@ assize_sources(
   group/pipeline_causes.cpp
   group/pipeline_results.cpp
   group/pipeline_verdict.cpp
-  group/guarantees.cpp
+  group/orderly_handover.cpp
   group/single_owner.cpp
   group/skips.cpp
   ledger_property.cpp
@@ -70,6 +73,8 @@ assize_sources(
   order/producer_order.cpp
   order/producer_sequence.cpp
   partition_events.cpp
+  refusals.cpp
+  run_state.cpp
   transaction/atomicity.cpp
   transaction/read_committed.cpp
   unchecked_records.cpp

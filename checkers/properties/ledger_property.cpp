@@ -11,6 +11,7 @@
 #include "checkers/properties/order/partition_order.h"
 #include "checkers/properties/order/producer_order.h"
 #include "checkers/properties/transaction/atomicity.h"
+#include "checkers/properties/group/orderly_handover.h"
 #include "checkers/properties/transaction/read_committed.h"
 
 namespace assize::checkers {
@@ -24,6 +25,7 @@ std::vector<std::unique_ptr<PropertyChecker>> ledger_properties(const Ledger& le
     all.push_back(std::make_unique<AtLeastOnce>(ledger, groups));
     all.push_back(std::make_unique<AtMostOnce>(ledger, groups));
     all.push_back(std::make_unique<ExactlyOnce>(ledger, groups));
+    all.push_back(std::make_unique<OrderlyHandover>(ledger, groups));
     all.push_back(std::make_unique<Atomicity>(ledger));
     all.push_back(std::make_unique<ReadCommitted>(ledger));
     all.push_back(std::make_unique<NoPhantom>(ledger));
@@ -38,85 +40,60 @@ bool saw_records(const Ledger& ledger) {
     return !ledger.logs().written().empty() || ledger.read_spans().delivered() > 0;
 }
 
-PropertyVerdict initial_verdict(Property property, const Contract& contract, bool tested) {
-    Guarantee guarantee = contract.of(property);
-    return {.name = std::string(to_string(property)),
-            .promise = guarantee.promise,
-            .reason = std::move(guarantee.reason),
-            .status = tested ? Status::kHeld : Status::kVacuous};
-}
-
-bool reads_committed(const Contract& contract, const Ledger& ledger,
+bool reads_committed(const RunState& run, const Ledger& ledger,
                      const ledger::ReadSpan& read_span) {
     const ConsumerSetup* consumer =
-        contract.setup().consumer(ledger.read_spans().reader_name(read_span.reader));
+        run.setup().consumer(ledger.read_spans().reader_name(read_span.reader));
     return consumer && consumer->reads_committed;
 }
 
-Guarantee guarantee_for(const Contract& contract, Property property, const Ledger& ledger,
-                        SendRef send) {
-    const std::string& name = ledger.sends().producer_name(send.producer);
-    const ProducerSetup* producer = contract.setup().producer(name);
-    return producer ? contract.of(property, *producer) : contract.of(property);
+Scope scope_of_transaction(const Ledger& ledger, std::uint32_t transaction) {
+    if (transaction == ledger::kNoNumber) return {};
+    return {.transactional_id = ledger.word(ledger.transactions().all()[transaction].id),
+            .transactions = Range::of(transaction)};
 }
 
-Guarantee guarantee_for_location(const Contract& contract, Property property, const Ledger& ledger,
-                                 SendRef send, const ledger::RecordLocation& location) {
-    auto excuse = contract.excuse_for_loss(ledger.partition_name(location.partition),
-                                           location.offset, epoch_of(ledger, location.written));
-    if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-    return guarantee_for(contract, property, ledger, send);
-}
-
-Guarantee guarantee_for_offset(const Contract& contract, Property property, const Ledger& ledger,
-                               std::uint32_t partition, std::int64_t offset,
-                               std::optional<std::int32_t> leader_epoch) {
-    auto excuse = contract.excuse_for_loss(ledger.partition_name(partition), offset, leader_epoch);
-    if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-    return contract.of(property);
-}
-
-std::optional<std::string> excuse_by_unread_end(const Contract& contract, const Ledger& ledger,
-                                                std::uint32_t records, sim::EventId event) {
-    const auto& written = ledger.logs().written();
-    const ledger::WrittenBatch& batch = written[records];
-    const ledger::WrittenBatch* last =
-        batch.closed_by == ledger::kNoNumber ? nullptr : &written[batch.closed_by];
-    const std::size_t end = last ? std::size_t{batch.closed_by} + 1 : written.size();
-    // A recovery cuts a damaged marker off, and the coordinator may write it again.
-    for (std::size_t number = records + 1; number < end; ++number) {
-        const ledger::WrittenBatch& marker = written[number];
-        const bool is_own =
-            marker.is_marker() && marker.shares_sequence_with(batch) && batch.base < marker.base;
-        const bool is_like_last =
-            !last || (marker.part == last->part && marker.producer_epoch == last->producer_epoch);
-        if (!is_own || !is_like_last) continue;
-        auto why =
-            contract.excuse_by_unread_marker({.partition = ledger.partition_name(marker.partition),
-                                              .offset = marker.base,
-                                              .written = marker.written},
-                                             event);
-        if (why) return why;
+sim::EventId settled_by(std::uint32_t transaction, const RunState& run) {
+    const std::vector<ledger::Transaction>& all = run.ledger().transactions().all();
+    for (std::size_t next = transaction + 1; next < all.size(); ++next) {
+        const bool is_own = all[next].id == all[transaction].id;
+        if (is_own && all[next].is_told(ledger::Transaction::End::kCommit)) return all[next].ended;
     }
-    return std::nullopt;
+    return run.last_event();
 }
 
-std::optional<std::string> excuse_by_unread_commit(const Contract& contract, const Ledger& ledger,
-                                                   const ledger::OffsetRow& row,
-                                                   sim::EventId event) {
-    if (ledger.fate_of(row) != ledger::TransactionFate::kCommitted) return std::nullopt;
-    return excuse_by_unread_end(contract, ledger, row.written, event);
+Scope scope_of(const Ledger& ledger, SendRef send, const ledger::RecordLocation& location) {
+    Scope scope = send.known() ? scope_of_transaction(ledger, ledger.sends().at(send).transaction) : Scope();
+    if (location.partition != ledger::kNoNumber) scope.partition = ledger.partition_name(location.partition);
+    scope.offsets = Range::of(location.offset);
+    scope.leader_epochs = Range::of(epoch_of(ledger, location.written).value_or(-1));
+    scope.client = producer_of(ledger, send);
+    return scope;
 }
 
-std::optional<std::string> excuse_for_hidden_record(const Contract& contract, const Ledger& ledger,
-                                                    const ledger::ReadSpan& read_span,
-                                                    std::int64_t offset) {
-    if (!reads_committed(contract, ledger, read_span)) return std::nullopt;
-    const ledger::OffsetRow* row = ledger.record_index().offsets(read_span.partition).find(offset);
-    const auto next = std::ranges::find_if(
-        read_span.deliveries, [&](const ledger::Delivery& each) { return each.offset > offset; });
-    if (!row || next == read_span.deliveries.end()) return std::nullopt;
-    return excuse_by_unread_commit(contract, ledger, *row, next->event);
+std::string producer_of(const Ledger& ledger, SendRef send) {
+    return send.known() ? ledger.sends().producer_name(send.producer) : std::string();
+}
+
+ledger::RecordLocation location_of(const Ledger& ledger, SendRef send, std::uint32_t partition,
+                                   std::int64_t offset) {
+    ledger::RecordLocation found{.partition = partition, .offset = offset};
+    if (!send.known()) return found;
+    ledger.record_index().for_each_location(send, [&](const ledger::RecordLocation& each) {
+        if (each.partition == partition && each.offset == offset) found = each;
+    });
+    return found;
+}
+
+sim::EventId removal_of(const Ledger& ledger, const ledger::RecordLocation& location) {
+    if (location.written == ledger::kNoNumber) return ledger::kNoEvent;
+    const ledger::WrittenBatch& batch = ledger.logs().written()[location.written];
+    const ledger::Logs::Partition& log = ledger.logs().partitions()[location.partition];
+    const auto* election = log.election_without(location.offset, batch.leader_epoch);
+    // A leader that was replaced without knowing it writes after the election.
+    if (election) return std::max(election->event, batch.written);
+    const auto* deletion = log.deletion_of(location.offset);
+    return deletion ? deletion->event : ledger::kNoEvent;
 }
 
 std::optional<std::int32_t> epoch_of(const Ledger& ledger, std::uint32_t written) {
@@ -124,7 +101,7 @@ std::optional<std::int32_t> epoch_of(const Ledger& ledger, std::uint32_t written
     return ledger.logs().written()[written].leader_epoch;
 }
 
-void count_risks(PropertyVerdict& verdict, const Ledger& ledger) {
+void count_risks(Findings& findings, const Ledger& ledger) {
     std::int64_t sends = 0;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         sends += static_cast<std::int64_t>(ledger.sends().of(producer).size());
@@ -144,10 +121,10 @@ void count_risks(PropertyVerdict& verdict, const Ledger& ledger) {
         const auto count = static_cast<std::int64_t>(partition.elections.size());
         elections += count > 0 ? count - 1 : 0;
     }
-    verdict.exposure["sends"] = sends;
-    verdict.exposure["batches_retried"] = retried;
-    verdict.exposure["answers_lost"] = lost;
-    verdict.exposure["elections"] = elections;
+    findings.exposure["sends"] = sends;
+    findings.exposure["batches_retried"] = retried;
+    findings.exposure["answers_lost"] = lost;
+    findings.exposure["elections"] = elections;
 }
 
 }  // namespace assize::checkers

@@ -26,9 +26,9 @@ std::optional<WitnessStep> shrunken_isr(const EventsOfPartition& of_partition, s
 
 /// Returns the election that may have lost the record: the first later leader without it.
 const PartitionEvents::Lead* fatal_lead(const EventsOfPartition& of_partition,
-                                        const LostRecord& lost, const Contract& contract) {
+                                        const LostRecord& lost, const RunState& run) {
     const std::int32_t epoch = lost.append ? lost.append->leader_epoch : -1;
-    const auto& losses = contract.losses().losses();
+    const auto& losses = run.losses().losses();
     for (const auto& lead : of_partition.leads) {
         if (lead.event > lost.missed_at || lead.leader_epoch <= epoch) continue;
         if (!lost.append && lead.event < lost.acked_at) continue;
@@ -55,8 +55,8 @@ const PartitionEvents::Drop* drop_of(const EventsOfPartition& of_partition,
     return first;
 }
 
-std::string words_of(const PartitionEvents::Drop& drop, const Contract& contract) {
-    const std::string who = contract.setup().node_name(drop.broker);
+std::string words_of(const PartitionEvents::Drop& drop, const RunState& run) {
+    const std::string who = run.setup().node_name(drop.broker);
     switch (drop.how) {
         case PartitionEvents::HowDropped::kTruncated:
             return fmt::format("{} truncates {} -> {}: drops it", who, drop.from, drop.to);
@@ -68,14 +68,14 @@ std::string words_of(const PartitionEvents::Drop& drop, const Contract& contract
     return who;
 }
 
-std::string words_of(const PartitionEvents::Lead& lead, const Contract& contract) {
-    for (const Loss& loss : contract.losses().losses()) {
+std::string words_of(const PartitionEvents::Lead& lead, const RunState& run) {
+    for (const Loss& loss : run.losses().losses()) {
         if (loss.elected_at != lead.event) continue;
-        if (loss.excuse != Loss::Excuse::kUncleanElection) continue;
+        if (loss.cause != Loss::Cause::kUncleanElection) continue;
         return fmt::format("{} leads in epoch {} without it: UNCLEAN",
-                           contract.setup().node_name(lead.broker), lead.leader_epoch);
+                           run.setup().node_name(lead.broker), lead.leader_epoch);
     }
-    return fmt::format("{} leads in epoch {} without it", contract.setup().node_name(lead.broker),
+    return fmt::format("{} leads in epoch {} without it", run.setup().node_name(lead.broker),
                        lead.leader_epoch);
 }
 
@@ -88,23 +88,23 @@ std::string in_ms(sim::Instant at) {
 
 std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
                                          const PartitionEvents& partition_events,
-                                         const Contract& contract) {
+                                         const RunState& run) {
     const EventsOfPartition& of_partition = partition_events.find(lost.partition);
     std::vector<WitnessStep> steps;
-    const auto* lead = fatal_lead(of_partition, lost, contract);
+    const auto* lead = fatal_lead(of_partition, lost, run);
     const auto* drop = drop_of(of_partition, lost);
     const sim::EventId until = lead ? lead->event : drop ? drop->event : lost.missed_at;
     if (const auto isr = shrunken_isr(of_partition, until)) steps.push_back(*isr);
     if (lost.append) {
         steps.push_back(
             {lost.append->event,
-             fmt::format("{} writes it at {}", contract.setup().node_name(lost.append->broker),
+             fmt::format("{} writes it at {}", run.setup().node_name(lost.append->broker),
                          lost.offset)});
     }
     steps.push_back({lost.acked_at, std::string(kThePromise)});
     if (lost.append) {
         // Finds the end of the leader that had the record, before the next election.
-        const std::string leader = contract.setup().node_name(lost.append->broker);
+        const std::string leader = run.setup().node_name(lost.append->broker);
         for (auto at = partition_events.deaths().rbegin(); at != partition_events.deaths().rend();
              ++at) {
             const auto& death = *at;
@@ -115,12 +115,12 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
             break;
         }
     }
-    if (lead) steps.push_back({lead->event, words_of(*lead, contract)});
-    if (drop) steps.push_back({drop->event, words_of(*drop, contract)});
-    const Deletion* const deletion = contract.deletion_of(lost.partition, lost.offset);
+    if (lead) steps.push_back({lead->event, words_of(*lead, run)});
+    if (drop) steps.push_back({drop->event, words_of(*drop, run)});
+    const Deletion* const deletion = run.deletion_of(lost.partition, lost.offset);
     if (deletion && !deletion->is_due) {
         steps.push_back({deletion->event, fmt::format("{} deletes it, before {} asks for that",
-                                                      contract.setup().node_name(deletion->broker),
+                                                      run.setup().node_name(deletion->broker),
                                                       to_string(deletion->limit))});
     }
     steps.push_back({lost.missed_at, "violated here"});

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/contract/contract.h"
+#include "checkers/properties/run_state.h"
 #include "checkers/properties/partition_events.h"
 #include "checkers/verdict.h"
 #include "sim/trace.h"
@@ -27,7 +27,7 @@ struct LostRecord {
 /// truncation, and the read that misses it.
 std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
                                          const PartitionEvents& partition_events,
-                                         const Contract& contract);
+                                         const RunState& run);
 
 /// Formats a point in virtual time: "2192.880 ms".
 std::string in_ms(sim::Instant at);

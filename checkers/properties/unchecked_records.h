@@ -2,18 +2,22 @@
 
 #include <cstdint>
 #include <string>
+#include <optional>
 #include <string_view>
 
-#include "checkers/contract/contract.h"
+#include "checkers/core/violation.h"
+#include "checkers/properties/run_state.h"
 
 namespace assize::checkers {
 
 /// Returns why the final check could not read a partition ("orders-0") to its end: "broker-1, the
 /// only replica, is down (disk full)". Requires: the run is over.
-std::string why_unread(std::string_view partition, const Contract& contract);
+std::string why_unread(std::string_view partition, const RunState& run);
 
-/// Returns the summary of a verdict that is undecided since acknowledged records could not be
-/// checked. `why` may be empty.
-std::string could_not_be_checked(std::int64_t records, const std::string& why);
+/// Describes the first damaged record on the disk of a partition's leader, if there is one.
+std::optional<std::string> damage_at_leader(std::string_view partition, const RunState& run);
+
+/// Returns the doubt about acknowledged records that could not be checked. `why` may be empty.
+Violation unchecked_records(std::int64_t records, const std::string& why);
 
 }  // namespace assize::checkers

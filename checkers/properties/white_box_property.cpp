@@ -73,6 +73,45 @@ bool is_test(Property property, const WhiteBoxExposure::Events& event) {
     return true;
 }
 
+Anomaly anomaly_of(Invariant invariant) {
+    using enum Invariant;
+    constexpr auto kLocal = std::to_array({kL4, kL5, kL8});
+    constexpr auto kAboutRoles =
+        std::to_array({kR1, kR2, kR4, kR14, kR16, kR19, kK1, kK2, kK10, kK12, kK14});
+    if (std::ranges::count(kLocal, invariant) > 0) return Anomaly::kLocalInvariant;
+    if (std::ranges::count(kAboutRoles, invariant) > 0) return Anomaly::kRoleInvariant;
+    if (invariant == kT10) return Anomaly::kUnverifiedWrite;
+    const bool is_of_transactions = invariant == kP5 || (kT1 <= invariant && invariant <= kT11);
+    return is_of_transactions ? Anomaly::kTransactionInvariant : Anomaly::kReplicaInvariant;
+}
+
+void tell(PropertyVerdict& verdict, const InvariantViolation& violation) {
+    verdict.summary = fmt::format("{} violates {}: {}", violation.about,
+                                  to_string(violation.invariant), violation.statement);
+    verdict.expected = violation.expected;
+    verdict.observed = violation.observed;
+    verdict.witness = violation.causes;
+    for (const sim::EventId id : violation.witnesses) {
+        const bool is_last = id == violation.seen_at;
+        verdict.witness.push_back({id, std::string(is_last ? "violated here" : kContradicted)});
+    }
+    keep_few(verdict.witness);
+}
+
+Violation violation_of(const KraftChecker::FatalElection& lost, const RunConfig& setup) {
+    const auto describe = [lost, &setup](PropertyVerdict& verdict) {
+        verdict.summary = "the controllers lost committed metadata";
+        verdict.expected = "a controller with all committed records";
+        verdict.observed = fmt::format("{} lacks some in epoch {}", setup.node_name(lost.leader), lost.epoch);
+        verdict.witness = {{lost.seen_at, "violated here"}, {lost.won_at, "it is elected"}};
+        keep_few(verdict.witness);
+    };
+    return {.anomaly = Anomaly::kLostMetadata,
+            .scope = {.partition = std::string(kMetadataLabel)},
+            .at = lost.seen_at,
+            .describe = describe};
+}
+
 }  // namespace
 
 Property property_of_invariant(Invariant invariant) {
@@ -136,48 +175,36 @@ std::vector<SubjectRange> ViolationSubjects::at(sim::EventId event) const {
     return found == subjects_.end() ? std::vector<SubjectRange>() : found->second;
 }
 
-PropertyVerdict WhiteBoxProperty::finish(const Contract& contract) {
-    std::map<std::string, std::int64_t> exposure = exposure_.of(property_);
-    const bool was_tested =
-        std::ranges::any_of(exposure, [](const auto& each) { return each.second > 0; });
-    PropertyVerdict verdict = verdict_of(property_, box_, contract, was_tested);
-    verdict.exposure = std::move(exposure);
-    if (!verdict.witness.empty()) verdict.subjects = subjects_.at(verdict.witness.back().event);
-    return verdict;
+Findings WhiteBoxProperty::finish(const RunState& run) {
+    Findings findings{.property = property_, .exposure = exposure_.of(property_)};
+    findings.was_tested =
+        std::ranges::any_of(findings.exposure, [](const auto& each) { return each.second > 0; });
+    add_invariants(findings, box_);
+    for (Violation& each : findings.violations) {
+        each.describe = [this, at = each.at, describe = each.describe](PropertyVerdict& verdict) {
+            describe(verdict);
+            verdict.subjects = subjects_.at(at);
+        };
+    }
+    if (const auto& lost = box_.quorum().metadata_lost(); lost && property_ == Property::kMetadataDurable) {
+        findings.violations.push_back(violation_of(*lost, run.setup()));
+    }
+    return findings;
 }
 
-PropertyVerdict verdict_of(Property property, const WhiteBox& box, const Contract& contract,
-                           bool was_tested) {
-    Guarantee guarantee = contract.of(property);
-    PropertyVerdict verdict{.name = std::string(to_string(property)),
-                            .promise = guarantee.promise,
-                            .reason = std::move(guarantee.reason),
-                            .status = was_tested ? Status::kHeld : Status::kVacuous};
-    const Violation* first = nullptr;
-    for (const Violation& violation : box.violations()) {
-        if (property_of_invariant(violation.invariant) != property) continue;
-        verdict.cases += 1;
-        Guarantee of_this = contract.of_violation(violation, property);
-        const bool is_promised_at_last =
-            first && verdict.promise == Promise::kNone && of_this.promise == Promise::kPromised;
-        if (first && !is_promised_at_last) continue;
-        first = &violation;
-        verdict.promise = of_this.promise;
-        verdict.reason = std::move(of_this.reason);
+Violation violation_of(const InvariantViolation& violation, const WhiteBox& box) {
+    return {.anomaly = anomaly_of(violation.invariant),
+            .scope = {.partition = violation.partition,
+                      .transactional_id = box.transactions().transactional_id_of(violation.producer_id)},
+            .at = violation.seen_at,
+            .describe = [violation](PropertyVerdict& verdict) { tell(verdict, violation); }};
+}
+
+void add_invariants(Findings& findings, const WhiteBox& box) {
+    for (const InvariantViolation& each : box.violations()) {
+        if (property_of_invariant(each.invariant) != findings.property) continue;
+        findings.violations.push_back(violation_of(each, box));
     }
-    if (!first) return verdict;
-    verdict.status = Status::kViolated;
-    verdict.summary = fmt::format("{} violates {}: {}", first->about, to_string(first->invariant),
-                                  first->statement);
-    verdict.expected = first->expected;
-    verdict.observed = first->observed;
-    verdict.witness = first->causes;
-    for (const sim::EventId id : first->witnesses) {
-        const bool is_last = id == first->seen_at;
-        verdict.witness.push_back({id, std::string(is_last ? "violated here" : kContradicted)});
-    }
-    keep_few(verdict.witness);
-    return verdict;
 }
 
 }  // namespace assize::checkers

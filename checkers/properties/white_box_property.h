@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/white_box.h"
 #include "model/facts.h"
@@ -21,11 +21,10 @@ Property property_of_invariant(Invariant invariant);
 /// Returns the properties with such invariants.
 std::span<const Property> white_box_properties();
 
-/// Returns the verdict of the white box on one property, without exposure and subjects: violated by
-/// its first invariant that broke a promise, or else by the first violated one; otherwise held, or
-/// vacuous if nothing tested it.
-PropertyVerdict verdict_of(Property property, const WhiteBox& box, const Contract& contract,
-                           bool was_tested);
+/// Returns a violation of an invariant as one of its property.
+Violation violation_of(const InvariantViolation& violation, const WhiteBox& box);
+/// Adds the violations of the invariants that belong to the property of `findings`.
+void add_invariants(Findings& findings, const WhiteBox& box);
 
 /// Counts the facts that put the properties of the white box to the test.
 class WhiteBoxExposure {
@@ -76,7 +75,7 @@ public:
                      const ViolationSubjects& subjects)
         : property_(property), box_(box), exposure_(exposure), subjects_(subjects) {}
 
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 
 private:
     Property property_;

@@ -8,6 +8,7 @@ assize_sources(
   clients/names.h
   clients/provenance.h
   clients/read_spans.h
+  clients/refused_producers.h
   clients/segments.h
   clients/sends.h
   clients/transactions.h

@@ -272,17 +272,18 @@ struct HealingEnded {
     static constexpr std::string_view kMeaning =
         "the cluster recovered after the faults, or the time for it ran out";
     bool whole;
-    bool excused;
     std::string lacks;
+    std::string brokers = {};
+    std::string partitions = {};
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
         field("whole", &HealingEnded::whole,
               "true if all expected nodes serve and all their replicas are in sync and have a "
               "leader");
-        field("excused", &HealingEnded::excused,
-              "true if it cannot recover because it needs nodes that stay down");
         field("lacks", &HealingEnded::lacks,
               "parts of the cluster that did not recover, and the reason");
+        field("brokers", &HealingEnded::brokers, "names of the brokers among them, separated by spaces");
+        field("partitions", &HealingEnded::partitions, "names of the partitions among them, separated by spaces");
     }
 };
 

@@ -19,7 +19,7 @@ inline constexpr EventWords kFaultWords[] = {
      "{action:words}: {error}", Mark::kFault, kMust, kAlways},
     {"healing_ended", "whole=true", "all replicas on running brokers are in sync",
      "all replicas on running brokers are in sync", Mark::kPhase, kMust, kAlways},
-    {"healing_ended", "", "the cluster did not recover[: {lacks}][?excused ; it could not]",
+    {"healing_ended", "", "the cluster did not recover[: {lacks}]",
      "not recovered: {lacks}", Mark::kPhase, kMust, kAlways},
     {"sends_awaited", "ended=true", "all sends have ended", "", Mark::kPhase},
     {"sends_awaited", "", "some sends have not ended", "", Mark::kPhase},

@@ -254,10 +254,9 @@ bool Run::heal() {
     });
     // A wait that was cut short says nothing about the cluster or its clients.
     if (has_to_stop()) return false;
-    const std::string missing = whole ? recovery_check.stuck_moves() : recovery_check.missing();
-    if (whole && !missing.empty()) result_.notes.push_back(missing);
-    state(model::HealingEnded{
-        .whole = whole, .excused = !whole && recovery_check.is_excused(), .lacks = missing});
+    const model::HealingEnded healed = recovery_check.result();
+    if (whole && !healed.lacks.empty()) result_.notes.push_back(healed.lacks);
+    state(healed);
     await(kOperatorLimit, [&] { return operator_->jobs() == 0; });
     const bool ended =
         await(workload_->longest_send(), [&] { return workload_->sends_have_ended(); });
@@ -273,7 +272,7 @@ bool Run::heal() {
 /// Lets the pipelines transform all their inputs, so that the final read finds the last outputs.
 void Run::drain_pipelines() {
     drain_ = std::make_unique<Drain>(*world_, *operator_, *workload_);
-    await(longest_join(checkers_.contract().setup()),
+    await(longest_join(checkers_.setup()),
           [&] { return drain_->is_done() || !checkers_.is_pending(); });
     await(plan_.phases.healing.within, [&] { return drain_->is_done(); });
     drain_->stop();
@@ -287,10 +286,10 @@ bool Run::final_check() {
     if (has_transactions(plan_) && !options_.external_clients) {
         committed_read_ = std::make_unique<CommittedRead>(*world_);
     }
-    await(plan_.phases.healing.within + longest_join(checkers_.contract().setup()),
+    await(plan_.phases.healing.within + longest_join(checkers_.setup()),
           [&] { return !checkers_.is_pending(); });
     const sim::Duration for_late_input =
-        has_late_input ? longest_transaction(checkers_.contract().setup()) : 0_s;
+        has_late_input ? longest_transaction(checkers_.setup()) : 0_s;
     const bool caught_up = await(plan_.phases.healing.within + for_late_input, [&] {
         return workload_->consumers_have_read(final_read_->ends()) &&
                (!committed_read_ || committed_read_->is_done(final_read_->ends()));

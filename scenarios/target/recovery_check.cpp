@@ -43,39 +43,43 @@ bool RecoveryCheck::has_a_quorum() const {
 // Asked every few milliseconds, so it stops at the first lack.
 bool RecoveryCheck::is_whole() const {
     const auto* image = world_.cluster().image();
-    return has_a_quorum() && image && brokers_missing(*image).empty() &&
+    const auto runs = [&](const std::string& broker) { return missing_in(broker, *image).empty(); };
+    return has_a_quorum() && image && std::ranges::all_of(world_.brokers(), runs) &&
            std::ranges::all_of(all_partitions(world_), [&](const auto& partition) {
                return missing_in(partition).empty();
            });
 }
 
-std::string RecoveryCheck::missing() const {
+model::HealingEnded RecoveryCheck::result() const {
+    if (is_whole()) return {.whole = true, .lacks = stuck_moves()};
     // A controller without a majority may not have noticed yet that it cannot commit.
-    if (!has_a_quorum()) return "most of the controllers are down";
+    if (!has_a_quorum()) return {.whole = false, .lacks = "most of the controllers are down"};
     const auto* image = world_.cluster().image();
-    if (!image) return "there is no controller";
-    std::vector<std::string> lacks = brokers_missing(*image);
+    if (!image) return {.whole = false, .lacks = "there is no controller"};
+    std::vector<std::string> lacks, brokers, partitions;
+    const auto add = [&](std::string lack, std::vector<std::string>& names, std::string name) {
+        if (lack.empty()) return;
+        lacks.push_back(std::move(lack));
+        names.push_back(std::move(name));
+    };
+    for (const std::string& name : world_.brokers()) add(missing_in(name, *image), brokers, name);
     for (const model::TopicPartition& partition : all_partitions(world_)) {
-        if (std::string lack = missing_in(partition); !lack.empty())
-            lacks.push_back(std::move(lack));
+        add(missing_in(partition), partitions, to_string(partition));
     }
-    return fmt::format("{}", fmt::join(lacks, ", "));
+    return {.whole = false,
+            .lacks = fmt::format("{}", fmt::join(lacks, ", ")),
+            .brokers = fmt::format("{}", fmt::join(brokers, " ")),
+            .partitions = fmt::format("{}", fmt::join(partitions, " "))};
 }
 
-std::vector<std::string> RecoveryCheck::brokers_missing(
-    const model::metadata::MetadataImage& image) const {
-    std::vector<std::string> missing;
-    for (const std::string& name : world_.brokers()) {
-        if (!living_.contains(name)) continue;
-        const auto* view = world_.cluster().view(name);
-        if (!view) {
-            missing.push_back(name + " is down");
-        } else if (view->broker_state() != model::BrokerState::kRunning ||
-                   !image.is_active(world_.cluster().config_of(name).node_id)) {
-            missing.push_back(fmt::format("{} is {}", name, to_string(view->broker_state())));
-        }
-    }
-    return missing;
+std::string RecoveryCheck::missing_in(const std::string& broker,
+                                      const model::metadata::MetadataImage& image) const {
+    if (!living_.contains(broker)) return "";
+    const auto* view = world_.cluster().view(broker);
+    if (!view) return broker + " is down";
+    const bool serves = view->broker_state() == model::BrokerState::kRunning &&
+                        image.is_active(world_.cluster().config_of(broker).node_id);
+    return serves ? "" : fmt::format("{} is {}", broker, to_string(view->broker_state()));
 }
 
 std::string RecoveryCheck::missing_in(const model::TopicPartition& partition) const {
@@ -125,26 +129,6 @@ std::string RecoveryCheck::stuck_moves() const {
                         fmt::join(dead, " "), dead.size() == 1 ? "is" : "are"));
     }
     return fmt::format("{}", fmt::join(moves, ", "));
-}
-
-bool RecoveryCheck::is_excused() const {
-    if (is_whole()) return false;
-    if (!has_a_quorum()) return true;
-    const auto* image = world_.cluster().image();
-    if (!image || !brokers_missing(*image).empty()) return false;
-    return std::ranges::all_of(all_partitions(world_), [&](const auto& partition) {
-        return missing_in(partition).empty() || cannot_be_led(partition);
-    });
-}
-
-/// Returns true if the partition has no leader, and no live node is in its ISR or ELR.
-bool RecoveryCheck::cannot_be_led(const model::TopicPartition& partition) const {
-    const auto* state = world_.registration(partition);
-    if (!state || state->leader) return false;
-    const auto nobody = [&](const model::metadata::BrokerIds& brokers) {
-        return std::ranges::none_of(brokers, [&](auto broker) { return must_be_alive(broker); });
-    };
-    return nobody(state->isr) && nobody(state->elr);
 }
 
 }  // namespace assize::scenarios

@@ -54,27 +54,11 @@ MODEL_ROOMS = {
 # Within these folders: the subfolders and the files beside them (without suffix), lowest first.
 # Each may include itself and those before it; "a+b" is one layer.
 LAYERS = {
-    "checkers": ["core+verdict", "history", "jepsen", "state", "invariants", "contract", "caveats",
-                 "properties", "explain", "check"],
+    "checkers": ["core+verdict", "history", "jepsen", "state", "invariants", "properties",
+                 "contract", "attribution", "caveats", "explain", "decision", "check"],
     "reports": ["trace", "words", "timeline", "drawing", "terminal", "json", "html"],
     "scenarios": ["os", "plan", "generate", "format", "target", "workloads", "faults", "run",
                   "hunt", "serve", "testing", "cli"],
-}
-
-# The includes that run upwards, by the including file: the contract and one invariant still ask the
-# caveats whether a violation is allowed. Do not add to this list.
-UPWARD_INCLUDES = {
-    "checkers/contract/contract.h": [
-        "checkers/caveats/damaged_messages.h",
-        "checkers/caveats/forgotten_records.h",
-        "checkers/caveats/stale_end_offsets.h",
-        "checkers/caveats/stale_partition_counts.h",
-        "checkers/caveats/unread_markers.h",
-    ],
-    "checkers/contract/contract.cpp": ["checkers/caveats/stuck_consumers.h"],
-    "checkers/invariants/transaction/transaction_checker.h": [
-        "checkers/caveats/forgotten_records.h",
-    ],
 }
 
 # Exceptions: the rule, the path or folder, and the reason.
@@ -231,8 +215,7 @@ def check_layers(path: str, source: CppSource) -> Iterator[Finding]:
     for include in source.includes():
         if not include.path.startswith(folder + "/"):
             continue
-        is_listed = include.path in UPWARD_INCLUDES.get(path, [])
-        if (layer_of(include.path) or 0) > own and not is_listed:
+        if (layer_of(include.path) or 0) > own:
             yield Finding(path, include.line, f"upward include {include.path}; this file may "
                           f"include only {', '.join(LAYERS[folder][:own + 1])}")
 

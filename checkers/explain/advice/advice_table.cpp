@@ -1,6 +1,6 @@
 #include <array>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/explain/advice/advice_row.h"
 #include "checkers/explain/advice/changes.h"
 

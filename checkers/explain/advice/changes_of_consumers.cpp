@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <string>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/explain/advice/changes.h"
 
 namespace assize::checkers::changes_of_consumers {

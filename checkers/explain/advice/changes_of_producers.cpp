@@ -2,7 +2,7 @@
 #include <string>
 #include <utility>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/explain/advice/changes.h"
 
 namespace assize::checkers::changes_of_producers {

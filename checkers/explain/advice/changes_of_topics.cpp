@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/core/witness.h"
 #include "checkers/explain/advice/changes.h"
 

@@ -9,7 +9,7 @@ namespace assize::checkers {
 namespace {
 
 bool has_witness_of_breach(const PropertyVerdict& verdict) {
-    return verdict.status == Status::kViolated && verdict.promise == Promise::kPromised &&
+    return verdict.status == Status::kViolated && verdict.promise == Promise::kPromised && !verdict.caveat &&
            !verdict.witness.empty();
 }
 

@@ -59,7 +59,7 @@ void ImpactCollector::on_event(const Events& event) {
     outages_.on_event(event);
 }
 
-RunImpact ImpactCollector::add_up(const Verdict& verdict, const Contract& contract) const {
+RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) const {
     RunImpact run_impact;
     count_sends(run_impact, ledger_);
     run_impact.failed = failed_sends(verdict.errors);
@@ -69,14 +69,14 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const Contract& contra
     run_impact.deleted_unread = find_deleted_unread(ledger_);
     count_by_verdict(run_impact, verdict);
     run_impact.impacts = impacts_of(run_impact, verdict);
-    std::ranges::move(find_expired(groups_.parts(contract)),
+    std::ranges::move(find_expired(groups_.parts(run)),
                       std::back_inserter(run_impact.impacts));
-    std::ranges::move(find_refusals(ledger_, faults_, contract.setup(), run_impact.sent),
+    std::ranges::move(find_refusals(ledger_, faults_, run.setup(), run_impact.sent),
                       std::back_inserter(run_impact.impacts));
-    if (auto refused = find_refused_producers(contract)) {
+    if (auto refused = find_refused_producers(run)) {
         run_impact.impacts.push_back(std::move(*refused));
     }
-    if (auto unstable = instability(contract.setup())) {
+    if (auto unstable = instability(run.setup())) {
         run_impact.impacts.push_back(std::move(*unstable));
     }
     sort_worst_first(run_impact.impacts);

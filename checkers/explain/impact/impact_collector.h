@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "checkers/contract/contract.h"
+#include "checkers/properties/run_state.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/core/run_impact.h"
@@ -32,7 +32,7 @@ public:
 
     /// Returns the impact of the run, with its totals. Requires: the verdict has all properties,
     /// groups, pipelines and errors, and no fact comes afterwards.
-    RunImpact add_up(const Verdict& verdict, const Contract& contract) const;
+    RunImpact add_up(const Verdict& verdict, const RunState& run) const;
 
 private:
     std::optional<ImpactTotal> instability(const RunConfig& setup) const;

@@ -9,8 +9,6 @@
 #include <tuple>
 #include <utility>
 
-#include "checkers/contract/property.h"
-
 namespace assize::checkers {
 
 namespace {
@@ -28,7 +26,7 @@ std::int64_t exposure_of(const Verdict& verdict, Property property, std::string_
 /// Returns the number of violations of a property; 0 if it is not violated.
 std::int64_t violations_of(const Verdict& verdict, Property property) {
     const PropertyVerdict* found = verdict.find(property);
-    return found && found->status == Status::kViolated ? found->cases : 0;
+    return found && found->has_violation() ? found->cases : 0;
 }
 
 /// A liveness property, and the things that it is about.
@@ -74,7 +72,7 @@ private:
     std::string explained_by(std::initializer_list<Property> properties) const {
         for (const Property property : properties) {
             const PropertyVerdict* found = verdict_.find(property);
-            if (!found || found->status != Status::kViolated) continue;
+            if (!found || !found->has_violation()) continue;
             if (found->group.empty()) return found->name;
         }
         return {};
@@ -98,9 +96,9 @@ private:
              .property = std::string(to_string(Property::kAtomicity)),
              .sentence = {}});
         const PropertyVerdict* isolation = verdict_.find(Property::kReadCommitted);
-        if (!isolation || isolation->status != Status::kViolated) return;
+        if (!isolation || !isolation->has_violation()) return;
         // With read_uncommitted a consumer may read a record before it is committed.
-        const bool is_promised = isolation->promise == Promise::kPromised;
+        const bool is_promised = isolation->promise == Promise::kPromised || isolation->caveat;
         add({.impact = Impact::kTorn,
              .records = is_promised ? isolation->cases : exposure_of(*isolation, "aborted"),
              .of = exposure_of(*isolation, "delivered"),
@@ -192,7 +190,7 @@ private:
                           .sentence = {}};
         const PropertyVerdict* verdict = verdict_.find(property);
         const bool is_described =
-            verdict && verdict->status == Status::kViolated && verdict->group == name;
+            verdict && verdict->has_violation() && verdict->group == name;
         if (is_described) found.property = verdict->name;
         const GroupAnomaly anomaly =
             impact == Impact::kSkipped ? GroupAnomaly::kSkipped : GroupAnomaly::kRepeated;
@@ -205,9 +203,9 @@ private:
     void find_stuck(const Progress& progress) {
         const PropertyVerdict* found = verdict_.find(progress.property);
         if (!found) return;
-        const bool is_excused =
+        const bool is_unpromised =
             found->status == Status::kUndecided && found->promise == Promise::kNone;
-        if (found->status != Status::kViolated && !is_excused) return;
+        if (!found->has_violation() && !is_unpromised) return;
         add({.impact = Impact::kStuck,
              .records = found->cases,
              .of = exposure_of(*found, progress.exposure),

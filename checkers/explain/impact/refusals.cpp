@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "checkers/properties/refusals.h"
 #include "checkers/caveats/stuck_producers.h"
 
 namespace assize::checkers {
@@ -90,15 +91,15 @@ std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& f
     return impacts;
 }
 
-std::optional<ImpactTotal> find_refused_producers(const Contract& contract) {
+std::optional<ImpactTotal> find_refused_producers(const RunState& run) {
     ImpactTotal impact{.impact = Impact::kRefused,
                        .records = 0,
-                       .of = std::ssize(contract.setup().producers),
+                       .of = std::ssize(run.setup().producers),
                        .what = "producers",
                        .property = {},
                        .sentence = {}};
-    for (const ProducerSetup& producer : contract.setup().producers) {
-        auto why = contract.stuck_producers().excuse_for_refused_producer(producer.name);
+    for (const ProducerSetup& producer : run.setup().producers) {
+        auto why = why_producer_is_refused(producer, run);
         if (why && ++impact.records == 1) impact.sentence = std::move(*why);
     }
     return impact.records > 0 ? std::optional(impact) : std::nullopt;

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "checkers/contract/contract.h"
+#include "checkers/properties/run_state.h"
 #include "checkers/core/run_config.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
@@ -19,6 +19,6 @@ std::vector<ImpactTotal> find_refusals(const ledger::Ledger& ledger, const Fault
                                        const RunConfig& setup, std::int64_t sent);
 
 /// Returns the transactional producers that Kafka gave no producer id, if there are any.
-std::optional<ImpactTotal> find_refused_producers(const Contract& contract);
+std::optional<ImpactTotal> find_refused_producers(const RunState& run);
 
 }  // namespace assize::checkers

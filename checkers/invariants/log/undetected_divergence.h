@@ -32,7 +32,7 @@ struct UndetectedDivergence {
 /// Returns a phrase about the replica: "its disk had lost ...".
 std::string_view to_string(UndetectedDivergence::Cause cause);
 
-/// The replicas with an UndetectedDivergence. Source: docs/kafka/rules.md#promises-after-faults.
+/// The replicas with an UndetectedDivergence. Source: docs/caveats.md.
 class UndetectedDivergences {
 public:
     using Events = EventOf<model::LogTruncated, model::LogCreated, model::LogRestarted,

@@ -39,7 +39,8 @@ void SessionChecker::on(const model::ProducerIdObtained& fact, const sim::Event&
                     {.about = fmt::format("producer id {}", fact.producer_id),
                      .expected = fmt::format("another epoch than {}", fact.producer_epoch),
                      .observed = "two producers have it",
-                     .witnesses = {owner->second.event}});
+                     .witnesses = {owner->second.event},
+.producer_id = fact.producer_id});
 }
 
 void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Event& event) {

@@ -15,7 +15,7 @@ namespace assize::checkers {
 /// An unclean election is recorded even if no record is missing (begin == end): a leader of an
 /// earlier epoch that has not heard of it may still acknowledge records, which are lost then.
 struct Loss {
-    enum class Excuse : std::uint8_t {
+    enum class Cause : std::uint8_t {
         kNone,             // The records had to be there.
         kUncleanElection,  // The new leader was neither in the ISR nor in the ELR.
         kStaleMinIsr,   // The new leader was in the ELR, but its predecessor did not wait for it.
@@ -29,13 +29,13 @@ struct Loss {
     std::int32_t leader;
     std::int32_t leader_epoch;
     sim::EventId elected_at;  // When the new leader began to lead.
-    Excuse excuse;
+    Cause cause;
     std::vector<sim::EventId> because = {};  // The election, or the faults.
     std::optional<UndetectedDivergence> difference = std::nullopt;
 
-    bool is_legal() const { return excuse != Excuse::kNone; }
+    bool is_legal() const { return cause != Cause::kNone; }
     /// Returns why it is allowed. Empty if it is not.
-    std::string excuse_in_words() const;
+    std::string cause_in_words() const;
     /// Returns true if the loss takes a record that a leader of that epoch acknowledged.
     bool takes(std::string_view from, std::int64_t offset, std::int32_t epoch) const {
         return partition == from && offset >= begin && epoch < leader_epoch &&

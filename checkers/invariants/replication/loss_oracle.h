@@ -146,7 +146,7 @@ private:
     /// An election of a replica that need not have the committed records.
     struct Unclean {
         sim::EventId at;
-        Loss::Excuse excuse = Loss::Excuse::kUncleanElection;
+        Loss::Cause cause = Loss::Cause::kUncleanElection;
         std::int64_t from = 0;  // The new leader has to have the records below.
     };
     struct Ghost {

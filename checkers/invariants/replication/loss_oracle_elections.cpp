@@ -84,17 +84,17 @@ void LossOracle::update_stale_min_isr(Ghost& ghost) const {
 /// Notes what the leader in the next state may lack. Requires: there is a state before it.
 void LossOracle::note_election(const PartitionShadow& partition, const PartitionState& state) {
     Ghost& ghost = ghost_of(partition);
-    const auto note_unclean = [&](Loss::Excuse excuse, std::int64_t from) {
-        ghost.unclean = Unclean{.at = state.decided_at, .excuse = excuse, .from = from};
+    const auto note_unclean = [&](Loss::Cause cause, std::int64_t from) {
+        ghost.unclean = Unclean{.at = state.decided_at, .cause = cause, .from = from};
         ghost.last_unclean_epoch = state.leader_epoch;
     };
     if (const auto from = ghost.stale_min_isr.may_lack_from(state.leader.value_or(-1))) {
-        return note_unclean(Loss::Excuse::kStaleMinIsr, *from);
+        return note_unclean(Loss::Cause::kStaleMinIsr, *from);
     }
     if (!is_from_outside(ghost, state)) return;
     ghost.is_led_from_outside = true;
     if (!elects_last_known_leader(*ghost.in_force, state)) {
-        if (is_permitted(ghost, state)) note_unclean(Loss::Excuse::kUncleanElection, 0);
+        if (is_permitted(ghost, state)) note_unclean(Loss::Cause::kUncleanElection, 0);
     } else if (is_tainted(partition, *state.leader)) {
         if (!ghost.all_lost) ghost.all_lost.emplace();
         ghost.all_lost->insert_or_assign(*state.leader, ghost.tainted.at(*state.leader));

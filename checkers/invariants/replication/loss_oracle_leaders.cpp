@@ -45,7 +45,7 @@ void LossOracle::add_loss_by_difference(const PartitionShadow& partition, std::i
                        .leader = leader,
                        .leader_epoch = leader_epoch,
                        .elected_at = at,
-                       .excuse = Loss::Excuse::kUndetectedDivergence,
+                       .cause = Loss::Cause::kUndetectedDivergence,
                        .because = {difference->since},
                        .difference = *difference});
 }
@@ -80,11 +80,11 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
               .leader = leader,
               .leader_epoch = leader_epoch,
               .elected_at = at,
-              .excuse = Loss::Excuse::kNone};
+              .cause = Loss::Cause::kNone};
     if (!missing && !unclean) {
         if (!all_lost || !all_lost->contains(leader)) return std::nullopt;
         loss.begin = loss.end = std::max(log_end, all_lost->at(leader).from);
-        loss.excuse = Loss::Excuse::kAllLost;
+        loss.cause = Loss::Cause::kAllLost;
         loss.because = {all_lost->at(leader).since};
         ghost.uncommitted_losses.push_back(std::move(loss));
         for (const auto& [epoch, to] : ghost.late_high_watermarks) {
@@ -104,7 +104,7 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     loss.begin = std::min({missing.value_or(parting), differs.value_or(parting), parting, log_end});
     loss.begin = std::max(loss.begin, std::min(unclean->from, log_end));
     if (!missing) loss.end = loss.begin;
-    loss.excuse = unclean->excuse;
+    loss.cause = unclean->cause;
     loss.because = {unclean->at};
     losses_.push_back(std::move(loss));
     return missing ? std::optional(losses_.back()) : std::nullopt;
@@ -140,14 +140,14 @@ std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_e
         const bool is_all_allowed = taint->second.from <= loss.begin;
         // The log can end below the first committed record, among deleted or compacted ones.
         allowed.begin = is_all_allowed ? std::min(loss.begin, log_end) : taint->second.from;
-        allowed.excuse = Loss::Excuse::kAllLost;
+        allowed.cause = Loss::Cause::kAllLost;
         for (const auto& [broker, each] : *all_lost) allowed.because.push_back(each.since);
         std::ranges::sort(allowed.because);
         losses_.push_back(allowed);
         if (is_all_allowed) return allowed;
         loss.end = allowed.begin;
     } else if (metadata_lost_) {
-        loss.excuse = Loss::Excuse::kMetadataLost;
+        loss.cause = Loss::Cause::kMetadataLost;
         loss.because = {*metadata_lost_};
     }
     losses_.push_back(loss);
@@ -173,7 +173,7 @@ void LossOracle::add_loss_by_metadata(const PartitionShadow& partition,
          .leader = state.leader.value_or(-1),
          .leader_epoch = before.leader_epoch + 1,
          .elected_at = state.decided_at,
-         .excuse = Loss::Excuse::kMetadataLost,
+         .cause = Loss::Cause::kMetadataLost,
          .because = {*metadata_lost_}});
 }
 
@@ -197,7 +197,7 @@ void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
                        .leader = fact.broker.value(),
                        .leader_epoch = epoch + 1,
                        .elected_at = at,
-                       .excuse = Loss::Excuse::kMetadataLost,
+                       .cause = Loss::Cause::kMetadataLost,
                        .because = {*metadata_lost_}});
 }
 
@@ -206,8 +206,8 @@ void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
 void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
                                          const model::BecameLeader& fact) {
     for (Loss& loss : losses_) {
-        const bool is_unclean = loss.excuse == Loss::Excuse::kUncleanElection ||
-                                loss.excuse == Loss::Excuse::kStaleMinIsr;
+        const bool is_unclean = loss.cause == Loss::Cause::kUncleanElection ||
+                                loss.cause == Loss::Cause::kStaleMinIsr;
         if (!is_unclean || loss.partition != partition.label ||
             loss.leader_epoch <= fact.leader_epoch.value())
             continue;

@@ -131,7 +131,7 @@ void ReplicationChecker::check_new_leader(const ReplicaRef& replica_ref, std::in
     const EpochRuns committed = losses_.committed(replica_ref.partition);
     const auto loss = losses_.on_new_leader(replica_ref.partition, replica_ref.broker, epoch,
                                             violations_.event());
-    if (!loss || loss->excuse != Loss::Excuse::kNone) return;
+    if (!loss || loss->cause != Loss::Cause::kNone) return;
     const ReplicaShadow& shadow = replica_ref.partition.replicas[replica_ref.broker];
     const bool is_short = shadow.end <= loss->begin;
     violate(is_short ? Invariant::kR8 : Invariant::kR11, replica_ref,

@@ -87,7 +87,8 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
                                              *fact.producer_id, epoch),
                      .observed = *wrong,
                      .causes = {{coordinators_.last_change(*fact.producer_id),
-                                 std::string(kBatchIsLateFromHere)}}});
+                                 std::string(kBatchIsLateFromHere)}},
+.producer_id = *fact.producer_id});
 }
 
 /// A marker is removed delete.retention.ms after the records of its transaction. A replica that
@@ -132,7 +133,8 @@ void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaLoca
          .about = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
          .expected = fmt::format("an epoch above {}, which the records have", open->last_epoch),
          .observed = fmt::format("epoch {}", fact.producer_epoch),
-         .witnesses = {open->began}});
+         .witnesses = {open->began},
+.producer_id = fact.producer_id});
 }
 
 void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
@@ -155,7 +157,8 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
          .expected = fmt::format("a last stable offset of {} at most", most),
          .observed = fmt::format("{}, with the high watermark at {}", fact.last_stable_offset,
                                  fact.high_watermark),
-         .witnesses = {is_begun ? unstable->began : sim::EventId(0)}});
+         .witnesses = {is_begun ? unstable->began : sim::EventId(0)},
+.producer_id = is_begun ? unstable->producer_id : -1});
 }
 
 // --- Truncation.

@@ -78,12 +78,14 @@ void TransactionChecker::on_event(const Events& event) {
     }
 }
 
-void TransactionChecker::violate(Invariant invariant, std::string about, std::string expected,
+void TransactionChecker::violate(Invariant invariant, Subject subject, std::string expected,
                                  std::string observed, sim::EventId witness) {
-    violations_.add(invariant, {.about = std::move(about),
+    violations_.add(invariant, {.partition = std::move(subject.partition),
+                                .about = std::move(subject.text),
                                 .expected = std::move(expected),
                                 .observed = std::move(observed),
-                                .witnesses = {witness}});
+                                .witnesses = {witness},
+                                .producer_id = subject.producer_id});
 }
 
 // --- Commits.
@@ -133,7 +135,7 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
     const auto [found, is_new] = coordinators_.try_emplace(
         {std::string(fact.partition), fact.coordinator_epoch}, event.emitter->process, event.id);
     if (is_new || found->second.first == event.emitter->process) return;
-    violate(Invariant::kT2, std::string(fact.partition),
+    violate(Invariant::kT2, {.text = std::string(fact.partition), .partition = std::string(fact.partition)},
             fmt::format("{} as the coordinator in leader epoch {}",
                         trace_.name(found->second.first), fact.coordinator_epoch),
             std::string(trace_.name(event.emitter->process)), found->second.second);
@@ -221,7 +223,7 @@ void TransactionChecker::note_decision(const Known& known, const Step& now) {
 }
 
 void TransactionChecker::check_step(const Known& known, const Step& now, std::string_view from) {
-    const std::string about = fmt::format("transactional id {}", known.id);
+    const Subject about{fmt::format("transactional id {}", known.id), now.producer_id};
     const auto [owner, is_new] = ids_.try_emplace(now.producer_id, known.id);
     if (!is_new && owner->second != known.id) {
         violate(Invariant::kT3, about, "a producer id of its own",
@@ -267,7 +269,7 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
         }
         const bool is_written = marker && marker->event > decision.event;
         if (is_written && marker->at < committed_end(partition)) continue;
-        violate(Invariant::kT4, fmt::format("transactional id {}", known.id),
+        violate(Invariant::kT4, {fmt::format("transactional id {}", known.id), decision.producer_id, partition},
                 fmt::format("a committed marker in {}", partition),
                 is_written ? fmt::format("it is at {}, and the high watermark is {}", marker->at,
                                          committed_end(partition))
@@ -290,7 +292,7 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
     const bool is_of_replaced = fact.coordinator_epoch < loaded_epochs_[known.log];
     const auto is_decision = [&](const Step& step) { return step.is_decision_of(fact); };
     if (is_of_replaced && known.steps.find(is_decision).record) return;
-    const std::string about = fmt::format("transactional id {}", known.id);
+    const Subject about{fmt::format("transactional id {}", known.id), last.producer_id};
     if (!last.is_prepared()) {
         violate(Invariant::kT4, about, "a decision before its markers",
                 fmt::format("{} while it is {}", decision_in_words(fact.commit), last.state),
@@ -351,8 +353,8 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
             if (!other) other = &*each;
         }
     }
-    const std::string about = fmt::format("{}@{} (producer id {}, epoch {})", label, fact.base,
-                                          fact.producer_id, fact.producer_epoch);
+    const Subject about{fmt::format("{}@{} (producer id {}, epoch {})", label, fact.base,
+                                          fact.producer_id, fact.producer_epoch), fact.producer_id, label};
     if (other) {
         violate(Invariant::kT5, about, decision_in_words(other->commit),
                 decision_in_words(fact.commit), other->event);
@@ -369,6 +371,19 @@ const TransactionChecker::Step* TransactionChecker::last_step(std::int64_t produ
     const auto known = id == ids_.end() ? known_.end() : known_.find(id->second);
     if (known == known_.end() || known->second.steps.present.empty()) return nullptr;
     return &known->second.steps.present.back();
+}
+
+std::string TransactionChecker::transactional_id_of(std::int64_t producer_id) const {
+    const auto id = ids_.find(producer_id);
+    return id == ids_.end() ? std::string() : id->second;
+}
+
+std::map<std::string, TransactionChecker::Partitions> TransactionChecker::partitions_by_id() const {
+    std::map<std::string, Partitions> all;
+    for (const auto& [id, known] : known_) {
+        all[id] = known.steps.present.empty() ? Partitions() : known.steps.present.back().partitions;
+    }
+    return all;
 }
 
 sim::EventId TransactionChecker::last_change(std::int64_t producer_id) const {

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/caveats/forgotten_records.h"
+#include "checkers/invariants/transaction/forgotten_records.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/offsets_topic.h"
 #include "checkers/invariants/violation.h"
@@ -52,8 +52,19 @@ public:
     bool has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const;
     const ForgottenRecords& forgotten() const { return forgotten_; }
 
-private:
     using Partitions = std::set<std::string, std::less<>>;
+    /// Returns an empty text if no coordinator has had the producer id.
+    std::string transactional_id_of(std::int64_t producer_id) const;
+    /// Returns all transactional ids, each with the partitions of its last state.
+    std::map<std::string, Partitions> partitions_by_id() const;
+
+private:
+    /// The part of the cluster that a violation is about.
+    struct Subject {
+        std::string text;
+        std::int64_t producer_id = -1;
+        std::string partition = {};
+    };
     /// A state of a transactional id in the log.
     struct Step {
         std::string state;
@@ -105,7 +116,7 @@ private:
     void check_step(const Known& known, const Step& now, std::string_view from);
     void check_complete(const Known& known, const Step& decision);
     std::int64_t committed_end(std::string_view partition) const;
-    void violate(Invariant invariant, std::string about, std::string expected, std::string observed,
+    void violate(Invariant invariant, Subject subject, std::string expected, std::string observed,
                  sim::EventId witness);
 
     const sim::Trace& trace_;

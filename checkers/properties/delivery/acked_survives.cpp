@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <ranges>
 
-#include "checkers/caveats/reused_sequences.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/loss_witness.h"
@@ -105,7 +104,7 @@ void AckedSurvives::on_read(const Events& event) {
     }
 }
 
-/// Removes the acknowledged records of a deleted topic: their loss is allowed.
+/// Removes the acknowledged records of a deleted topic: their loss is no violation.
 void AckedSurvives::forget_topic(std::string_view topic) {
     for (auto& [name, partition] : partitions_) {
         if (topic_of(name) != topic) continue;
@@ -115,19 +114,6 @@ void AckedSurvives::forget_topic(std::string_view topic) {
 }
 
 // --- Verdict ---------------------------------------------------------------------------------
-
-Guarantee AckedSurvives::guarantee_of(const std::string& partition, const Acked& acked,
-                                      const Contract& contract) const {
-    const Guarantee guarantee =
-        contract.of(Property::kAckedSurvives,
-                    {.name = std::string(trace_.name(acked.producer)), .acks = acked.acks});
-    if (guarantee.promise == Promise::kNone) return guarantee;
-    const auto epoch = acked.append ? std::optional(acked.append->leader_epoch) : std::nullopt;
-    if (auto excuse = contract.excuse_for_loss(partition, acked.offset, epoch)) {
-        return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-    }
-    return guarantee;
-}
 
 /// Returns the last offset of each key, among records that exist or should exist.
 AckedSurvives::OffsetsByKey AckedSurvives::last_offsets(const std::string& name,
@@ -158,8 +144,8 @@ bool AckedSurvives::is_aborted(const std::string& partition, std::int64_t offset
 }
 
 void AckedSurvives::judge(const std::string& name, const Partition& partition,
-                          const Contract& contract, Findings& findings) const {
-    const bool is_compacted = contract.may_compact(name);
+                          const RunState& run, Tally& tally) const {
+    const bool is_compacted = run.may_compact(name);
     const OffsetsByKey last = is_compacted ? last_offsets(name, partition) : OffsetsByKey();
     const auto is_replaced = [&](const Acked& acked) {
         if (!is_compacted) return false;
@@ -168,54 +154,49 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
         const auto found = acked.key ? last.find(*acked.key) : last.end();
         return found != last.end() && found->second > acked.offset;
     };
-    const std::int64_t deleted_below = contract.deleted_below(name);
+    const std::int64_t deleted_below = run.deleted_below(name);
     bool awaited = false;
     for (const Acked& acked : partition.acked) {
-        Guarantee guarantee = guarantee_of(name, acked, contract);
-        const bool promised = guarantee.promise == Promise::kPromised;
-        findings.promised += promised ? 1 : 0;
+        tally.with_all += acked.acks < 0 ? 1 : 0;
         if (acked.offset < deleted_below) {
-            if (!add_if_lost_earlier(name, acked, contract, findings)) findings.deleted += 1;
+            if (!add_if_lost_earlier(name, acked, run, tally)) tally.deleted += 1;
             continue;
         }
         if (!partition.final_read) {
-            findings.unknown += 1;
-            awaited = awaited || promised;
+            tally.unknown += 1;
+            awaited = awaited || acked.acks < 0;
             continue;
         }
         if (acked.offset >= partition.final_read->end &&
-            contract.is_too_late_to_check(acked.event)) {
+            run.is_too_late_to_check(acked.event)) {
             const ledger::OffsetRow* row = row_at(name, acked.offset);
             if (row && row->fate == ledger::OffsetFate::kNotCommitted) {
-                findings.unknown += 1;
+                tally.unknown += 1;
                 continue;
             }
         }
         const auto found = partition.read.find(acked.offset);
         if (found != partition.read.end() && found->second.value == acked.value) {
-            findings.survived += 1;
+            tally.survived += 1;
         } else if (found == partition.read.end() && is_replaced(acked)) {
-            findings.deleted += 1;
+            tally.deleted += 1;
         } else {
-            guarantee = unless_renumbered(std::move(guarantee), contract, ledger_,
-                                          ledger_.sends().find(acked.value));
             std::optional<std::string> instead;
             if (found != partition.read.end()) instead = found->second.value;
-            findings.lost.push_back(
-                {&name, &acked, &*partition.final_read, std::move(instead), std::move(guarantee)});
+            tally.lost.push_back(
+                {&name, &acked, &*partition.final_read, std::move(instead)});
         }
     }
-    if (awaited) findings.unread.push_back(&name);
+    if (awaited) tally.unread.push_back(&name);
 }
 
 bool AckedSurvives::add_if_lost_earlier(const std::string& name, const Acked& acked,
-                                        const Contract& contract, Findings& findings) const {
-    if (!contract.setup().has_real_clients) return false;
+                                        const RunState& run, Tally& tally) const {
+    if (!run.setup().has_real_clients) return false;
     const ledger::SendRef send = ledger_.sends().find(acked.value);
     if (!send.known()) return false;
     const ledger::Logs& logs = ledger_.logs();
     const ledger::Logs::Election* election = nullptr;
-    Guarantee guarantee = guarantee_of(name, acked, contract);
     for (const ledger::RecordLocation& location : ledger_.record_index().locations_of(send)) {
         if (location.written == ledger::kNoNumber) return false;
         const ledger::Logs::Partition& log = logs.partitions()[location.partition];
@@ -223,76 +204,70 @@ bool AckedSurvives::add_if_lost_earlier(const std::string& name, const Acked& ac
             log.election_without(location.offset, logs.written()[location.written].leader_epoch);
         const auto* deletion = log.deletion_of(location.offset);
         if (!election || !deletion || deletion->event < election->event) return false;
-        // The excuses for losses are removed with their topic.
-        if (guarantee.promise == Promise::kPromised && log.deletion_of(INT64_MAX - 1)) {
-            guarantee = {.promise = Promise::kNone, .reason = "its topic was deleted afterwards"};
-        }
     }
     if (!election) return false;
-    findings.lost.push_back(
-        {&name, &acked, nullptr, std::nullopt, std::move(guarantee), election->event});
+    tally.lost.push_back(
+        {&name, &acked, nullptr, std::nullopt, election->event});
     return true;
 }
 
-PropertyVerdict AckedSurvives::finish(const Contract& contract) {
-    Findings found;
+Findings AckedSurvives::finish(const RunState& run) {
+    Tally found;
     std::int64_t acknowledged = 0;
     for (const auto& [name, partition] : partitions_) {
-        acknowledged += static_cast<std::int64_t>(partition.acked.size());
-        judge(name, partition, contract, found);
+        acknowledged += std::ssize(partition.acked);
+        judge(name, partition, run, found);
     }
     for (const auto& [name, all] : of_deleted_topics_) {
-        for (const Acked& acked : all) add_if_lost_earlier(name, acked, contract, found);
+        for (const Acked& acked : all) add_if_lost_earlier(name, acked, run, found);
     }
-    const auto order = [](const Lost& lost) {
-        return std::pair(lost.guarantee.promise == Promise::kNone, lost.acked->event);
-    };
-    std::ranges::sort(found.lost, {}, order);
-    const auto lost_promised = std::ranges::count_if(
-        found.lost, [](const Lost& lost) { return lost.guarantee.promise == Promise::kPromised; });
-
-    Guarantee guarantee = contract.of(Property::kAckedSurvives);
-    if (acknowledged > 0 && found.promised == 0 && guarantee.promise == Promise::kPromised) {
-        guarantee = {.promise = Promise::kNone, .reason = "nothing was acknowledged with acks=all"};
-    }
-    PropertyVerdict verdict{.name = std::string(to_string(Property::kAckedSurvives)),
-                            .promise = guarantee.promise,
-                            .reason = guarantee.reason,
-                            .status = acknowledged > 0 ? Status::kHeld : Status::kVacuous};
-    verdict.exposure = {{"acknowledged", acknowledged},
-                        {"promised", found.promised},
+    std::ranges::sort(found.lost, {}, [](const Lost& lost) { return lost.acked->event; });
+    Findings findings{.property = Property::kAckedSurvives,
+                      .was_tested = acknowledged > 0,
+                      .reports_doubts_first = !found.unread.empty()};
+    findings.exposure = {{"acknowledged", acknowledged},
+                        {"with_acks_all", found.with_all},
                         {"survived", found.survived},
                         {"deleted", found.deleted},
-                        {"lost", static_cast<std::int64_t>(found.lost.size())},
-                        {"lost_promised", lost_promised},
+                        {"lost", std::ssize(found.lost)},
                         {"without_offset", without_offset_}};
-    verdict.cases = static_cast<std::int64_t>(found.lost.size());
-    const bool is_broken = lost_promised > 0;
-    if (is_broken || (!found.lost.empty() && found.unread.empty())) {
-        explain(found.lost.front(), contract, verdict);
-    } else if (found.unknown > 0) {
-        verdict.status = Status::kUndecided;
-        verdict.cases = found.unknown;
-        verdict.summary = could_not_be_checked(
-            found.unknown, found.unread.empty() ? "" : why_unread(*found.unread.front(), contract));
-    }
-    return verdict;
+    for (const Lost& lost : found.lost) findings.violations.push_back(violation_of(lost, run));
+    if (found.unknown == 0) return findings;
+    findings.doubts = {unchecked_records(
+        found.unknown, found.unread.empty() ? "" : why_unread(*found.unread.front(), run))};
+    findings.doubts.front().acks = found.with_all > 0 ? -1 : 1;
+    return findings;
+}
+
+Violation AckedSurvives::violation_of(const Lost& lost, const RunState& run) const {
+    const Acked& acked = *lost.acked;
+    const ledger::SendRef send = ledger_.sends().find(acked.value);
+    const ledger::RecordLocation location =
+        location_of(ledger_, send, ledger_.find_partition(*lost.partition), acked.offset);
+    Scope scope = scope_of(ledger_, send, location);
+    scope.partition = *lost.partition;
+    scope.leader_epochs = Range::of(acked.append ? acked.append->leader_epoch : -1);
+    scope.client = trace_.name(acked.producer);
+    const sim::EventId removed = lost.read ? removal_of(ledger_, location) : lost.election;
+    return {.anomaly = Anomaly::kLostWrite,
+            .scope = scope,
+            .at = removed != ledger::kNoEvent ? removed : lost.read->event,
+            .describe = [this, lost, &run](PropertyVerdict& verdict) { explain(lost, run, verdict); },
+            .producer = scope.client,
+            .acks = acked.acks};
 }
 
 // --- Text ------------------------------------------------------------------------------------
 
-void AckedSurvives::explain(const Lost& lost, const Contract& contract,
+void AckedSurvives::explain(const Lost& lost, const RunState& run,
                             PropertyVerdict& verdict) const {
     const Acked& acked = *lost.acked;
     const std::string& where = *lost.partition;
-    const TopicSetup* topic = contract.setup().topic(topic_of(where));
+    const TopicSetup* topic = run.setup().topic(topic_of(where));
     std::string setting = acks_in_words(acked.acks);
     if (acked.acks < 0 && topic) {
         setting += fmt::format(", min.insync.replicas={}", topic->min_insync_replicas);
     }
-    verdict.status = Status::kViolated;
-    verdict.promise = lost.guarantee.promise;
-    verdict.reason = lost.guarantee.reason;
     verdict.summary =
         fmt::format("record {} of {} was acknowledged and then lost", acked.value, where);
     verdict.expected = fmt::format("{}@{} = {}, readable from {} on ({})", where, acked.offset,
@@ -320,7 +295,7 @@ void AckedSurvives::explain(const Lost& lost, const Contract& contract,
                                        .append = acked.append,
                                        .acked_at = acked.event,
                                        .missed_at = lost.read->event},
-                                      partition_events_, contract);
+                                      partition_events_, run);
 }
 
 }  // namespace assize::checkers

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/properties/partition_events.h"
 #include "checkers/state/ledger.h"
@@ -20,10 +20,7 @@ namespace assize::checkers {
 /// its value. Exceptions are records that were deleted (by retention, DeleteRecords, or with their
 /// topic), or compacted: then a later record has the key.
 ///
-/// Promised for records that were acknowledged with acks=all, and not lost by an unclean election
-/// or with all eligible logs. The loss of other acknowledged records is a violation as well, but
-/// breaks no promise. Promised records are reported first.
-/// Undecided if a partition with promised records was not read to its end.
+/// Undecided if a partition with acknowledged records was not read to its end.
 class AckedSurvives final : public PropertyChecker {
 public:
     using Events = EventOfAll<
@@ -37,7 +34,7 @@ public:
         : trace_(trace), ledger_(ledger), partition_events_(trace) {}
 
     void on_event(const Events& event);
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 
 private:
     struct Acked {
@@ -83,14 +80,13 @@ private:
         const Acked* acked;
         const FinalRead* read;
         std::optional<std::string> instead;  // The record that the reader found there.
-        Guarantee guarantee;
         sim::EventId election = ledger::kNoEvent;  // If `read` is null: it lost the record.
     };
     /// All records that were lost or could not be checked.
-    struct Findings {
+    struct Tally {
         std::vector<Lost> lost;
-        std::vector<const std::string*> unread;  // Partitions with promised records.
-        std::int64_t promised = 0;
+        std::vector<const std::string*> unread;  // Partitions with records of acks=all.
+        std::int64_t with_all = 0;  // Acknowledged with acks=all.
         std::int64_t survived = 0;
         std::int64_t deleted = 0;
         std::int64_t unknown = 0;
@@ -106,15 +102,14 @@ private:
     /// Returns true for records of aborted transactions, which compaction removes.
     bool is_aborted(const std::string& partition, std::int64_t offset) const;
     const ledger::OffsetRow* row_at(const std::string& partition, std::int64_t offset) const;
-    Guarantee guarantee_of(const std::string& partition, const Acked& acked,
-                           const Contract& contract) const;
-    void judge(const std::string& name, const Partition& partition, const Contract& contract,
-               Findings& findings) const;
+    void judge(const std::string& name, const Partition& partition, const RunState& run,
+               Tally& tally) const;
     /// Adds a record that no final read can find, if an election had lost it before it was deleted.
     /// Only for real clients: test suites delete their topics. Returns true if it was added.
-    bool add_if_lost_earlier(const std::string& name, const Acked& acked, const Contract& contract,
-                             Findings& findings) const;
-    void explain(const Lost& lost, const Contract& contract, PropertyVerdict& verdict) const;
+    bool add_if_lost_earlier(const std::string& name, const Acked& acked, const RunState& run,
+                             Tally& tally) const;
+    Violation violation_of(const Lost& lost, const RunState& run) const;
+    void explain(const Lost& lost, const RunState& run, PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
     const ledger::Ledger& ledger_;

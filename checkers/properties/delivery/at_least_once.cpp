@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <string>
 #include <string_view>
+#include <optional>
 #include <vector>
 
-#include "checkers/caveats/reused_sequences.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/unchecked_records.h"
 #include "checkers/properties/witness_builder.h"
@@ -28,10 +28,34 @@ using ledger::Send;
 using ledger::SendFate;
 using ledger::SendRef;
 
+/// An acknowledged send that a reader did not get.
+struct Missing {
+    SendRef send;
+    /// The place of the record now or before, if known.
+    std::optional<RecordLocation> location = std::nullopt;
+    /// The reader that passed it. Null if the place is unknown, or if no reader got there.
+    const ReadSpan* read_span = nullptr;
+    /// The reset that moved the reader past the record, if any.
+    const ReadSpan::Turn* reset = nullptr;
+    std::int64_t position_before_reset = 0;
+};
+
+struct MissingSends {
+    std::vector<Missing> cases;
+    std::int64_t acknowledged = 0;
+    std::int64_t deleted = 0;        // By retention or DeleteRecords.
+    std::int64_t unchecked = 0;      // The final check did not read their partitions to the end.
+    std::string why_unchecked = {};  // The reason for the first of them.
+    std::int64_t behind = 0;         // Not yet delivered to a consumer that was running.
+    std::int64_t for_consumers = 0;  // Records that consumers without a group had to read ...
+    std::int64_t passed = 0;         // ... and those that they skipped.
+    std::int64_t expired = 0;        // Deleted by retention before such a consumer read them.
+    const ReadSpan* late = nullptr;
+};
+
 class MissingSearch {
 public:
-    MissingSearch(const Ledger& ledger, const Contract& contract, Property property)
-        : ledger_(ledger), contract_(contract), property_(property) {}
+    explicit MissingSearch(const RunState& run) : ledger_(run.ledger()), run_(run) {}
 
     MissingSends search() {
         for (std::uint32_t producer = 0; producer < ledger_.sends().producers(); ++producer) {
@@ -50,9 +74,9 @@ private:
     /// Returns true for consumers without a group. Groups are checked as a whole.
     bool is_consumer(const ReadSpan& read_span) const {
         const std::string& name = ledger_.read_spans().reader_name(read_span.reader);
-        const ConsumerSetup* consumer = contract_.setup().consumer(name);
+        const ConsumerSetup* consumer = run_.setup().consumer(name);
         const bool is_member = read_span.is_of_group() || (consumer && consumer->membership);
-        return name != contract_.setup().reader && !read_span.is_final() && !is_member;
+        return name != run_.setup().reader && !read_span.is_final() && !is_member;
     }
 
     /// Looks for an acknowledged record in the final read.
@@ -71,17 +95,17 @@ private:
             partition == kNoNumber ? nullptr : ledger_.read_spans().final_of(partition);
         // A retry may have written another copy, which the final read cannot see.
         if (deleted && (last || !survives)) {
-            found_.excused += 1;
+            found_.deleted += 1;
             return;
         }
         if (!last && !nobody_has(row.fate)) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty() && partition != kNoNumber) {
-                found_.why_unchecked = why_unread(ledger_.partition_name(partition), contract_);
+                found_.why_unchecked = why_unread(ledger_.partition_name(partition), run_);
             }
             return;
         }
-        if (survives && contract_.is_too_late_to_check(ledger_.sends().at(send).ended)) {
+        if (survives && run_.is_too_late_to_check(ledger_.sends().at(send).ended)) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty())
                 found_.why_unchecked = "they came after the final read";
@@ -90,7 +114,7 @@ private:
         const auto locations = ledger_.record_index().locations_of(send);
         Missing missing{.send = send, .read_span = last};
         if (!locations.empty()) missing.location = best(send, locations);
-        add(missing);
+        found_.cases.push_back(missing);
     }
 
     static bool nobody_has(SendFate fate) {
@@ -102,15 +126,6 @@ private:
         const std::int64_t told = ledger_.sends().at(send).offset;
         const auto found = std::ranges::find(locations, told, &RecordLocation::offset);
         return found == locations.end() ? locations.back() : *found;
-    }
-
-    void add(const Missing& missing) {
-        Guarantee guarantee = missing.location
-                                  ? guarantee_for_location(contract_, property_, ledger_,
-                                                           missing.send, *missing.location)
-                                  : guarantee_for(contract_, property_, ledger_, missing.send);
-        found_.cases.add(unless_renumbered(std::move(guarantee), contract_, ledger_, missing.send),
-                         missing);
     }
 
     /// Checks that a running consumer got all records that the final read found, from its first
@@ -163,7 +178,7 @@ private:
     template <class Visit>
     void for_each_due(const ReadSpan& read_span, std::int64_t begin, std::int64_t end,
                       Visit visit) const {
-        const bool hides_aborted = reads_committed(contract_, ledger_, read_span);
+        const bool hides_aborted = reads_committed(run_, ledger_, read_span);
         const auto& rows = ledger_.record_index().offsets(read_span.partition);
         rows.for_each_in(begin, end, [&](std::int64_t offset, const OffsetRow& row) {
             if (row.fate != OffsetFate::kRead || !ledger_.sends().at(row.send).ok()) return;
@@ -223,48 +238,25 @@ private:
         return deletion && deletion->event < event;
     }
 
-    bool resets_to_latest(const ReadSpan& read_span) const {
-        const ConsumerSetup* consumer =
-            contract_.setup().consumer(ledger_.read_spans().reader_name(read_span.reader));
-        return consumer && !consumer->from_earliest;
-    }
-
     void miss(const ReadSpan& read_span, std::int64_t offset, const OffsetRow& row,
               const ReadSpan::Turn* reset = nullptr, std::int64_t position_before_reset = 0) {
-        Missing missing{.send = row.send,
-                        .location = std::nullopt,
+        found_.passed += 1;
+        found_.cases.push_back({.send = row.send,
+                        .location = location_of(ledger_, row.send, read_span.partition, offset),
                         .read_span = &read_span,
                         .reset = reset,
-                        .position_before_reset = position_before_reset};
-        for (const RecordLocation& location : ledger_.record_index().locations_of(row.send)) {
-            if (location.offset == offset) missing.location = location;
-        }
-        found_.passed += 1;
-        if (reset && resets_to_latest(read_span)) {
-            found_.cases.add({.promise = Promise::kNone,
-                              .reason = "the position was out of range, and "
-                                        "auto.offset.reset=latest goes to the end"},
-                             missing);
-        } else if (auto why = excuse_for_hidden_record(contract_, ledger_, read_span, offset)) {
-            found_.cases.add({.promise = Promise::kNone, .reason = std::move(*why)}, missing);
-        } else {
-            add(missing);
-        }
+                        .position_before_reset = position_before_reset});
     }
 
     const Ledger& ledger_;
-    const Contract& contract_;
-    Property property_;
+    const RunState& run_;
     MissingSends found_;
 };
 
 /// Returns the event with which a reader passed an offset.
 sim::EventId passed(const ReadSpan& read_span, std::int64_t offset) {
     if (read_span.is_final()) return read_span.final_read;
-    for (const Delivery& delivery : read_span.deliveries) {
-        if (delivery.offset > offset) return delivery.event;
-    }
-    return kNoEvent;
+    return read_span.first_delivery_above(offset);
 }
 
 /// Describes a record that a consumer skipped because its position was reset.
@@ -290,12 +282,6 @@ void describe_reset(PropertyVerdict& verdict, const Ledger& ledger, const Missin
     builder.about(missing.location->partition, missing.location->offset);
     builder.about(missing.send);
     builder.close();
-}
-
-}  // namespace
-
-MissingSends find_missing(const Ledger& ledger, const Contract& contract, Property property) {
-    return MissingSearch(ledger, contract, property).search();
 }
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing) {
@@ -344,42 +330,62 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing
     builder.close();
 }
 
-void add_to(PropertyVerdict& verdict, const Ledger& ledger, const MissingSends& missing) {
-    verdict.exposure["acknowledged"] = missing.acknowledged;
-    verdict.exposure["deleted_by_right"] = missing.excused;
-    if (missing.expired > 0) verdict.exposure["expired_for_consumers"] = missing.expired;
-    if (missing.passed > 0) {
-        verdict.exposure["for_consumers"] = missing.for_consumers;
-        verdict.exposure["passed_by_consumers"] = missing.passed;
+Violation violation_of(const Missing& missing, const RunState& run) {
+    const Ledger& ledger = run.ledger();
+    const Send& send = ledger.sends().at(missing.send);
+    const RecordLocation location = missing.location.value_or(
+        RecordLocation{.partition = send.partition, .offset = send.offset});
+    Violation violation{
+        .anomaly = Anomaly::kLostWrite,
+        .scope = scope_of(ledger, missing.send, location),
+        .at = removal_of(ledger, location),
+        .describe = [&ledger, missing](PropertyVerdict& verdict) { tell(verdict, ledger, missing); },
+        .producer = producer_of(ledger, missing.send)};
+    if (missing.read_span && !missing.read_span->is_final()) {
+        violation.anomaly = Anomaly::kPollSkip;
+        violation.scope.client = ledger.read_spans().reader_name(missing.read_span->reader);
+        violation.at = missing.reset ? missing.reset->event : passed(*missing.read_span, location.offset);
     }
-    if (verdict.status == Status::kViolated) return;
-    if (missing.unchecked > 0) {
-        verdict.status = Status::kUndecided;
-        verdict.cases = missing.unchecked;
-        verdict.summary = could_not_be_checked(missing.unchecked, missing.why_unchecked);
-    } else if (missing.behind > 0) {
-        const std::string& name = ledger.read_spans().reader_name(missing.late->reader);
-        verdict.status = Status::kUndecided;
-        verdict.cases = missing.behind;
-        verdict.summary = fmt::format("{} had not come to the end of {} when the run ended", name,
-                                      ledger.partition_name(missing.late->partition));
-        verdict.expected = "all that the final read found";
-        verdict.observed = fmt::format("{} records were still to be delivered", missing.behind);
-    }
+    if (violation.at == kNoEvent) violation.at = run.last_event();
+    return violation;
 }
 
-PropertyVerdict AtLeastOnce::finish(const Contract& contract) {
-    const MissingSends missing = find_missing(ledger_, contract, Property::kAtLeastOnce);
-    PropertyVerdict verdict =
-        initial_verdict(Property::kAtLeastOnce, contract, missing.acknowledged > 0);
-    if (missing.cases.first()) {
-        mark_violated(verdict, missing.cases);
-        tell(verdict, ledger_, *missing.cases.first());
+Violation doubt_about_late_consumer(const MissingSends& missing, const Ledger& ledger) {
+    const auto describe = [&ledger, late = missing.late, behind = missing.behind](PropertyVerdict& verdict) {
+        verdict.summary = fmt::format("{} had not come to the end of {} when the run ended",
+                                      ledger.read_spans().reader_name(late->reader),
+                                      ledger.partition_name(late->partition));
+        verdict.expected = "all that the final read found";
+        verdict.observed = fmt::format("{} records were still to be delivered", behind);
+    };
+    return {.anomaly = Anomaly::kPollSkip, .scope = {}, .at = kNoEvent, .describe = describe, .cases = missing.behind};
+}
+
+}  // namespace
+
+void add_missing_sends(Findings& findings, const RunState& run) {
+    const MissingSends missing = MissingSearch(run).search();
+    findings.was_tested = missing.acknowledged > 0;
+    findings.exposure["acknowledged"] = missing.acknowledged;
+    findings.exposure["deleted_by_right"] = missing.deleted;
+    if (missing.expired > 0) findings.exposure["expired_for_consumers"] = missing.expired;
+    if (missing.passed > 0) {
+        findings.exposure["for_consumers"] = missing.for_consumers;
+        findings.exposure["passed_by_consumers"] = missing.passed;
     }
-    count_risks(verdict, ledger_);
-    add_to(verdict, ledger_, missing);
-    check_groups(verdict, GroupAnomaly::kSkipped, groups_, ledger_, contract);
-    return verdict;
+    for (const Missing& each : missing.cases) findings.violations.push_back(violation_of(each, run));
+    if (missing.unchecked > 0) {
+        findings.doubts.push_back(unchecked_records(missing.unchecked, missing.why_unchecked));
+    }
+    if (missing.behind > 0) findings.doubts.push_back(doubt_about_late_consumer(missing, run.ledger()));
+}
+
+Findings AtLeastOnce::finish(const RunState& run) {
+    Findings findings{.property = Property::kAtLeastOnce};
+    add_missing_sends(findings, run);
+    count_risks(findings, ledger_);
+    check_groups(findings, GroupAnomaly::kSkipped, groups_, run);
+    return findings;
 }
 
 }  // namespace assize::checkers

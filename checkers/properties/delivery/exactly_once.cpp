@@ -48,45 +48,32 @@ Counts count_offsets(const Ledger& ledger) {
     return counts;
 }
 
-void add_balance(PropertyVerdict& verdict, const Ledger& ledger) {
+void add_balance(Findings& findings, const Ledger& ledger) {
     const Counts sends = count_sends(ledger);
     const Counts offsets = count_offsets(ledger);
     for (std::size_t fate = 0; fate < kFates; ++fate) {
         if (sends[fate] > 0) {
             const auto name = to_string(static_cast<SendFate>(fate));
-            verdict.exposure[fmt::format("sends_{}", name)] = sends[fate];
+            findings.exposure[fmt::format("sends_{}", name)] = sends[fate];
         }
         if (offsets[fate] > 0) {
             const auto name = to_string(static_cast<OffsetFate>(fate));
-            verdict.exposure[fmt::format("offsets_{}", name)] = offsets[fate];
+            findings.exposure[fmt::format("offsets_{}", name)] = offsets[fate];
         }
     }
 }
 
 }  // namespace
 
-PropertyVerdict ExactlyOnce::finish(const Contract& contract) {
-    const auto duplicates = find_duplicates(ledger_, contract, Property::kExactlyOnce);
-    const MissingSends missing = find_missing(ledger_, contract, Property::kExactlyOnce);
-    PropertyVerdict verdict =
-        initial_verdict(Property::kExactlyOnce, contract, missing.acknowledged > 0);
-    // A loss is worse than a duplicate, unless only the duplicate breaks a promise.
-    const bool promised = duplicates.guarantee().promise == Promise::kPromised &&
-                          missing.cases.guarantee().promise == Promise::kNone;
-    const std::int64_t cases = duplicates.count() + missing.cases.count();
-    if (missing.cases.first() && !(promised && duplicates.first())) {
-        mark_violated(verdict, missing.cases);
-        tell(verdict, ledger_, *missing.cases.first());
-        verdict.cases = cases;
-    } else if (duplicates.first()) {
-        mark_violated(verdict, duplicates);
-        tell(verdict, ledger_, *duplicates.first());
-        verdict.cases = cases;
+Findings ExactlyOnce::finish(const RunState& run) {
+    Findings findings{.property = Property::kExactlyOnce};
+    add_missing_sends(findings, run);  // First, since a loss is worse than a duplicate.
+    for (const Duplicate& each : find_duplicates(ledger_)) {
+        findings.violations.push_back(violation_of(each, ledger_));
     }
-    add_to(verdict, ledger_, missing);
-    check_pipelines(verdict, groups_, ledger_, contract);
-    add_balance(verdict, ledger_);
-    return verdict;
+    check_pipelines(findings, groups_, run);
+    add_balance(findings, ledger_);
+    return findings;
 }
 
 }  // namespace assize::checkers

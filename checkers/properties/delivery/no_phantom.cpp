@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <optional>
+#include <vector>
 #include <string>
 
 #include "checkers/properties/witness_builder.h"
@@ -35,9 +36,8 @@ bool is_there(const Ledger& ledger, const RecordLocation& location) {
     return ledger.logs().written()[location.written].committed != kNoEvent;
 }
 
-Cases<FalseFailure> find_false_failures(const Ledger& ledger, const Contract& contract) {
-    Cases<FalseFailure> found;
-    const Guarantee guarantee = contract.of(Property::kNoPhantom);
+std::vector<FalseFailure> find_false_failures(const Ledger& ledger) {
+    std::vector<FalseFailure> found;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
@@ -47,7 +47,7 @@ Cases<FalseFailure> find_false_failures(const Ledger& ledger, const Contract& co
             ledger.record_index().for_each_location(send, [&](const RecordLocation& location) {
                 if (is_there(ledger, location)) where = location;
             });
-            if (where) found.add(guarantee, {send, *where});
+            if (where) found.push_back({send, *where});
         }
     }
     return found;
@@ -118,21 +118,26 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Phantom& found) 
 
 }  // namespace
 
-PropertyVerdict NoPhantom::finish(const Contract& contract) {
+Findings NoPhantom::finish(const RunState& run) {
     const auto& read_spans = ledger_.read_spans();
-    const auto failures = find_false_failures(ledger_, contract);
-    PropertyVerdict verdict =
-        initial_verdict(Property::kNoPhantom, contract, read_spans.delivered() > 0);
-    verdict.exposure["delivered"] = read_spans.delivered();
-    verdict.cases = read_spans.phantom_count() + failures.count();
-    if (verdict.cases == 0) return verdict;
-    verdict.status = Status::kViolated;
-    if (read_spans.phantoms().empty()) {
-        tell(verdict, ledger_, *failures.first());
-    } else {
-        tell(verdict, ledger_, read_spans.phantoms().front());
+    Findings findings{.property = Property::kNoPhantom, .was_tested = read_spans.delivered() > 0};
+    findings.exposure["delivered"] = read_spans.delivered();
+    const auto add = [&](const auto& found, const RecordLocation& location, sim::EventId at) {
+        findings.violations.push_back(
+            {.anomaly = Anomaly::kUnexpectedRead,
+             .scope = scope_of(ledger_, found.send, location),
+             .at = at,
+             .describe = [this, found](PropertyVerdict& verdict) { tell(verdict, ledger_, found); }});
+    };
+    for (const Phantom& each : read_spans.phantoms()) {
+        add(each, {.partition = each.partition, .offset = each.offset}, each.event);
     }
-    return verdict;
+    // The ledger keeps only the first ones.
+    if (!findings.violations.empty()) {
+        findings.violations.back().cases += read_spans.phantom_count() - std::ssize(findings.violations);
+    }
+    for (const FalseFailure& each : find_false_failures(ledger_)) add(each, each.location, run.last_event());
+    return findings;
 }
 
 }  // namespace assize::checkers

@@ -6,12 +6,11 @@ namespace assize::checkers {
 
 /// delivery.no-phantom: each delivered record was sent, with the same key and to the same
 /// partition. Records that were certainly not written according to their producer are in no log.
-/// Always promised.
 /// Source: C1, and docs/kafka/rules.md#what-an-error-says-about-a-record.
 class NoPhantom final : public LedgerProperty {
 public:
     using LedgerProperty::LedgerProperty;
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 };
 
 }  // namespace assize::checkers

@@ -1,24 +1,36 @@
 #pragma once
 
-#include "checkers/contract/property.h"
+#include <vector>
+#include <cstdint>
+
+#include "checkers/properties/property.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/state/ledger.h"
 
 namespace assize::checkers {
 
+/// A commit of a lower offset than the one before it.
+struct Regress {
+    std::uint32_t group;
+    std::uint32_t partition;
+    const ledger::CommittedOffset* before;
+    const ledger::CommittedOffset* after;
+    const ledger::CommitRequest* request;  // Of `after`. Null: unknown.
+};
+/// Returns those that no change of a position accounts for.
+std::vector<Regress> find_regressions(const RunState& run);
+Violation violation_of(const Regress& found, const ledger::Ledger& ledger);
+
 /// group.commit-monotonic: coordinators only accept commits of the current generation (G3), and a
 /// committed offset only decreases if the position of the consumer did (by a seek, a reset, or a
 /// truncated log), or if it was committed from outside of the group.
-///
-/// Kafka accepts the commits of a member in the order of their arrival: nothing is promised if a
-/// later request overtakes a delayed one, or after an allowed loss of offsets.
 class CommitMonotonic final : public PropertyChecker {
 public:
     /// Requires: the arguments outlive this object, and handle each event.
     CommitMonotonic(const ledger::Ledger& ledger, const WhiteBox& box)
         : ledger_(ledger), box_(box) {}
 
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 
 private:
     const ledger::Ledger& ledger_;

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "checkers/properties/group/describe_incident.h"
-#include "checkers/properties/group/guarantees.h"
 #include "checkers/properties/group/pipeline_causes.h"
 
 namespace assize::checkers {
@@ -30,34 +29,25 @@ const ledger::ReadSpan* owner_in(const PartitionHistory& history) {
 }
 
 /// A group that commits nothing repeats for that reason, whatever ended the consumer.
-void settle(Incident& incident, const Contract& contract, const Ledger& ledger) {
+void settle(Incident& incident, const RunState& run, const Ledger& ledger) {
     const bool has_no_commit = incident.kind == CauseKind::kCrashBeforeCommit ||
                                incident.kind == CauseKind::kMovedBeforeCommit;
     const std::string& name =
         incident.one ? ledger.read_spans().reader_name(incident.one->reader) : std::string();
-    const ConsumerSetup* consumer = contract.setup().consumer(name);
+    const ConsumerSetup* consumer = run.setup().consumer(name);
     if (has_no_commit && consumer && consumer->membership &&
         consumer->membership->commits == CommitTime::kNever) {
         incident.kind = CauseKind::kNeverCommits;
     }
-    incident.guarantee = guarantee_of(incident, contract, ledger);
 }
 
-/// A reset explains only the inputs that no committed offset had passed before it.
-void settle_in_pipeline(Incident& incident, const PartitionHistory& history,
-                        const PipelineSetup& pipeline, const Contract& contract,
-                        const Ledger& ledger) {
-    const bool was_passed = incident.anomaly == GroupAnomaly::kSkipped && incident.written &&
-                            incident.written->offset > incident.first;
-    auto why = excuse_by_removed_offset(incident);
-    if (!why && !was_passed) why = excuse_for_reset(incident, contract, ledger);
-    if (why) {
-        incident.guarantee = {.promise = Promise::kNone, .reason = std::move(*why)};
-        return;
-    }
-    explain_by_transaction(incident, history, ledger);
-    incident.guarantee =
-        guarantee_of_pipeline(contract, pipeline, ledger.partition_name(incident.partition));
+/// Returns true if the next owner began where it did for a reason that no transaction has a part
+/// in. A reset explains only the inputs that no committed offset had passed before it.
+bool is_by_position(const Incident& incident) {
+    if (incident.kind == CauseKind::kOffsetExpired || incident.kind == CauseKind::kOffsetDeleted) return true;
+    if (incident.position_by != model::PositionReason::kReset) return false;
+    if (incident.anomaly == GroupAnomaly::kRepeated) return incident.kind == CauseKind::kPositionSetBack;
+    return !incident.written || incident.written->offset <= incident.first;
 }
 
 /// Whether the members of a group get no records of aborted transactions.
@@ -70,21 +60,21 @@ bool reads_committed(const RunConfig& setup, const std::string& group) {
 
 /// Whether a pipeline has seen all records that the partition ever had.
 bool has_seen_all(const GroupDelivery::Part& part, const PartitionHistory& history,
-                  const Contract& contract) {
+                  const RunState& run) {
     const std::int64_t first = history.stretches.empty() ? 0 : history.stretches.front().begin;
-    if (first > 0 && first <= contract.deleted_below(part.partition)) return false;
+    if (first > 0 && first <= run.deleted_below(part.partition)) return false;
     const auto begins_late = [&](const std::string& worker) {
-        const ConsumerSetup* consumer = contract.setup().consumer(worker);
+        const ConsumerSetup* consumer = run.setup().consumer(worker);
         return consumer && !consumer->from_earliest;
     };
-    return part.skips.never_seen == 0 && !contract.may_compact(part.partition) &&
+    return part.skips.never_seen == 0 && !run.may_compact(part.partition) &&
            std::ranges::none_of(part.pipeline->workers, begins_late);
 }
 
 }  // namespace
 
 std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
-                                  const Ledger& ledger) {
+ const Ledger& ledger, const PromiseOfIncident& promise_of) {
     std::map<std::pair<GroupAnomaly, CauseKind>, GroupCause> by_kind;
     for (const Incident* incident : incidents) {
         const auto [found, is_new] = by_kind.try_emplace({incident->anomaly, incident->kind});
@@ -94,11 +84,10 @@ std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
                      .records = 0,
                      .cause = cause_in_words(*incident, ledger),
                      .witness = witness_of(*incident),
-                     .kind = std::string(to_string(incident->kind)),
-                     .promise = incident->guarantee.promise};
+                     .kind = std::string(to_string(incident->kind))};
         }
         cause.records += incident->records;
-        if (incident->guarantee.promise == Promise::kPromised) cause.promise = Promise::kPromised;
+        if (promise_of(*incident) == Promise::kPromised) cause.promise = Promise::kPromised;
     }
     std::vector<GroupCause> causes;
     for (auto& [key, cause] : by_kind) {
@@ -108,24 +97,24 @@ std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
     return causes;
 }
 
-const std::vector<GroupDelivery::Part>& GroupDelivery::parts(const Contract& contract) const {
-    if (!is_analysed_) analyse(contract);
+const std::vector<GroupDelivery::Part>& GroupDelivery::parts(const RunState& run) const {
+    if (!is_analysed_) analyse(run);
     is_analysed_ = true;
     return parts_;
 }
 
-void GroupDelivery::analyse(const Contract& contract) const {
+void GroupDelivery::analyse(const RunState& run) const {
     std::vector<PartitionHistory> histories = histories_of(ledger_);
-    for (PartitionHistory& history : histories) parts_.push_back(analyse(history, contract));
-    add_unread(contract);
+    for (PartitionHistory& history : histories) parts_.push_back(analyse(history, run));
+    add_unread(run);
 }
 
 GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history,
-                                           const Contract& contract) const {
+                                           const RunState& run) const {
     Part part{.group = ledger_.group_name(history.group),
               .partition = ledger_.partition_name(history.partition)};
-    part.pipeline = contract.setup().pipeline(part.group);
-    history.reads_committed = reads_committed(contract.setup(), part.group);
+    part.pipeline = run.setup().pipeline(part.group);
+    history.reads_committed = reads_committed(run.setup(), part.group);
     if (part.pipeline) take_results(history, ledger_);
     part.repeats = find_repeats(history);
     if (const ledger::ReadSpan* owner = owner_in(history)) {
@@ -136,31 +125,31 @@ GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history,
     part.repeats.offsets = {};  // It refers to the history.
     for (std::vector<Incident>* all : {&part.repeats.incidents, &part.skips.incidents}) {
         for (Incident& each : *all) {
-            if (part.pipeline) {
-                settle_in_pipeline(each, history, *part.pipeline, contract, ledger_);
-            } else {
-                settle(each, contract, ledger_);
+            if (!part.pipeline) {
+                settle(each, run, ledger_);
+            } else if (!is_by_position(each)) {
+                explain_by_transaction(each, history, ledger_);
             }
         }
     }
-    if (part.pipeline && has_seen_all(part, history, contract)) {
+    if (part.pipeline && has_seen_all(part, history, run)) {
         part.wrong_folds = find_wrong_folds(history, ledger_);
     }
     return part;
 }
 
 /// Adds the partitions that no consumer of the group was ever assigned.
-void GroupDelivery::add_unread(const Contract& contract) const {
+void GroupDelivery::add_unread(const RunState& run) const {
     std::set<std::pair<std::string, std::string>> known;
     for (const Part& part : parts_) known.emplace(part.group, part.partition);
-    for (const ConsumerSetup& consumer : contract.setup().consumers) {
+    for (const ConsumerSetup& consumer : run.setup().consumers) {
         if (!consumer.membership || !consumer.from_earliest) continue;
         for (const std::string& topic : consumer.topics) {
-            const TopicSetup* setup = contract.setup().topic(topic);
+            const TopicSetup* setup = run.setup().topic(topic);
             for (std::int32_t i = 0; setup && i < setup->partitions; ++i) {
                 Part part{.group = consumer.membership->group,
                           .partition = fmt::format("{}-{}", topic, i)};
-                part.pipeline = contract.setup().pipeline(part.group);
+                part.pipeline = run.setup().pipeline(part.group);
                 const std::uint32_t number = ledger_.find_partition(part.partition);
                 if (number == kNoNumber || number >= ledger_.record_index().partitions()) continue;
                 if (!known.emplace(part.group, part.partition).second) continue;
@@ -174,10 +163,10 @@ void GroupDelivery::add_unread(const Contract& contract) const {
     }
 }
 
-std::vector<GroupSummary> GroupDelivery::summaries(const Contract& contract) const {
+std::vector<GroupSummary> GroupDelivery::summaries(const RunState& run, const PromiseOfIncident& promise_of) const {
     std::map<std::string, GroupSummary> summaries;
     std::map<std::string, std::vector<const Incident*>> incidents;
-    for (const Part& part : parts(contract)) {
+    for (const Part& part : parts(run)) {
         if (part.pipeline) continue;
         GroupSummary& summary = summaries[part.group];
         summary.group = part.group;
@@ -191,7 +180,7 @@ std::vector<GroupSummary> GroupDelivery::summaries(const Contract& contract) con
     }
     std::vector<GroupSummary> all;
     for (auto& [group, summary] : summaries) {
-        summary.causes = causes_of(incidents[group], ledger_);
+        summary.causes = causes_of(incidents[group], ledger_, promise_of);
         all.push_back(std::move(summary));
     }
     return all;

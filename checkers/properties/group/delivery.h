@@ -4,9 +4,10 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <functional>
 #include <vector>
 
-#include "checkers/contract/contract.h"
+#include "checkers/properties/property.h"
 #include "checkers/properties/group/duplicates.h"
 #include "checkers/properties/group/pipeline_results.h"
 #include "checkers/properties/group/skips.h"
@@ -15,6 +16,9 @@
 #include "checkers/verdict.h"
 
 namespace assize::checkers {
+
+/// Returns whether an incident breaks a promise.
+using PromiseOfIncident = std::function<Promise(const Incident&)>;
 
 /// The records that consumer groups had to process, counted at the end of a run: those processed
 /// once, repeated and skipped, with the causes.
@@ -44,14 +48,14 @@ public:
     };
     /// Returns a result for each partition that a group had to read, even if it never read it.
     /// Requires: no fact comes after the first call.
-    const std::vector<Part>& parts(const Contract& contract) const;
+    const std::vector<Part>& parts(const RunState& run) const;
     /// Returns the sums of each group, but for those of pipelines.
-    std::vector<GroupSummary> summaries(const Contract& contract) const;
+    std::vector<GroupSummary> summaries(const RunState& run, const PromiseOfIncident& promise_of) const;
 
 private:
-    void analyse(const Contract& contract) const;
-    Part analyse(PartitionHistory& history, const Contract& contract) const;
-    void add_unread(const Contract& contract) const;
+    void analyse(const RunState& run) const;
+    Part analyse(PartitionHistory& history, const RunState& run) const;
+    void add_unread(const RunState& run) const;
 
     const ledger::Ledger& ledger_;
     mutable bool is_analysed_ = false;
@@ -60,21 +64,22 @@ private:
 
 /// Sums up the causes of incidents by their kinds, the one of most records first.
 std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
-                                  const ledger::Ledger& ledger);
+                                  const ledger::Ledger& ledger, const PromiseOfIncident& promise_of);
 
-/// Adds to the verdict on delivery.at-least-once what groups skipped, or to that on
-/// delivery.at-most-once what they repeated. The verdict describes a broken promise first.
-void check_groups(PropertyVerdict& verdict, GroupAnomaly anomaly, const GroupDelivery& delivery,
-                  const ledger::Ledger& ledger, const Contract& contract);
+Violation violation_of(const Incident& incident, const RunState& run);
+/// Returns the doubt about the records of a part that its group has yet to process.
+Violation doubt_about(const GroupDelivery::Part& part);
 
-/// Adds to the verdict on delivery.exactly-once the inputs of pipelines that have not exactly one
-/// committed result, and the results with a wrong fold.
-void check_pipelines(PropertyVerdict& verdict, const GroupDelivery& delivery,
-                     const ledger::Ledger& ledger, const Contract& contract);
+/// Adds the records that groups skipped, or those that they repeated.
+void check_groups(Findings& findings, GroupAnomaly anomaly, const GroupDelivery& delivery,
+                  const RunState& run);
+
+/// Adds the inputs of pipelines that have not exactly one committed result, and the results with a
+/// wrong fold.
+void check_pipelines(Findings& findings, const GroupDelivery& delivery, const RunState& run);
 
 /// Returns the sums of each pipeline, in the order of RunConfig::pipelines.
-std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery,
-                                                    const ledger::Ledger& ledger,
-                                                    const Contract& contract);
+std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery, const RunState& run,
+                                                    const PromiseOfIncident& promise_of);
 
 }  // namespace assize::checkers

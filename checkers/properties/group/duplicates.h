@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <vector>
 
-#include "checkers/contract/contract.h"
 #include "checkers/properties/group/incident.h"
 #include "checkers/state/group_positions.h"
 #include "checkers/state/offset_map.h"
@@ -29,7 +28,7 @@ struct Repeats {
 };
 
 /// Finds the repeats, and of each the cause: why a consumer began at or below a record that had
-/// been processed already. Does not consult the contract.
+/// been processed already.
 /// Requires: the history outlives the result.
 Repeats find_repeats(const PartitionHistory& history);
 

@@ -4,7 +4,6 @@
 #include <optional>
 #include <string_view>
 
-#include "checkers/contract/contract.h"
 #include "checkers/state/clients/entries.h"
 #include "checkers/verdict.h"
 #include "model/facts.h"
@@ -67,7 +66,7 @@ struct Incident {
     std::int64_t began_at = 0;                         // ... and which.
     std::optional<model::PositionReason> position_by = std::nullopt;  // What set that position.
     std::uint32_t transaction = ledger::kNoNumber;  // Of a pipeline: that has the result.
-    Guarantee guarantee = {.promise = Promise::kNone, .reason = ""};
+};
 };
 
 }  // namespace assize::checkers

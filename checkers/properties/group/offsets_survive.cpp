@@ -102,43 +102,24 @@ void OffsetsSurvive::on(const model::CommittedOffsetFetched& fact, const sim::Ev
                       .event = event.id});
 }
 
-Guarantee OffsetsSurvive::guarantee_of(const Stale& stale, const Contract& contract) const {
-    const CommittedOffset& committed = stale.committed;
-    if (auto excuse = contract.excuse_for_committed_offset(stale.group, committed.written_at,
-                                                           committed.coordinator_epoch)) {
-        return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-    }
-    if (stale.coordinator_epoch < committed.coordinator_epoch) {
-        return {.promise = Promise::kNone,
-                .reason = stale.coordinator +
-                          " had been replaced as the coordinator, and did not know it yet"};
-    }
-    const bool is_known = stale.high_watermark > committed.written_at;
-    if (!stale.require_stable && !is_known) {
-        return {.promise = Promise::kNone,
-                .reason =
-                    "without requireStable, Kafka 4.4 answers an OffsetFetch from the offsets "
-                    "below the high watermark, which lags behind at a new coordinator"};
-    }
-    return {.promise = Promise::kPromised,
-            .reason = "an offset that was acknowledged is returned until it expires or is deleted"};
+Violation violation_of(const StaleFetch& stale) {
+    return {.anomaly = Anomaly::kStaleOffsetFetch,
+            .scope = {.partition = stale.partition,
+                      .offsets = Range::of(stale.committed.offset - 1),
+                      .group = stale.group},
+            .at = stale.event,
+            .describe = [&stale](PropertyVerdict& verdict) {
+                tell(verdict, stale.group, stale.partition, stale.coordinator, stale.fetched, stale.committed, stale.event);
+            }};
 }
 
-PropertyVerdict OffsetsSurvive::finish(const Contract& contract) {
-    PropertyVerdict verdict = verdict_of(Property::kOffsetsSurvive, box_, contract, fetched_ > 0);
-    Cases<const Stale*> cases;
-    for (const Stale& each : stale_) cases.add(guarantee_of(each, contract), &each);
-    const bool is_worse = cases.guarantee().promise == Promise::kPromised;
-    if (cases.first() && (verdict.status != Status::kViolated || is_worse)) {
-        const std::int64_t others = verdict.cases;
-        mark_violated(verdict, cases);
-        verdict.cases += others;
-        const Stale& first = **cases.first();
-        tell(verdict, first.group, first.partition, first.coordinator, first.fetched,
-             first.committed, first.event);
-    }
-    verdict.exposure = {{"offsets_fetched", fetched_}, {"coordinators_loaded", loaded_}};
-    return verdict;
+Findings OffsetsSurvive::finish(const RunState&) {
+    Findings findings{.property = Property::kOffsetsSurvive,
+                      .was_tested = fetched_ > 0,
+                      .exposure = {{"offsets_fetched", fetched_}, {"coordinators_loaded", loaded_}}};
+    for (const StaleFetch& each : stale_) findings.violations.push_back(violation_of(each));
+    add_invariants(findings, box_);
+    return findings;
 }
 
 }  // namespace assize::checkers

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/state/ledger.h"
@@ -16,38 +16,8 @@
 
 namespace assize::checkers {
 
-/// group.offsets-survive: after a commit was acknowledged to a consumer, each OffsetFetch returns
-/// that offset or a later commit, until it expires or is deleted.
-///
-/// Not promised are offsets that were lost in an allowed loss of __consumer_offsets; responses of a
-/// coordinator that was replaced and has not noticed it; and, without requireStable, responses of a
-/// new coordinator whose high watermark is still below the record of the commit. Kafka 4.4 responds
-/// with the state below that high watermark, so an offset may decrease for a moment when its
-/// coordinator changes. Once the high watermark has passed the record, the offset is promised
-/// again: a coordinator that missed the advance (a bug of Kafka 4.4.0) violates this. Source: G5
-/// and C11; docs/kafka/rules.md#coordinators.
-class OffsetsSurvive final : public PropertyChecker {
-public:
-    using Events = EventOfAll<OffsetsTopic::Events,
-                              EventOf<model::CommittedOffsetFetched, model::HighWatermarkMoved,
-                                      model::LogLoaded, model::CoordinatorLoaded>>;
-
-    /// Requires: the arguments outlive this object, and handle each event before it does.
-    OffsetsSurvive(const sim::Trace& trace, const ledger::Ledger& ledger, const WhiteBox& box)
-        : trace_(trace), ledger_(ledger), box_(box) {}
-
-    void on_event(const Events& event);
-    PropertyVerdict finish(const Contract& contract) override;
-
-private:
-    /// The high watermark of a replica of __consumer_offsets.
-    struct HighWatermark {
-        std::int64_t before = 0;  // At any time before `since`.
-        std::int64_t now = 0;
-        sim::Instant since = sim::Instant::origin();
-    };
     /// A response that is older than an acknowledged commit.
-    struct Stale {
+    struct StaleFetch {
         std::string group;
         std::string partition;
         ledger::CommittedOffset committed;
@@ -59,17 +29,43 @@ private:
         sim::EventId event;
     };
 
+Violation violation_of(const StaleFetch& stale);
+
+/// group.offsets-survive: after a commit was acknowledged to a consumer, each OffsetFetch returns
+/// that offset or a later commit, until it expires or is deleted.
+/// Source: G5 and C11; docs/kafka/rules.md#coordinators.
+class OffsetsSurvive final : public PropertyChecker {
+public:
+    using Events = EventOfAll<OffsetsTopic::Events,
+                              EventOf<model::CommittedOffsetFetched, model::HighWatermarkMoved,
+                                      model::LogLoaded, model::CoordinatorLoaded>>;
+
+    /// Requires: the arguments outlive this object, and handle each event before it does.
+    OffsetsSurvive(const sim::Trace& trace, const ledger::Ledger& ledger, const WhiteBox& box)
+        : trace_(trace), ledger_(ledger), box_(box) {}
+
+    void on_event(const Events& event);
+    Findings finish(const RunState& run) override;
+    const std::vector<StaleFetch>& stale() const { return stale_; }
+
+private:
+    /// The high watermark of a replica of __consumer_offsets.
+    struct HighWatermark {
+        std::int64_t before = 0;  // At any time before `since`.
+        std::int64_t now = 0;
+        sim::Instant since = sim::Instant::origin();
+    };
+
     void on(const model::CommittedOffsetFetched& fact, const sim::Event& event);
     void move_high_watermark(const sim::Event& event, std::int64_t to);
     std::int64_t high_watermark_of(std::string_view group, const sim::Event& event) const;
-    Guarantee guarantee_of(const Stale& stale, const Contract& contract) const;
 
     const sim::Trace& trace_;
     const ledger::Ledger& ledger_;
     const WhiteBox& box_;
     OffsetsTopic topic_;
     std::map<std::pair<sim::ProcessId, std::string>, HighWatermark> high_watermarks_;
-    std::vector<Stale> stale_;
+    std::vector<StaleFetch> stale_;
     std::int64_t fetched_ = 0;
     std::int64_t loaded_ = 0;
 };

@@ -33,6 +33,7 @@ SendRef result_of(const Ledger& ledger, const ReadSpan& read_span, const Transfo
 struct CommittedResult {
     const Transformation* made;
     SendRef result;
+    const ReadSpan* read_span;
 };
 
 /// Returns the committed results, by the offset of their input.
@@ -42,7 +43,7 @@ std::vector<CommittedResult> committed_results(const PartitionHistory& history,
     for (const ReadSpan* read_span : history.read_spans) {
         for (const Transformation& made : read_span->transformed) {
             const SendRef result = result_of(ledger, *read_span, made);
-            if (committed_copies(ledger, result) > 0) results.push_back({&made, result});
+            if (committed_copies(ledger, result) > 0) results.push_back({&made, result, read_span});
         }
     }
     std::ranges::stable_sort(results, {},
@@ -118,7 +119,8 @@ WrongFolds find_wrong_folds(const PartitionHistory& history, const Ledger& ledge
                            .result = next->result,
                            .expected = ledger::in_digits(fold.count(), fold.value()),
                            .observed = ledger::in_digits(made.count, made.fold),
-                           .event = made.event};
+                           .event = made.event,
+.restored = next->read_span->transformed.front().event};
         }
     });
     return wrong;

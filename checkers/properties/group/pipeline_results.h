@@ -27,6 +27,7 @@ struct WrongFolds {
         std::string expected;  // "3/00c0ffee00c0ffee"
         std::string observed;
         sim::EventId event;  // When the result was made.
+        sim::EventId restored;  // The first result of its worker since it got the partition.
     };
     std::int64_t count = 0;
     std::optional<Case> first = std::nullopt;

@@ -3,11 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <limits>
 #include <utility>
 
-#include "checkers/caveats/stuck_consumers.h"
-#include "checkers/core/field.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/white_box_property.h"
 
@@ -32,12 +29,10 @@ void SingleOwner::on_event(const Events& event) {
         if (group.former_coordinators.contains(process_of(event))) return;
         group.removed.erase(std::string(added->member));
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
-        on(*changed);
+        groups_[std::string(changed->group)].is_classic = changed->protocol != "consumer";
     } else if (const auto* stored = event.as<model::MemberAssigned>()) {
         note_coordinator(groups_[std::string(stored->group)], process_of(event),
                          stored->coordinator_epoch);
-        on(*stored);
-        note_withdrawn(*stored, event.id);
     } else if (event.name() == "process_died") {
         on_process_died(event);
     }
@@ -54,15 +49,11 @@ void SingleOwner::on(const model::PartitionAssigned& fact, const sim::Event& eve
     const std::string partition(fact.partition);
     sim::EventId& last =
         groups_[group].assignments.try_emplace({partition, consumer}, 0).first->second;
-    const bool is_withdrawn =
-        groups_[group].withdrawn[std::string(fact.member)].erase(partition) > 0;
     groups_[group].partitions[partition].insert_or_assign(
         consumer, Owner{.member = std::string(fact.member),
                         .generation = fact.generation,
                         .assigned_at = event.id,
-                        .assigned_before = std::exchange(last, event.id),
-                        .is_withdrawn = is_withdrawn,
-                        .stored_at = event.id});
+                        .assigned_before = std::exchange(last, event.id)});
     check(group, partition, consumer, event.id);
 }
 
@@ -80,7 +71,6 @@ void SingleOwner::on(const model::ConsumerRebalanceEnded& fact, const sim::Event
         if (owner == owners.end() || owner->second.generation == fact.generation) continue;
         owner->second.member = fact.member;
         owner->second.generation = fact.generation;
-        owner->second.has_missed_downgrade = false;
     }
 }
 
@@ -104,58 +94,6 @@ void SingleOwner::note_coordinator(Group& group, std::string process, std::int32
     group.former_coordinators.erase(group.coordinator);
 }
 
-/// A static member that leaves stays in the group, but releases the partitions that it had to
-/// revoke. After max.poll.interval.ms its application may still work on them. Source: KIP-848.
-void SingleOwner::on(const model::MemberAssigned& fact) {
-    if (fact.generation != kEpochOfAbsentStaticMember) return;
-    for (auto& [partition, owners] : groups_[std::string(fact.group)].partitions) {
-        for (auto& [consumer, owner] : owners) {
-            if (owner.member == fact.member) owner.has_left = true;
-        }
-    }
-}
-
-/// A coordinator (KIP-848) does not wait for the revocation of a partition in three cases:
-/// - The member has not reported it yet. It may still take it, and revokes it right after that.
-/// - A late heartbeat, with which the member had joined, reports no partitions.
-/// - A downgrade has stored the target assignment, and the group is upgraded again.
-/// Source: Kafka, CurrentAssignmentBuilder.ownsRevokedPartitions, ClassicGroup.fromConsumerGroup.
-void SingleOwner::note_withdrawn(const model::MemberAssigned& fact, sim::EventId event) {
-    Group& group = groups_[std::string(fact.group)];
-    if (fact.coordinator_epoch < group.coordinator_epoch) return;
-    const std::string member(fact.member);
-    const auto now = names_in(fact.partitions);
-    auto& withdrawn = group.withdrawn[member];
-    auto before = std::exchange(group.stored[member], now);
-    for (auto& [partition, owners] : group.partitions) {
-        for (auto& [consumer, owner] : owners) {
-            if (owner.member != member) continue;
-            before.erase(partition);
-            const bool is_late = contract_.stuck_consumers().last_late_heartbeat(consumer) >
-                                 std::exchange(owner.stored_at, event);
-            owner.is_withdrawn = !now.contains(partition) &&
-                                 (owner.is_withdrawn || is_late || owner.has_missed_downgrade);
-        }
-    }
-    if (!group.is_classic) withdrawn.merge(before);
-    for (const std::string& partition : now) withdrawn.erase(partition);
-}
-
-void SingleOwner::on(const model::GroupStateChanged& fact) {
-    Group& group = groups_[std::string(fact.group)];
-    const bool was_classic = std::exchange(group.is_classic, fact.protocol != "consumer");
-    if (was_classic || !group.is_classic) return;
-    for (auto& [partition, owners] : group.partitions) {
-        for (auto& [consumer, owner] : owners) {
-            if (owner.generation < fact.generation) owner.has_missed_downgrade = true;
-        }
-    }
-}
-
-bool SingleOwner::is_current(const Group& group, const Owner& owner) {
-    return !group.removed.contains(owner.member) && !owner.is_withdrawn && !owner.has_left;
-}
-
 void SingleOwner::on_process_died(const sim::Event& event) {
     const std::string consumer = process_of(event);
     for (auto& [id, group] : groups_) {
@@ -170,27 +108,17 @@ void SingleOwner::check(const std::string& group_id, const std::string& partitio
     const Owner& newest = owners.at(consumer);
     for (const auto& [other, owner] : owners) {
         if (other == consumer) continue;
-        if (!is_current(group, owner) || !is_current(group, newest) ||
+        if (group.removed.contains(owner.member) || group.removed.contains(newest.member) ||
             (group.is_classic && owner.generation != newest.generation)) {
             zombies_ += 1;
             continue;
         }
-        cases_ += 1;
-        if (!first_) first_ = Case{group_id, partition, {other, owner}, {consumer, newest}, event};
+        cases_.push_back({group_id, partition, {other, owner}, {consumer, newest}, event});
     }
 }
 
-PropertyVerdict SingleOwner::finish(const Contract& contract) {
-    PropertyVerdict verdict = verdict_of(Property::kSingleOwner, box_, contract, assigned_ > 0);
-    if (first_) {
-        const auto& [group, partition, one, other, event] = *first_;
-        const std::string log = contract.offsets_partition_of(group);
-        constexpr std::int64_t kAny = std::numeric_limits<std::int64_t>::max();
-        if (const auto excuse = contract.excuse_for_loss(log, kAny)) {
-            verdict.promise = Promise::kNone;
-            verdict.reason = *excuse;
-        }
-        verdict.status = Status::kViolated;
+void SingleOwner::tell(PropertyVerdict& verdict, const Case& found) {
+    const auto& [group, partition, one, other, event] = found;
         verdict.summary = fmt::format("{} and {} both had {} for group {}", one.first, other.first,
                                       partition, group);
         verdict.expected = fmt::format("one member of group {} that has {}", group, partition);
@@ -206,10 +134,21 @@ PropertyVerdict SingleOwner::finish(const Contract& contract) {
         keep_few(verdict.witness);
         const std::int64_t generation = other.second.generation;
         verdict.subjects = {{"group", group, generation, generation + 1}};
-        verdict.cases += cases_;
+}
+
+Findings SingleOwner::finish(const RunState&) {
+    Findings findings{.property = Property::kSingleOwner,
+                      .was_tested = assigned_ > 0,
+                      .exposure = {{"partitions_assigned", assigned_}, {"zombies", zombies_}}};
+    for (const Case& each : cases_) {
+        findings.violations.push_back(
+            {.anomaly = Anomaly::kTwoOwners,
+             .scope = {.partition = each.partition, .client = each.one.first, .peer = each.other.first, .group = each.group},
+             .at = each.event,
+             .describe = [&each](PropertyVerdict& verdict) { tell(verdict, each); }});
     }
-    verdict.exposure = {{"partitions_assigned", assigned_}, {"zombies", zombies_}};
-    return verdict;
+    add_invariants(findings, box_);
+    return findings;
 }
 
 }  // namespace assize::checkers

@@ -20,7 +20,7 @@ struct Skips {
 };
 
 /// Finds them, and of each skipped record the cause: why the next consumer began behind it.
-/// Does not consult the contract. Requires: the history outlives the result.
+/// Requires: the history outlives the result.
 Skips find_skips(const ledger::Ledger& ledger, const PartitionHistory& history,
                  const ProcessedOffsets& processed);
 

@@ -3,9 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <vector>
+#include <utility>
 
-#include "checkers/caveats/stuck_consumers.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {
@@ -16,72 +15,15 @@ bool is_reader(std::string_view process) {
     return process.starts_with("reader-");
 }
 
-bool is_member(std::string_view consumer, const Contract& contract) {
-    const ConsumerSetup* setup = contract.setup().consumer(consumer);
+bool is_member(std::string_view consumer, const RunState& run) {
+    const ConsumerSetup* setup = run.setup().consumer(consumer);
     return setup && setup->membership;
-}
-
-/// Returns why a reader may have passed all of [from, end) before an allowed loss, when these
-/// offsets had no records for it. `moved`: its last progress, if that is known.
-std::optional<std::string> excuse_for_passed_offsets(std::string_view partition, std::int64_t from,
-                                                     std::int64_t end, sim::EventId moved,
-                                                     const Contract& contract) {
-    for (const Loss& loss : contract.losses().losses()) {
-        const bool has_all = loss.partition == partition && loss.begin <= from && end <= loss.end;
-        if (has_all && loss.is_legal() && moved < loss.elected_at) return loss.excuse_in_words();
-    }
-    return std::nullopt;
-}
-
-std::optional<std::string> excuse_for_group(const GroupDelivery::Part& part,
-                                            const Contract& contract) {
-    const StuckConsumers& consumers = contract.stuck_consumers();
-    if (auto why = consumers.excuse_for_stuck_group(part.group)) return why;
-    const std::int64_t from = part.skips.behind_from;
-    if (auto why = excuse_for_passed_offsets(part.partition, from, from + part.skips.behind,
-                                             ledger::kNoEvent, contract)) {
-        return why;
-    }
-    // The position can be at any record that compaction has removed at the leader.
-    const std::int64_t next = contract.may_compact(part.partition) ? 0 : from;
-    return consumers.excuse_for_stuck_reader(part.owner, part.partition, next);
-}
-
-/// Returns why consumers and groups may be behind, if each has a reason.
-std::optional<std::string> excuse_for_all(const auto& consumers,
-                                          const std::vector<const GroupDelivery::Part*>& groups,
-                                          const Contract& contract) {
-    std::optional<std::string> excuse;
-    for (const GroupDelivery::Part* part : groups) {
-        excuse = excuse_for_group(*part, contract);
-        if (!excuse) return std::nullopt;
-    }
-    for (const auto& [key, position, due] : consumers) {
-        excuse = contract.stuck_consumers().excuse_for_stuck_reader(key->first, key->second,
-                                                                    position->next.value_or(0));
-        // Only with read_committed can it pass records without getting any.
-        if (!excuse && (position->next || due.first > 0)) {
-            excuse = excuse_for_passed_offsets(key->second, due.first, due.last + 1,
-                                               position->delivered_at, contract);
-        }
-        if (!excuse) excuse = contract.stuck_consumers().excuse_for_lost_consumer(key->first);
-        if (!excuse) return std::nullopt;
-    }
-    return excuse;
 }
 
 }  // namespace
 
 void ConsumersCatchUp::on_event(const Events& event) {
-    if (const auto* healed = event.as<model::HealingEnded>()) {
-        if (!healed->whole) not_whole_ = healed->lacks.empty() ? "not whole" : healed->lacks;
-        return;
-    }
     if (const auto* deleted = event.as<model::TopicDeleted>()) return forget(deleted->topic);
-    if (event.as<model::ConsumersAwaited>()) {
-        waited_until_ = event.id;
-        return;
-    }
     if (!event.emitter) return;
     const std::string_view process = trace_.name(event.emitter->process);
     if (const auto* assigned = event.as<model::ReaderAssigned>()) {
@@ -121,15 +63,15 @@ void ConsumersCatchUp::forget(std::string_view topic) {
     }
 }
 
-bool ConsumersCatchUp::is_pending(const Contract& contract) const {
-    if (!not_whole_.empty()) return false;
-    for (const Loss& loss : contract.losses().losses()) {
+bool ConsumersCatchUp::is_pending(const RunState& run) const {
+    if (run.healing().has_failed()) return false;
+    for (const Loss& loss : run.losses().losses()) {
         for (const auto& [key, position] : positions_) {
             if (key.second != loss.partition || position.was_moved) continue;
             const bool has_read_lost =
                 position.next > loss.begin && position.delivered_at < loss.elected_at;
-            if (!has_read_lost || is_member(key.first, contract)) continue;
-            if (contract.processes().is_running(key.first)) return true;
+            if (!has_read_lost || is_member(key.first, run)) continue;
+            if (run.processes().is_running(key.first)) return true;
         }
     }
     return false;
@@ -137,12 +79,12 @@ bool ConsumersCatchUp::is_pending(const Contract& contract) const {
 
 std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::missed(const Key& key,
                                                               const Position& position,
-                                                              const Contract& contract) const {
+                                                              const RunState& run) const {
     const auto& [consumer, partition] = key;
     const auto read = final_reads_.find(partition);
     if (read == final_reads_.end() || !read->second.ended_at || !read->second.last)
         return std::nullopt;
-    const auto& setups = contract.setup().consumers;
+    const auto& setups = run.setup().consumers;
     const auto setup = std::ranges::find(setups, consumer, &ConsumerSetup::name);
     const bool is_known = setup != setups.end();
     if (!position.next && is_known && !setup->from_earliest) return std::nullopt;
@@ -169,72 +111,59 @@ std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::due_in(std::string_view p
     return found;
 }
 
-PropertyVerdict ConsumersCatchUp::finish(const Contract& contract) {
-    const Guarantee guarantee = contract.of(Property::kConsumersCatchUp);
-    PropertyVerdict verdict{.name = std::string(to_string(Property::kConsumersCatchUp)),
-                            .promise = guarantee.promise,
-                            .reason = guarantee.reason};
-    std::vector<Behind> behind;
-    std::string unread;
-    std::int64_t judged = 0;
-    for (const auto& [key, position] : positions_) {
-        if (is_member(key.first, contract)) continue;
-        const Processes::Process& process = contract.processes().find(key.first);
+Findings ConsumersCatchUp::finish(const RunState& run) {
+    Findings findings{.property = Property::kConsumersCatchUp, .exposure = {{"positions", 0}}};
+    add_consumers(findings, run);
+    add_groups(findings, run);
+    findings.was_tested = findings.exposure["positions"] > 0;
+    findings.exposure["behind"] = std::ssize(findings.violations);
+    const bool had_time = run.healing().consumers_awaited && !run.healing().has_failed();
+    if (!had_time && !findings.violations.empty()) findings.doubts = std::exchange(findings.violations, {});
+    return findings;
+}
+
+void ConsumersCatchUp::add_consumers(Findings& findings, const RunState& run) const {
+    for (const auto& entry : positions_) {
+        const Key& key = entry.first;
+        const Processes::Process& process = run.processes().find(key.first);
         const bool is_dead = !process.alive && process.changed_at.value() > 0;
-        if (is_dead || process.paused) continue;
+        if (is_member(key.first, run) || is_dead || process.paused) continue;
         const auto read = final_reads_.find(key.second);
         const bool is_read = read != final_reads_.end() && read->second.ended_at;
-        if (!is_read && position.topic_deleted) continue;
-        if (!is_read) unread = key.second;
-        judged += 1;
-        if (const auto due = missed(key, position, contract)) {
-            behind.push_back({&key, &position, *due});
+        if (!is_read && entry.second.topic_deleted) continue;
+        findings.exposure["positions"] += 1;
+        if (!is_read) {
+            const auto describe = [&key](PropertyVerdict& verdict) {
+                verdict.summary = fmt::format("the end of {} is unknown", key.second);
+                verdict.expected = "a final read of the partition";
+                verdict.observed = "no final read that was completed";
+            };
+            findings.doubts.push_back({Anomaly::kConsumerBehind, {}, ledger::kNoEvent, describe, 0});
+        } else if (const auto due = missed(key, entry.second, run)) {
+            findings.violations.push_back(
+                {.anomaly = Anomaly::kConsumerBehind,
+                 .scope = {.partition = key.second, .offsets = {due->first, due->last + 1}, .client = key.first},
+                 .at = run.last_event(),
+                 .describe = [this, &key, &run](PropertyVerdict& verdict) { explain(key, run, verdict); }});
         }
     }
-    const auto groups = groups_behind(contract, judged);
-    verdict.cases = std::ssize(behind) + std::ssize(groups);
-    verdict.exposure = {{"positions", judged}, {"behind", verdict.cases}};
-    verdict.status = judged > 0 ? Status::kHeld : Status::kVacuous;
-    if (!groups.empty()) explain(*groups.front(), verdict);
-    if (!behind.empty()) explain(*behind.front().key, *behind.front().position, verdict);
-    const bool is_behind = verdict.cases > 0;
-    if (judged == 0 || (!is_behind && unread.empty())) return verdict;
-
-    verdict.status = Status::kUndecided;
-    if (!is_behind) {
-        verdict.summary = fmt::format("the end of {} is unknown", unread);
-        verdict.expected = "a final read of the partition";
-        verdict.observed = "no final read that was completed";
-    }
-    if (!not_whole_.empty()) {
-        verdict.promise = Promise::kNone;
-        verdict.reason = "the cluster did not recover: " + not_whole_;
-    } else if (is_behind && waited_until_) {
-        verdict.status = Status::kViolated;
-        if (auto excuse = excuse_for_all(behind, groups, contract)) {
-            verdict.promise = Promise::kNone;
-            verdict.reason = std::move(*excuse);
-        }
-    }
-    return verdict;
 }
 
-std::vector<const GroupDelivery::Part*> ConsumersCatchUp::groups_behind(
-    const Contract& contract, std::int64_t& judged) const {
-    std::vector<const GroupDelivery::Part*> behind;
-    for (const GroupDelivery::Part& part : groups_.parts(contract)) {
-        const auto runs = [&](const ConsumerSetup& consumer) {
-            return consumer.membership && consumer.membership->group == part.group &&
-                   contract.processes().is_running(consumer.name);
-        };
-        if (!std::ranges::any_of(contract.setup().consumers, runs)) continue;
-        judged += 1;
-        if (part.skips.behind > 0) behind.push_back(&part);
+void ConsumersCatchUp::add_groups(Findings& findings, const RunState& run) const {
+    for (const GroupDelivery::Part& part : groups_.parts(run)) {
+        if (!run.has_running_member(part.group)) continue;
+        findings.exposure["positions"] += 1;
+        if (part.skips.behind == 0) continue;
+        const std::int64_t from = part.skips.behind_from;
+        findings.violations.push_back(
+            {.anomaly = Anomaly::kConsumerBehind,
+             .scope = {.partition = part.partition, .offsets = {from, from + part.skips.behind}, .client = part.owner, .group = part.group},
+             .at = run.last_event(),
+             .describe = [this, &part, &run](PropertyVerdict& verdict) { explain(part, run, verdict); }});
     }
-    return behind;
 }
 
-void ConsumersCatchUp::explain(const GroupDelivery::Part& part, PropertyVerdict& verdict) const {
+void ConsumersCatchUp::explain(const GroupDelivery::Part& part, const RunState& run, PropertyVerdict& verdict) const {
     const std::int64_t from = part.skips.behind_from;
     verdict.summary = fmt::format("group {} did not catch up with {}", part.group, part.partition);
     verdict.expected = fmt::format("all records of {} processed", part.partition);
@@ -246,13 +175,13 @@ void ConsumersCatchUp::explain(const GroupDelivery::Part& part, PropertyVerdict&
     const bool is_read = read != final_reads_.end() && read->second.ended_at;
     verdict.witness = {{part.owned_since, part.owner + " gets the partition"},
                        {is_read ? *read->second.ended_at : none, "the final read finds more"},
-                       {waited_until_.value_or(none), "violated here"}};
+                       {run.healing().consumers_awaited.value_or(none), "violated here"}};
     keep_few(verdict.witness);
     verdict.subjects = {{"records", part.partition, from, from + part.skips.behind}};
 }
 
-void ConsumersCatchUp::explain(const Key& key, const Position& position,
-                               PropertyVerdict& verdict) const {
+void ConsumersCatchUp::explain(const Key& key, const RunState& run, PropertyVerdict& verdict) const {
+    const Position& position = positions_.at(key);
     const auto& [consumer, partition] = key;
     const FinalRead& read = final_reads_.find(partition)->second;
     const std::int64_t next = position.next.value_or(0);
@@ -265,7 +194,7 @@ void ConsumersCatchUp::explain(const Key& key, const Position& position,
     verdict.witness = {{position.assigned_at, "the partition is assigned"},
                        {position.delivered_at, "the last record it got"},
                        {*read.ended_at, "the final read finds more"},
-                       {waited_until_.value_or(sim::EventId(0)), "violated here"}};
+                       {run.healing().consumers_awaited.value_or(sim::EventId(0)), "violated here"}};
     keep_few(verdict.witness);
     verdict.subjects = {{"records", partition, next, *read.last + 1}};
 }

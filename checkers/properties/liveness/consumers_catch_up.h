@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/properties/group/delivery.h"
 #include "model/facts.h"
@@ -23,13 +23,12 @@ namespace assize::checkers {
 ///
 /// A consumer that starts at the end of a partition need not have read anything. A consumer group
 /// with a running member must have processed all records of its partitions, in any of its members.
-/// Undecided, without a promise, if the cluster did not recover. Undecided as well without a final
-/// read, or if the run did not wait for the consumers.
+/// Undecided if the cluster did not recover, without a final read, or if the run did not wait for
+/// the consumers.
 class ConsumersCatchUp final : public PropertyChecker {
 public:
-    using Events = EventOf<model::HealingEnded, model::TopicDeleted, model::ConsumersAwaited,
-                           model::ReaderAssigned, model::RecordDelivered, model::FinalReadEnded,
-                           model::ConsumerPositionSet>;
+    using Events = EventOf<model::TopicDeleted, model::ReaderAssigned, model::RecordDelivered,
+                           model::FinalReadEnded, model::ConsumerPositionSet>;
 
     /// Requires: the arguments outlive this object.
     ConsumersCatchUp(const sim::Trace& trace, const ledger::Ledger& ledger,
@@ -37,9 +36,9 @@ public:
         : trace_(trace), ledger_(ledger), groups_(groups) {}
 
     void on_event(const Events& event);
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
     /// Returns true if a running consumer has read records that were lost, and has not noticed it.
-    bool is_pending(const Contract& contract) const override;
+    bool is_pending(const RunState& run) const override;
 
 private:
     struct Position {
@@ -60,33 +59,24 @@ private:
         std::int64_t first;
         std::int64_t last;
     };
-    struct Behind {
-        const Key* key;
-        const Position* position;
-        Due due;
-    };
 
     /// Returns the records that a consumer has to get, unless it has.
     std::optional<Due> missed(const Key& key, const Position& position,
-                              const Contract& contract) const;
+                              const RunState& run) const;
     /// Returns the records of [from, end) that each consumer with that isolation level gets.
     std::optional<Due> due_in(std::string_view partition, std::int64_t from, std::int64_t end,
                               bool reads_committed) const;
-    void explain(const Key& key, const Position& position, PropertyVerdict& verdict) const;
-
     void forget(std::string_view topic);
-    /// Returns the lagging partitions of running groups, and counts all.
-    std::vector<const GroupDelivery::Part*> groups_behind(const Contract& contract,
-                                                          std::int64_t& judged) const;
-    void explain(const GroupDelivery::Part& part, PropertyVerdict& verdict) const;
+    void add_consumers(Findings& findings, const RunState& run) const;
+    void add_groups(Findings& findings, const RunState& run) const;
+    void explain(const Key& key, const RunState& run, PropertyVerdict& verdict) const;
+    void explain(const GroupDelivery::Part& part, const RunState& run, PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
     const ledger::Ledger& ledger_;
     const GroupDelivery& groups_;
     std::map<Key, Position> positions_;
     std::map<std::string, FinalRead, std::less<>> final_reads_;
-    std::optional<sim::EventId> waited_until_;
-    std::string not_whole_;  // Missing after healing. Empty if the cluster recovered.
 };
 
 }  // namespace assize::checkers

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "checkers/caveats/stuck_consumers.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {
@@ -52,8 +51,6 @@ void GroupStabilises::on_event(const Events& event) {
         if (!is_healed || healed_at_) return;
         healed_at_ = event.id;
         look_at_groups(event);
-    } else if (const auto* healed = event.as<model::HealingEnded>()) {
-        if (!healed->whole) not_whole_ = healed->lacks.empty() ? "not whole" : healed->lacks;
     } else if (event.as<model::ConsumersAwaited>()) {
         waited_until_ = event.id;
         look_at_groups(event);
@@ -123,57 +120,36 @@ void GroupStabilises::look_at_groups(const sim::Event& event) {
     }
 }
 
-bool GroupStabilises::has_running_member(const std::string& id, const Contract& contract) const {
-    return std::ranges::any_of(setup_.consumers, [&](const ConsumerSetup& each) {
-        return each.membership && each.membership->group == id &&
-               contract.processes().is_running(each.name);
-    });
-}
-
-bool GroupStabilises::is_pending(const Contract& contract) const {
-    return not_whole_.empty() && std::ranges::any_of(groups_, [&](const auto& group) {
+bool GroupStabilises::is_pending(const RunState& run) const {
+    return !run.healing().has_failed() && std::ranges::any_of(groups_, [&](const auto& group) {
                // It can lose members again, whose JoinGroup waits for a dead coordinator.
                const bool is_stable =
                    group.second.stable_at && states_.of(group.first).name == "Stable";
-               return !is_stable && has_running_member(group.first, contract);
+               return !is_stable && run.has_running_member(group.first);
            });
 }
 
-PropertyVerdict GroupStabilises::finish(const Contract& contract) {
-    Guarantee guarantee = contract.of(Property::kGroupStabilises);
-    PropertyVerdict verdict{.name = std::string(to_string(Property::kGroupStabilises)),
-                            .promise = guarantee.promise,
-                            .reason = std::move(guarantee.reason)};
-    std::optional<std::string> excuse;
+Findings GroupStabilises::finish(const RunState& run) {
+    Findings findings{.property = Property::kGroupStabilises};
+    const bool had_time = waited_until_ && !run.healing().has_failed();
     std::int64_t rebalances = 0, judged = 0;
     sim::Duration longest = sim::Duration::zero();
-    for (const auto& [id, group] : groups_) {
+    for (const auto& entry : groups_) {
+        const auto& [id, group] = entry;
         rebalances += group.rebalances;
         longest = std::max(longest, group.longest);
-        if (!has_running_member(id, contract)) continue;
+        if (!run.has_running_member(id)) continue;
         judged += 1;
         if (group.stable_at) continue;
-        verdict.cases += 1;
-        // The verdict describes the first group without an excuse, if there is one.
-        if (verdict.cases > 1 && !excuse) continue;
-        excuse = contract.stuck_consumers().excuse_for_stuck_group(id);
-        explain(id, group, verdict);
+        const auto describe = [this, &entry](PropertyVerdict& verdict) { explain(entry.first, entry.second, verdict); };
+        (had_time ? findings.violations : findings.doubts)
+            .push_back({Anomaly::kUnstableGroup, {.group = id}, run.last_event(), describe});
     }
-    verdict.exposure = {{"groups", judged},
+    findings.was_tested = judged > 0;
+    findings.exposure = {{"groups", judged},
                         {"rebalances", rebalances},
                         {"longest_rebalance_ms", longest.nanoseconds() / 1'000'000}};
-    verdict.status = judged > 0 ? Status::kHeld : Status::kVacuous;
-    if (verdict.cases == 0) return verdict;
-    verdict.status = waited_until_ ? Status::kViolated : Status::kUndecided;
-    if (!not_whole_.empty()) {
-        verdict.status = Status::kUndecided;
-        verdict.promise = Promise::kNone;
-        verdict.reason = "the cluster did not recover: " + not_whole_;
-    } else if (excuse) {
-        verdict.promise = Promise::kNone;
-        verdict.reason = std::move(*excuse);
-    }
-    return verdict;
+    return findings;
 }
 
 void GroupStabilises::explain(const std::string& id, const Group& group,

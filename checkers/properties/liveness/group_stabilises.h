@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/invariants/replication/loss_oracle.h"
@@ -21,24 +21,24 @@ namespace assize::checkers {
 /// and each of its partitions has a running owner. Members learn of a new partition when they
 /// refresh their metadata, after metadata.max.age.ms at the latest.
 ///
-/// Undecided if the run ended before consumers were awaited. Nothing is promised if the cluster did
-/// not recover. Source: docs/kafka/rules.md#classic-groups.
+/// Undecided if the cluster did not recover, or the run ended before consumers were awaited.
+/// Source: docs/kafka/rules.md#classic-groups.
 class GroupStabilises final : public PropertyChecker {
 public:
     using Events =
         EventOfAll<GroupStates::Events,
                    EventOf<model::PartitionAssigned, model::PartitionRevoked, model::TopicDeleted,
-                           model::PhaseBegan, model::HealingEnded, model::ConsumersAwaited>>;
+                           model::PhaseBegan, model::ConsumersAwaited>>;
 
     /// Requires: all outlive this.
     GroupStabilises(const sim::Trace& trace, const RunConfig& setup, const RunClock& clock,
                     const LossOracle& losses);
 
     void on_event(const Events& event);
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 
     /// Returns true if a group has to become stable, and has not been since the faults ended.
-    bool is_pending(const Contract& contract) const override;
+    bool is_pending(const RunState& run) const override;
 
 private:
     struct Group {
@@ -52,7 +52,6 @@ private:
     };
 
     void on(const model::GroupStateChanged& fact, const sim::Event& event);
-    bool has_running_member(const std::string& id, const Contract& contract) const;
     void on_process_died(const sim::Event& event);
     void look_at_groups(const sim::Event& event);
     void add_partition(const model::PartitionChanged& fact, sim::Instant at);
@@ -78,7 +77,6 @@ private:
     bool clients_run_ = false;
     std::optional<sim::EventId> healed_at_;
     std::optional<sim::EventId> waited_until_;
-    std::string not_whole_;  // Missing after healing. Empty if the cluster recovered.
 };
 
 }  // namespace assize::checkers

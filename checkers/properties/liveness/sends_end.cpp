@@ -62,24 +62,20 @@ void SendsEnd::on_event(const Events& event) {
     ended_ += 1;
     const sim::Duration took_in_all = took(producer, open->second);
     if (took_in_all > bound_of(producer) && ended->error != kProducerDied) {
-        note_late({open->second, producer, ended->send, event.id, took_in_all});
-        raise(Property::kSendsEnd);
+        late_.push_back({open->second, producer, ended->send, event.id, took_in_all});
+        raise(Property::kSendsEnd, violation_of(late_.back()));
     }
     open_.erase(open);
 }
 
-void SendsEnd::note_late(Late late) {
-    late_ += 1;
-    if (!first_late_ || late.send.invoked_at < first_late_->send.invoked_at) {
-        first_late_ = std::move(late);
-    }
+Violation SendsEnd::violation_of(const Late& late) const {
+    return {.anomaly = Anomaly::kLateSend,
+            .scope = {.client = late.producer},
+            .at = late.ended_at.value_or(clock_.last_event()),
+            .describe = [this, late](PropertyVerdict& verdict) { explain(late, verdict); }};
 }
 
-PropertyVerdict SendsEnd::finish(const Contract& contract) {
-    const Guarantee guarantee = contract.of(Property::kSendsEnd);
-    PropertyVerdict verdict{.name = std::string(to_string(Property::kSendsEnd)),
-                            .promise = guarantee.promise,
-                            .reason = guarantee.reason};
+Findings SendsEnd::finish(const RunState&) {
     std::int64_t not_due = 0;
     const Send* first_not_due = nullptr;
     for (const auto& [key, send] : open_) {
@@ -89,7 +85,7 @@ PropertyVerdict SendsEnd::finish(const Contract& contract) {
         const bool is_dead = !process.alive && process.changed_at.value() > 0;
         if (is_dead) continue;
         if (so_far > bound_of(producer)) {
-            note_late({send, producer, number, std::nullopt, so_far});
+            late_.push_back({send, producer, number, std::nullopt, so_far});
         } else {
             not_due += 1;
             if (!first_not_due || send.invoked_at < first_not_due->invoked_at) {
@@ -97,28 +93,24 @@ PropertyVerdict SendsEnd::finish(const Contract& contract) {
             }
         }
     }
-    verdict.exposure = {
-        {"ended", ended_}, {"late", late_}, {"open", static_cast<std::int64_t>(open_.size())}};
-    verdict.cases = late_;
-    if (first_late_) {
-        verdict.status = Status::kViolated;
-        explain(verdict);
-    } else if (first_not_due) {
-        verdict.status = Status::kUndecided;
-        verdict.cases = not_due;
+    Findings findings{.property = Property::kSendsEnd,
+                      .was_tested = ended_ > 0,
+                      .exposure = {{"ended", ended_}, {"late", std::ssize(late_)}, {"open", std::ssize(open_)}}};
+    std::ranges::sort(late_, {}, [](const Late& late) { return late.send.invoked_at; });
+    for (const Late& late : late_) findings.violations.push_back(violation_of(late));
+    if (!first_not_due) return findings;
+    const auto describe = [this, first_not_due](PropertyVerdict& verdict) {
         verdict.summary =
             fmt::format("the run ended while the send of {} was in flight", first_not_due->value);
         verdict.expected = "an end of it in time";
         verdict.observed = fmt::format("none by {}", in_ms(clock_.now()));
         verdict.witness = {{first_not_due->invoked_at, "the send"}};
-    } else {
-        verdict.status = ended_ > 0 ? Status::kHeld : Status::kVacuous;
-    }
-    return verdict;
+    };
+    findings.doubts.push_back({Anomaly::kLateSend, {}, ledger::kNoEvent, describe, not_due});
+    return findings;
 }
 
-void SendsEnd::explain(PropertyVerdict& verdict) const {
-    const Late& late = *first_late_;
+void SendsEnd::explain(const Late& late, PropertyVerdict& verdict) const {
     verdict.summary = fmt::format("the send of {} {}", late.send.value,
                                   late.ended_at ? "ended too late" : "never ended");
     verdict.expected =

@@ -4,9 +4,10 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 #include <utility>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_clock.h"
 #include "model/facts.h"
@@ -27,7 +28,7 @@ public:
         : trace_(trace), setup_(setup), clock_(clock) {}
 
     void on_event(const Events& event);
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 
 private:
     struct Send {
@@ -48,16 +49,15 @@ private:
     sim::Duration bound_of(const std::string& producer) const;
     sim::Duration paused(const std::string& producer) const;
     sim::Duration took(const std::string& producer, const Send& send) const;
-    void note_late(Late late);
-    void explain(PropertyVerdict& verdict) const;
+    Violation violation_of(const Late& late) const;
+    void explain(const Late& late, PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
     const RunConfig& setup_;
     const RunClock& clock_;
     Processes processes_{trace_};
     std::map<Key, Send> open_;
-    std::optional<Late> first_late_;
-    std::int64_t late_ = 0;
+    std::vector<Late> late_;
     std::int64_t ended_ = 0;
 };
 

@@ -4,8 +4,6 @@
 
 #include <algorithm>
 
-#include "checkers/caveats/stuck_partitions.h"
-#include "checkers/caveats/stuck_producers.h"
 #include "checkers/core/field.h"
 #include "checkers/core/witness.h"
 
@@ -25,9 +23,8 @@ constexpr std::size_t kEarlierStatesKept = 8;
 void TransactionsClose::on_event(const Events& event) {
     if (const auto* changed = event.as<model::TransactionStateChanged>()) {
         on(*changed, event);
-    } else if (const auto* healed = event.as<model::HealingEnded>()) {
+    } else {
         healed_ = event.at;
-        if (!healed->whole) not_whole_ = healed->lacks.empty() ? "not whole" : healed->lacks;
     }
 }
 
@@ -55,13 +52,9 @@ void TransactionsClose::forget_truncated() {
     }
 }
 
-sim::Duration TransactionsClose::overdue_by(const Known& known) const {
-    const sim::Instant begin = std::max(known.since, healed_);
-    return clock_.now() - begin - (known.timeout + kTimeToNotice + kTimeForMarkers);
-}
-
 bool TransactionsClose::is_overdue(const Known& known) const {
-    return overdue_by(known) > sim::Duration::zero();
+    const sim::Instant begin = std::max(known.since, healed_);
+    return clock_.now() - begin > known.timeout + kTimeToNotice + kTimeForMarkers;
 }
 
 std::optional<TransactionsClose::Hanging> TransactionsClose::judge(
@@ -80,32 +73,21 @@ std::optional<TransactionsClose::Hanging> TransactionsClose::judge(
                    .written = batch.written};
 }
 
-std::optional<std::string> TransactionsClose::excuse_for(const Hanging& hanging,
-                                                         const Contract& contract) const {
-    const StuckProducers& producers = contract.stuck_producers();
-    if (auto why = producers.excuse_for_open_transaction(topic_of(hanging.partition))) return why;
-    const Known* known = hanging.known;
-    if (!known) return std::nullopt;
-    if (known->is_under_way() && is_overdue(*known)) {
-        if (auto why = producers.excuse_for_late_timeout(overdue_by(*known))) return why;
-    }
-    const StuckPartitions& partitions = contract.stuck_partitions();
-    for (const std::string& partition : known->partitions) {
-        if (auto why = partitions.excuse_for_refused_writes(topic_of(partition))) return why;
-        if (!known->state.starts_with("Prepare")) continue;
-        if (auto why = partitions.excuse_for_refused_marker(partition)) return why;
-    }
-    return std::nullopt;
-}
-
-PropertyVerdict TransactionsClose::finish(const Contract& contract) {
+Findings TransactionsClose::finish(const RunState& run) {
     static_cast<void>(ledger_.record_index());
     forget_truncated();
-    std::optional<Hanging> first;
-    std::int64_t opened = 0, open = 0, hanging = 0;
-    const auto add = [&](Hanging found) {
-        hanging += 1;
-        if (!first) first = std::move(found);
+    Findings findings{.property = Property::kTransactionsClose};
+    std::int64_t opened = 0, open = 0;
+    std::set<std::int64_t> reported;  // Producer ids.
+    const auto add = [&](const Hanging& found) {
+        reported.insert(found.producer_id);
+        findings.violations.push_back(
+            {.anomaly = Anomaly::kOpenTransaction,
+             .scope = {.partition = found.partition,
+                       .offsets = Range::of(found.first),
+                       .transactional_id = found.known ? found.known->id : ""},
+             .at = run.last_event(),
+             .describe = [this, found](PropertyVerdict& verdict) { tell(verdict, found); }});
     };
     const auto& partitions = ledger_.logs().partitions();
     for (std::uint32_t i = 0; i < partitions.size(); ++i) {
@@ -114,39 +96,19 @@ PropertyVerdict TransactionsClose::finish(const Contract& contract) {
         for (const ledger::Logs::OpenedTransaction& each : partitions[i].transactions) {
             if (each.marker != kNoNumber) continue;
             open += 1;
-            if (auto found = judge(i, each)) add(std::move(*found));
+            if (const auto found = judge(i, each)) add(*found);
         }
     }
     for (const auto& [producer_id, known] : known_) {
-        if (first || !known.is_under_way() || !is_overdue(known)) continue;
+        if (reported.contains(producer_id) || !known.is_under_way() || !is_overdue(known)) continue;
         add({.partition = "", .producer_id = producer_id, .known = &known});
     }
-    Guarantee guarantee = contract.of(Property::kTransactionsClose);
-    if (!not_whole_.empty()) {
-        guarantee = {.promise = Promise::kNone,
-                     .reason = "the cluster did not recover: " + not_whole_};
-    }
-    if (first && guarantee.promise == Promise::kPromised) {
-        auto excuse = excuse_for(*first, contract);
-        if (excuse) guarantee = {.promise = Promise::kNone, .reason = std::move(*excuse)};
-    }
-    PropertyVerdict verdict{.name = std::string(to_string(Property::kTransactionsClose)),
-                            .promise = guarantee.promise,
-                            .reason = std::move(guarantee.reason),
-                            .status = opened > 0 ? Status::kHeld : Status::kVacuous};
-    verdict.exposure = {{"opened_in_partitions", opened}, {"open_at_the_end", open}};
-    verdict.cases = hanging;
-    if (!first) return verdict;
-    tell(verdict, *first);
-    if (!first->known) return verdict;
-    const auto* lost = contract.forgotten().find(
-        {.kind = UncommittedRecord::Kind::kAddition, .id = first->known->id});
-    if (lost) lost->add_to(verdict.witness);
-    return verdict;
+    findings.was_tested = opened > 0;
+    findings.exposure = {{"opened_in_partitions", opened}, {"open_at_the_end", open}};
+    return findings;
 }
 
 void TransactionsClose::tell(PropertyVerdict& verdict, const Hanging& hanging) const {
-    verdict.status = Status::kViolated;
     const Known* known = hanging.known;
     const std::string name =
         known ? fmt::format("transaction of {}", known->id)

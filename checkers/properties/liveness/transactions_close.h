@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
@@ -34,7 +34,7 @@ public:
         : coordinators_(coordinators), ledger_(ledger), clock_(clock) {}
 
     void on_event(const Events& event);
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 
 private:
     /// The state of a transactional id at its coordinator.
@@ -62,11 +62,9 @@ private:
 
     void on(const model::TransactionStateChanged& fact, const sim::Event& event);
     void forget_truncated();
-    sim::Duration overdue_by(const Known& known) const;
     bool is_overdue(const Known& known) const;
     std::optional<Hanging> judge(std::uint32_t partition,
                                  const ledger::Logs::OpenedTransaction& open) const;
-    std::optional<std::string> excuse_for(const Hanging& hanging, const Contract& contract) const;
     void tell(PropertyVerdict& verdict, const Hanging& hanging) const;
 
     const TransactionChecker& coordinators_;
@@ -75,7 +73,6 @@ private:
     std::map<std::int64_t, Known> known_;               // By producer id.
     std::map<std::int64_t, std::deque<Known>> before_;  // Its most recent states before that.
     sim::Instant healed_ = sim::Instant::origin();
-    std::string not_whole_;  // The missing parts of the cluster after healing.
 };
 
 }  // namespace assize::checkers

@@ -4,6 +4,8 @@
 
 #include <map>
 #include <set>
+#include <algorithm>
+#include <vector>
 #include <tuple>
 
 #include "checkers/properties/order/producer_order.h"
@@ -32,9 +34,8 @@ struct Home {
 
 /// `allowed` returns the number of partitions that a key of a topic may have had.
 template <class Allowed>
-Cases<PartitionMismatch> find_strayings(const Ledger& ledger, const Contract& contract,
-                                        Allowed allowed) {
-    Cases<PartitionMismatch> found;
+std::vector<PartitionMismatch> find_strayings(const Ledger& ledger, Allowed allowed) {
+    std::vector<PartitionMismatch> found;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         // Key and topic, for each incarnation of the producer.
         std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>, Home> homes;
@@ -52,7 +53,7 @@ Cases<PartitionMismatch> find_strayings(const Ledger& ledger, const Contract& co
                 home.partitions.insert(partition);
                 continue;
             }
-            found.add(guarantee_for(contract, Property::kOrderKey, ledger, ref), {home.first, ref});
+            found.push_back({home.first, ref});
         }
     }
     return found;
@@ -94,24 +95,26 @@ void KeyOrder::on_event(const Events& event) {
     if (changed && changed->partition_epoch == 0) created_[changed->topic].insert(event.at);
 }
 
-PropertyVerdict KeyOrder::finish(const Contract& contract) {
-    const auto reorderings =
-        find_reorderings(ledger_, contract, Property::kOrderKey, OrderOf::kKey);
-    const auto strayings = find_strayings(ledger_, contract, [&](const std::string& topic) {
+Findings KeyOrder::finish(const RunState&) {
+    Findings findings{.property = Property::kOrderKey, .was_tested = has_keys(ledger_)};
+    for (const Reordering& each : find_reorderings(ledger_, OrderOf::kKey)) {
+        findings.violations.push_back(violation_of(each, ledger_));
+    }
+    const auto partitions_of_key = [&](const std::string& topic) {
         const auto created = created_.find(topic);
         return created == created_.end() ? std::size_t{1} : created->second.size();
-    });
-    PropertyVerdict verdict = initial_verdict(Property::kOrderKey, contract, has_keys(ledger_));
-    if (reorderings.first()) {
-        mark_violated(verdict, reorderings);
-        tell(verdict, ledger_, *reorderings.first());
-    } else if (strayings.first()) {
-        mark_violated(verdict, strayings);
-        tell(verdict, ledger_, *strayings.first());
+    };
+    for (const PartitionMismatch& each : find_strayings(ledger_, partitions_of_key)) {
+        const Send& send = ledger_.sends().at(each.other);
+        findings.violations.push_back(
+            {.anomaly = Anomaly::kMisplacedWrite,
+             .scope = scope_of(ledger_, each.other, {.partition = send.partition, .offset = send.offset}),
+             .at = std::max(send.invoked, send.ended),
+             .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); },
+             .producer = producer_of(ledger_, each.other)});
     }
-    verdict.cases = reorderings.count() + strayings.count();
-    count_risks(verdict, ledger_);
-    return verdict;
+    count_risks(findings, ledger_);
+    return findings;
 }
 
 }  // namespace assize::checkers

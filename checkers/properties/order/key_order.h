@@ -13,7 +13,7 @@ namespace assize::checkers {
 
 /// order.key: all records that one incarnation of a producer sends to a topic with the same key are
 /// in one partition, unless the application chose the partitions, and are there in the order of
-/// their sends. Promised if order.producer is. A key may move once for each change of the number of
+/// their sends. A key may move once for each change of the number of
 /// partitions.
 /// Source: C13 and P10.
 class KeyOrder final : public LedgerProperty {
@@ -22,7 +22,7 @@ public:
 
     using LedgerProperty::LedgerProperty;
     void on_event(const Events& event);
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 
 private:
     /// The times at which partitions were created, by topic.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <limits>
+#include <vector>
 #include <string>
 
 #include "checkers/properties/witness_builder.h"
@@ -29,18 +30,19 @@ struct Skip {
     Delivery after;
     std::int64_t offset;
     SendRef send;  // The record at this offset, if known.
+    std::int32_t leader_epoch = -1;  // The lower one of that record and the one after the gap.
 };
 
 class SkipSearch {
 public:
-    SkipSearch(const Ledger& ledger, const Contract& contract)
-        : ledger_(ledger), contract_(contract) {}
+    SkipSearch(const Ledger& ledger, const RunState& run)
+        : ledger_(ledger), run_(run) {}
 
-    Cases<Skip> search() {
+    std::vector<Skip> search() {
         for (const ReadSpan& read_span : ledger_.read_spans().all()) {
             // If the first position is unknown, any is correct.
             bool known = read_span.from != ledger::kNoOffset || begins_with_turn(read_span);
-            hides_aborted_ = reads_committed(contract_, ledger_, read_span);
+            hides_aborted_ = reads_committed(run_, ledger_, read_span);
             for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
                                              const Delivery* before) {
                 if (known) look_between(read_span, before, delivery, at_least);
@@ -73,20 +75,9 @@ private:
                       .offset = offset,
                       .send = row.send};
             if (before) skip.before = *before;
-            found_.add(guarantee(skip, row), skip);
+            skip.leader_epoch = std::min(epoch_of(ledger_, row.written), epoch_read(skip)).value_or(-1);
+            found_.push_back(skip);
         });
-    }
-
-    /// A leader that cannot read a commit marker when it rebuilds its state lists the transaction
-    /// as aborted if the next marker is an abort.
-    Guarantee guarantee(const Skip& skip, const OffsetRow& row) const {
-        if (hides_aborted_) {
-            auto why = excuse_by_unread_commit(contract_, ledger_, row, skip.after.event);
-            if (why) return {.promise = Promise::kNone, .reason = std::move(*why)};
-        }
-        return guarantee_for_offset(contract_, Property::kNoSkip, ledger_,
-                                    skip.read_span->partition, skip.offset,
-                                    std::min(epoch_of(ledger_, row.written), epoch_read(skip)));
     }
 
     /// Returns the leader epoch of the record after the gap. If it is older than the record in the
@@ -127,9 +118,9 @@ private:
     }
 
     const Ledger& ledger_;
-    const Contract& contract_;
+    const RunState& run_;
     bool hides_aborted_ = false;  // True if the current reader has read_committed.
-    Cases<Skip> found_;
+    std::vector<Skip> found_;
 };
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
@@ -163,16 +154,20 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
 
 }  // namespace
 
-PropertyVerdict NoSkip::finish(const Contract& contract) {
-    const auto cases = SkipSearch(ledger_, contract).search();
-    PropertyVerdict verdict =
-        initial_verdict(Property::kNoSkip, contract, ledger_.read_spans().delivered() > 0);
-    verdict.exposure["delivered"] = ledger_.read_spans().delivered();
-    if (cases.first()) {
-        mark_violated(verdict, cases);
-        tell(verdict, ledger_, *cases.first());
+Findings NoSkip::finish(const RunState& run) {
+    const std::int64_t delivered = ledger_.read_spans().delivered();
+    Findings findings{.property = Property::kNoSkip, .was_tested = delivered > 0, .exposure = {{"delivered", delivered}}};
+    for (const Skip& each : SkipSearch(ledger_, run).search()) {
+        Scope scope = scope_of(ledger_, each.send, {.partition = each.read_span->partition, .offset = each.offset});
+        scope.leader_epochs = Range::of(each.leader_epoch);
+        scope.client = ledger_.read_spans().reader_name(each.read_span->reader);
+        findings.violations.push_back(
+            {.anomaly = Anomaly::kPollSkip,
+             .scope = std::move(scope),
+             .at = each.after.event,
+             .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); }});
     }
-    return verdict;
+    return findings;
 }
 
 }  // namespace assize::checkers

@@ -6,13 +6,11 @@ namespace assize::checkers {
 
 /// order.no-skip: a reader does not skip existing records while it reads from one to the next. A
 /// record exists if another reader got it or a leader committed it. Control records and records
-/// that were deleted by then may be skipped. Always promised, except for partitions with an allowed
-/// loss: there a reader may skip the records that replaced the lost ones. Source: C4; the gaps are
-/// proved by the ledger.
+/// that were deleted by then may be skipped. Source: C4; the gaps are proved by the ledger.
 class NoSkip final : public LedgerProperty {
 public:
     using LedgerProperty::LedgerProperty;
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 };
 
 }  // namespace assize::checkers

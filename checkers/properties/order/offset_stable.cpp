@@ -7,9 +7,10 @@
 #include <optional>
 #include <string>
 #include <tuple>
+#include <algorithm>
+#include <vector>
 #include <utility>
 
-#include "checkers/caveats/reused_sequences.h"
 #include "checkers/properties/witness_builder.h"
 
 namespace assize::checkers {
@@ -34,14 +35,14 @@ struct Conflict {
     SendRef other;
     sim::EventId other_said;
     std::string other_by;
+    std::optional<std::int8_t> acks = std::nullopt;  // If `one_by` is the producer.
 };
 
 class ConflictSearch {
 public:
-    ConflictSearch(const Ledger& ledger, const Contract& contract)
-        : ledger_(ledger), contract_(contract) {}
+    explicit ConflictSearch(const Ledger& ledger) : ledger_(ledger) {}
 
-    Cases<Conflict> search() {
+    std::vector<Conflict> search() {
         for (const Disagreement& found : ledger_.record_index().disagreements()) {
             add(found);
             compare_others(found);
@@ -57,7 +58,7 @@ public:
 
 private:
     void add(const Disagreement& found) {
-        found_.add(guarantee(found.partition, found.offset, found.one, found.other),
+        found_.push_back(
                    {.partition = found.partition,
                     .offset = found.offset,
                     .one = found.one,
@@ -68,7 +69,7 @@ private:
                     .other_by = reader(found.other_read_span)});
     }
 
-    // All are compared with the first record read there. If that was an allowed loss, the later
+    // All are compared with the first record read there. If that was lost, the later
     // ones must still agree.
     void compare_others(const Disagreement& found) {
         const auto [before, is_first] =
@@ -92,22 +93,15 @@ private:
         if (!row || row->read_span == kNoNumber || row->send == ref) return;
         const sim::EventId seen = seen_at(row->send, send.partition, send.offset);
         if (seen == kNoEvent) return;
-        Guarantee promise = unless_renumbered(
-            guarantee(send.partition, send.offset, ref, row->send), contract_, ledger_, ref);
-        if (send.acks != -1 && promise.promise == Promise::kPromised) {
-            promise = {.promise = Promise::kNone,
-                       .reason =
-                           "with acks=1 another record may take the place of one that only "
-                           "a leader had"};
-        }
-        found_.add(promise, {.partition = send.partition,
+        found_.push_back({.partition = send.partition,
                              .offset = send.offset,
                              .one = ref,
                              .one_said = send.ended,
                              .one_by = ledger_.sends().producer_name(ref.producer),
                              .other = row->send,
                              .other_said = seen,
-                             .other_by = reader(row->read_span)});
+                             .other_by = reader(row->read_span),
+.acks = send.acks});
     }
 
     sim::EventId seen_at(SendRef send, std::uint32_t partition, std::int64_t offset) const {
@@ -122,34 +116,22 @@ private:
         return ledger_.read_spans().reader_name(ledger_.read_spans().all()[read_span].reader);
     }
 
-    /// Returns the promise for an offset with two records. The first may be an allowed loss.
-    Guarantee guarantee(std::uint32_t partition, std::int64_t offset, SendRef one,
-                        SendRef other) const {
-        std::optional<std::int32_t> epoch;
-        bool all_known = true;
-        for (const SendRef send : {one, other}) {
-            std::optional<std::int32_t> written;
-            ledger_.record_index().for_each_location(send, [&](const RecordLocation& location) {
-                if (location.partition != partition || location.offset != offset) return;
-                // A record can be written at the same offset again, after it was read and lost.
-                if (location.written == kNoNumber) return;
-                const ledger::WrittenBatch& batch = ledger_.logs().written()[location.written];
-                if (!location.was_read_before(batch)) written = batch.leader_epoch;
-            });
-            all_known = all_known && written;
-            if (written && (!epoch || *written < *epoch)) epoch = written;
-        }
-        // The batch of a lost record may be unknown. Then any allowed loss may have removed it.
-        if (!all_known) epoch.reset();
-        return guarantee_for_offset(contract_, Property::kOffsetStable, ledger_, partition, offset,
-                                    epoch);
-    }
-
     const Ledger& ledger_;
-    const Contract& contract_;
     std::map<std::pair<std::uint32_t, std::int64_t>, Disagreement> last_at_;  // By place.
-    Cases<Conflict> found_;
+    std::vector<Conflict> found_;
 };
+
+/// Returns the lower leader epoch of the two records, or -1 if one of them is unknown.
+std::int32_t older_epoch(const Conflict& found, const Ledger& ledger) {
+    const auto epoch = [&](SendRef send) {
+        const RecordLocation location = location_of(ledger, send, found.partition, found.offset);
+        if (location.written == kNoNumber) return -1;
+        // A record can be written at the same offset again, after it was read and lost.
+        const ledger::WrittenBatch& batch = ledger.logs().written()[location.written];
+        return location.was_read_before(batch) ? -1 : batch.leader_epoch;
+    };
+    return std::min(epoch(found.one), epoch(found.other));
+}
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found) {
     WitnessBuilder builder(verdict, ledger);
@@ -180,23 +162,32 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found)
 
 }  // namespace
 
-PropertyVerdict OffsetStable::finish(const Contract& contract) {
-    const auto cases = ConflictSearch(ledger_, contract).search();
-    PropertyVerdict verdict =
-        initial_verdict(Property::kOffsetStable, contract, ledger_.read_spans().delivered() > 0);
-    verdict.exposure["delivered"] = ledger_.read_spans().delivered();
-    std::int64_t truncations = 0;
+Findings OffsetStable::finish(const RunState&) {
+    const std::int64_t delivered = ledger_.read_spans().delivered();
+    Findings findings{.property = Property::kOffsetStable,
+                      .was_tested = delivered > 0,
+                      .exposure = {{"delivered", delivered}, {"truncations", 0}}};
     for (const auto& partition : ledger_.logs().partitions()) {
-        truncations += static_cast<std::int64_t>(partition.truncations);
+        findings.exposure["truncations"] += static_cast<std::int64_t>(partition.truncations);
     }
-    verdict.exposure["truncations"] = truncations;
-    if (cases.first()) {
-        mark_violated(verdict, cases);
-        verdict.cases += ledger_.record_index().disagreement_count() -
-                         static_cast<std::int64_t>(ledger_.record_index().disagreements().size());
-        tell(verdict, ledger_, *cases.first());
+    for (const Conflict& each : ConflictSearch(ledger_).search()) {
+        Violation violation{
+            .anomaly = Anomaly::kInconsistentOffsets,
+            .scope = scope_of(ledger_, each.one, {.partition = each.partition, .offset = each.offset}),
+            .at = std::max(each.one_said, each.other_said),
+            .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); },
+            .acks = each.acks};
+        violation.scope.leader_epochs = Range::of(older_epoch(each, ledger_));
+        violation.scope.client = each.one_by;
+        violation.scope.peer = each.other_by;
+        findings.violations.push_back(std::move(violation));
     }
-    return verdict;
+    // The ledger keeps only the first disagreements.
+    const ledger::RecordIndex& index = ledger_.record_index();
+    if (!findings.violations.empty()) {
+        findings.violations.front().cases += index.disagreement_count() - std::ssize(index.disagreements());
+    }
+    return findings;
 }
 
 }  // namespace assize::checkers

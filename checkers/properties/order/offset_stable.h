@@ -5,13 +5,12 @@
 namespace assize::checkers {
 
 /// order.offset-stable: an offset of a partition always has the same record, for all readers, and
-/// for the producer that got the offset in a response. Promised, except for partitions with an
-/// allowed loss, and for responses with acks=1. A topic that is created again starts from the
-/// beginning. Source: C2.
+/// for the producer that got the offset in a response. A topic that is created again starts from
+/// the beginning. Source: C2.
 class OffsetStable final : public LedgerProperty {
 public:
     using LedgerProperty::LedgerProperty;
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 };
 
 }  // namespace assize::checkers

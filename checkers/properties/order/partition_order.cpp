@@ -51,17 +51,13 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const OffsetRegression
     builder.close();
 }
 
-Guarantee guarantee_of_order(const std::string& partition, sim::EventId delivered,
-                             const Contract& contract) {
-    auto excuse = contract.excuse_for_second_topic(partition, delivered);
-    if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-    return contract.of(Property::kOrderPartition);
-}
-
 }  // namespace
 
-PropertyVerdict PartitionOrder::finish(const Contract& contract) {
-    Cases<OffsetRegression> cases;
+Findings PartitionOrder::finish(const RunState&) {
+    const std::int64_t delivered = ledger_.read_spans().delivered();
+    Findings findings{.property = Property::kOrderPartition,
+                      .was_tested = delivered > 0,
+                      .exposure = {{"delivered", delivered}, {"readings", std::ssize(ledger_.read_spans().all())}}};
     for (const ReadSpan& read_span : ledger_.read_spans().all()) {
         for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
                                          const Delivery* before) {
@@ -71,20 +67,16 @@ PropertyVerdict PartitionOrder::finish(const Contract& contract) {
                                    .before = std::nullopt,
                                    .at_least = at_least};
             if (before) found.before = *before;
-            cases.add(guarantee_of_order(ledger_.partition_name(read_span.partition),
-                                         delivery.event, contract),
-                      found);
+            findings.violations.push_back(
+                {.anomaly = Anomaly::kNonmonotonicPoll,
+                 .scope = {.partition = ledger_.partition_name(read_span.partition),
+                           .offsets = Range::of(delivery.offset),
+                           .client = ledger_.read_spans().reader_name(read_span.reader)},
+                 .at = delivery.event,
+                 .describe = [this, found](PropertyVerdict& verdict) { tell(verdict, ledger_, found); }});
         });
     }
-    PropertyVerdict verdict =
-        initial_verdict(Property::kOrderPartition, contract, ledger_.read_spans().delivered() > 0);
-    verdict.exposure["delivered"] = ledger_.read_spans().delivered();
-    verdict.exposure["readings"] = static_cast<std::int64_t>(ledger_.read_spans().all().size());
-    if (cases.first()) {
-        mark_violated(verdict, cases);
-        tell(verdict, ledger_, *cases.first());
-    }
-    return verdict;
+    return findings;
 }
 
 }  // namespace assize::checkers

@@ -108,38 +108,31 @@ void ProducerSequence::raise_epoch(const model::TxnMarkerAppended& fact, const s
 
 void ProducerSequence::violate(const Log& log, std::string expected, const Batch& before,
                                const Batch& now, std::int64_t producer) {
-    cases_ += 1;
-    raise(Property::kProducerSequence);
-    if (first_) return;
-    const auto& [partition, topic_id, broker] = log;
-    const bool again = now.epoch == before.epoch && now.first <= before.first;
-    PropertyVerdict verdict{.name = std::string(to_string(Property::kProducerSequence)),
-                            .reason = {}};
-    verdict.status = Status::kViolated;
-    verdict.summary =
-        again ? fmt::format("{} has a batch of producer id {} twice", partition, producer)
-              : fmt::format("{} has a gap in the batches of producer id {}", partition, producer);
-    verdict.expected = std::move(expected);
-    verdict.observed = fmt::format("sequence number {} in epoch {}, in the log of broker {}",
-                                   now.first, now.epoch, broker);
-    verdict.witness = {{before.event, "the batch before"}, {now.event, "violated here"}};
-    verdict.subjects = {{"records", partition, before.base, now.base + now.count}};
-    first_ = std::move(verdict);
+    const auto describe = [=, partition = std::get<0>(log), broker = std::get<2>(log)](PropertyVerdict& verdict) {
+        const bool again = now.epoch == before.epoch && now.first <= before.first;
+        verdict.summary =
+            again ? fmt::format("{} has a batch of producer id {} twice", partition, producer)
+                  : fmt::format("{} has a gap in the batches of producer id {}", partition, producer);
+        verdict.expected = expected;
+        verdict.observed = fmt::format("sequence number {} in epoch {}, in the log of broker {}",
+                                       now.first, now.epoch, broker);
+        verdict.witness = {{before.event, "the batch before"}, {now.event, "violated here"}};
+        verdict.subjects = {{"records", partition, before.base, now.base + now.count}};
+    };
+    violations_.push_back({.anomaly = Anomaly::kReplicaInvariant,
+                           .scope = {.partition = std::get<0>(log)},
+                           .at = now.event,
+                           .describe = describe});
+    raise(Property::kProducerSequence, violations_.back());
 }
 
-PropertyVerdict ProducerSequence::finish(const Contract& contract) {
-    // Violations of the white box take precedence.
-    PropertyVerdict verdict =
-        verdict_of(Property::kProducerSequence, box_, contract, batches_ + duplicates_ > 0);
-    if (first_) {
-        first_->promise = verdict.promise;
-        first_->reason = std::move(verdict.reason);
-        first_->cases = verdict.cases;
-        verdict = std::move(*first_);
-    }
-    verdict.cases += cases_;
-    verdict.exposure = {{"batches", batches_}, {"duplicates_recognized", duplicates_}};
-    return verdict;
+Findings ProducerSequence::finish(const RunState&) {
+    Findings findings{.property = Property::kProducerSequence,
+                      .was_tested = batches_ + duplicates_ > 0,
+                      .exposure = {{"batches", batches_}, {"duplicates_recognized", duplicates_}},
+                      .violations = violations_};
+    add_invariants(findings, box_);
+    return findings;
 }
 
 }  // namespace assize::checkers

@@ -2,12 +2,12 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 #include <tuple>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/white_box.h"
 #include "model/facts.h"
@@ -35,7 +35,7 @@ public:
     ProducerSequence(const sim::Trace& trace, const WhiteBox& box) : trace_(trace), box_(box) {}
 
     void on_event(const Events& event);
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 
 private:
     struct Batch {
@@ -61,8 +61,7 @@ private:
     std::map<Log, Producers> logs_;
     std::int64_t batches_ = 0;
     std::int64_t duplicates_ = 0;
-    std::int64_t cases_ = 0;
-    std::optional<PropertyVerdict> first_;
+    std::vector<Violation> violations_;
 };
 
 }  // namespace assize::checkers

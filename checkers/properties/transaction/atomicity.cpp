@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -16,7 +15,6 @@
 namespace assize::checkers {
 namespace {
 
-using ledger::EndRequest;
 using ledger::kNoEvent;
 using ledger::kNoNumber;
 using ledger::Ledger;
@@ -57,34 +55,15 @@ bool is_broken_without_offsets(const Transaction& transaction, TransactionTally 
     return breach_of(transaction, tally).has_value();
 }
 
-/// Returns the records of its coordinators that can have affected a transaction: none that was
-/// written after the transaction had ended.
-ForgottenRecords::Query records_of(const Transaction& transaction, const Ledger& ledger) {
-    ForgottenRecords::Query query{.id = ledger.word(transaction.id)};
-    if (transaction.outcome == model::TransactionOutcome::kDone)
-        query.written_before = transaction.ended;
-    return query;
-}
-
-/// Returns the promise for a transaction. None if an allowed loss affected the topics of its
-/// records, or the state of coordinators.
-Guarantee guarantee_of(const BrokenTransaction& broken, const Ledger& ledger,
-                       const Contract& contract) {
-    const Guarantee guarantee = contract.of(Property::kAtomicity);
-    if (guarantee.promise == Promise::kNone) return guarantee;
+Scope scope_of(const BrokenTransaction& broken, const Ledger& ledger) {
     const Transaction& transaction = ledger.transactions().all()[broken.number];
-    const ForgottenRecords::Query records = records_of(transaction, ledger);
-    auto excuse = is_broken_without_offsets(transaction, broken.tally)
-                      ? contract.excuse_for_transaction_state(records)
-                      : contract.excuse_for_coordinators(records);
-    for (const SendRef send :
-         {broken.tally.first_committed, broken.tally.first_aborted, broken.tally.first_missing}) {
-        if (excuse || !send.known()) continue;
-        const std::uint32_t topic = ledger.sends().at(send).topic;
-        if (topic != kNoNumber) excuse = contract.excuse_for_topic(ledger.word(topic));
+    const TransactionTally& tally = broken.tally;
+    Scope scope = scope_of_transaction(ledger, broken.number);
+    scope.client = ledger.transactions().producer_name(transaction);
+    if (!is_broken_without_offsets(transaction, tally)) {
+        scope.group = ledger.group_name((tally.offset_aborted ? tally.offset_aborted : tally.offset_committed)->group);
     }
-    if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-    return guarantee;
+    return scope;
 }
 
 class AtomicityWitness {
@@ -116,7 +95,6 @@ public:
             builder_.step(transaction_.ended, told());
             verdict_.observed += "; its producer was told: " + told();
         }
-        describe_late_request();
         builder_.close();
     }
 
@@ -162,7 +140,6 @@ private:
         if (batch.closed_by == kNoNumber) return;
         const sim::EventId marker = ledger_.logs().written()[batch.closed_by].written;
         builder_.step(marker, fmt::format("the marker there: {}", fate));
-        first_marker_ = first_marker_ == kNoEvent ? marker : std::min(first_marker_, marker);
     }
 
     void describe_loss(SendRef send) {
@@ -180,53 +157,34 @@ private:
         builder_.step(offset->request->began, "its offset");
     }
 
-    /// Adds the late request if there is one: a decision from before the producer's request comes
-    /// from a request to end an earlier transaction.
-    void describe_late_request() {
-        const bool is_early = transaction_.end_began == kNoEvent ||
-                              (first_marker_ != kNoEvent && first_marker_ < transaction_.end_began);
-        if (first_marker_ == kNoEvent || !is_early) return;
-        const EndRequest* request =
-            ledger_.transactions().end_request_before(transaction_.producer, first_marker_);
-        if (!request || request->sent > transaction_.began) return;
-        builder_.step(request->sent, "the EndTxn of an earlier transaction");
-        builder_.step(request->received, "it arrives late, and ends this one");
-        observe("after a late EndTxn of an earlier transaction");
-    }
-
     PropertyVerdict& verdict_;
     const Ledger& ledger_;
     const BrokenTransaction& broken_;
     const Transaction& transaction_;
     WitnessBuilder builder_;
-    sim::EventId first_marker_ = kNoEvent;
 };
 
 }  // namespace
 
-PropertyVerdict Atomicity::finish(const Contract& contract) {
+Findings Atomicity::finish(const RunState& run) {
     const std::vector<TransactionTally> tallies = tally_transactions(ledger_);
-    PropertyVerdict verdict = initial_verdict(Property::kAtomicity, contract, !tallies.empty());
-    Cases<BrokenTransaction> cases;
-    verdict.exposure = {{"transactions", std::ssize(tallies)}, {"committed", 0}, {"aborted", 0}};
+    Findings findings{.property = Property::kAtomicity, .was_tested = !tallies.empty()};
+    findings.exposure = {{"transactions", std::ssize(tallies)}, {"committed", 0}, {"aborted", 0}};
     for (std::uint32_t number = 0; number < tallies.size(); ++number) {
         const TransactionTally& tally = tallies[number];
-        verdict.exposure["committed"] += tally.is_committed() ? 1 : 0;
-        verdict.exposure["aborted"] += tally.is_aborted() ? 1 : 0;
+        findings.exposure["committed"] += tally.is_committed() ? 1 : 0;
+        findings.exposure["aborted"] += tally.is_aborted() ? 1 : 0;
         const auto breach = breach_of(ledger_.transactions().all()[number], tally);
         if (!breach) continue;
         const BrokenTransaction broken{number, tally, *breach};
-        cases.add(guarantee_of(broken, ledger_, contract), broken);
+        findings.violations.push_back({.anomaly = Anomaly::kTornTransaction,
+                                       .scope = scope_of(broken, ledger_),
+                                       .at = settled_by(number, run),
+                                       .describe = [this, broken](PropertyVerdict& verdict) {
+                                           AtomicityWitness(verdict, ledger_, broken).tell();
+                                       }});
     }
-    if (cases.first()) {
-        mark_violated(verdict, cases);
-        AtomicityWitness(verdict, ledger_, *cases.first()).tell();
-        const Transaction& transaction = ledger_.transactions().all()[cases.first()->number];
-        ForgottenRecords::Query records = records_of(transaction, ledger_);
-        records.kind = UncommittedRecord::Kind::kDecision;
-        if (const auto* lost = contract.forgotten().find(records)) lost->add_to(verdict.witness);
-    }
-    return verdict;
+    return findings;
 }
 
 }  // namespace assize::checkers

@@ -10,7 +10,7 @@ namespace assize::checkers {
 class Atomicity final : public LedgerProperty {
 public:
     using LedgerProperty::LedgerProperty;
-    PropertyVerdict finish(const Contract& contract) override;
+    Findings finish(const RunState& run) override;
 };
 
 }  // namespace assize::checkers

@@ -6,6 +6,7 @@
 #include <iterator>
 #include <limits>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checkers/core/witness.h"
@@ -65,24 +66,25 @@ private:
 struct DirtyRead {
     const ReadSpan* read_span;
     Delivery delivery;
+    std::uint32_t written;  // The batch of the record.
     TransactionFate fate;                 // Of the record itself.
     std::uint32_t opened_by = kNoNumber;  // The first batch of the open transaction, if any.
 };
 
 class DirtyReadSearch {
 public:
-    DirtyReadSearch(const Ledger& ledger, const Contract& contract)
-        : ledger_(ledger), contract_(contract) {
+    DirtyReadSearch(const Ledger& ledger, const RunState& run)
+        : ledger_(ledger), run_(run) {
         static_cast<void>(ledger.record_index());
         for (const ledger::Logs::Partition& partition : ledger.logs().partitions()) {
             stable_.emplace_back(ledger.logs(), partition);
         }
     }
 
-    Cases<DirtyRead> search() {
+    std::vector<DirtyRead> search() {
         for (const ReadSpan& read_span : ledger_.read_spans().all()) {
             const std::string& reader = ledger_.read_spans().reader_name(read_span.reader);
-            if (!contract_.setup().consumer(reader)) continue;
+            if (!run_.setup().consumer(reader)) continue;
             delivered_ += std::ssize(read_span.deliveries);
             if (read_span.partition >= stable_.size()) continue;
             for (const Delivery& delivery : read_span.deliveries) look_at(read_span, delivery);
@@ -99,53 +101,21 @@ private:
         // Another record is there now: the one that was read is lost.
         if (!row || row->written == kNoNumber || row->send != delivery.send) return;
         const TransactionFate fate = ledger_.fate_of(*row);
-        DirtyRead found{.read_span = &read_span, .delivery = delivery, .fate = fate};
+        DirtyRead found{.read_span = &read_span, .delivery = delivery, .written = row->written, .fate = fate};
         if (fate != TransactionFate::kAborted) {
             const auto* open = stable_[read_span.partition].open_at(ledger_.logs(), delivery.offset,
                                                                     delivery.event);
-            if (!open || is_hidden_by_deletion(*open, *row, found)) {
-                return;
-            }
+            if (!open) return;
             found.opened_by = open->opened_by;
         }
         aborted_ += fate == TransactionFate::kAborted ? 1 : 0;
-        found_.add(guarantee(found), found);
-    }
-
-    /// A replica that begins behind the records of an open transaction does not know it, and serves
-    /// those of other producers.
-    bool is_hidden_by_deletion(const ledger::Logs::OpenedTransaction& open, const OffsetRow& row,
-                               const DirtyRead& read) const {
-        const ledger::Logs& logs = ledger_.logs();
-        const auto* deletion = logs.partitions()[read.read_span->partition].deletion_of(open.first);
-        return deletion && deletion->event < read.delivery.event &&
-               logs.written()[row.written].producer_id !=
-                   logs.written()[open.opened_by].producer_id;
-    }
-
-    Guarantee guarantee(const DirtyRead& found) const {
-        const ReadSpan& read_span = *found.read_span;
-        const sim::EventId read = found.delivery.event;
-        if (!reads_committed(contract_, ledger_, read_span)) {
-            return {.promise = Promise::kNone,
-                    .reason =
-                        "with isolation.level=read_uncommitted a consumer gets the records of all "
-                        "transactions"};
-        }
-        const std::string& partition = ledger_.partition_name(read_span.partition);
-        auto excuse = contract_.excuse_for_topic(topic_of(partition));
-        // A leader that cannot read a marker after a restart does not wait for its replication.
-        if (!excuse && found.opened_by != kNoNumber)
-            excuse = excuse_by_unread_end(contract_, ledger_, found.opened_by, read);
-        if (!excuse) excuse = contract_.excuse_for_transaction_state({.written_before = read});
-        if (excuse) return {.promise = Promise::kNone, .reason = std::move(*excuse)};
-        return contract_.of(Property::kReadCommitted);
+        found_.push_back(found);
     }
 
     const Ledger& ledger_;
-    const Contract& contract_;
+    const RunState& run_;
     std::vector<StableOffsets> stable_;  // By partition.
-    Cases<DirtyRead> found_;
+    std::vector<DirtyRead> found_;
     std::int64_t delivered_ = 0;
     std::int64_t aborted_ = 0;  // Delivered though their transactions are aborted.
 };
@@ -204,21 +174,35 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
     builder.close();
 }
 
+/// The scope has the transaction that the reader did not wait for, or that was aborted.
+Violation violation_of(const DirtyRead& found, const RunState& run) {
+    const Ledger& ledger = run.ledger();
+    const auto& written = ledger.logs().written();
+    const bool is_aborted = found.fate == TransactionFate::kAborted;
+    const WrittenBatch& batch = written[is_aborted ? found.written : found.opened_by];
+    const OffsetRow* first = ledger.record_index().offsets(batch.partition).find(batch.base);
+    Scope scope = scope_of(ledger, first ? first->send : ledger::SendRef{},
+                           {.partition = batch.partition, .offset = found.delivery.offset, .written = found.written});
+    scope.peer = std::exchange(scope.client, ledger.read_spans().reader_name(found.read_span->reader));
+    const bool is_own = written[found.written].producer_id == batch.producer_id;
+    // Until the marker is committed, a loss can change the outcome that the reader relied on.
+    const sim::EventId closed = batch.closed_by == kNoNumber ? kNoEvent : written[batch.closed_by].committed;
+    return {.anomaly = is_aborted ? Anomaly::kAbortedRead : is_own ? Anomaly::kUncommittedRead : Anomaly::kUnstableRead,
+            .scope = std::move(scope),
+            .at = std::max(found.delivery.event, closed == kNoEvent ? run.last_event() : closed),
+            .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); }};
+}
+
 }  // namespace
 
-PropertyVerdict ReadCommitted::finish(const Contract& contract) {
-    DirtyReadSearch search(ledger_, contract);
-    const auto cases = search.search();
-    PropertyVerdict verdict =
-        initial_verdict(Property::kReadCommitted, contract,
-                        search.delivered() > 0 && !ledger_.transactions().all().empty());
-    verdict.exposure["delivered"] = search.delivered();
-    if (cases.first()) {
-        verdict.exposure["aborted"] = search.aborted();
-        mark_violated(verdict, cases);
-        tell(verdict, ledger_, *cases.first());
-    }
-    return verdict;
+Findings ReadCommitted::finish(const RunState& run) {
+    DirtyReadSearch search(ledger_, run);
+    Findings findings{.property = Property::kReadCommitted};
+    for (const DirtyRead& each : search.search()) findings.violations.push_back(violation_of(each, run));
+    findings.was_tested = search.delivered() > 0 && !ledger_.transactions().all().empty();
+    findings.exposure["delivered"] = search.delivered();
+    if (!findings.violations.empty()) findings.exposure["aborted"] = search.aborted();
+    return findings;
 }
 
 }  // namespace assize::checkers

@@ -203,6 +203,13 @@ struct ReadSpan {
 
     bool is_final() const { return final_read != kNoEvent; }
     bool is_of_group() const { return group != kNoNumber; }
+    /// Returns the event with which the reader passed an offset, or kNoEvent.
+    sim::EventId first_delivery_above(std::int64_t offset) const {
+        for (const Delivery& delivery : deliveries) {
+            if (delivery.offset > offset) return delivery.event;
+        }
+        return kNoEvent;
+    }
 };
 
 /// The request of a consumer, or of a producer in a transaction, to commit the offset of one

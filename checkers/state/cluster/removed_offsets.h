@@ -12,7 +12,7 @@ namespace assize::checkers {
 /// removed them. As a leader it knows no epochs for them, so its followers may keep uncommitted
 /// records there: logs need not match at these offsets.
 /// Invariant: the ranges are half-open, not empty, and neither overlap nor touch.
-/// Source: docs/kafka/rules.md#promises-after-faults.
+/// Source: docs/caveats.md.
 class RemovedOffsets {
 public:
     void add(std::int64_t begin, std::int64_t end);

@@ -1,4 +1,4 @@
-#include "checkers/caveats/forgotten_records.h"
+#include "checkers/invariants/transaction/forgotten_records.h"
 
 #include <gtest/gtest.h>
 

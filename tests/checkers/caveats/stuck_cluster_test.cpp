@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/caveats/stuck_partitions.h"
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "sim/disk/facts.h"
 #include "tests/checkers/properties/told_trial.h"
 

@@ -6,7 +6,7 @@
 
 #include "checkers/caveats/stuck_partitions.h"
 #include "checkers/contract/contract.h"
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {

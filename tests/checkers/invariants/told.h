@@ -155,7 +155,7 @@ public:
     /// The ids of all that was violated, in order: "R6 R7".
     std::string violated() const {
         std::string ids;
-        for (const Violation& violation : box_.violations()) {
+        for (const InvariantViolation& violation : box_.violations()) {
             ids += (ids.empty() ? "" : " ") + std::string(to_string(violation.invariant));
         }
         return ids;

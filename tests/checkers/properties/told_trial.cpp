@@ -356,7 +356,7 @@ void ToldTrial::phase(Phase phase) {
     world(PhaseBegan{.phase = phase});
 }
 void ToldTrial::healed(bool whole, std::string lacks) {
-    world(HealingEnded{.whole = whole, .excused = false, .lacks = std::move(lacks)});
+    world(HealingEnded{.whole = whole, .lacks = std::move(lacks)});
 }
 void ToldTrial::awaited(bool caught_up) {
     world(ConsumersAwaited{.caught_up = caught_up});

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {

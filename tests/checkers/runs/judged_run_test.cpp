@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "checkers/contract/property.h"
+#include "checkers/properties/property.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/run/plans.h"
 

@@ -55,7 +55,7 @@ public:
     }
 
     ~ClusterWorld() {
-        for (const checkers::Violation& violation : white_box_->violations()) {
+        for (const checkers::InvariantViolation& violation : white_box_->violations()) {
             ADD_FAILURE() << to_string(violation);
         }
     }

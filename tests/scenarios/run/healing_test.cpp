@@ -12,14 +12,13 @@ using namespace sim::literals;
 
 struct Healed {
     bool whole;
-    bool excused;
     std::string lacks;
 };
 
 Healed healed(const Recorded& run) {
     const auto ended = run.all("healing_ended");
     if (ended.size() != 1) return {false, false, "the healing did not end"};
-    return {*run.log.flag(ended.front(), "whole"), *run.log.flag(ended.front(), "excused"),
+    return {*run.log.flag(ended.front(), "whole"),
             std::string(*run.log.text(ended.front(), "lacks"))};
 }
 
@@ -63,7 +62,6 @@ TEST(Healing, OfACoreStopsAllOtherNodes) {
     const Recorded run = record(plan);
 
     EXPECT_TRUE(healed(run).whole) << healed(run).lacks;
-    EXPECT_FALSE(healed(run).excused);
     EXPECT_EQ(run.all_by("process_died", "broker-3").size(), 1u);
     EXPECT_EQ(run.count("final_read_ended"), 2u);
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
@@ -112,7 +110,6 @@ TEST(Healing, IsExemptIfTheOnlyCompleteReplicaStaysDown) {
     const Healed end = healed(record(plan));
 
     EXPECT_FALSE(end.whole);
-    EXPECT_TRUE(end.excused);
     EXPECT_EQ(end.lacks, "orders-0 has no leader: its ISR is {}, its ELR {3}");
 }
 
@@ -123,7 +120,6 @@ TEST(Healing, IsExemptWithoutAMajorityOfControllers) {
     const Healed end = healed(record(plan));
 
     EXPECT_FALSE(end.whole);
-    EXPECT_TRUE(end.excused);
     EXPECT_EQ(end.lacks, "most of the controllers are down");
 }
 
@@ -134,7 +130,6 @@ TEST(Healing, HasNoExemptionForWhatTakesTooLong) {
     const Healed end = healed(record(plan));
 
     EXPECT_FALSE(end.whole);
-    EXPECT_FALSE(end.excused);
     EXPECT_NE(end.lacks.find("the ISR of orders-0 is {2 3}"), std::string::npos) << end.lacks;
 }
 

@@ -256,7 +256,7 @@ TEST_F(IndexCheckerTest, DiskCorruptionExemptsFromTheCheck) {
 TEST_F(IndexCheckerTest, RejectsAWrongPosition) {
     index(OffsetMark{19, 200});
     EXPECT_EQ(told.violated(), "L4");
-    const Violation* first = told.box().first_violation();
+    const InvariantViolation* first = told.box().first_violation();
     ASSERT_NE(first, nullptr);
     EXPECT_EQ(first->expected, "in its offset index: a batch that ends with 19 at position 100");
     EXPECT_EQ(first->observed, "a batch that ends with 19 at position 200");

@@ -340,7 +340,7 @@ TEST_F(LogCheckerTest, R6AFollowerDoesNotBeginInTheMiddleOfAnEpoch) {
 
 TEST_F(LogCheckerTest, AViolationSaysWhatWasExpectedAndWhere) {
     told.replicate(2, {.base = 10, .end = 20, .epoch = 1, .crc = 5});
-    const Violation* first = told.box().first_violation();
+    const InvariantViolation* first = told.box().first_violation();
     ASSERT_NE(first, nullptr);
     EXPECT_EQ(first->about, "orders-0 at 2");
     EXPECT_EQ(first->statement, statement_of(Invariant::kR6));
@@ -355,7 +355,7 @@ TEST_F(LogCheckerTest, AViolationSaysWhatWasExpectedAndWhere) {
 TEST(WhiteBox, CallsAtTheFirstViolation) {
     sim::Trace trace;
     int calls = 0;
-    WhiteBox box(trace, [&](const Violation&) { ++calls; });
+    WhiteBox box(trace, [&](const InvariantViolation&) { ++calls; });
     const sim::NameId name = trace.intern("orders-0");
     const auto flush = [&](std::int64_t to) {
         trace.emit(sim::Instant::origin(), std::nullopt,

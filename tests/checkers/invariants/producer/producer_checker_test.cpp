@@ -251,7 +251,7 @@ TEST_F(ProducerCheckerTest, RejectsAWrongSequence) {
     append({.base = 0, .end = 5, .sequence = 0});
     say(5, {.epoch = 0, .last_sequence = 5});
     EXPECT_EQ(told.violated(), "L6");
-    const Violation* first = told.box().first_violation();
+    const InvariantViolation* first = told.box().first_violation();
     ASSERT_NE(first, nullptr);
     EXPECT_EQ(first->about, "orders-0 at 1");
     EXPECT_EQ(first->expected, "of producer 7 it remembers epoch 0, sequence 4");

@@ -11,7 +11,7 @@ namespace assize::checkers {
 namespace {
 
 using testing::ElementsAre;
-using Excuse = Loss::Excuse;
+using Cause = Loss::Cause;
 
 /// Records 0 to 2 are committed in epoch 0, and on all three brokers.
 class LossOracleTest : public testing::Test {
@@ -21,9 +21,9 @@ protected:
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     }
     const std::vector<Loss>& losses() { return trial.judge().white_box().losses().losses(); }
-    std::vector<Excuse> excuses() {
-        std::vector<Excuse> all;
-        for (const Loss& loss : losses()) all.push_back(loss.excuse);
+    std::vector<Cause> causes() {
+        std::vector<Cause> all;
+        for (const Loss& loss : losses()) all.push_back(loss.cause);
         return all;
     }
 
@@ -51,7 +51,7 @@ TEST_F(LossOracleTest, a_loss_is_from_the_first_record_that_is_missing_to_what_w
     EXPECT_EQ(losses()[0].leader, 2);
     EXPECT_EQ(losses()[0].leader_epoch, 1);
     EXPECT_EQ(losses()[0].elected_at, elected);
-    EXPECT_EQ(losses()[0].excuse, Excuse::kNone);
+    EXPECT_EQ(losses()[0].cause, Cause::kNone);
 }
 
 TEST_F(LossOracleTest, what_is_gone_is_committed_no_more) {
@@ -68,14 +68,14 @@ TEST_F(LossOracleTest, what_is_gone_is_committed_no_more) {
 TEST_F(LossOracleTest, when_all_in_sync_lost_power_the_loss_is_legal) {
     for (const std::int32_t broker : {1, 2, 3}) trial.lose_from(broker, 1);
     trial.elect(2, 1);
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
     EXPECT_EQ(losses()[0].because.size(), 3u);
 }
 
 TEST_F(LossOracleTest, a_loss_is_illegal_if_one_isr_member_kept_its_power) {
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.elect(2, 1);
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
 }
 
 TEST_F(LossOracleTest, a_replica_that_only_crashed_lost_nothing) {
@@ -84,14 +84,14 @@ TEST_F(LossOracleTest, a_replica_that_only_crashed_lost_nothing) {
     trial.start("broker-3");
     trial.load(3, 3);
     trial.elect(2, 1);
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
 }
 
 TEST_F(LossOracleTest, a_replica_fenced_earlier_does_not_count_as_a_survivor) {
     trial.decide({.isr = {1, 2}});
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.elect(2, 1, {1, 2});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
 }
 
 TEST_F(LossOracleTest, an_eligible_leader_replica_counts_as_a_survivor) {
@@ -99,7 +99,7 @@ TEST_F(LossOracleTest, an_eligible_leader_replica_counts_as_a_survivor) {
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.decide({.leader = 1, .leader_epoch = 1, .isr = {1}, .elr = {3}});
     trial.lead(1, 1, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
 }
 
 TEST_F(LossOracleTest, the_last_intact_replica_may_be_fenced) {
@@ -107,7 +107,7 @@ TEST_F(LossOracleTest, the_last_intact_replica_may_be_fenced) {
     trial.crash("broker-3");
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1, 2}});
     trial.elect(2, 2, {1, 2});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
 }
 
 TEST_F(LossOracleTest, a_disk_that_is_wiped_is_lost) {
@@ -119,7 +119,7 @@ TEST_F(LossOracleTest, a_disk_that_is_wiped_is_lost) {
         model::LogCreated{
             .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
     trial.elect(1, 1, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
 }
 
 TEST_F(LossOracleTest, a_log_that_is_shorter_without_a_fault_allows_nothing) {
@@ -128,7 +128,7 @@ TEST_F(LossOracleTest, a_log_that_is_shorter_without_a_fault_allows_nothing) {
     trial.start("broker-1");
     trial.load(1, 1);
     trial.elect(1, 1, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
     EXPECT_EQ(losses()[0].begin, 1);
 }
 
@@ -141,7 +141,7 @@ TEST_F(LossOracleTest, a_log_that_is_recreated_without_a_fault_allows_nothing) {
         model::LogCreated{
             .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
     trial.elect(1, 1, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
 }
 
 TEST_F(LossOracleTest, a_power_failure_takes_only_what_was_not_synced) {
@@ -149,7 +149,7 @@ TEST_F(LossOracleTest, a_power_failure_takes_only_what_was_not_synced) {
     trial.flush(1, 2);
     trial.lose_from(1, 1);
     trial.elect(1, 1, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost, Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost, Cause::kNone));
     EXPECT_EQ(losses()[0].begin, 2);
     EXPECT_EQ(losses()[0].end, 3);
     EXPECT_EQ(losses()[1].begin, 1);
@@ -167,7 +167,7 @@ TEST_F(LossOracleTest, a_later_fault_takes_more_from_the_same_log) {
         model::LogCreated{
             .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
     trial.elect(1, 1, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
     EXPECT_EQ(losses()[0].begin, 0);
 }
 
@@ -193,7 +193,7 @@ TEST_F(LossOracleTest, records_after_the_deleted_ones_stay_committed) {
     trial.delete_below(2, model::LogStartReason::kDeleteRecords);
     trial.truncate(2, 2);
     trial.elect(2, 1, {2, 3});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
     EXPECT_EQ(losses()[0].begin, 2);
 }
 
@@ -204,7 +204,7 @@ TEST_F(LossOracleTest, a_replica_that_copied_the_records_again_counts_as_intact)
     trial.decide({.isr = {1}});
     trial.truncate(1, 2);
     trial.elect(1, 1, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
 }
 
 TEST_F(LossOracleTest, what_was_durable_does_not_count_as_lost) {
@@ -215,7 +215,7 @@ TEST_F(LossOracleTest, what_was_durable_does_not_count_as_lost) {
     trial.load(1, 3);
     trial.truncate(1, 1);
     trial.elect(1, 1, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
 }
 
 // --- Unclean elections. Told trials do not allow them.
@@ -231,7 +231,7 @@ TEST_F(LossOracleTest, an_election_from_outside_the_isr_allows_no_loss_whatever_
         other.lead(3, 1, {3});
         const auto& found = other.judge().white_box().losses().losses();
         ASSERT_EQ(found.size(), 1u);
-        EXPECT_EQ(found[0].excuse, Excuse::kNone);
+        EXPECT_EQ(found[0].cause, Cause::kNone);
     }
 }
 
@@ -240,7 +240,7 @@ TEST_F(LossOracleTest, an_election_from_outside_the_isr_allows_no_loss_even_afte
     trial.lose_from(1, 1);
     trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}});
     trial.lead(1, 2, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
 }
 
 /// KIP-966: when the last member of the ELR comes back from a crash, it counts as having lost data,
@@ -251,7 +251,7 @@ TEST_F(LossOracleTest, the_last_known_leader_is_elected_legally_when_nobody_is_l
         {.leader = std::nullopt, .leader_epoch = 1, .isr = {}, .elr = {3}, .last_known_elr = {1}});
     trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}, .unclean = true});
     trial.lead(1, 2, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
 }
 
 TEST_F(LossOracleTest, the_last_known_leader_has_all_that_no_fault_took) {
@@ -262,7 +262,7 @@ TEST_F(LossOracleTest, the_last_known_leader_has_all_that_no_fault_took) {
         {.leader = std::nullopt, .leader_epoch = 1, .isr = {}, .elr = {3}, .last_known_elr = {1}});
     trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}, .unclean = true});
     trial.lead(1, 2, {1});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
 }
 
 TEST_F(LossOracleTest, no_outside_election_is_legal_while_two_replicas_are_left) {
@@ -284,7 +284,7 @@ TEST_F(LossOracleTest, no_outside_election_is_legal_while_two_replicas_are_left)
         other.lead(1, 2, {1});
         const auto& found = other.judge().white_box().losses().losses();
         ASSERT_EQ(found.size(), 1u);
-        EXPECT_EQ(found[0].excuse, Excuse::kNone);
+        EXPECT_EQ(found[0].cause, Cause::kNone);
     }
 }
 
@@ -301,11 +301,11 @@ protected:
         return setup;
     }
     /// broker-1 loses power and all its records, and is elected again.
-    Excuse elect_after_loss() {
+    Cause elect_after_loss() {
         trial.lose_from(1, 0);
         trial.elect(1, 1, {1});
         const auto& losses = trial.judge().white_box().losses().losses();
-        return losses.empty() ? Excuse::kMetadataLost : losses[0].excuse;
+        return losses.empty() ? Cause::kMetadataLost : losses[0].cause;
     }
     ToldTrial trial{setup()};
 };
@@ -313,14 +313,14 @@ protected:
 TEST_F(EligibleLossTest, replicas_that_left_a_small_isr_must_save_the_records_of_the_last_member) {
     trial.decide({.isr = {1, 2}});
     trial.decide({.isr = {1}});  // The controller does not add broker-2 to the ELR.
-    EXPECT_EQ(elect_after_loss(), Excuse::kNone);
+    EXPECT_EQ(elect_after_loss(), Cause::kNone);
 }
 
 TEST_F(EligibleLossTest, a_replica_that_left_a_large_enough_isr_need_not_save_the_records) {
     trial.decide({.isr = {1, 2}});
     trial.crash("broker-2");
     trial.decide({.isr = {1}});
-    EXPECT_EQ(elect_after_loss(), Excuse::kAllLost);
+    EXPECT_EQ(elect_after_loss(), Cause::kAllLost);
 }
 
 TEST_F(EligibleLossTest, a_change_of_min_isr_makes_elr_members_ineligible) {
@@ -332,7 +332,7 @@ TEST_F(EligibleLossTest, a_change_of_min_isr_makes_elr_members_ineligible) {
                                                 .resource = "orders",
                                                 .key = "min.insync.replicas",
                                                 .value = "2"});
-    EXPECT_EQ(elect_after_loss(), Excuse::kAllLost);
+    EXPECT_EQ(elect_after_loss(), Cause::kAllLost);
 }
 
 /// The controllers have min.insync.replicas=2, and broker 1 leads with 1.
@@ -352,21 +352,21 @@ protected:
         trial.tell("broker-1", applied);
     }
     /// The ISR shrinks, broker 1 commits a record with it, and broker 2 is elected.
-    Excuse elect_after_commit_with(const ToldTrial::Brokers& isr, const ToldTrial::Brokers& elr) {
+    Cause elect_after_commit_with(const ToldTrial::Brokers& isr, const ToldTrial::Brokers& elr) {
         trial.decide({.isr = isr, .elr = elr});
         trial.write(3, 1, 0, {1});
         trial.elect(2, 1, {2});
-        return trial.judge().white_box().losses().losses().at(0).excuse;
+        return trial.judge().white_box().losses().losses().at(0).cause;
     }
 };
 
 TEST_F(StaleMinIsrTest, a_member_of_the_elr_may_lack_what_the_leader_committed_by_the_old_minimum) {
     raise_min_isr();
-    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kStaleMinIsr);
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Cause::kStaleMinIsr);
 }
 
 TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_min_isr_never_changed) {
-    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Cause::kNone);
 }
 
 TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_the_leader_knows_the_new_min_isr) {
@@ -376,24 +376,24 @@ TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_the_leader_knows_the_new_
                                                 .leader_epoch = model::LeaderEpoch(0),
                                                 .from = 1,
                                                 .to = 2});
-    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Cause::kNone);
 }
 
 TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_the_leader_applied_min_isr_and_ignores_it) {
     raise_min_isr();
     apply_metadata_from(51);
-    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Cause::kNone);
 }
 
 TEST_F(StaleMinIsrTest, an_elr_member_has_to_have_what_was_committed_while_it_was_in_sync) {
     raise_min_isr();
     trial.truncate(2, 2);
-    EXPECT_EQ(elect_after_commit_with({1}, {2}), Excuse::kNone);
+    EXPECT_EQ(elect_after_commit_with({1}, {2}), Cause::kNone);
 }
 
 TEST_F(StaleMinIsrTest, a_member_of_the_isr_has_to_have_all) {
     raise_min_isr();
-    EXPECT_EQ(elect_after_commit_with({1, 2}, {}), Excuse::kNone);
+    EXPECT_EQ(elect_after_commit_with({1, 2}, {}), Cause::kNone);
 }
 
 class UncleanLossTest : public testing::Test {
@@ -418,7 +418,7 @@ TEST_F(UncleanLossTest, a_loss_is_legal_where_unclean_elections_are_allowed) {
         trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
     trial.lead(3, 1, {3});
     ASSERT_EQ(losses().size(), 1u);
-    EXPECT_EQ(losses()[0].excuse, Excuse::kUncleanElection);
+    EXPECT_EQ(losses()[0].cause, Cause::kUncleanElection);
     EXPECT_THAT(losses()[0].because, ElementsAre(decided));
 }
 
@@ -459,7 +459,7 @@ TEST_F(UncleanLossTest, a_replica_elected_by_the_change_that_lets_it_join_is_ele
         other.lead(3, 1, {3});
         const auto& found = other.judge().white_box().losses().losses();
         ASSERT_EQ(found.size(), 1u);
-        EXPECT_EQ(found[0].excuse, was_proposed ? Excuse::kNone : Excuse::kUncleanElection);
+        EXPECT_EQ(found[0].cause, was_proposed ? Cause::kNone : Cause::kUncleanElection);
     }
 }
 
@@ -470,7 +470,7 @@ TEST_F(UncleanLossTest, a_later_clean_election_allows_no_loss) {
     trial.truncate(2, 0);
     trial.elect(2, 2, {2, 3});
     ASSERT_EQ(losses().size(), 2u);
-    EXPECT_EQ(losses()[1].excuse, Excuse::kNone);
+    EXPECT_EQ(losses()[1].cause, Cause::kNone);
     EXPECT_EQ(losses()[1].begin, 0);
 }
 
@@ -485,7 +485,7 @@ TEST_F(LossOracleTest, a_damaged_record_still_counts_after_its_replica_has_rejoi
     trial.start("broker-2");
     trial.load(2, 0);
     trial.elect(2, 1, {2});
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
 }
 
 class FalseSync : public LossOracleTest {
@@ -507,7 +507,7 @@ protected:
 TEST_F(FalseSync, may_leave_a_gap_in_the_log_of_a_later_leader) {
     sync_and_restart("lies", 3);
     trial.elect(2, 1);
-    EXPECT_THAT(excuses(), ElementsAre(Excuse::kUndetectedDivergence));
+    EXPECT_THAT(causes(), ElementsAre(Cause::kUndetectedDivergence));
     EXPECT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 0, 0));
     EXPECT_FALSE(trial.judge().contract().excuse_for_loss("orders-0", 3, 0)) << "written later";
 }

@@ -142,7 +142,7 @@ protected:
     }
     std::string violated() const {
         std::string found;
-        for (const Violation& each : told.box().violations()) {
+        for (const InvariantViolation& each : told.box().violations()) {
             const std::string id(to_string(each.invariant));
             if (id.starts_with('T') || id.starts_with('P')) {
                 found += (found.empty() ? "" : " ") + id;

@@ -115,7 +115,7 @@ void TransactionScript::wait(sim::Duration time) {
 
 void TransactionScript::heal() {
     tell("consumer-1", PhaseBegan{.phase = Phase::kHealing}, {});
-    tell("consumer-1", HealingEnded{.whole = true, .excused = false, .lacks = ""}, {});
+    tell("consumer-1", HealingEnded{.whole = true, .lacks = ""}, {});
 }
 
 }  // namespace assize::checkers

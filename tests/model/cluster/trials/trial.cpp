@@ -117,7 +117,7 @@ void Trial::finish() {
 
     excuse_losses();
     judge_indexes();
-    for (const checkers::Violation& violation : white_box_.violations()) {
+    for (const checkers::InvariantViolation& violation : white_box_.violations()) {
         wrong_.push_back(to_string(violation));
     }
     for (std::string& violation : history_.judge()) wrong_.push_back(std::move(violation));

@@ -27,7 +27,7 @@ public:
 
 private:
     std::vector<std::string> lines_;
-    checkers::Violations found_{[this](const checkers::Violation& violation) {
+    checkers::Violations found_{[this](const checkers::InvariantViolation& violation) {
         lines_.push_back(std::string(to_string(violation.invariant)) + ": " + violation.about +
                          ": " + violation.observed);
     }};

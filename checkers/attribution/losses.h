@@ -1,0 +1,29 @@
+#pragma once
+
+#include "checkers/attribution/observation.h"
+#include "checkers/attribution/transactions.h"
+
+namespace assize::checkers {
+
+// The consequences of committed records that a new leader lacks.
+
+inline constexpr Anomalies kOfLosses =
+    kOfBrokenTransactions | kStuckClients | kTransactionInvariants |
+    Anomalies{Anomaly::kLostWrite, Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite,
+              Anomaly::kInconsistentOffsets, Anomaly::kPollSkip, Anomaly::kCommitRegression,
+              Anomaly::kStaleOffsetFetch, Anomaly::kTwoOwners};
+inline constexpr Anomalies kOfDivergence = kOfLosses | Anomalies{Anomaly::kReplicaInvariant};
+
+/// The records are gone. That affects their producers, readers and transactions, or, in an internal
+/// topic, the groups and transactional ids of that partition.
+void add_loss(Observation& seen, const Loss& loss, const Cause& cause);
+/// The same for all losses with one cause.
+void add_losses(Observation& seen, Loss::Cause cause);
+/// A replica differs from the others without Kafka noticing. Its invariants do not hold, and if it
+/// is elected, that is a loss.
+void add_divergence(Observation& seen, UndetectedDivergence::Cause cause);
+
+/// Returns true if a loss with a known cause takes the record at an offset, written in that epoch.
+bool is_taken_by_loss(const Observation& seen, std::string_view partition, std::int64_t offset, std::int32_t leader_epoch);
+
+}  // namespace assize::checkers

@@ -1,0 +1,40 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "checkers/core/event_of.h"
+#include "checkers/properties/run_state.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Tracks the errors of clients that can outlast the faults, and batches that were split.
+class ClientFailures {
+public:
+    using Events = EventOf<model::ProducerBatchSplit, model::ProducerBatchFailed,
+                           model::ConsumerRebalanceBegan, model::FollowerReadServed>;
+
+    /// Requires: `run` outlives this object.
+    explicit ClientFailures(const RunState& run) : run_(run) {}
+
+    void on_event(const Events& event);
+
+    /// The first split of a batch, by producer and partition.
+    std::map<std::pair<std::string, std::string>, sim::EventId> splits;
+    std::set<std::string> with_invalid_timestamps;  // Producers, after healing.
+    /// By producer, the last partition that refused its sequence numbers during the final check.
+    std::map<std::string, std::string> out_of_order_in;
+    /// The members that exceeded max.poll.interval.ms during the final check.
+    std::set<std::string> missed_poll_interval;
+    /// The ends of the records that followers served after healing, by partition and broker.
+    std::map<std::pair<std::string, std::int32_t>, std::int64_t> served_by_followers;
+
+private:
+    const RunState& run_;
+};
+
+}  // namespace assize::checkers

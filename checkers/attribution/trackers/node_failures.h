@@ -1,0 +1,51 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Tracks the failures of nodes and followers that Kafka does not repair by itself.
+class NodeFailures {
+public:
+    using Events = EventOf<WorldFacts, model::LogDirectoryFailed, model::KraftFailed, model::NodeFailed,
+                           model::BrokerFencingLearned, model::BrokerRegistered,
+                           model::BrokerRegistrationAccepted, model::FetcherStopped>;
+
+    /// The state of a node since its last start.
+    struct Node {
+        std::optional<std::string> failed_directory = {};
+        bool has_metadata_failed = false;
+        bool has_log_twice = false;  // In two log directories.
+        std::optional<model::BrokerRegistered> registered = {};
+        /// The failures of the incarnations before, until the node is unfenced.
+        bool had_log_twice = false;
+        std::optional<std::string> last_failed_directory = {};
+        bool ever_had_failed_directory = false;
+    };
+
+    /// Requires: `trace` outlives this object.
+    explicit NodeFailures(const sim::Trace& trace) : trace_(trace) {}
+
+    void on_event(const Events& event);
+
+    const std::map<std::string, Node>& nodes() const { return nodes_; }  // By process.
+    /// Returns true if the controller has accepted a later registration of another incarnation.
+    bool is_replaced(const model::BrokerRegistered& own) const;
+    /// The last leader epoch in which a follower refused a batch that began below its log end.
+    const std::map<std::string, std::int32_t>& refusals() const { return refusals_; }
+
+private:
+    const sim::Trace& trace_;
+    std::map<std::string, Node> nodes_;
+    std::vector<model::BrokerRegistrationAccepted> accepted_;
+    std::map<std::string, std::int32_t> refusals_;  // By partition.
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,23 @@
+#include "checkers/attribution/trackers/trackers.h"
+
+#include <algorithm>
+
+namespace assize::checkers {
+
+void Trackers::add_to(Router& router) {
+    router.add(damaged_messages);
+    router.add(node_failures);
+    router.add(client_failures);
+    router.add(metadata_answers);
+    router.add(unread_markers);
+    if (run.setup().transaction_version < 2) router.add(transaction_requests);
+    if (!run.setup().pipelines.empty()) router.add(stale_partition_counts);
+    const auto is_member = [](const ConsumerSetup& each) { return each.membership.has_value(); };
+    if (std::ranges::none_of(run.setup().consumers, is_member)) return;
+    router.add(stale_end_offsets);
+    router.add(stale_assignments);
+    router.add(late_heartbeats);
+    router.add(withdrawals);
+}
+
+}  // namespace assize::checkers

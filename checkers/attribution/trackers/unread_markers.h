@@ -1,0 +1,49 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/replication/loss_oracle.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// The leaders that had read their log with a damaged record in it. A replica rebuilds its
+/// transactions from its log after a restart or a truncation, and misses the markers from that
+/// record on. It knows the markers that are written later.
+/// Source: docs/caveats.md.
+class UnreadMarkers {
+public:
+    using Events = EventOf<model::BecameLeader, model::LogLoaded, model::LogTruncated>;
+
+    struct Leader {
+        std::string partition;  // "orders-0"
+        std::int32_t broker;
+        std::int64_t damaged_at;  // The first damaged offset.
+        sim::EventId read_at;     // The restart or truncation.
+        sim::EventId since;
+    };
+
+    /// Requires: the arguments outlive this object.
+    UnreadMarkers(const sim::Trace& trace, const LossOracle& losses)
+        : trace_(trace), losses_(losses) {}
+
+    void on_event(const Events& event);
+
+    const std::vector<Leader>& leaders() const { return leaders_; }
+
+private:
+    const sim::Trace& trace_;
+    const LossOracle& losses_;
+    std::map<std::pair<sim::NameId, std::int32_t>, sim::EventId>
+        reads_;  // By partition and broker.
+    std::vector<Leader> leaders_;
+};
+
+}  // namespace assize::checkers

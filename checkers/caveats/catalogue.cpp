@@ -1,0 +1,12 @@
+#include "checkers/caveats/catalogue.h"
+
+#include <array>
+
+namespace assize::checkers {
+
+std::span<const Caveat* const> caveat_catalogue() {
+    static constexpr auto kAll = std::to_array<const Caveat*>({&kAcksZeroReconnects, &kAllReplicasLoseData, &kAssignmentSentOnce, &kAssignmentTakenLate, &kClockJump, &kCommitAfterLeaving, &kCommitWithoutLeaderEpoch, &kCompactedLogKeepsOneBatch, &kCompactedProducerTruncated, &kCoordinatorLoadsUncommittedState, &kCorruptRecord, &kDamagedClientMessage, &kDamagedNodeMessage, &kDeletedEpochsHideDivergence, &kDowngradeStoresTargetAssignment, &kEligibleReplicasStayDown, &kEndlessReassignment, &kEpochBumpAfterFailedSend, &kFailedBatchSequenceReused, &kFailedLogDirectory, &kFailedSendWrittenLate, &kFirstBatchOvertaken, &kHeartbeatIntervalAboveSessionTimeout, &kHighWatermarkWaitsForFollower, &kIgnoredSync, &kInternalTopicNeedsMoreBrokers, &kLateAttemptAfterLostWrite, &kLateBrokerRegistration, &kLateEndTxn, &kLateJoinHeartbeat, &kLateOffsetCommit, &kLateWriteJoinsNextTransaction, &kLeadershipReturnsInFlight, &kLogInTwoDirectories, &kLogStartInsideBatch, &kLogStartMovesBack, &kMarkerCompactedBeforeCopy, &kMoreThanFiveBatches, &kOffsetFetchBelowHighWatermark, &kOffsetsRemoved, &kOpenTransactionStartDeleted, &kPipelineRecordsDeleted, &kPositionSetByApplication, &kProcessingExceedsPollInterval, &kProducerIdExpired, &kProducerSnapshotKeepsOneBatch, &kProducerStateDeleted, &kQuorumStaysDown, &kRebootstrapDisabled, &kRebootstrapReachesStaleLeader, &kRebootstrapWaitsForTrigger, &kRepeatedMarkerForgottenProducer, &kReplacedCoordinatorAnswers, &kResetToLatest, &kRestoreFromStaleBroker, &kSessionTimeoutOutOfRange, &kSingleControllerLosesMetadata, &kSplitBatchOvertaken, &kStaleMinIsr, &kStaticLeaderMissesPartitions, &kStaticMemberLeavesWhileProcessing, &kStaticMemberSkipsSecondRound, &kTooFewReplicas, &kTopicRecreated, &kTransactionTimeoutAboveMaximum, &kTruncationIntoCompactedGap, &kUncleanLeaderElection, &kWipedReplicaNotElected, &kWipedVoterVotes});
+    return kAll;
+}
+
+}  // namespace assize::checkers

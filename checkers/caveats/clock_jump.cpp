@@ -1,0 +1,91 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "checkers/attribution/stalls.h"
+#include "checkers/caveats/catalogue.h"
+
+namespace assize::checkers {
+
+namespace {
+
+void add_early_deletions(Observation& seen) {
+    for (const std::string& partition : seen.run().partitions()) {
+        for (const Deletion& each : seen.run().white_box().retention().of(partition)) {
+            if (each.is_due || each.early_because.empty()) continue;
+            // The log start moves right before the segment is deleted.
+            const std::uint32_t number = seen.ledger().find_partition(partition);
+            const auto& logs = seen.ledger().logs().partitions();
+            const auto* moved = number < logs.size() ? logs[number].deletion_of(each.begin) : nullptr;
+            seen.add(Anomalies::all().without(kStuckClients), {.partition = partition, .offsets = {0, each.end}},
+                     {moved ? std::min(moved->event, each.event) : each.event, fmt::format("{} deleted it too early: {}", to_string(each.limit), each.early_because)});
+        }
+    }
+}
+
+/// A coordinator stores the times of assignments and of transactions by its wall clock, and acts
+/// only after that time. It may have been any replica of its log.
+std::optional<Cause> jump_at_coordinator(const Observation& seen, const std::string& log, std::string_view setting, sim::Duration late_by) {
+    const PartitionShadow* logs = seen.losses().logs_of(log);
+    if (!logs) return std::nullopt;
+    for (const auto& [epoch, broker] : logs->leaders) {
+        const std::string name = seen.setup().node_name(broker);
+        if (seen.processes().find(name).clock_jumps <= late_by) continue;
+        return seen.after_healing(fmt::format("the clock of {} jumped, and {} is measured by the clock of the coordinator", name, setting));
+    }
+    return std::nullopt;
+}
+
+void add_late_coordinators(Observation& seen) {
+    const Healing& healing = seen.run().healing();
+    const sim::Duration waited = healing.consumers_awaited_for;
+    for (const std::string& group : seen.groups()) {
+        // An assignment just before the end of the wait leaves no time to read.
+        constexpr sim::Duration kTimeToRead = sim::Duration::seconds(10);
+        const StaleAssignments::Group state = seen.trackers().stale_assignments.of(group);
+        const sim::Duration late_by = state.is_assigning ? waited : state.assigning_until - healing.final_check_began_at;
+        if (!state.is_assigning && (late_by <= kTimeToRead || waited - late_by >= kTimeToRead)) continue;
+        const auto cause = jump_at_coordinator(seen, seen.run().offsets_partition_of(group), "group.consumer.assignment.interval.ms", late_by);
+        if (cause) add_stuck_group(seen, group, *cause);
+    }
+    for (const auto& [id, partitions] : seen.run().white_box().transactions().partitions_by_id()) {
+        const auto cause = jump_at_coordinator(seen, seen.run().state_partition_of(id), "transaction.timeout.ms", waited);
+        if (cause && !partitions.empty()) add_stuck_transaction(seen, id, *cause);
+    }
+}
+
+/// Healing does not set clocks back. Source: KIP-937; KIP-1030 for the limit.
+void add_invalid_timestamps(Observation& seen) {
+    constexpr sim::Duration kTimestampAfterMax = sim::Duration::seconds(3600);
+    for (const std::string& producer : seen.trackers().client_failures.with_invalid_timestamps) {
+        const auto is_far_off = [&](const NodeSetup& node) {
+            return node.is_broker && seen.processes().find(producer).clock_jumps + seen.processes().find(node.name).clock_jumps >= kTimestampAfterMax;
+        };
+        if (std::ranges::none_of(seen.setup().nodes, is_far_off)) continue;
+        add_stuck_client(seen, producer, seen.after_healing(fmt::format(
+            "a clock jumped, and the records of {} are further ahead of the leader's time than message.timestamp.after.max.ms", producer)));
+    }
+}
+
+void observe_clock_jump(Observation& seen) {
+    add_early_deletions(seen);
+    add_late_coordinators(seen);
+    add_invalid_timestamps(seen);
+}
+
+}  // namespace
+
+const Caveat kClockJump{
+.info = {.id = "clock-jump",
+.kind = CaveatKind::kOutsideFaultModel,
+.evidence = Evidence::kSource,
+.summary = "A wall clock jumps, so retention deletes records early, a coordinator acts late, or a leader refuses the timestamps of records",
+.reference = "UnifiedLog.deleteRetentionMsBreachedSegments, TransactionStateManager.timedOutTransactions",
+.versions = "trunk of October 2024",
+.workaround = "synchronise clocks gradually, without steps",
+.scenario = "clock_jump"},
+.explains = kStuckClients | kProcessing | Anomalies{Anomaly::kLostWrite, Anomaly::kPollSkip, Anomaly::kWrongResult},
+.observe = observe_clock_jump};
+
+}  // namespace assize::checkers

@@ -1,0 +1,60 @@
+#include "checkers/attribution/producer_state.h"
+#include "checkers/attribution/transactions.h"
+#include "checkers/caveats/catalogue.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Returns true if a send failed by delivery.timeout.ms, and not because its last request timed
+/// out. Only then do later batches keep their sequence numbers. Source: Kafka, Sender.failBatch.
+bool has_expired(const Observation& seen, ledger::SendRef ref) {
+    const ledger::Ledger& ledger = seen.ledger();
+    if (ledger.word(ledger.sends().at(ref).error) != "REQUEST_TIMED_OUT") return false;
+    const ProducerSetup* producer = seen.setup().producer(producer_of(ledger, ref));
+    const ledger::SentBatch* batch = ledger.sends().batch_of(ref);
+    return !producer || !batch || batch->waited < producer->request_timeout;
+}
+
+/// Returns true if the producer had the same epoch for the later transaction, although a batch of
+/// the first one failed. It asks for no new one after a failure during a commit.
+/// Source: Kafka, TransactionManager.maybeTransitionToErrorState.
+bool keeps_epoch(const Observation& seen, const ledger::Send& failed, std::uint32_t later) {
+    if (failed.transaction == later) return true;
+    if (failed.transaction == ledger::kNoNumber || seen.setup().transaction_version >= 2) return false;
+    const ledger::Transaction& one = seen.ledger().transactions().all()[failed.transaction];
+    const ledger::Transaction& other = seen.ledger().transactions().all()[later];
+    return one.producer_id == other.producer_id && one.producer_epoch == other.producer_epoch &&
+           one.end_began != ledger::kNoEvent && one.end_began < failed.ended;
+}
+
+void observe_failed_batch_sequence_reused(Observation& seen) {
+    const ledger::Sends& sends = seen.ledger().sends();
+    for (const FalseAcknowledgement& each : false_acknowledgements(seen)) {
+        const ledger::Send& send = sends.at(each.send);
+        if (send.transaction == ledger::kNoNumber || each.is_of_other_producer) continue;
+        for (ledger::SendRef ref{each.send.producer, 0}; ref < each.send; ++ref.number) {
+            const ledger::Send& failed = sends.at(ref);
+            if (failed.partition != send.partition || failed.error == ledger::kNoNumber || send.ended < failed.ended ||
+                !keeps_epoch(seen, failed, send.transaction) || has_expired(seen, ref)) continue;
+            add_false_acknowledgement(seen, each.send, {failed.ended, "an earlier batch had failed, and the record got the sequence numbers of a written one"});
+            break;
+        }
+    }
+}
+
+}  // namespace
+
+const Caveat kFailedBatchSequenceReused{
+.info = {.id = "failed-batch-sequence-reused",
+.kind = CaveatKind::kKafkaBug,
+.evidence = Evidence::kSource,
+.summary = "A transactional producer gives the sequence numbers of a failed but written batch to the next one, which is acknowledged as a duplicate and not written",
+.reference = "TransactionManager.handleFailedBatch; TxnPartitionEntry.adjustSequencesDueToFailedBatch; we know of no report",
+.versions = "trunk of October 2024",
+.workaround = "rely on the result of the commit, not of a send; that needs transaction.version=2",
+.scenario = "failed_batch_sequence_reused"},
+.explains = kOfBrokenTransactions | Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets},
+.observe = observe_failed_batch_sequence_reused};
+
+}  // namespace assize::checkers

@@ -1,0 +1,38 @@
+#include <fmt/format.h>
+
+#include "checkers/attribution/stalls.h"
+#include "checkers/caveats/catalogue.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The marker creates the state of an expired producer again, without a sequence number. Only a new
+/// epoch helps, and a producer asks for none if its batch fails during a commit.
+void observe_repeated_marker_forgotten_producer(Observation& seen) {
+    if (seen.setup().transaction_version >= 2) return;
+    const auto& logs = seen.ledger().logs().partitions();
+    for (const auto& [producer, partition] : seen.trackers().client_failures.out_of_order_in) {
+        const std::uint32_t number = seen.ledger().find_partition(partition);
+        if (number >= logs.size() || logs[number].expired.empty()) continue;
+        add_stuck_client(seen, producer, {logs[number].expired.front().event, fmt::format(
+            "{} forgot the sequence numbers of {} (producer.id.expiration.ms), and with transaction.version={} an abort does not reset them",
+            partition, producer, seen.setup().transaction_version)});
+    }
+}
+
+}  // namespace
+
+const Caveat kRepeatedMarkerForgottenProducer{
+.info = {.id = "repeated-marker-forgotten-producer",
+.kind = CaveatKind::kKafkaBug,
+.evidence = Evidence::kSource,
+.summary = "A repeated marker restores an expired producer without its sequence number, so with transaction.version below 2 each later commit fails",
+.reference = "ProducerAppendInfo.checkSequence; TransactionManager.maybeTransitionToErrorState; we know of no report",
+.versions = "trunk of October 2024",
+.workaround = "transaction.version=2, or restart the producer",
+.scenario = "repeated_marker_forgotten_producer"},
+.explains = kStuckGroup,
+.observe = observe_repeated_marker_forgotten_producer};
+
+}  // namespace assize::checkers

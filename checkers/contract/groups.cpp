@@ -1,0 +1,132 @@
+#include "checkers/contract/groups.h"
+
+#include <fmt/format.h>
+
+#include <set>
+#include <string>
+#include <utility>
+
+namespace assize::checkers {
+
+namespace {
+
+Guarantee at_least_once(const ConsumerSetup& consumer, const std::string& group) {
+    const MembershipSetup& member = *consumer.membership;
+    switch (member.commits) {
+        case CommitTime::kNever:
+            if (consumer.from_earliest) {
+                return promised(group + " commits no offsets, and begins with the earliest record");
+            }
+            return not_promised(group +
+                              " commits no offsets, and auto.offset.reset=latest skips "
+                              "what was written while it did not read");
+        case CommitTime::kBeforeProcessing:
+            return not_promised(group +
+                              " commits an offset before it has processed the records "
+                              "below: a crash in between skips them");
+        case CommitTime::kAfterProcessing:
+            return promised(group + " commits an offset after it has processed the records below");
+        case CommitTime::kAutomatic: break;
+    }
+    if (member.processes_before_poll) {
+        return promised(group +
+                       " processes all records of a poll() before the next, and "
+                       "enable.auto.commit commits nothing else");
+    }
+    return not_promised(group +
+                      " goes on polling while it processes records: enable.auto.commit "
+                      "commits offsets of records that are not processed yet");
+}
+
+Guarantee at_most_once(const ConsumerSetup& consumer, const std::string& group) {
+    switch (consumer.membership->commits) {
+        case CommitTime::kNever:
+            return not_promised(group +
+                              " commits no offsets: the next owner of a partition "
+                              "processes its records again");
+        case CommitTime::kBeforeProcessing:
+            return promised(group + " commits an offset before it processes the records below");
+        case CommitTime::kAfterProcessing:
+            return not_promised(group +
+                              " commits offsets after processing: the next owner of a "
+                              "partition repeats what was not committed");
+        case CommitTime::kAutomatic: break;
+    }
+    return not_promised(group +
+                      " commits every auto.commit.interval.ms: the next owner of a "
+                      "partition repeats what was processed since");
+}
+
+Guarantee orderly_handover(const ConsumerSetup& consumer, const std::string& group) {
+    const MembershipSetup& member = *consumer.membership;
+    if (member.commits == CommitTime::kNever) return not_promised(group + " commits no offsets");
+    if (!member.processes_before_poll) {
+        return not_promised(group + " may still process records when it gives their partition back");
+    }
+    return promised(group + " commits what it has processed before it gives a partition back");
+}
+
+/// Returns why a worker of the pipeline is not promised exactly once; none if it is.
+std::optional<std::string> lack_of_worker(const RunConfig& setup, const std::string& worker) {
+    const ProducerSetup* producer = setup.producer(worker);
+    const ConsumerSetup* consumer = setup.consumer(worker);
+    if (producer && producer->transactional_id.empty()) {
+        return worker + " writes without transactions: what it had written is written again";
+    }
+    if (consumer && !consumer->reads_committed) {
+        return worker + " reads with isolation.level=read_uncommitted, also what is aborted later";
+    }
+    return std::nullopt;
+}
+
+/// Whether all workers write with one transactional id, so that a new one fences the others.
+bool has_one_id(const RunConfig& setup, const PipelineSetup& pipeline) {
+    std::set<std::string_view> ids;
+    for (const std::string& worker : pipeline.workers) {
+        const ProducerSetup* producer = setup.producer(worker);
+        if (producer) ids.insert(producer->transactional_id);
+    }
+    return ids.size() < 2;
+}
+
+Guarantee guarantee_for_pipeline(const RunConfig& setup, const PipelineSetup& pipeline) {
+    const std::string name = fmt::format("pipeline {}", pipeline.group);
+    for (const std::string& worker : pipeline.workers) {
+        if (auto lack = lack_of_worker(setup, worker)) return not_promised(std::move(*lack));
+    }
+    if (!pipeline.offsets_in_transaction) {
+        return not_promised(name +
+                        " commits its offsets outside of the transactions with its results: a "
+                        "crash in between repeats or loses inputs");
+    }
+    if (!pipeline.names_member && !has_one_id(setup, pipeline)) {
+        return not_promised(name +
+                        " does not name its members in transactions (KIP-447): a worker that has "
+                        "lost a partition can still commit results for it");
+    }
+    return promised(name + " commits its offsets and results in one transaction");
+}
+
+}  // namespace
+
+std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig& setup, std::string_view group) {
+    if (const PipelineSetup* pipeline = setup.pipeline(group)) {
+        if (property != Property::kExactlyOnce) return std::nullopt;
+        return guarantee_for_pipeline(setup, *pipeline);
+    }
+    const auto of_member = property == Property::kAtLeastOnce       ? &at_least_once
+                           : property == Property::kAtMostOnce      ? &at_most_once
+                           : property == Property::kOrderlyHandover ? &orderly_handover
+                                                                    : nullptr;
+    if (!of_member) return std::nullopt;
+    const std::string name = fmt::format("group {}", group);
+    Guarantee guarantee = not_promised(name + " has no members");
+    for (const ConsumerSetup& consumer : setup.consumers) {
+        if (!consumer.membership || consumer.membership->group != group) continue;
+        guarantee = of_member(consumer, name);
+        if (!guarantee.is_promised()) break;
+    }
+    return guarantee;
+}
+
+}  // namespace assize::checkers

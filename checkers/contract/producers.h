@@ -1,0 +1,14 @@
+#pragma once
+
+#include <optional>
+
+#include "checkers/contract/guarantee.h"
+#include "checkers/core/run_config.h"
+
+namespace assize::checkers {
+
+/// Returns the guarantee for the records of a producer; none if the property does not depend on
+/// the configuration of producers. Source: P6 and P7; docs/kafka/rules.md#loss-of-records.
+std::optional<Guarantee> guarantee_for_producer(Property property, const ProducerSetup& producer);
+
+}  // namespace assize::checkers

@@ -1,0 +1,96 @@
+#include "checkers/decision.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+namespace {
+
+bool is_within_limits(const CaveatInfo& caveat) {
+    return !caveat.is_open() && caveat.kind != CaveatKind::kKafkaBug;
+}
+
+}  // namespace
+
+Decision::Judged Decision::judge(Property property, const Violation& violation) const {
+    Judged judged{&violation, contract_.of(property, violation), nullptr, Severity::kNotPromised};
+    if (!judged.guarantee.is_promised()) return judged;
+    judged.cause = attribution_.cause_of(violation);
+    judged.severity = Severity::kUnexplained;
+    if (!judged.cause) return judged;
+    const CaveatInfo& caveat = *judged.cause->caveat;
+    const CaveatChoice choice = policy_.choice_for(caveat.id);
+    judged.severity = choice == CaveatChoice::kDenied    ? Severity::kDenied
+                      : is_within_limits(caveat)         ? Severity::kWithinLimits
+                      : choice == CaveatChoice::kAllowed ? Severity::kAllowed
+                      : caveat.is_open()                 ? Severity::kOpen
+                                                         : Severity::kKafkaBug;
+    judged.guarantee = {judged.severity == Severity::kWithinLimits ? Promise::kNone : Promise::kPromised, judged.cause->cause.text};
+    return judged;
+}
+
+Promise Decision::promise_broken_by(Property property, const Violation& violation) const {
+    return judge(property, violation).guarantee.promise;
+}
+
+PropertyVerdict Decision::verdict_on(const Findings& findings) const {
+    Guarantee guarantee = contract_.of(findings.property);
+    PropertyVerdict verdict{.name = std::string(to_string(findings.property)),
+                            .promise = guarantee.promise,
+                            .reason = std::move(guarantee.reason),
+                            .status = findings.was_tested ? Status::kHeld : Status::kVacuous,
+                            .exposure = findings.exposure};
+    std::optional<Judged> worst;
+    for (const Violation& violation : findings.violations) {
+        Judged judged = judge(findings.property, violation);
+        verdict.cases += violation.cases;
+        if (judged.cause && std::ranges::count(verdict.caveats, judged.cause->caveat) == 0) {
+            verdict.caveats.push_back(judged.cause->caveat);
+        }
+        if (!worst || judged.severity > worst->severity) worst = std::move(judged);
+    }
+    std::ranges::sort(verdict.caveats, {}, &CaveatInfo::id);
+    if (worst && (worst->guarantee.is_promised() || !findings.reports_doubts_first)) {
+        report(*worst, verdict);
+    } else if (!findings.doubts.empty()) {
+        report_doubts(findings, verdict);
+    }
+    return verdict;
+}
+
+void Decision::report(const Judged& worst, PropertyVerdict& verdict) const {
+    verdict.status = Status::kViolated;
+    verdict.promise = worst.guarantee.promise;
+    verdict.reason = worst.guarantee.reason;
+    worst.violation->describe(verdict);
+    if (!worst.cause) return;
+    verdict.caveat = worst.cause->caveat;
+    verdict.choice = policy_.choice_for(verdict.caveat->id);
+    if (verdict.caveat->is_open() && verdict.choice != CaveatChoice::kDenied) verdict.status = Status::kUndecided;
+    const std::vector<WitnessStep>& steps = worst.cause->cause.witness;
+    verdict.witness.insert(verdict.witness.begin(), steps.begin(), steps.end());
+    if (!steps.empty()) keep_few(verdict.witness);
+}
+
+/// Describes the first doubt about a promise, or else the first of all.
+void Decision::report_doubts(const Findings& findings, PropertyVerdict& verdict) const {
+    const auto is_promised = [&](const Violation& each) { return contract_.of(findings.property, each).is_promised(); };
+    const auto promised = std::ranges::find_if(findings.doubts, is_promised);
+    const Violation& doubt = promised == findings.doubts.end() ? findings.doubts.front() : *promised;
+    Guarantee guarantee = contract_.of(findings.property, doubt);
+    verdict.status = Status::kUndecided;
+    verdict.promise = guarantee.promise;
+    verdict.reason = std::move(guarantee.reason);
+    verdict.cases = 0;
+    for (const Violation& each : findings.doubts) {
+        const bool is_alike = each.anomaly == doubt.anomaly;
+        verdict.cases += is_alike ? each.cases : 0;
+    }
+    doubt.describe(verdict);
+}
+
+}  // namespace assize::checkers

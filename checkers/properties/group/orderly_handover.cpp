@@ -1,0 +1,28 @@
+#include "checkers/properties/group/orderly_handover.h"
+
+#include <algorithm>
+
+#include "checkers/properties/group/delivery.h"
+
+namespace assize::checkers {
+
+Findings OrderlyHandover::finish(const RunState& run) {
+    const auto is_handed_over = [](const ledger::ReadSpan& read_span) {
+        return read_span.end == ledger::ReadSpanEnd::kRevoked && !read_span.processed.empty();
+    };
+    const std::int64_t handovers = std::ranges::count_if(ledger_.read_spans().all(), is_handed_over);
+    Findings findings{.property = Property::kOrderlyHandover,
+                      .was_tested = handovers > 0,
+                      .exposure = {{"handovers", handovers}}};
+    for (const GroupDelivery::Part& part : groups_.parts(run)) {
+        if (part.pipeline) continue;
+        for (const Incident& each : part.repeats.incidents) {
+            // This kind means that the member never asked to commit the records.
+            if (each.kind != CauseKind::kMovedBeforeCommit || !is_handed_over(*each.one)) continue;
+            findings.violations.push_back(violation_of(each, run));
+        }
+    }
+    return findings;
+}
+
+}  // namespace assize::checkers

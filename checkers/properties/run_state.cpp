@@ -1,0 +1,117 @@
+#include "checkers/properties/run_state.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Returns true if a setting of a topic is on, be it only by the defaults of one node.
+bool is_on_anywhere(const RunConfig& setup, std::string_view topic, bool TopicSetup::*setting) {
+    const auto is_on = [&](const TopicSetup* found) { return found && found->*setting; };
+    return is_on(setup.topic(topic)) ||
+           std::ranges::any_of(setup.nodes, [&](const NodeSetup& node) {
+               return is_on(setup.topic_at(node.id, topic));
+           });
+}
+
+}  // namespace
+
+void RunState::on_event(const Events& event) {
+    processes_.on_event(event);
+    down_reasons_.on_event(event);
+    refused_producers_.on_event(event);
+    offsets_topic_.on_event(event);
+    transactions_topic_.on_event(event);
+    on_phase(event);
+    if (const auto* config = event.as<model::ConfigChanged>()) {
+        const bool is_on =
+            config->key == "unclean.leader.election.enable" && config->value == "true";
+        const std::string topic = config->resource_type == "topic" ? config->resource : "";
+        if (is_on) unclean_topics_.emplace(topic);
+        const bool compacts = config->key.ends_with("cleanup.policy") &&
+                              config->value.value_or("").find("compact") != std::string::npos;
+        if (compacts) compacted_topics_.emplace(topic);
+    }
+}
+
+void RunState::on_phase(const Events& event) {
+    const auto* phase = event.as<model::PhaseBegan>();
+    const auto* ended = event.as<model::HealingEnded>();
+    const bool is_final_check = phase && phase->phase == model::Phase::kFinalCheck;
+    const bool is_healing = ended || is_final_check || (phase && phase->phase == model::Phase::kHealing);
+    if (is_healing && !healing_.began) healing_ = {.began = event.id, .began_at = event.at};
+    if (is_final_check) {
+        healing_.final_check_began = event.id;
+        healing_.final_check_began_at = event.at;
+    } else if (ended) {
+        healing_.ended = event.id;
+        healing_.ended_at = event.at;
+        if (!ended->whole) healing_.lacks = ended->lacks.empty() ? "not whole" : ended->lacks;
+    } else if (event.as<model::ConsumersAwaited>()) {
+        healing_.consumers_awaited = event.id;
+        healing_.consumers_awaited_for = event.at - healing_.final_check_began_at;
+    }
+}
+
+std::vector<std::string> RunState::partitions() const {
+    std::vector<std::string> all;
+    for (const TopicSetup& topic : setup_.topics) {
+        std::ranges::move(setup_.partitions_of(topic.name), std::back_inserter(all));
+    }
+    return all;
+}
+
+bool RunState::has_quorum() const {
+    const auto voters = std::ranges::count(setup_.nodes, true, &NodeSetup::is_voter);
+    const auto running = std::ranges::count_if(setup_.nodes, [&](const NodeSetup& node) {
+        return node.is_voter && processes_.is_running(node.name);
+    });
+    return voters == 0 || running * 2 > voters;
+}
+
+bool RunState::has_running_member(std::string_view group) const {
+    return std::ranges::any_of(setup_.consumers, [&](const ConsumerSetup& each) {
+        return each.membership && each.membership->group == group && processes_.is_running(each.name);
+    });
+}
+
+bool RunState::may_elect_uncleanly(std::string_view partition) const {
+    const std::string_view topic = topic_of(partition);
+    if (!setup_.topic(topic) ||
+        is_on_anywhere(setup_, topic, &TopicSetup::unclean_leader_election)) {
+        return true;
+    }
+    return unclean_topics_.contains(topic) || unclean_topics_.contains("");
+}
+
+bool RunState::may_compact(std::string_view partition) const {
+    const std::string_view topic = topic_of(partition);
+    if (is_on_anywhere(setup_, topic, &TopicSetup::compacts)) return true;
+    // Internal topics hold the latest state of groups and transactions.
+    return topic.starts_with("__") || compacted_topics_.contains(topic) ||
+           compacted_topics_.contains("");
+}
+
+std::int64_t RunState::deleted_below(std::string_view partition) const {
+    std::int64_t below = 0;
+    for (const Deletion& deletion : white_box_.retention().of(partition)) {
+        if (deletion.is_due) below = std::max(below, deletion.end);
+    }
+    return below;
+}
+
+const Deletion* RunState::deletion_of(std::string_view partition, std::int64_t offset) const {
+    const Deletion* early = nullptr;
+    for (const Deletion& deletion : white_box_.retention().of(partition)) {
+        if (offset >= deletion.end) continue;
+        if (deletion.is_due) return &deletion;
+        if (!early) early = &deletion;
+    }
+    return early;
+}
+
+}  // namespace assize::checkers

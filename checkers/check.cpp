@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "checkers/caveats/catalogue.h"
+#include "checkers/decision.h"
 #include "checkers/explain/advice/advise.h"
 #include "checkers/explain/impact/transaction_errors.h"
 #include "checkers/properties/delivery/acked_survives.h"
@@ -15,8 +17,6 @@
 #include "checkers/properties/liveness/sends_end.h"
 #include "checkers/properties/liveness/transactions_close.h"
 #include "checkers/properties/order/key_order.h"
-#include "checkers/caveats/catalogue.h"
-#include "checkers/decision.h"
 #include "checkers/properties/order/producer_sequence.h"
 
 namespace assize::checkers {
@@ -28,7 +28,8 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
       retention_(setup_, trace),
       white_box_(trace,
                  [this](const InvariantViolation& violation) {
-on_violation(property_of_invariant(violation.invariant), violation_of(violation, white_box_));
+                     on_violation(property_of_invariant(violation.invariant),
+                                  violation_of(violation, white_box_));
                  }),
       ledger_(trace),
       attribution_(caveat_catalogue(), run_, groups_, offsets_survive_) {
@@ -101,7 +102,8 @@ void CheckerSet::on_event(const sim::Event& event) {
 }
 
 void CheckerSet::on_violation(Property property, const Violation& violation) {
-    if (is_broken_ || !options_.on_violation || !contract_.of(property, violation).is_promised()) return;
+    if (is_broken_ || !options_.on_violation || !contract_.of(property, violation).is_promised())
+        return;
     if (!attribution_.cause_of(violation)) attribution_.observe({violation.anomaly});
     is_broken_ = !attribution_.cause_of(violation);
     if (is_broken_) options_.on_violation(property);
@@ -112,7 +114,8 @@ void CheckerSet::on_healing_ended(const EventOf<model::HealingEnded>&) {
 }
 
 bool CheckerSet::is_pending() const {
-    return std::ranges::any_of(checkers_, [&](const auto& checker) { return checker->is_pending(run_); });
+    return std::ranges::any_of(checkers_,
+                               [&](const auto& checker) { return checker->is_pending(run_); });
 }
 
 /// Most runs violate no promise, and need no caveat to look at them.
@@ -120,7 +123,9 @@ void CheckerSet::observe_causes() {
     Anomalies wanted;
     for (const Findings& findings : findings_) {
         for (const Violation& each : findings.violations) {
-            if (wanted.contains(each.anomaly) || !contract_.of(findings.property, each).is_promised()) continue;
+            if (wanted.contains(each.anomaly) ||
+                !contract_.of(findings.property, each).is_promised())
+                continue;
             wanted = wanted | Anomalies{each.anomaly};
         }
     }
@@ -139,10 +144,13 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     for (const Findings& each : findings_) properties.push_back(decision.verdict_on(each));
     causes_.explain(properties);
     Verdict verdict = sum_up(std::move(properties), expectations);
-    verdict.has_unscoped_caveat = std::ranges::count(attribution_.occurrences(), Scope(), &Occurrence::scope) > 0;
+    verdict.has_unscoped_caveat =
+        std::ranges::count(attribution_.occurrences(), Scope(), &Occurrence::scope) > 0;
     const auto promise_of = [&](const Incident& incident) {
-        const Property property = setup_.pipeline(ledger_.group_name(incident.group)) ? Property::kExactlyOnce
-                                  : incident.anomaly == GroupAnomaly::kRepeated ? Property::kAtMostOnce : Property::kAtLeastOnce;
+        const Property property =
+            setup_.pipeline(ledger_.group_name(incident.group)) ? Property::kExactlyOnce
+            : incident.anomaly == GroupAnomaly::kRepeated       ? Property::kAtMostOnce
+                                                                : Property::kAtLeastOnce;
         return decision.promise_broken_by(property, violation_of(incident, run_));
     };
     verdict.groups = groups_.summaries(run_, promise_of);
@@ -150,8 +158,7 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     verdict.errors = errors_of(ledger_);
     verdict.run_impact = impact_collector_.add_up(verdict, run_);
     if (!verdict.run_impact.impacts.empty()) {
-        verdict.advice =
-            advise(verdict, setup_, find_affected_sends(ledger_, groups_.parts(run_)));
+        verdict.advice = advise(verdict, setup_, find_affected_sends(ledger_, groups_.parts(run_)));
     }
     return verdict;
 }
@@ -163,9 +170,10 @@ Verdict sum_up(std::vector<PropertyVerdict> properties, std::vector<Expectation>
     bool undecided = false;
     for (Expectation& expectation : verdict.expectations) {
         const PropertyVerdict* property = verdict.find(expectation.property);
-        expectation.met = expectation.caveat.empty()
-            ? property && property->status == expectation.expected
-            : std::ranges::count(verdict.caveats(), expectation.caveat, &CaveatInfo::id) > 0;
+        expectation.met =
+            expectation.caveat.empty()
+                ? property && property->status == expectation.expected
+                : std::ranges::count(verdict.caveats(), expectation.caveat, &CaveatInfo::id) > 0;
         violated = violated || !expectation.met;
     }
     for (const PropertyVerdict& property : verdict.properties) {

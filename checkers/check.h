@@ -1,13 +1,14 @@
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <functional>
 #include <vector>
 
+#include "checkers/attribution/attribution.h"
 #include "checkers/contract/contract.h"
 #include "checkers/core/router.h"
 #include "checkers/core/run_clock.h"
@@ -17,12 +18,11 @@
 #include "checkers/invariants/log/retention_settings.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/group/delivery.h"
+#include "checkers/properties/group/offsets_survive.h"
+#include "checkers/properties/property.h"
 #include "checkers/properties/white_box_property.h"
 #include "checkers/state/ledger.h"
 #include "checkers/verdict.h"
-#include "checkers/attribution/attribution.h"
-#include "checkers/properties/property.h"
-#include "checkers/properties/group/offsets_survive.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

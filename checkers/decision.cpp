@@ -29,7 +29,9 @@ Decision::Judged Decision::judge(Property property, const Violation& violation) 
                       : choice == CaveatChoice::kAllowed ? Severity::kAllowed
                       : caveat.is_open()                 ? Severity::kOpen
                                                          : Severity::kKafkaBug;
-    judged.guarantee = {judged.severity == Severity::kWithinLimits ? Promise::kNone : Promise::kPromised, judged.cause->cause.text};
+    judged.guarantee = {
+        judged.severity == Severity::kWithinLimits ? Promise::kNone : Promise::kPromised,
+        judged.cause->cause.text};
     return judged;
 }
 
@@ -70,7 +72,8 @@ void Decision::report(const Judged& worst, PropertyVerdict& verdict) const {
     if (!worst.cause) return;
     verdict.caveat = worst.cause->caveat;
     verdict.choice = policy_.choice_for(verdict.caveat->id);
-    if (verdict.caveat->is_open() && verdict.choice != CaveatChoice::kDenied) verdict.status = Status::kUndecided;
+    if (verdict.caveat->is_open() && verdict.choice != CaveatChoice::kDenied)
+        verdict.status = Status::kUndecided;
     const std::vector<WitnessStep>& steps = worst.cause->cause.witness;
     verdict.witness.insert(verdict.witness.begin(), steps.begin(), steps.end());
     if (!steps.empty()) keep_few(verdict.witness);
@@ -78,9 +81,12 @@ void Decision::report(const Judged& worst, PropertyVerdict& verdict) const {
 
 /// Describes the first doubt about a promise, or else the first of all.
 void Decision::report_doubts(const Findings& findings, PropertyVerdict& verdict) const {
-    const auto is_promised = [&](const Violation& each) { return contract_.of(findings.property, each).is_promised(); };
+    const auto is_promised = [&](const Violation& each) {
+        return contract_.of(findings.property, each).is_promised();
+    };
     const auto promised = std::ranges::find_if(findings.doubts, is_promised);
-    const Violation& doubt = promised == findings.doubts.end() ? findings.doubts.front() : *promised;
+    const Violation& doubt =
+        promised == findings.doubts.end() ? findings.doubts.front() : *promised;
     Guarantee guarantee = contract_.of(findings.property, doubt);
     verdict.status = Status::kUndecided;
     verdict.promise = guarantee.promise;

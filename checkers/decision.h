@@ -10,7 +10,8 @@
 
 namespace assize::checkers {
 
-/// Decides on a property, from the violations that its checker found, the contract, and their causes.
+/// Decides on a property, from the violations that its checker found, the contract, and their
+/// causes.
 class Decision {
 public:
     /// Requires: all outlive this; the attribution has observed the anomalies that are promised.
@@ -25,7 +26,7 @@ public:
 private:
     /// From the mildest on.
     enum class Severity : std::uint8_t {
-        kNotPromised,  // By the configuration.
+        kNotPromised,   // By the configuration.
         kWithinLimits,  // The cause is a limit, or outside the fault model.
         kAllowed,
         kOpen,

@@ -12,7 +12,8 @@ void Attribution::observe(Anomalies wanted) {
 const Occurrence* Attribution::cause_of(const Violation& violation) const {
     // An earlier cause comes first, since the later one may follow from it.
     const auto order = [](const Occurrence& each) {
-        return std::tuple(each.caveat->kind == CaveatKind::kKafkaBug && !each.caveat->is_open(), each.caveat->is_open(), each.cause.event);
+        return std::tuple(each.caveat->kind == CaveatKind::kKafkaBug && !each.caveat->is_open(),
+                          each.caveat->is_open(), each.cause.event);
     };
     const Occurrence* found = nullptr;
     for (const Occurrence& each : occurrences_) {

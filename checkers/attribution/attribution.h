@@ -13,8 +13,8 @@ namespace assize::checkers {
 class Attribution {
 public:
     /// Requires: all outlive this.
-    Attribution(std::span<const Caveat* const> catalogue, const RunState& run, const GroupDelivery& groups,
-                const OffsetsSurvive& offset_fetches)
+    Attribution(std::span<const Caveat* const> catalogue, const RunState& run,
+                const GroupDelivery& groups, const OffsetsSurvive& offset_fetches)
         : catalogue_(catalogue), trackers_(run), sources_{run, trackers_, groups, offset_fetches} {}
 
     void add_to(Router& router) { trackers_.add_to(router); }
@@ -22,7 +22,8 @@ public:
     /// Lets the caveats look for causes of these anomalies in the run so far. Earlier occurrences
     /// are kept: a later election can remove the reason why a cluster did not recover.
     void observe(Anomalies wanted);
-    /// Returns the cause of a violation, or null. Of several, it is the one that least accuses Kafka.
+    /// Returns the cause of a violation, or null. Of several, it is the one that least accuses
+    /// Kafka.
     const Occurrence* cause_of(const Violation& violation) const;
     const std::vector<Occurrence>& occurrences() const { return occurrences_; }
 

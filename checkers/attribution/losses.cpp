@@ -60,16 +60,21 @@ private:
     void add_records() {
         const Range offsets{loss_.begin, loss_.difference ? loss_.difference->end : Range().end};
         seen_.add({Anomaly::kLostWrite, Anomaly::kInconsistentOffsets, Anomaly::kPollSkip},
-                  {.partition = loss_.partition, .offsets = offsets, .leader_epochs = {-1, loss_.leader_epoch}}, cause_);
+                  {.partition = loss_.partition,
+                   .offsets = offsets,
+                   .leader_epochs = {-1, loss_.leader_epoch}},
+                  cause_);
     }
 
     void add_producers() {
         for (const Duplicate& each : seen_.duplicates()) {
-            if (takes(each.one) || takes(each.other) || has_bumped_epoch(each)) seen_.add(each, cause_);
+            if (takes(each.one) || takes(each.other) || has_bumped_epoch(each))
+                seen_.add(each, cause_);
         }
         for (const Reordering& each : seen_.reorderings()) {
             const bool is_lost_later = is_lost(each.later_at) && takes(each.later_at);
-            if (is_lost_later || (may_be_of_other_log(each) && takes(each.earlier_at))) seen_.add(each, cause_);
+            if (is_lost_later || (may_be_of_other_log(each) && takes(each.earlier_at)))
+                seen_.add(each, cause_);
         }
     }
 
@@ -77,15 +82,19 @@ private:
     /// unacknowledged batches again in a new epoch.
     bool has_bumped_epoch(const Duplicate& duplicate) const {
         const auto repeated = repeated_batch_of(ledger_, duplicate);
-        if (!repeated || !repeated->has_new_epoch() || repeated->again.written < cause_.event) return false;
+        if (!repeated || !repeated->has_new_epoch() || repeated->again.written < cause_.event)
+            return false;
         return std::ranges::any_of(ledger_.logs().written(), [&](const WrittenBatch& each) {
-            return each.producer_id == repeated->first.producer_id && each.producer_epoch == repeated->first.producer_epoch &&
-                   loss_.takes(ledger_.partition_name(each.partition), each.end() - 1, each.leader_epoch);
+            return each.producer_id == repeated->first.producer_id &&
+                   each.producer_epoch == repeated->first.producer_epoch &&
+                   loss_.takes(ledger_.partition_name(each.partition), each.end() - 1,
+                               each.leader_epoch);
         });
     }
 
     bool is_lost(const ledger::RecordLocation& location) const {
-        return location.written != kNoNumber && !ledger_.logs().written()[location.written].survives;
+        return location.written != kNoNumber &&
+               !ledger_.logs().written()[location.written].survives;
     }
 
     /// Returns true if the earlier record may be of a log that was lost: later records get the
@@ -102,17 +111,24 @@ private:
         const std::vector<WrittenBatch>& written = ledger_.logs().written();
         std::set<std::uint32_t> touched;
         for (const WrittenBatch& batch : written) {
-            const std::int64_t marker = batch.closed_by == kNoNumber ? Range().end : written[batch.closed_by].base;
-            const std::int64_t last = batch.survives ? std::max(batch.base, std::min(marker, loss_.begin)) : batch.end() - 1;
+            const std::int64_t marker =
+                batch.closed_by == kNoNumber ? Range().end : written[batch.closed_by].base;
+            const std::int64_t last = batch.survives
+                                          ? std::max(batch.base, std::min(marker, loss_.begin))
+                                          : batch.end() - 1;
             if (batch.part != ledger::TransactionPart::kRecords ||
-                !loss_.takes(ledger_.partition_name(batch.partition), last, batch.leader_epoch)) continue;
+                !loss_.takes(ledger_.partition_name(batch.partition), last, batch.leader_epoch))
+                continue;
             touched.insert(transaction_of(ledger_, batch));
             if (!batch.survives) continue;
-            seen_.add(kDirtyReads, {.partition = loss_.partition, .offsets = {batch.base, marker}}, cause_);
+            seen_.add(kDirtyReads, {.partition = loss_.partition, .offsets = {batch.base, marker}},
+                      cause_);
             if (batch.closed_by != kNoNumber) continue;
-            seen_.add({Anomaly::kOpenTransaction}, {.partition = loss_.partition, .offsets = Range::of(batch.base)}, cause_);
+            seen_.add({Anomaly::kOpenTransaction},
+                      {.partition = loss_.partition, .offsets = Range::of(batch.base)}, cause_);
             for (const PipelineSetup& pipeline : seen_.setup().pipelines) {
-                if (pipeline.output == topic_of(loss_.partition)) add_stuck_group(seen_, pipeline.group, cause_);
+                if (pipeline.output == topic_of(loss_.partition))
+                    add_stuck_group(seen_, pipeline.group, cause_);
             }
         }
         for (const std::uint32_t each : touched) add_broken_transaction(seen_, each, cause_);
@@ -123,17 +139,24 @@ private:
         for (const Incident* each : seen_.incidents()) {
             if (ledger_.partition_name(each->partition) != loss_.partition) continue;
             const bool is_among_lost = each->last >= loss_.begin && each->first < end_;
-            const auto is_after_loss = [&](const Reset& reset) { return loss_.elected_at < reset.event; };
-            if (is_among_lost || std::ranges::any_of(resets_before(*each, ledger_), is_after_loss)) seen_.add(*each, cause_);
+            const auto is_after_loss = [&](const Reset& reset) {
+                return loss_.elected_at < reset.event;
+            };
+            if (is_among_lost || std::ranges::any_of(resets_before(*each, ledger_), is_after_loss))
+                seen_.add(*each, cause_);
         }
         // A fold has the lost inputs from the time on at which they were read.
-        seen_.add({Anomaly::kWrongResult}, {.partition = loss_.partition}, {std::min(first_write_, cause_.event), cause_.text});
+        seen_.add({Anomaly::kWrongResult}, {.partition = loss_.partition},
+                  {std::min(first_write_, cause_.event), cause_.text});
         for (const ledger::ReadSpan& each : ledger_.read_spans().all()) {
             // It has passed the offsets when they had no records for it.
-            const bool has_moved = !each.deliveries.empty() && each.deliveries.back().event > loss_.elected_at;
+            const bool has_moved =
+                !each.deliveries.empty() && each.deliveries.back().event > loss_.elected_at;
             if (each.over != kNoEvent || (has_moved && !each.is_of_group())) continue;
             seen_.add({Anomaly::kConsumerBehind},
-                      {.partition = loss_.partition, .offsets = {loss_.begin, loss_.end}, .client = ledger_.read_spans().reader_name(each.reader)},
+                      {.partition = loss_.partition,
+                       .offsets = {loss_.begin, loss_.end},
+                       .client = ledger_.read_spans().reader_name(each.reader)},
                       cause_);
         }
     }
@@ -153,18 +176,25 @@ private:
     void add_assignments(std::uint32_t group) {
         for (const ledger::ReadSpan& each : ledger_.read_spans().all()) {
             const sim::EventId over = each.over == kNoEvent ? kEndOfRun : each.over;
-            if (group == kNoNumber || each.group != group || each.assigned > last_event_ || over < cause_.event) continue;
-            seen_.add({Anomaly::kTwoOwners, Anomaly::kCommitRegression, Anomaly::kRepeatedProcessing, Anomaly::kWrongResult},
-                      {.partition = ledger_.partition_name(each.partition), .group = ledger_.group_name(group)}, cause_, over);
+            if (group == kNoNumber || each.group != group || each.assigned > last_event_ ||
+                over < cause_.event)
+                continue;
+            seen_.add({Anomaly::kTwoOwners, Anomaly::kCommitRegression,
+                       Anomaly::kRepeatedProcessing, Anomaly::kWrongResult},
+                      {.partition = ledger_.partition_name(each.partition),
+                       .group = ledger_.group_name(group)},
+                      cause_, over);
         }
     }
 
     void add_commits(std::uint32_t own) {
-        ledger_.commits().for_each([&](std::uint32_t group, std::uint32_t partition, const ledger::Commits::OfPartition& commits) {
+        ledger_.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
+                                       const ledger::Commits::OfPartition& commits) {
             if (group != own) return;
             std::int64_t highest = -1;
             for (const ledger::CommittedOffset& each : commits.written) {
-                if (loss_.takes(loss_.partition, each.written_at, each.coordinator_epoch)) highest = std::max(highest, each.offset);
+                if (loss_.takes(loss_.partition, each.written_at, each.coordinator_epoch))
+                    highest = std::max(highest, each.offset);
             }
             for (const ledger::CommitRequest& each : commits.requests) {
                 if (each.transaction == kNoNumber || each.began > last_event_) continue;
@@ -176,19 +206,24 @@ private:
                 seen_.add({Anomaly::kTornTransaction}, std::move(scope), cause_);
             }
             if (highest < 0) return;
-            Scope scope{.partition = ledger_.partition_name(partition), .group = ledger_.group_name(group)};
+            Scope scope{.partition = ledger_.partition_name(partition),
+                        .group = ledger_.group_name(group)};
             seen_.add({Anomaly::kWrongResult}, scope, cause_);
             scope.offsets = {-1, highest};
-            seen_.add(kProcessing | Anomalies{Anomaly::kCommitRegression, Anomaly::kStaleOffsetFetch}, std::move(scope), cause_);
+            seen_.add(
+                kProcessing | Anomalies{Anomaly::kCommitRegression, Anomaly::kStaleOffsetFetch},
+                std::move(scope), cause_);
         });
     }
 
     /// The coordinator goes on from an older state, and gives out epochs a second time.
     void add_transactional_ids() {
-        for (const auto& [id, partitions] : seen_.run().white_box().transactions().partitions_by_id()) {
+        for (const auto& [id, partitions] :
+             seen_.run().white_box().transactions().partitions_by_id()) {
             if (seen_.run().state_partition_of(id) != loss_.partition) continue;
             seen_.add(kTransactionInvariants, {.transactional_id = id}, cause_);
-            add_broken_transactions(seen_, id, std::min(first_write_, cause_.event), kEndOfRun, cause_);
+            add_broken_transactions(seen_, id, std::min(first_write_, cause_.event), kEndOfRun,
+                                    cause_);
             add_stuck_transaction(seen_, id, cause_);
         }
         for (const FalseAcknowledgement& each : false_acknowledgements(seen_)) {
@@ -196,7 +231,10 @@ private:
             if (!each.is_of_other_producer || transaction == kNoNumber) continue;
             const std::string& id = ledger_.word(ledger_.transactions().all()[transaction].id);
             if (seen_.run().state_partition_of(id) != loss_.partition) continue;
-            add_false_acknowledgement(seen_, each.send, {cause_.event, "its producer got the epoch of an earlier one, since " + cause_.text});
+            add_false_acknowledgement(
+                seen_, each.send,
+                {cause_.event,
+                 "its producer got the epoch of an earlier one, since " + cause_.text});
         }
     }
 
@@ -216,10 +254,16 @@ void add_low_stable_offset(Observation& seen, UndetectedDivergence::Cause cause)
         const ReplicaShadow* log = log_of_leader(seen, reader.partition);
         if (!log || !reader.consumer.reads_committed) continue;
         const std::int32_t leader = *seen.losses().in_force(reader.partition)->leader;
-        const auto* difference = seen.run().white_box().differences().find(*seen.losses().logs_of(reader.partition), leader);
-        if (!difference || difference->cause != cause || reader.next > std::max(difference->end, log->log_start)) continue;
-        seen.add({Anomaly::kConsumerBehind}, {.partition = reader.partition, .client = reader.consumer.name},
-                 {difference->since, fmt::format("{}, the leader of {}, may lack a marker: {}", seen.setup().node_name(leader), reader.partition, to_string(cause))});
+        const auto* difference = seen.run().white_box().differences().find(
+            *seen.losses().logs_of(reader.partition), leader);
+        if (!difference || difference->cause != cause ||
+            reader.next > std::max(difference->end, log->log_start))
+            continue;
+        seen.add({Anomaly::kConsumerBehind},
+                 {.partition = reader.partition, .client = reader.consumer.name},
+                 {difference->since,
+                  fmt::format("{}, the leader of {}, may lack a marker: {}",
+                              seen.setup().node_name(leader), reader.partition, to_string(cause))});
     }
 }
 
@@ -238,18 +282,23 @@ void add_losses(Observation& seen, Loss::Cause cause) {
 
 void add_divergence(Observation& seen, UndetectedDivergence::Cause cause) {
     for (const Loss& loss : seen.losses().losses()) {
-        if (loss.difference && loss.difference->cause == cause) add_loss(seen, loss, cause_of(loss));
+        if (loss.difference && loss.difference->cause == cause)
+            add_loss(seen, loss, cause_of(loss));
     }
     for (const std::string& partition : seen.run().partitions()) {
-        const UndetectedDivergence* first = seen.run().white_box().differences().first_in(partition);
+        const UndetectedDivergence* first =
+            seen.run().white_box().differences().first_in(partition);
         if (!first || first->cause != cause) continue;
-        seen.add(kTransactionInvariants | Anomalies{Anomaly::kReplicaInvariant}, {.partition = partition},
-                 {first->since, fmt::format("a replica of {} may differ from the others: {}", partition, to_string(cause))});
+        seen.add(kTransactionInvariants | Anomalies{Anomaly::kReplicaInvariant},
+                 {.partition = partition},
+                 {first->since, fmt::format("a replica of {} may differ from the others: {}",
+                                            partition, to_string(cause))});
     }
     if (seen.wants({Anomaly::kConsumerBehind})) add_low_stable_offset(seen, cause);
 }
 
-bool is_taken_by_loss(const Observation& seen, std::string_view partition, std::int64_t offset, std::int32_t leader_epoch) {
+bool is_taken_by_loss(const Observation& seen, std::string_view partition, std::int64_t offset,
+                      std::int32_t leader_epoch) {
     return std::ranges::any_of(seen.losses().losses(), [&](const Loss& loss) {
         return loss.is_legal() && loss.takes(partition, offset, leader_epoch);
     });

@@ -9,9 +9,9 @@ namespace assize::checkers {
 
 inline constexpr Anomalies kOfLosses =
     kOfBrokenTransactions | kStuckClients | kTransactionInvariants |
-    Anomalies{Anomaly::kLostWrite, Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite,
-              Anomaly::kInconsistentOffsets, Anomaly::kPollSkip, Anomaly::kCommitRegression,
-              Anomaly::kStaleOffsetFetch, Anomaly::kTwoOwners};
+    Anomalies{Anomaly::kLostWrite,           Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite,
+              Anomaly::kInconsistentOffsets, Anomaly::kPollSkip,       Anomaly::kCommitRegression,
+              Anomaly::kStaleOffsetFetch,    Anomaly::kTwoOwners};
 inline constexpr Anomalies kOfDivergence = kOfLosses | Anomalies{Anomaly::kReplicaInvariant};
 
 /// The records are gone. That affects their producers, readers and transactions, or, in an internal
@@ -24,6 +24,7 @@ void add_losses(Observation& seen, Loss::Cause cause);
 void add_divergence(Observation& seen, UndetectedDivergence::Cause cause);
 
 /// Returns true if a loss with a known cause takes the record at an offset, written in that epoch.
-bool is_taken_by_loss(const Observation& seen, std::string_view partition, std::int64_t offset, std::int32_t leader_epoch);
+bool is_taken_by_loss(const Observation& seen, std::string_view partition, std::int64_t offset,
+                      std::int32_t leader_epoch);
 
 }  // namespace assize::checkers

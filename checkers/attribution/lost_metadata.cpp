@@ -5,13 +5,15 @@
 namespace assize::checkers {
 
 void add_lost_metadata(Observation& seen, const std::string& how) {
-    const Cause cause{seen.run().white_box().quorum().metadata_lost()->seen_at, "committed metadata was lost: " + how};
+    const Cause cause{seen.run().white_box().quorum().metadata_lost()->seen_at,
+                      "committed metadata was lost: " + how};
     seen.add(kOfLostDecisions, {}, cause);
     add_losses(seen, Loss::Cause::kMetadataLost);
     for (const Loss& loss : seen.losses().losses()) {
         // Clients may change between two logs of one name.
         if (loss.cause != Loss::Cause::kMetadataLost) continue;
-        seen.add({Anomaly::kNonmonotonicPoll, Anomaly::kCommitRegression}, {.partition = loss.partition}, {loss.elected_at, loss.cause_in_words()});
+        seen.add({Anomaly::kNonmonotonicPoll, Anomaly::kCommitRegression},
+                 {.partition = loss.partition}, {loss.elected_at, loss.cause_in_words()});
     }
     // The blocks of producer ids are in the metadata, too.
     const Cause same_id{cause.event, "its producer got the id of another one, since " + cause.text};

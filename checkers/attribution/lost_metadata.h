@@ -11,8 +11,10 @@ namespace assize::checkers {
 /// All decisions of the lost controllers are void: ISRs, leader epochs, broker epochs.
 inline constexpr Anomalies kOfLostDecisions =
     kStuckClients | kTransactionInvariants |
-    Anomalies{Anomaly::kLostMetadata, Anomaly::kRoleInvariant, Anomaly::kReplicaInvariant, Anomaly::kNoRecovery};
-inline constexpr Anomalies kOfLostMetadata = kOfLostDecisions | kOfLosses | Anomalies{Anomaly::kNonmonotonicPoll};
+    Anomalies{Anomaly::kLostMetadata, Anomaly::kRoleInvariant, Anomaly::kReplicaInvariant,
+              Anomaly::kNoRecovery};
+inline constexpr Anomalies kOfLostMetadata =
+    kOfLostDecisions | kOfLosses | Anomalies{Anomaly::kNonmonotonicPoll};
 
 /// Requires: KraftChecker::metadata_lost(). `how` completes "committed metadata was lost: ".
 void add_lost_metadata(Observation& seen, const std::string& how);

@@ -37,7 +37,8 @@ std::set<std::string> Observation::groups() const {
 
 const std::vector<Duplicate>& Observation::duplicates() {
     if (duplicates_) return *duplicates_;
-    return duplicates_.emplace(wants({Anomaly::kDuplicateWrite}) ? find_duplicates(ledger()) : std::vector<Duplicate>());
+    return duplicates_.emplace(wants({Anomaly::kDuplicateWrite}) ? find_duplicates(ledger())
+                                                                 : std::vector<Duplicate>());
 }
 
 const std::vector<Reordering>& Observation::reorderings() {
@@ -52,12 +53,14 @@ const std::vector<Reordering>& Observation::reorderings() {
 
 const std::vector<Regress>& Observation::regressions() {
     if (regressions_) return *regressions_;
-    return regressions_.emplace(wants({Anomaly::kCommitRegression}) ? find_regressions(run()) : std::vector<Regress>());
+    return regressions_.emplace(wants({Anomaly::kCommitRegression}) ? find_regressions(run())
+                                                                    : std::vector<Regress>());
 }
 
 std::vector<const GroupDelivery::Part*> Observation::parts() const {
     std::vector<const GroupDelivery::Part*> all;
-    if (!wants(kProcessing | Anomalies{Anomaly::kWrongResult, Anomaly::kConsumerBehind})) return all;
+    if (!wants(kProcessing | Anomalies{Anomaly::kWrongResult, Anomaly::kConsumerBehind}))
+        return all;
     for (const GroupDelivery::Part& part : sources_.groups.parts(run())) all.push_back(&part);
     return all;
 }

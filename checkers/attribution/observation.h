@@ -30,16 +30,19 @@ struct Caveat {
 };
 
 // Anomalies that many causes have in common.
-inline constexpr Anomalies kDirtyReads{Anomaly::kAbortedRead, Anomaly::kUncommittedRead, Anomaly::kUnstableRead};
+inline constexpr Anomalies kDirtyReads{Anomaly::kAbortedRead, Anomaly::kUncommittedRead,
+                                       Anomaly::kUnstableRead};
 inline constexpr Anomalies kProcessing{Anomaly::kRepeatedProcessing, Anomaly::kSkippedProcessing};
-inline constexpr Anomalies kTransactionInvariants{Anomaly::kTransactionInvariant, Anomaly::kUnverifiedWrite};
+inline constexpr Anomalies kTransactionInvariants{Anomaly::kTransactionInvariant,
+                                                  Anomaly::kUnverifiedWrite};
 inline constexpr Anomalies kStuckGroup{Anomaly::kConsumerBehind, Anomaly::kUnstableGroup};
 inline constexpr Anomalies kStuckClients = kStuckGroup | Anomalies{Anomaly::kOpenTransaction};
 
 /// The view of a run that a caveat gets, and the occurrences that it adds.
 ///
 /// An observation looks for causes of the `wanted` anomalies only. While the run goes on, these are
-/// invariants and kNoRecovery; code that needs the final state of the ledger must ask wants() first.
+/// invariants and kNoRecovery; code that needs the final state of the ledger must ask wants()
+/// first.
 class Observation {
 public:
     /// The parts of the checkers that caveats read.
@@ -62,9 +65,13 @@ public:
     void add(Anomalies explains, Scope scope, Cause cause, sim::EventId until = kEndOfRun);
     /// Adds one that covers only the records or clients of a violation.
     void add(const Violation& violation, Cause cause);
-    void add(const Incident& incident, Cause cause) { add(violation_of(incident, run()), std::move(cause)); }
+    void add(const Incident& incident, Cause cause) {
+        add(violation_of(incident, run()), std::move(cause));
+    }
     template <class Found>
-    void add(const Found& found, Cause cause) { add(violation_of(found, ledger()), std::move(cause)); }
+    void add(const Found& found, Cause cause) {
+        add(violation_of(found, ledger()), std::move(cause));
+    }
 
     const RunState& run() const { return sources_.run; }
     const RunConfig& setup() const { return run().setup(); }

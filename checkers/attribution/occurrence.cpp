@@ -13,19 +13,22 @@ bool covers(const Range& touched, const Range& violated) {
 }
 
 bool covers(const Scope& touched, const Scope& violated) {
-    return covers(touched.offsets, violated.offsets) && covers(touched.partition, violated.partition) &&
+    return covers(touched.offsets, violated.offsets) &&
+           covers(touched.partition, violated.partition) &&
            covers(touched.leader_epochs, violated.leader_epochs) &&
            (covers(touched.client, violated.client) || touched.client == violated.peer) &&
            covers(touched.group, violated.group) &&
            covers(touched.transactional_id, violated.transactional_id) &&
-           covers(touched.transactions, violated.transactions) && covers(touched.node, violated.node);
+           covers(touched.transactions, violated.transactions) &&
+           covers(touched.node, violated.node);
 }
 
 }  // namespace
 
 bool explains(const Occurrence& occurrence, const Violation& violation) {
-    return occurrence.explains.contains(violation.anomaly) && occurrence.cause.event <= violation.at &&
-           violation.at <= occurrence.until && covers(occurrence.scope, violation.scope);
+    return occurrence.explains.contains(violation.anomaly) &&
+           occurrence.cause.event <= violation.at && violation.at <= occurrence.until &&
+           covers(occurrence.scope, violation.scope);
 }
 
 }  // namespace assize::checkers

@@ -7,17 +7,22 @@ namespace assize::checkers {
 std::vector<Reset> resets_before(const Incident& incident, const ledger::Ledger& ledger) {
     std::vector<Reset> resets;
     if (incident.anomaly != GroupAnomaly::kRepeated) return resets;
-    if (incident.kind == CauseKind::kPositionSetBack && incident.position_by == model::PositionReason::kReset) {
+    if (incident.kind == CauseKind::kPositionSetBack &&
+        incident.position_by == model::PositionReason::kReset) {
         resets.push_back({incident.other, incident.began});
     }
-    const sim::EventId since = incident.request ? std::min(incident.request->began, incident.processed) : incident.processed;
+    const sim::EventId since = incident.request
+                                   ? std::min(incident.request->began, incident.processed)
+                                   : incident.processed;
     for (const ledger::ReadSpan& read_span : ledger.read_spans().all()) {
-        if (read_span.group != incident.group || read_span.partition != incident.partition) continue;
+        if (read_span.group != incident.group || read_span.partition != incident.partition)
+            continue;
         const bool is_same = incident.other && incident.other->reader == read_span.reader;
         if (!is_same && incident.kind != CauseKind::kOffsetWentBack) continue;
         for (const ledger::ReadSpan::Turn& turn : read_span.turns) {
             const bool is_meanwhile = since < turn.event && turn.event < incident.began;
-            if (turn.reason == model::PositionReason::kReset && is_meanwhile && turn.position <= incident.began_at) {
+            if (turn.reason == model::PositionReason::kReset && is_meanwhile &&
+                turn.position <= incident.began_at) {
                 resets.push_back({&read_span, turn.event});
             }
         }
@@ -44,21 +49,25 @@ const ledger::Logs::Deletion* deletion_before_reset(const Incident& incident, co
         incident.last >= run.deleted_below(ledger.partition_name(incident.partition))) {
         return nullptr;
     }
-    const auto* deletion = ledger.logs().partitions()[incident.partition].deletion_of(incident.last);
+    const auto* deletion =
+        ledger.logs().partitions()[incident.partition].deletion_of(incident.last);
     return deletion && deletion->event < incident.began ? deletion : nullptr;
 }
 
 bool resets_to_latest(const Observation& seen, const ledger::ReadSpan* read_span) {
     if (!read_span) return false;
-    const ConsumerSetup* consumer = seen.setup().consumer(seen.ledger().read_spans().reader_name(read_span->reader));
+    const ConsumerSetup* consumer =
+        seen.setup().consumer(seen.ledger().read_spans().reader_name(read_span->reader));
     return consumer && !consumer->from_earliest;
 }
 
 void add_withdrawals(Observation& seen, Withdrawals::Reason reason, const std::string& what) {
     for (const Withdrawals::Withdrawal& each : seen.trackers().withdrawals.all()) {
         if (each.reason != reason) continue;
-        seen.add({Anomaly::kTwoOwners}, {.partition = each.partition, .client = each.consumer, .group = each.group},
-                 {each.from, each.consumer + " " + what}, each.until == ledger::kNoEvent ? kEndOfRun : each.until);
+        seen.add({Anomaly::kTwoOwners},
+                 {.partition = each.partition, .client = each.consumer, .group = each.group},
+                 {each.from, each.consumer + " " + what},
+                 each.until == ledger::kNoEvent ? kEndOfRun : each.until);
     }
 }
 

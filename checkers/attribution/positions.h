@@ -25,7 +25,8 @@ const ledger::CommittedOffset* setback_of(const Incident& incident, const ledger
 /// Returns the due deletion of the records, if the position was reset after it. Otherwise null.
 const ledger::Logs::Deletion* deletion_before_reset(const Incident& incident, const RunState& run);
 
-/// Returns true if the consumer of a read span has auto.offset.reset=latest. `read_span` may be null.
+/// Returns true if the consumer of a read span has auto.offset.reset=latest. `read_span` may be
+/// null.
 bool resets_to_latest(const Observation& seen, const ledger::ReadSpan* read_span);
 
 /// Adds the second owners of partitions that were withdrawn for one reason. `what` follows the name

@@ -19,7 +19,8 @@ using ledger::WrittenBatch;
 
 /// Returns why a log had no state of the producer when it took a batch, if it had none. A batch
 /// that was truncated later counts, too: until then its log refuses the earlier ones.
-std::optional<NoState> why_no_state(const Ledger& ledger, const std::vector<WrittenBatch>& own, const WrittenBatch& batch) {
+std::optional<NoState> why_no_state(const Ledger& ledger, const std::vector<WrittenBatch>& own,
+                                    const WrittenBatch& batch) {
     const ledger::Logs& logs = ledger.logs();
     const WrittenBatch* last = nullptr;
     for (const WrittenBatch& each : own) {
@@ -28,19 +29,23 @@ std::optional<NoState> why_no_state(const Ledger& ledger, const std::vector<Writ
         if (each.base < batch.base && is_in_log && (!last || last->base < each.base)) last = &each;
     }
     if (!last) return NoState::kFirstBatch;
-    const bool follows = last->producer_epoch == batch.producer_epoch && last->base_sequence + last->count == batch.base_sequence;
+    const bool follows = last->producer_epoch == batch.producer_epoch &&
+                         last->base_sequence + last->count == batch.base_sequence;
     if (follows) return std::nullopt;
     const auto* deletion = logs.partitions()[batch.partition].deletion_of(last->base);
     if (deletion && deletion->event < batch.written) return NoState::kDeleted;
     const bool was_truncated = std::ranges::any_of(own, [&](const WrittenBatch& each) {
         const bool was_cut = !each.survives && each.cut != kNoEvent && each.cut < batch.written;
-        return was_cut && each.base > last->base && logs.was_cleaned(batch.partition, last->base, each.cut);
+        return was_cut && each.base > last->base &&
+               logs.was_cleaned(batch.partition, last->base, each.cut);
     });
     return was_truncated ? std::optional(NoState::kTruncated) : std::nullopt;
 }
 
-/// Returns the append at which a log took a batch in the epoch of `like` out of turn, for that reason.
-sim::EventId overtaking_in_epoch_of(const Ledger& ledger, const WrittenBatch& like, NoState reason) {
+/// Returns the append at which a log took a batch in the epoch of `like` out of turn, for that
+/// reason.
+sim::EventId overtaking_in_epoch_of(const Ledger& ledger, const WrittenBatch& like,
+                                    NoState reason) {
     const std::vector<WrittenBatch> own = batches_like(ledger, like);
     for (const WrittenBatch& each : own) {
         const bool is_later = each.producer_epoch == like.producer_epoch && each.base_sequence > 0;
@@ -90,10 +95,12 @@ bool are_of_two_producers(const Ledger& ledger, SendRef earlier, SendRef later) 
 }  // namespace
 
 std::optional<RepeatedBatch> repeated_batch_of(const Ledger& ledger, const Duplicate& duplicate) {
-    if (duplicate.one.written == kNoNumber || duplicate.other.written == kNoNumber) return std::nullopt;
+    if (duplicate.one.written == kNoNumber || duplicate.other.written == kNoNumber)
+        return std::nullopt;
     // The batches are in the order of their appends.
     const auto [first, again] = std::minmax(duplicate.one.written, duplicate.other.written);
-    const RepeatedBatch repeated{duplicate, ledger.logs().written()[first], ledger.logs().written()[again]};
+    const RepeatedBatch repeated{duplicate, ledger.logs().written()[first],
+                                 ledger.logs().written()[again]};
     return repeated.first.producer_id < 0 ? std::nullopt : std::optional(repeated);
 }
 
@@ -114,7 +121,8 @@ std::vector<RepeatedBatch> batches_in_new_epoch(Observation& seen) {
 }
 
 void add_epoch_bump(Observation& seen, const RepeatedBatch& repeated, const Cause& why) {
-    seen.add(repeated.duplicate, {why.event, why.text + ", so the producer sent the record again in a new epoch"});
+    seen.add(repeated.duplicate,
+             {why.event, why.text + ", so the producer sent the record again in a new epoch"});
 }
 
 std::vector<ledger::OutOfOrder> refusals_of(const Ledger& ledger, const RepeatedBatch& repeated) {
@@ -123,8 +131,10 @@ std::vector<ledger::OutOfOrder> refusals_of(const Ledger& ledger, const Repeated
     const auto& sent = ledger.sends().batches();
     const ledger::SentBatch& own = sent[repeated.first.sent];
     for (const ledger::OutOfOrder& each : ledger.sends().out_of_order()) {
-        const bool is_meanwhile = own.first_sent < each.event && each.event < repeated.again.written;
-        const bool is_same = sent[each.batch].producer == own.producer && sent[each.batch].partition == own.partition;
+        const bool is_meanwhile =
+            own.first_sent < each.event && each.event < repeated.again.written;
+        const bool is_same = sent[each.batch].producer == own.producer &&
+                             sent[each.batch].partition == own.partition;
         if (is_meanwhile && is_same) refusals.push_back(each);
     }
     return refusals;
@@ -137,10 +147,12 @@ std::vector<WrittenBatch> batches_like(const Ledger& ledger, const WrittenBatch&
     return own;
 }
 
-std::ptrdiff_t count_unanswered(const Ledger& ledger, const WrittenBatch& like, sim::EventId before) {
+std::ptrdiff_t count_unanswered(const Ledger& ledger, const WrittenBatch& like,
+                                sim::EventId before) {
     return std::ranges::count_if(ledger.logs().written(), [&](const WrittenBatch& each) {
         if (!each.shares_sequence_with(like) || before < each.written) return false;
-        const sim::EventId ended = each.sent == kNoNumber ? kNoEvent : ledger.sends().batches()[each.sent].ended;
+        const sim::EventId ended =
+            each.sent == kNoNumber ? kNoEvent : ledger.sends().batches()[each.sent].ended;
         return ended == kNoEvent || before < ended;
     });
 }
@@ -166,10 +178,12 @@ void add_overtaking(Observation& seen, NoState reason, const std::string& text) 
     for (const Reordering& each : seen.reorderings()) {
         // The log knows transactional producers before their first batch.
         const ProducerSetup* producer = seen.setup().producer(producer_of(ledger, each.earlier));
-        if (!producer || !producer->enable_idempotence || !producer->transactional_id.empty()) continue;
+        if (!producer || !producer->enable_idempotence || !producer->transactional_id.empty())
+            continue;
         sim::EventId overtook = kNoEvent;
         if (each.later_at.written != kNoNumber) {
-            overtook = overtaking_in_epoch_of(ledger, ledger.logs().written()[each.later_at.written], reason);
+            overtook = overtaking_in_epoch_of(
+                ledger, ledger.logs().written()[each.later_at.written], reason);
         }
         if (overtook != kNoEvent) seen.add(each, {overtook, text});
     }
@@ -177,7 +191,9 @@ void add_overtaking(Observation& seen, NoState reason, const std::string& text) 
 
 std::vector<FalseAcknowledgement> false_acknowledgements(const Observation& seen) {
     std::vector<FalseAcknowledgement> all;
-    if (!seen.wants(kOfBrokenTransactions | Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets})) return all;
+    if (!seen.wants(kOfBrokenTransactions |
+                    Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets}))
+        return all;
     const Ledger& ledger = seen.ledger();
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
@@ -185,9 +201,11 @@ std::vector<FalseAcknowledgement> false_acknowledgements(const Observation& seen
             const ledger::Send& send = sends[ref.number];
             const ledger::SentBatch* batch = ledger.sends().batch_of(ref);
             if (!send.ok() || !batch || batch->producer_id < 0) continue;
-            if (location_of(ledger, ref, send.partition, send.offset).written != kNoNumber) continue;
+            if (location_of(ledger, ref, send.partition, send.offset).written != kNoNumber)
+                continue;
             const auto original = find_original(ledger, send);
-            all.push_back({ref, original.value_or(SendRef()), original && are_of_two_producers(ledger, *original, ref)});
+            all.push_back({ref, original.value_or(SendRef()),
+                           original && are_of_two_producers(ledger, *original, ref)});
         }
     }
     return all;
@@ -195,7 +213,8 @@ std::vector<FalseAcknowledgement> false_acknowledgements(const Observation& seen
 
 void add_false_acknowledgement(Observation& seen, SendRef send, const Cause& cause) {
     const ledger::Send& known = seen.ledger().sends().at(send);
-    Scope scope = scope_of(seen.ledger(), send, {.partition = known.partition, .offset = known.offset});
+    Scope scope =
+        scope_of(seen.ledger(), send, {.partition = known.partition, .offset = known.offset});
     scope.leader_epochs = {};
     // It may have been written elsewhere before, and truncated.
     for (const ledger::RecordLocation& each : seen.ledger().record_index().locations_of(send)) {

@@ -1,8 +1,8 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -20,10 +20,12 @@ struct RepeatedBatch {
     const ledger::WrittenBatch& again;
 
     bool has_new_epoch() const {
-        return first.producer_id != again.producer_id || first.producer_epoch != again.producer_epoch;
+        return first.producer_id != again.producer_id ||
+               first.producer_epoch != again.producer_epoch;
     }
 };
-std::optional<RepeatedBatch> repeated_batch_of(const ledger::Ledger& ledger, const Duplicate& duplicate);
+std::optional<RepeatedBatch> repeated_batch_of(const ledger::Ledger& ledger,
+                                               const Duplicate& duplicate);
 std::vector<RepeatedBatch> repeated_batches(Observation& seen);
 /// Returns those that a log cannot recognise, since it knows duplicates only within one epoch.
 std::vector<RepeatedBatch> batches_in_new_epoch(Observation& seen);
@@ -32,11 +34,14 @@ void add_epoch_bump(Observation& seen, const RepeatedBatch& repeated, const Caus
 
 /// Returns the attempts of that producer and partition that were out of order before the second
 /// append, since the batch was first sent: a paused leader may write the first copy late.
-std::vector<ledger::OutOfOrder> refusals_of(const ledger::Ledger& ledger, const RepeatedBatch& repeated);
+std::vector<ledger::OutOfOrder> refusals_of(const ledger::Ledger& ledger,
+                                            const RepeatedBatch& repeated);
 /// Returns the batches with the same partition and producer id.
-std::vector<ledger::WrittenBatch> batches_like(const ledger::Ledger& ledger, const ledger::WrittenBatch& like);
+std::vector<ledger::WrittenBatch> batches_like(const ledger::Ledger& ledger,
+                                               const ledger::WrittenBatch& like);
 /// Returns how many of these were written, but not acknowledged before the event.
-std::ptrdiff_t count_unanswered(const ledger::Ledger& ledger, const ledger::WrittenBatch& like, sim::EventId before);
+std::ptrdiff_t count_unanswered(const ledger::Ledger& ledger, const ledger::WrittenBatch& like,
+                                sim::EventId before);
 /// Returns true if two producers have used the id.
 bool is_id_shared(const ledger::Ledger& ledger, std::int64_t producer_id);
 

@@ -16,10 +16,12 @@ void add_stuck_client(Observation& seen, const std::string& client, const Cause&
     if (consumer && consumer->membership) add_stuck_group(seen, consumer->membership->group, cause);
 }
 
-void add_stuck_transaction(Observation& seen, const std::string& transactional_id, const Cause& cause) {
+void add_stuck_transaction(Observation& seen, const std::string& transactional_id,
+                           const Cause& cause) {
     seen.add({Anomaly::kOpenTransaction}, {.transactional_id = transactional_id}, cause);
     for (const ProducerSetup& producer : seen.setup().producers) {
-        if (producer.transactional_id == transactional_id) add_stuck_client(seen, producer.name, cause);
+        if (producer.transactional_id == transactional_id)
+            add_stuck_client(seen, producer.name, cause);
     }
 }
 
@@ -28,11 +30,13 @@ void add_unwritable(Observation& seen, const std::string& partition, const Cause
     for (const std::string& group : seen.groups()) {
         const PipelineSetup* pipeline = seen.setup().pipeline(group);
         const bool has_results = pipeline && pipeline->output == topic_of(partition);
-        if (has_results || seen.run().offsets_partition_of(group) == partition) add_stuck_group(seen, group, cause);
+        if (has_results || seen.run().offsets_partition_of(group) == partition)
+            add_stuck_group(seen, group, cause);
     }
     auto partitions_by_id = seen.run().white_box().transactions().partitions_by_id();
     for (const ProducerSetup& producer : seen.setup().producers) {
-        if (!producer.transactional_id.empty()) partitions_by_id.try_emplace(producer.transactional_id);
+        if (!producer.transactional_id.empty())
+            partitions_by_id.try_emplace(producer.transactional_id);
     }
     for (const auto& [id, partitions] : partitions_by_id) {
         if (partitions.contains(partition) || seen.run().state_partition_of(id) == partition) {
@@ -52,16 +56,19 @@ void add_stuck_node(Observation& seen, const std::string& node, const Cause& cau
     const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == node; };
     for (const std::string& partition : seen.run().partitions()) {
         const LossOracle::PartitionState* state = seen.losses().in_force(partition);
-        if (state && std::ranges::any_of(state->replicas, is_it)) add_impaired(seen, partition, cause);
+        if (state && std::ranges::any_of(state->replicas, is_it))
+            add_impaired(seen, partition, cause);
     }
 }
 
 const ReplicaShadow* log_of_leader(const Observation& seen, std::string_view partition) {
     const LossOracle::PartitionState* state = seen.losses().in_force(partition);
-    return state && state->leader ? seen.losses().logs_of(partition)->find(*state->leader) : nullptr;
+    return state && state->leader ? seen.losses().logs_of(partition)->find(*state->leader)
+                                  : nullptr;
 }
 
-bool are_followers_stuck_from(const Observation& seen, std::string_view partition, std::int64_t offset) {
+bool are_followers_stuck_from(const Observation& seen, std::string_view partition,
+                              std::int64_t offset) {
     const ReplicaShadow* leader = log_of_leader(seen, partition);
     if (!leader || offset >= leader->end) return false;
     const LossOracle::PartitionState& state = *seen.losses().in_force(partition);
@@ -84,12 +91,14 @@ std::vector<Reader> readers_at_end(const Observation& seen) {
     return readers;
 }
 
-std::vector<std::string> brokers_awaited_by(const Observation& seen, const ConsumerSetup& consumer) {
+std::vector<std::string> brokers_awaited_by(const Observation& seen,
+                                            const ConsumerSetup& consumer) {
     std::vector<std::string> down;
     const auto final_check = seen.run().healing().final_check_began;
     const std::int64_t host = seen.processes().find(consumer.name).host;
     const bool is_worker = seen.setup().producer(consumer.name) != nullptr;
-    if (!final_check || seen.trackers().metadata_answers.has_answered_since(host, is_worker, *final_check)) {
+    if (!final_check ||
+        seen.trackers().metadata_answers.has_answered_since(host, is_worker, *final_check)) {
         return down;
     }
     for (const NodeSetup& node : seen.setup().nodes) {

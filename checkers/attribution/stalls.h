@@ -15,8 +15,10 @@ namespace assize::checkers {
 void add_stuck_group(Observation& seen, const std::string& group, const Cause& cause);
 /// A client makes no progress, and neither does its group.
 void add_stuck_client(Observation& seen, const std::string& client, const Cause& cause);
-/// The transaction of an id does not end. Pipelines wait for it, if it has their offsets or results.
-void add_stuck_transaction(Observation& seen, const std::string& transactional_id, const Cause& cause);
+/// The transaction of an id does not end. Pipelines wait for it, if it has their offsets or
+/// results.
+void add_stuck_transaction(Observation& seen, const std::string& transactional_id,
+                           const Cause& cause);
 /// A partition commits no more records: the groups, transactions and pipelines that write to it are
 /// stuck.
 void add_unwritable(Observation& seen, const std::string& partition, const Cause& cause);
@@ -29,7 +31,8 @@ void add_stuck_node(Observation& seen, const std::string& node, const Cause& cau
 const ReplicaShadow* log_of_leader(const Observation& seen, std::string_view partition);
 /// Returns true if the running replicas outside of the ISR are short of the leader's end, and all
 /// have come to `offset`.
-bool are_followers_stuck_from(const Observation& seen, std::string_view partition, std::int64_t offset);
+bool are_followers_stuck_from(const Observation& seen, std::string_view partition,
+                              std::int64_t offset);
 
 /// A consumer at the end of a run.
 struct Reader {

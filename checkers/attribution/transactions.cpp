@@ -9,9 +9,12 @@ void add_broken_transaction(Observation& seen, std::uint32_t transaction, const 
     const ledger::Transactions& transactions = seen.ledger().transactions();
     seen.add(kOfBrokenTransactions, scope_of_transaction(seen.ledger(), transaction), cause);
     if (!seen.wants({Anomaly::kWrongResult})) return;
-    // The worker goes on from a state with results that were not committed, or without some that were.
-    const ConsumerSetup* worker = seen.setup().consumer(transactions.producer_name(transactions.all()[transaction]));
-    if (worker && worker->membership) seen.add({Anomaly::kWrongResult}, {.group = worker->membership->group}, cause);
+    // The worker goes on from a state with results that were not committed, or without some that
+    // were.
+    const ConsumerSetup* worker =
+        seen.setup().consumer(transactions.producer_name(transactions.all()[transaction]));
+    if (worker && worker->membership)
+        seen.add({Anomaly::kWrongResult}, {.group = worker->membership->group}, cause);
 }
 
 void add_broken_transactions(Observation& seen, const std::string& transactional_id,

@@ -59,7 +59,6 @@ assize_sources(
   repeated_marker_forgotten_producer.cpp
   replaced_coordinator_answers.cpp
   reset_to_latest.cpp
-  restore_from_stale_broker.cpp
   session_timeout_out_of_range.cpp
   single_controller_loses_metadata.cpp
   split_batch_overtaken.cpp

@@ -10,24 +10,30 @@ void observe_acks_zero_reconnects(Observation& seen) {
         const ledger::SentBatch* first = sends.batch_of(each.earlier);
         const ledger::SentBatch* second = sends.batch_of(each.later);
         if (sends.at(each.earlier).acks != 0 || !first || !second) continue;
-        const Processes::Process& process = seen.processes().find(sends.producer_name(each.earlier.producer));
-        if (first->broker == second->broker && !process.has_connected_between(first->first_sent, second->last_sent)) continue;
-        seen.add(each, {first->first_sent, "with acks=0 a producer waits for no answer: a batch on another connection may overtake one that is still in flight"});
+        const Processes::Process& process =
+            seen.processes().find(sends.producer_name(each.earlier.producer));
+        if (first->broker == second->broker &&
+            !process.has_connected_between(first->first_sent, second->last_sent))
+            continue;
+        seen.add(each, {first->first_sent,
+                        "with acks=0 a producer waits for no answer: a batch on another connection "
+                        "may overtake one that is still in flight"});
     }
 }
 
 }  // namespace
 
 const Caveat kAcksZeroReconnects{
-.info = {.id = "acks-zero-reconnects",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kSource,
-.summary = "With acks=0 a batch is complete once it is sent, so a batch on a new connection or to a new leader can overtake one that is still in flight",
-.reference = "Sender.handleProduceResponse",
-.versions = "trunk of October 2024",
-.workaround = "acks=all with enable.idempotence=true",
-.scenario = "acks_zero_reconnects"},
-.explains = {Anomaly::kReorderedWrite},
-.observe = observe_acks_zero_reconnects};
+    .info = {.id = "acks-zero-reconnects",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "With acks=0 a batch is complete once it is sent, so a batch on a new "
+                        "connection or to a new leader can overtake one that is still in flight",
+             .reference = "Sender.handleProduceResponse",
+             .versions = "trunk of October 2024",
+             .workaround = "acks=all with enable.idempotence=true",
+             .scenario = "acks_zero_reconnects"},
+    .explains = {Anomaly::kReorderedWrite},
+    .observe = observe_acks_zero_reconnects};
 
 }  // namespace assize::checkers

@@ -20,25 +20,37 @@ void observe_all_replicas_lose_data(Observation& seen) {
             const sim::EventId struck(seen.run().white_box().damage().struck_at(logs, broker));
             if (struck != ledger::kNoEvent) first_fault = std::min(first_fault, struck);
         }
-        const Loss loss{.partition = partition, .begin = *from, .end = *from, .leader = -1,
-                        .leader_epoch = seen.losses().in_force(partition) ? seen.losses().in_force(partition)->leader_epoch + 1 : 0,
-                        .elected_at = first_fault, .cause = Loss::Cause::kAllLost};
-        add_loss(seen, loss, {first_fault, fmt::format("faults took records from all members of ISR and ELR of {}, and no replica has led it since", partition)});
+        const Loss loss{.partition = partition,
+                        .begin = *from,
+                        .end = *from,
+                        .leader = -1,
+                        .leader_epoch = seen.losses().in_force(partition)
+                                            ? seen.losses().in_force(partition)->leader_epoch + 1
+                                            : 0,
+                        .elected_at = first_fault,
+                        .cause = Loss::Cause::kAllLost};
+        add_loss(seen, loss,
+                 {first_fault, fmt::format("faults took records from all members of ISR and ELR of "
+                                           "{}, and no replica has led it since",
+                                           partition)});
     }
 }
 
 }  // namespace
 
 const Caveat kAllReplicasLoseData{
-.info = {.id = "all-replicas-lose-data",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "Faults take records from all replicas that can be elected, so these records are lost although they were committed",
-.reference = "Kafka's documentation, Design: Replication (one in-sync replica must stay alive); KIP-966",
-.versions = "all",
-.workaround = "use min.insync.replicas=2, eligible leader replicas, and racks with independent power",
-.scenario = "power_loss_all"},
-.explains = kOfLosses,
-.observe = observe_all_replicas_lose_data};
+    .info = {.id = "all-replicas-lose-data",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary = "Faults take records from all replicas that can be elected, so these "
+                        "records are lost although they were committed",
+             .reference = "Kafka's documentation, Design: Replication (one in-sync replica must "
+                          "stay alive); KIP-966",
+             .versions = "all",
+             .workaround = "use min.insync.replicas=2, eligible leader replicas, and racks with "
+                           "independent power",
+             .scenario = "power_loss_all"},
+    .explains = kOfLosses,
+    .observe = observe_all_replicas_lose_data};
 
 }  // namespace assize::checkers

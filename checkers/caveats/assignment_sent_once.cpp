@@ -9,25 +9,34 @@ namespace {
 
 void observe_assignment_sent_once(Observation& seen) {
     for (const ConsumerSetup& consumer : seen.setup().consumers) {
-        const sim::EventId late = seen.trackers().late_heartbeats.last_of(seen.processes().find(consumer.name).host);
+        const sim::EventId late =
+            seen.trackers().late_heartbeats.last_of(seen.processes().find(consumer.name).host);
         if (late == ledger::kNoEvent || !consumer.membership ||
-            seen.trackers().withdrawals.has_stored_assignment(consumer.membership->group, consumer.name)) continue;
-        add_stuck_client(seen, consumer.name, {late, fmt::format("a heartbeat of {} arrived after its next one: the assignment in that response is not sent again", consumer.name)});
+            seen.trackers().withdrawals.has_stored_assignment(consumer.membership->group,
+                                                              consumer.name))
+            continue;
+        add_stuck_client(seen, consumer.name,
+                         {late, fmt::format("a heartbeat of {} arrived after its next one: the "
+                                            "assignment in that response is not sent again",
+                                            consumer.name)});
     }
 }
 
 }  // namespace
 
 const Caveat kAssignmentSentOnce{
-.info = {.id = "assignment-sent-once",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kReproduced,
-.summary = "A heartbeat that its member has given up arrives late and gets the new assignment, which is not sent again, so the member never reads these partitions",
-.reference = "GroupMetadataManager.consumerGroupHeartbeat; only the coordinator's side was reproduced",
-.versions = "4.4.0",
-.workaround = "restart the member",
-.scenario = "assignment_sent_once"},
-.explains = kStuckGroup,
-.observe = observe_assignment_sent_once};
+    .info = {.id = "assignment-sent-once",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary =
+                 "A heartbeat that its member has given up arrives late and gets the new "
+                 "assignment, which is not sent again, so the member never reads these partitions",
+             .reference = "GroupMetadataManager.consumerGroupHeartbeat; only the coordinator's "
+                          "side was reproduced",
+             .versions = "4.4.0",
+             .workaround = "restart the member",
+             .scenario = "assignment_sent_once"},
+    .explains = kStuckGroup,
+    .observe = observe_assignment_sent_once};
 
 }  // namespace assize::checkers

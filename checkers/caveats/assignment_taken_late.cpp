@@ -6,21 +6,24 @@ namespace assize::checkers {
 namespace {
 
 void observe_assignment_taken_late(Observation& seen) {
-    add_withdrawals(seen, Withdrawals::Reason::kNotTakenYet, "took the partition after the coordinator had withdrawn it");
+    add_withdrawals(seen, Withdrawals::Reason::kNotTakenYet,
+                    "took the partition after the coordinator had withdrawn it");
 }
 
 }  // namespace
 
 const Caveat kAssignmentTakenLate{
-.info = {.id = "assignment-taken-late",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A member (KIP-848) is slow to take a partition and does not report it, so the coordinator gives it to another member, and both own it for a moment",
-.reference = "CurrentAssignmentBuilder.ownsRevokedPartitions, AbstractMembershipManager.maybeReconcile; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "none known",
-.scenario = "assignment_taken_late"},
-.explains = {Anomaly::kTwoOwners},
-.observe = observe_assignment_taken_late};
+    .info = {.id = "assignment-taken-late",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary = "A member (KIP-848) is slow to take a partition and does not report it, so "
+                        "the coordinator gives it to another member, and both own it for a moment",
+             .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions, "
+                          "AbstractMembershipManager.maybeReconcile; we know of no report",
+             .versions = "trunk of October 2024",
+             .workaround = "none known",
+             .scenario = "assignment_taken_late"},
+    .explains = {Anomaly::kTwoOwners},
+    .observe = observe_assignment_taken_late};
 
 }  // namespace assize::checkers

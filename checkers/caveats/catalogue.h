@@ -7,7 +7,27 @@
 namespace assize::checkers {
 
 /// Each caveat is defined in the file of its name.
-extern const Caveat kAcksZeroReconnects, kAllReplicasLoseData, kAssignmentSentOnce, kAssignmentTakenLate, kClockJump, kCommitAfterLeaving, kCommitWithoutLeaderEpoch, kCompactedLogKeepsOneBatch, kCompactedProducerTruncated, kCoordinatorLoadsUncommittedState, kCorruptRecord, kDamagedClientMessage, kDamagedNodeMessage, kDeletedEpochsHideDivergence, kDowngradeStoresTargetAssignment, kEligibleReplicasStayDown, kEndlessReassignment, kEpochBumpAfterFailedSend, kFailedBatchSequenceReused, kFailedLogDirectory, kFailedSendWrittenLate, kFirstBatchOvertaken, kHeartbeatIntervalAboveSessionTimeout, kHighWatermarkWaitsForFollower, kIgnoredSync, kInternalTopicNeedsMoreBrokers, kLateAttemptAfterLostWrite, kLateBrokerRegistration, kLateEndTxn, kLateJoinHeartbeat, kLateOffsetCommit, kLateWriteJoinsNextTransaction, kLeadershipReturnsInFlight, kLogInTwoDirectories, kLogStartInsideBatch, kLogStartMovesBack, kMarkerCompactedBeforeCopy, kMoreThanFiveBatches, kOffsetFetchBelowHighWatermark, kOffsetsRemoved, kOpenTransactionStartDeleted, kPipelineRecordsDeleted, kPositionSetByApplication, kProcessingExceedsPollInterval, kProducerIdExpired, kProducerSnapshotKeepsOneBatch, kProducerStateDeleted, kQuorumStaysDown, kRebootstrapDisabled, kRebootstrapReachesStaleLeader, kRebootstrapWaitsForTrigger, kRepeatedMarkerForgottenProducer, kReplacedCoordinatorAnswers, kResetToLatest, kRestoreFromStaleBroker, kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata, kSplitBatchOvertaken, kStaleMinIsr, kStaticLeaderMissesPartitions, kStaticMemberLeavesWhileProcessing, kStaticMemberSkipsSecondRound, kTooFewReplicas, kTopicRecreated, kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap, kUncleanLeaderElection, kWipedReplicaNotElected, kWipedVoterVotes;
+extern const Caveat kAcksZeroReconnects, kAllReplicasLoseData, kAssignmentSentOnce,
+    kAssignmentTakenLate, kClockJump, kCommitAfterLeaving, kCommitWithoutLeaderEpoch,
+    kCompactedLogKeepsOneBatch, kCompactedProducerTruncated, kCoordinatorLoadsUncommittedState,
+    kCorruptRecord, kDamagedClientMessage, kDamagedNodeMessage, kDeletedEpochsHideDivergence,
+    kDowngradeStoresTargetAssignment, kEligibleReplicasStayDown, kEndlessReassignment,
+    kEpochBumpAfterFailedSend, kFailedBatchSequenceReused, kFailedLogDirectory,
+    kFailedSendWrittenLate, kFirstBatchOvertaken, kHeartbeatIntervalAboveSessionTimeout,
+    kHighWatermarkWaitsForFollower, kIgnoredSync, kInternalTopicNeedsMoreBrokers,
+    kLateAttemptAfterLostWrite, kLateBrokerRegistration, kLateEndTxn, kLateJoinHeartbeat,
+    kLateOffsetCommit, kLateWriteJoinsNextTransaction, kLeadershipReturnsInFlight,
+    kLogInTwoDirectories, kLogStartInsideBatch, kLogStartMovesBack, kMarkerCompactedBeforeCopy,
+    kMoreThanFiveBatches, kOffsetFetchBelowHighWatermark, kOffsetsRemoved,
+    kOpenTransactionStartDeleted, kPipelineRecordsDeleted, kPositionSetByApplication,
+    kProcessingExceedsPollInterval, kProducerIdExpired, kProducerSnapshotKeepsOneBatch,
+    kProducerStateDeleted, kQuorumStaysDown, kRebootstrapDisabled, kRebootstrapReachesStaleLeader,
+    kRebootstrapWaitsForTrigger, kRepeatedMarkerForgottenProducer, kReplacedCoordinatorAnswers,
+    kResetToLatest, kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata, kSplitBatchOvertaken,
+    kStaleMinIsr, kStaticLeaderMissesPartitions, kStaticMemberLeavesWhileProcessing,
+    kStaticMemberSkipsSecondRound, kTooFewReplicas, kTopicRecreated,
+    kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap, kUncleanLeaderElection,
+    kWipedReplicaNotElected, kWipedVoterVotes;
 
 /// Returns all caveats, sorted by id.
 std::span<const Caveat* const> caveat_catalogue();

@@ -17,22 +17,29 @@ void add_early_deletions(Observation& seen) {
             // The log start moves right before the segment is deleted.
             const std::uint32_t number = seen.ledger().find_partition(partition);
             const auto& logs = seen.ledger().logs().partitions();
-            const auto* moved = number < logs.size() ? logs[number].deletion_of(each.begin) : nullptr;
-            seen.add(Anomalies::all().without(kStuckClients), {.partition = partition, .offsets = {0, each.end}},
-                     {moved ? std::min(moved->event, each.event) : each.event, fmt::format("{} deleted it too early: {}", to_string(each.limit), each.early_because)});
+            const auto* moved =
+                number < logs.size() ? logs[number].deletion_of(each.begin) : nullptr;
+            seen.add(Anomalies::all().without(kStuckClients),
+                     {.partition = partition, .offsets = {0, each.end}},
+                     {moved ? std::min(moved->event, each.event) : each.event,
+                      fmt::format("{} deleted it too early: {}", to_string(each.limit),
+                                  each.early_because)});
         }
     }
 }
 
 /// A coordinator stores the times of assignments and of transactions by its wall clock, and acts
 /// only after that time. It may have been any replica of its log.
-std::optional<Cause> jump_at_coordinator(const Observation& seen, const std::string& log, std::string_view setting, sim::Duration late_by) {
+std::optional<Cause> jump_at_coordinator(const Observation& seen, const std::string& log,
+                                         std::string_view setting, sim::Duration late_by) {
     const PartitionShadow* logs = seen.losses().logs_of(log);
     if (!logs) return std::nullopt;
     for (const auto& [epoch, broker] : logs->leaders) {
         const std::string name = seen.setup().node_name(broker);
         if (seen.processes().find(name).clock_jumps <= late_by) continue;
-        return seen.after_healing(fmt::format("the clock of {} jumped, and {} is measured by the clock of the coordinator", name, setting));
+        return seen.after_healing(fmt::format(
+            "the clock of {} jumped, and {} is measured by the clock of the coordinator", name,
+            setting));
     }
     return std::nullopt;
 }
@@ -44,13 +51,17 @@ void add_late_coordinators(Observation& seen) {
         // An assignment just before the end of the wait leaves no time to read.
         constexpr sim::Duration kTimeToRead = sim::Duration::seconds(10);
         const StaleAssignments::Group state = seen.trackers().stale_assignments.of(group);
-        const sim::Duration late_by = state.is_assigning ? waited : state.assigning_until - healing.final_check_began_at;
-        if (!state.is_assigning && (late_by <= kTimeToRead || waited - late_by >= kTimeToRead)) continue;
-        const auto cause = jump_at_coordinator(seen, seen.run().offsets_partition_of(group), "group.consumer.assignment.interval.ms", late_by);
+        const sim::Duration late_by =
+            state.is_assigning ? waited : state.assigning_until - healing.final_check_began_at;
+        if (!state.is_assigning && (late_by <= kTimeToRead || waited - late_by >= kTimeToRead))
+            continue;
+        const auto cause = jump_at_coordinator(seen, seen.run().offsets_partition_of(group),
+                                               "group.consumer.assignment.interval.ms", late_by);
         if (cause) add_stuck_group(seen, group, *cause);
     }
     for (const auto& [id, partitions] : seen.run().white_box().transactions().partitions_by_id()) {
-        const auto cause = jump_at_coordinator(seen, seen.run().state_partition_of(id), "transaction.timeout.ms", waited);
+        const auto cause = jump_at_coordinator(seen, seen.run().state_partition_of(id),
+                                               "transaction.timeout.ms", waited);
         if (cause && !partitions.empty()) add_stuck_transaction(seen, id, *cause);
     }
 }
@@ -60,11 +71,16 @@ void add_invalid_timestamps(Observation& seen) {
     constexpr sim::Duration kTimestampAfterMax = sim::Duration::seconds(3600);
     for (const std::string& producer : seen.trackers().client_failures.with_invalid_timestamps) {
         const auto is_far_off = [&](const NodeSetup& node) {
-            return node.is_broker && seen.processes().find(producer).clock_jumps + seen.processes().find(node.name).clock_jumps >= kTimestampAfterMax;
+            return node.is_broker && seen.processes().find(producer).clock_jumps +
+                                             seen.processes().find(node.name).clock_jumps >=
+                                         kTimestampAfterMax;
         };
         if (std::ranges::none_of(seen.setup().nodes, is_far_off)) continue;
-        add_stuck_client(seen, producer, seen.after_healing(fmt::format(
-            "a clock jumped, and the records of {} are further ahead of the leader's time than message.timestamp.after.max.ms", producer)));
+        add_stuck_client(seen, producer,
+                         seen.after_healing(
+                             fmt::format("a clock jumped, and the records of {} are further ahead "
+                                         "of the leader's time than message.timestamp.after.max.ms",
+                                         producer)));
     }
 }
 
@@ -77,15 +93,18 @@ void observe_clock_jump(Observation& seen) {
 }  // namespace
 
 const Caveat kClockJump{
-.info = {.id = "clock-jump",
-.kind = CaveatKind::kOutsideFaultModel,
-.evidence = Evidence::kSource,
-.summary = "A wall clock jumps, so retention deletes records early, a coordinator acts late, or a leader refuses the timestamps of records",
-.reference = "UnifiedLog.deleteRetentionMsBreachedSegments, TransactionStateManager.timedOutTransactions",
-.versions = "trunk of October 2024",
-.workaround = "synchronise clocks gradually, without steps",
-.scenario = "clock_jump"},
-.explains = kStuckClients | kProcessing | Anomalies{Anomaly::kLostWrite, Anomaly::kPollSkip, Anomaly::kWrongResult},
-.observe = observe_clock_jump};
+    .info = {.id = "clock-jump",
+             .kind = CaveatKind::kOutsideFaultModel,
+             .evidence = Evidence::kSource,
+             .summary = "A wall clock jumps, so retention deletes records early, a coordinator "
+                        "acts late, or a leader refuses the timestamps of records",
+             .reference = "UnifiedLog.deleteRetentionMsBreachedSegments, "
+                          "TransactionStateManager.timedOutTransactions",
+             .versions = "trunk of October 2024",
+             .workaround = "synchronise clocks gradually, without steps",
+             .scenario = "clock_jump"},
+    .explains = kStuckClients | kProcessing |
+                Anomalies{Anomaly::kLostWrite, Anomaly::kPollSkip, Anomaly::kWrongResult},
+    .observe = observe_clock_jump};
 
 }  // namespace assize::checkers

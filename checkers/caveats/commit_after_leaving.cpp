@@ -8,10 +8,18 @@ namespace {
 
 void observe_commit_after_leaving(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
-        if (each->kind != CauseKind::kZombie || seen.setup().pipeline(seen.ledger().group_name(each->group))) continue;
-        for (const ledger::CommittedOffset& commit : seen.ledger().commits().find(each->group, each->partition).written) {
-            if (commit.generation >= 0 || commit.acknowledged == ledger::kNoEvent || commit.offset <= each->last) continue;
-            seen.add(*each, {commit.acknowledged, fmt::format("a former member committed offset {} from outside of the group, which was empty", commit.offset)});
+        if (each->kind != CauseKind::kZombie ||
+            seen.setup().pipeline(seen.ledger().group_name(each->group)))
+            continue;
+        for (const ledger::CommittedOffset& commit :
+             seen.ledger().commits().find(each->group, each->partition).written) {
+            if (commit.generation >= 0 || commit.acknowledged == ledger::kNoEvent ||
+                commit.offset <= each->last)
+                continue;
+            seen.add(*each,
+                     {commit.acknowledged, fmt::format("a former member committed offset {} from "
+                                                       "outside of the group, which was empty",
+                                                       commit.offset)});
         }
     }
 }
@@ -19,15 +27,20 @@ void observe_commit_after_leaving(Observation& seen) {
 }  // namespace
 
 const Caveat kCommitAfterLeaving{
-.info = {.id = "commit-after-leaving",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A member (KIP-848) that has left repeats a commit without a member epoch, and the empty group accepts it, so records that another member processed are processed again",
-.reference = "CommitRequestManager.onMemberEpochUpdated, ConsumerGroup.validateOffsetCommit; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "keep max.poll.interval.ms above default.api.timeout.ms plus the processing time",
-.scenario = "commit_after_leaving"},
-.explains = {Anomaly::kRepeatedProcessing},
-.observe = observe_commit_after_leaving};
+    .info =
+        {.id = "commit-after-leaving",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kSource,
+         .summary =
+             "A member (KIP-848) that has left repeats a commit without a member epoch, and the "
+             "empty group accepts it, so records that another member processed are processed again",
+         .reference = "CommitRequestManager.onMemberEpochUpdated, "
+                      "ConsumerGroup.validateOffsetCommit; we know of no report",
+         .versions = "trunk of October 2024",
+         .workaround =
+             "keep max.poll.interval.ms above default.api.timeout.ms plus the processing time",
+         .scenario = "commit_after_leaving"},
+    .explains = {Anomaly::kRepeatedProcessing},
+    .observe = observe_commit_after_leaving};
 
 }  // namespace assize::checkers

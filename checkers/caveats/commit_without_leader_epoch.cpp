@@ -1,3 +1,5 @@
+#include <fmt/format.h>
+
 #include "checkers/attribution/positions.h"
 #include "checkers/caveats/catalogue.h"
 #include "checkers/core/witness.h"
@@ -6,15 +8,51 @@ namespace assize::checkers {
 
 namespace {
 
+bool commits_leader_epoch(const Observation& seen, const std::string& name) {
+    const ConsumerSetup* consumer = seen.setup().consumer(name);
+    return !consumer || !consumer->membership || consumer->membership->commits_leader_epoch;
+}
+
+/// A worker without the epochs of its results cannot tell that a broker is out of date.
+void add_partial_restores(Observation& seen) {
+    for (const GroupDelivery::Part* part : seen.parts()) {
+        if (!part->wrong_folds.first) continue;
+        const WrongFolds::Case& wrong = *part->wrong_folds.first;
+        const std::string worker = producer_of(seen.ledger(), wrong.result);
+        if (commits_leader_epoch(seen, worker)) continue;
+        const std::string& results = part->pipeline->output;
+        const std::int64_t host = seen.processes().find(worker).host;
+        const Scope scope{.partition = part->partition, .client = worker};
+        if (seen.trackers().stale_partition_counts.has_reached(host, results, wrong.restored)) {
+            seen.add(
+                {Anomaly::kWrongResult}, scope,
+                {wrong.restored, fmt::format("{} restores its state from {}, and asked a broker "
+                                             "that did not know the partitions that had been added",
+                                             worker, results)});
+        }
+        if (const auto answer = seen.trackers().stale_end_offsets.find(
+                host, results, ledger::kNoEvent, wrong.restored)) {
+            seen.add({Anomaly::kWrongResult}, scope,
+                     {*answer, fmt::format("{} restored its state up to an end offset of {} from a "
+                                           "leader that had been replaced",
+                                           worker, results)});
+        }
+    }
+}
+
 void observe_commit_without_leader_epoch(Observation& seen) {
+    add_partial_restores(seen);
     for (const Incident* each : seen.incidents()) {
         const std::string topic(topic_of(seen.ledger().partition_name(each->partition)));
         for (const Reset& reset : resets_before(*each, seen.ledger())) {
-            const std::string& name = seen.ledger().read_spans().reader_name(reset.read_span->reader);
-            const ConsumerSetup* consumer = seen.setup().consumer(name);
-            if (!consumer || !consumer->membership || consumer->membership->commits_leader_epoch) continue;
-            const auto answer = seen.trackers().stale_end_offsets.find(seen.processes().find(name).host, topic, reset.read_span->assigned, reset.event);
-            if (answer) seen.add(*each, {*answer, name + " asked a leader that had been replaced, for which its offset was out of range"});
+            const std::string& name =
+                seen.ledger().read_spans().reader_name(reset.read_span->reader);
+            if (commits_leader_epoch(seen, name)) continue;
+            const auto answer = seen.trackers().stale_end_offsets.find(
+                seen.processes().find(name).host, topic, reset.read_span->assigned, reset.event);
+            if (answer)
+                seen.add(*each, {*answer, name + " asked a leader that had been replaced, for "
+                                                 "which its offset was out of range"});
         }
     }
 }
@@ -22,15 +60,17 @@ void observe_commit_without_leader_epoch(Observation& seen) {
 }  // namespace
 
 const Caveat kCommitWithoutLeaderEpoch{
-.info = {.id = "commit-without-leader-epoch",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kModelOnly,
-.summary = "An offset is committed without its leader epoch, so the next owner may fetch from a replaced leader, where the offset is out of range and is reset",
-.reference = "OffsetAndMetadata.leaderEpoch; KIP-320",
-.versions = "",
-.workaround = "commit each offset with the leader epoch of its record",
-.scenario = "commit_without_leader_epoch"},
-.explains = {Anomaly::kRepeatedProcessing},
-.observe = observe_commit_without_leader_epoch};
+    .info = {.id = "commit-without-leader-epoch",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kModelOnly,
+             .summary =
+                 "An offset is committed without its leader epoch, so the next owner may fetch "
+                 "from a replaced leader, where the offset is out of range and is reset",
+             .reference = "OffsetAndMetadata.leaderEpoch; KIP-320",
+             .versions = "",
+             .workaround = "commit each offset with the leader epoch of its record",
+             .scenario = "commit_without_leader_epoch"},
+    .explains = {Anomaly::kRepeatedProcessing, Anomaly::kWrongResult},
+    .observe = observe_commit_without_leader_epoch};
 
 }  // namespace assize::checkers

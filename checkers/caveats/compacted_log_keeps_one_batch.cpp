@@ -10,25 +10,33 @@ void observe_compacted_log_keeps_one_batch(Observation& seen) {
         const auto& log = seen.ledger().logs().partitions()[each.first.partition];
         const auto cleaning = log.cleanings.upper_bound(each.first.base);
         // The same broker has another log after a reassignment, or with a new disk.
-        const bool is_copy = each.first.broker != each.again.broker || each.first.written < log.replicas.at(each.first.broker).created;
+        const bool is_copy = each.first.broker != each.again.broker ||
+                             each.first.written < log.replicas.at(each.first.broker).created;
         const sim::EventId before(each.again.written.value() - 1);
-        if (cleaning == log.cleanings.end() || !is_copy || count_unanswered(seen.ledger(), each.first, before) < 2) continue;
-        add_epoch_bump(seen, each, {cleaning->second, "the new leader had copied a compacted log with only the last of several unacknowledged batches, and refused a retry"});
+        if (cleaning == log.cleanings.end() || !is_copy ||
+            count_unanswered(seen.ledger(), each.first, before) < 2)
+            continue;
+        add_epoch_bump(seen, each,
+                       {cleaning->second,
+                        "the new leader had copied a compacted log with only the last of several "
+                        "unacknowledged batches, and refused a retry"});
     }
 }
 
 }  // namespace
 
 const Caveat kCompactedLogKeepsOneBatch{
-.info = {.id = "compacted-log-keeps-one-batch",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A replica that copied a compacted log knows only the last batch of a producer and refuses retries of earlier ones, which are written again in a new epoch",
-.reference = "Cleaner.cleanInto; TransactionManager.canRetry; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "min.compaction.lag.ms above delivery.timeout.ms",
-.scenario = "compacted_log_keeps_one_batch"},
-.explains = {Anomaly::kDuplicateWrite},
-.observe = observe_compacted_log_keeps_one_batch};
+    .info = {.id = "compacted-log-keeps-one-batch",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "A replica that copied a compacted log knows only the last batch of a producer "
+                 "and refuses retries of earlier ones, which are written again in a new epoch",
+             .reference = "Cleaner.cleanInto; TransactionManager.canRetry; we know of no report",
+             .versions = "trunk of October 2024",
+             .workaround = "min.compaction.lag.ms above delivery.timeout.ms",
+             .scenario = "compacted_log_keeps_one_batch"},
+    .explains = {Anomaly::kDuplicateWrite},
+    .observe = observe_compacted_log_keeps_one_batch};
 
 }  // namespace assize::checkers

@@ -6,21 +6,26 @@ namespace assize::checkers {
 namespace {
 
 void observe_compacted_producer_truncated(Observation& seen) {
-    add_overtaking(seen, NoState::kTruncated, "compaction had kept only the last batch of the producer, that was truncated, and the log took a later batch before an earlier one");
+    add_overtaking(seen, NoState::kTruncated,
+                   "compaction had kept only the last batch of the producer, that was truncated, "
+                   "and the log took a later batch before an earlier one");
 }
 
 }  // namespace
 
 const Caveat kCompactedProducerTruncated{
-.info = {.id = "compacted-producer-truncated",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "Compaction keeps only the last batch of a producer, and that batch is truncated, so the log accepts any sequence number next and reorders records",
-.reference = "Cleaner.cleanInto; ProducerAppendInfo.checkSequence; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "max.in.flight.requests.per.connection=1",
-.scenario = "compacted_producer_truncated"},
-.explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
-.observe = observe_compacted_producer_truncated};
+    .info = {.id = "compacted-producer-truncated",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "Compaction keeps only the last batch of a producer, and that batch is truncated, "
+                 "so the log accepts any sequence number next and reorders records",
+             .reference =
+                 "Cleaner.cleanInto; ProducerAppendInfo.checkSequence; we know of no report",
+             .versions = "trunk of October 2024",
+             .workaround = "max.in.flight.requests.per.connection=1",
+             .scenario = "compacted_producer_truncated"},
+    .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
+    .observe = observe_compacted_producer_truncated};
 
 }  // namespace assize::checkers

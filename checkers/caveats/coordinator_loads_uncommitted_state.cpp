@@ -13,36 +13,47 @@ namespace {
 Cause cause_of(const UncommittedRecord& record) {
     if (record.kind == UncommittedRecord::Kind::kAddition) {
         return {record.written,
-                fmt::format("a new coordinator confirmed {} for {} before that was committed, and the next one did not know it", record.partition, record.id),
-                {{record.written, "this record is not committed"}, {record.loaded, "it loads the record"},
-                 {*record.used, "confirmed without a commit"}, {*record.forgotten, "it lacks the partition"}}};
+                fmt::format("a new coordinator confirmed {} for {} before that was committed, and "
+                            "the next one did not know it",
+                            record.partition, record.id),
+                {{record.written, "this record is not committed"},
+                 {record.loaded, "it loads the record"},
+                 {*record.used, "confirmed without a commit"},
+                 {*record.forgotten, "it lacks the partition"}}};
     }
     return {record.written,
-            fmt::format("a new coordinator sent markers of {} before the decision was committed, and the next one did not know it", record.id),
-            {{*record.used, "the decision is not committed"}, {*record.forgotten, "it lacks the decision"}}};
+            fmt::format("a new coordinator sent markers of {} before the decision was committed, "
+                        "and the next one did not know it",
+                        record.id),
+            {{*record.used, "the decision is not committed"},
+             {*record.forgotten, "it lacks the decision"}}};
 }
 
 void observe_coordinator_loads_uncommitted_state(Observation& seen) {
     for (const UncommittedRecord& each : seen.run().white_box().transactions().forgotten().all()) {
         const Cause cause = cause_of(each);
         seen.add(kTransactionInvariants, {.transactional_id = each.id}, cause);
-        add_broken_transactions(seen, each.id, each.written, std::max(*each.used, *each.forgotten), cause);
-        if (each.kind == UncommittedRecord::Kind::kAddition) add_stuck_transaction(seen, each.id, cause);
+        add_broken_transactions(seen, each.id, each.written, std::max(*each.used, *each.forgotten),
+                                cause);
+        if (each.kind == UncommittedRecord::Kind::kAddition)
+            add_stuck_transaction(seen, each.id, cause);
     }
 }
 
 }  // namespace
 
 const Caveat kCoordinatorLoadsUncommittedState{
-.info = {.id = "coordinator-loads-uncommitted-state",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kReproduced,
-.summary = "A new transaction coordinator acts on an uncommitted record that the next one lacks, so a transaction stays open in a partition or ends in two ways",
-.reference = "KAFKA-21349; docs/kafka/lost-decision-of-transaction.md; docs/kafka/lost-partition-of-transaction.md",
-.versions = "4.4.0",
-.workaround = "none known",
-.scenario = "coordinator_loses_decision"},
-.explains = kOfBrokenTransactions | kTransactionInvariants | kStuckClients,
-.observe = observe_coordinator_loads_uncommitted_state};
+    .info = {.id = "coordinator-loads-uncommitted-state",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "A new transaction coordinator acts on an uncommitted record that the next "
+                        "one lacks, so a transaction stays open in a partition or ends in two ways",
+             .reference = "KAFKA-21349; docs/kafka/lost-decision-of-transaction.md; "
+                          "docs/kafka/lost-partition-of-transaction.md",
+             .versions = "4.4.0",
+             .workaround = "none known",
+             .scenario = "coordinator_loses_decision"},
+    .explains = kOfBrokenTransactions | kTransactionInvariants | kStuckClients,
+    .observe = observe_coordinator_loads_uncommitted_state};
 
 }  // namespace assize::checkers

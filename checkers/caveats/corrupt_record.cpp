@@ -22,7 +22,8 @@ void add_corrupt_leaders(Observation& seen) {
         if (seen.losses().in_force(partition)->min_isr > 1) add_unwritable(seen, partition, cause);
         // A worker reads the results before it goes on.
         for (const PipelineSetup& pipeline : seen.setup().pipelines) {
-            if (pipeline.output == topic_of(partition)) add_stuck_group(seen, pipeline.group, cause);
+            if (pipeline.output == topic_of(partition))
+                add_stuck_group(seen, pipeline.group, cause);
         }
     }
 }
@@ -34,10 +35,15 @@ void add_corrupt_followers(Observation& seen) {
             const auto& [partition, broker] = replica;
             const auto node = std::ranges::find(seen.setup().nodes, broker, &NodeSetup::id);
             const auto damaged = seen.losses().damaged_at(partition, broker);
-            if (partition != reader.partition || node == seen.setup().nodes.end() || node->rack != reader.consumer.rack ||
-                !damaged || *damaged >= end || reader.next >= end) continue;
-            seen.add({Anomaly::kConsumerBehind}, {.partition = partition, .client = reader.consumer.name},
-                seen.after_healing(fmt::format("the record at {}@{} is damaged on the disk of {}, from which consumers of its rack read", partition, *damaged, node->name)));
+            if (partition != reader.partition || node == seen.setup().nodes.end() ||
+                node->rack != reader.consumer.rack || !damaged || *damaged >= end ||
+                reader.next >= end)
+                continue;
+            seen.add({Anomaly::kConsumerBehind},
+                     {.partition = partition, .client = reader.consumer.name},
+                     seen.after_healing(fmt::format("the record at {}@{} is damaged on the disk of "
+                                                    "{}, from which consumers of its rack read",
+                                                    partition, *damaged, node->name)));
         }
     }
 }
@@ -46,17 +52,25 @@ void add_corrupt_followers(Observation& seen) {
 void add_unread_marker(Observation& seen, const ledger::WrittenBatch& marker, const Cause& cause) {
     const ledger::Logs& logs = seen.ledger().logs();
     const std::string& partition = seen.ledger().partition_name(marker.partition);
-    for (const ledger::Logs::OpenedTransaction& each : logs.partitions()[marker.partition].transactions) {
+    for (const ledger::Logs::OpenedTransaction& each :
+         logs.partitions()[marker.partition].transactions) {
         // A recovery cuts a damaged marker off, and the coordinator may write it again.
-        const ledger::WrittenBatch* last = each.marker == ledger::kNoNumber ? nullptr : &logs.written()[each.marker];
-        const bool is_like_last = !last || (marker.part == last->part && marker.producer_epoch == last->producer_epoch && marker.written <= last->written);
-        if (!marker.shares_sequence_with(logs.written()[each.opened_by]) || marker.base < each.first || !is_like_last) continue;
-        Scope scope{.partition = partition, .offsets = {each.first, last ? last->base : Range().end}};
+        const ledger::WrittenBatch* last =
+            each.marker == ledger::kNoNumber ? nullptr : &logs.written()[each.marker];
+        const bool is_like_last =
+            !last || (marker.part == last->part && marker.producer_epoch == last->producer_epoch &&
+                      marker.written <= last->written);
+        if (!marker.shares_sequence_with(logs.written()[each.opened_by]) ||
+            marker.base < each.first || !is_like_last)
+            continue;
+        Scope scope{.partition = partition,
+                    .offsets = {each.first, last ? last->base : Range().end}};
         seen.add({Anomaly::kUncommittedRead, Anomaly::kUnstableRead}, scope, cause);
         if (marker.part != ledger::TransactionPart::kCommitMarker) continue;
         for (const ConsumerSetup& consumer : seen.setup().consumers) {
             scope.client = consumer.name;
-            if (consumer.reads_committed) seen.add({Anomaly::kPollSkip, Anomaly::kSkippedProcessing}, scope, cause);
+            if (consumer.reads_committed)
+                seen.add({Anomaly::kPollSkip, Anomaly::kSkippedProcessing}, scope, cause);
         }
     }
 }
@@ -65,14 +79,21 @@ void add_unread_markers(Observation& seen, const UnreadMarkers::Leader& leader) 
     const std::string name = seen.setup().node_name(leader.broker);
     for (const ledger::WrittenBatch& each : seen.ledger().logs().written()) {
         if (!each.is_marker() || each.base < leader.damaged_at || each.written > leader.read_at ||
-            seen.ledger().partition_name(each.partition) != leader.partition) continue;
-        add_unread_marker(seen, each, {leader.since, fmt::format("{} led {} without the marker at {}: the record at {} is damaged on its disk", name, leader.partition, each.base, leader.damaged_at)});
+            seen.ledger().partition_name(each.partition) != leader.partition)
+            continue;
+        add_unread_marker(
+            seen, each,
+            {leader.since,
+             fmt::format(
+                 "{} led {} without the marker at {}: the record at {} is damaged on its disk",
+                 name, leader.partition, each.base, leader.damaged_at)});
     }
     const auto damage = damage_at_leader(leader.partition, seen.run());
     if (!damage || seen.losses().in_force(leader.partition)->leader != leader.broker) return;
     for (const ConsumerSetup& consumer : seen.setup().consumers) {
         if (!consumer.reads_committed) continue;
-        seen.add({Anomaly::kConsumerBehind}, {.partition = leader.partition, .client = consumer.name},
+        seen.add({Anomaly::kConsumerBehind},
+                 {.partition = leader.partition, .client = consumer.name},
                  {leader.since, *damage + ", which has read its log since, and may lack a marker"});
     }
 }
@@ -80,21 +101,24 @@ void add_unread_markers(Observation& seen, const UnreadMarkers::Leader& leader) 
 void observe_corrupt_record(Observation& seen) {
     add_corrupt_leaders(seen);
     add_corrupt_followers(seen);
-    for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders()) add_unread_markers(seen, leader);
+    for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders())
+        add_unread_markers(seen, leader);
 }
 
 }  // namespace
 
 const Caveat kCorruptRecord{
-.info = {.id = "corrupt-record",
-.kind = CaveatKind::kOutsideFaultModel,
-.evidence = Evidence::kSource,
-.summary = "A record is corrupt on the disk of a replica, and Kafka does not repair it, so followers and consumers that read from this replica stop there",
-.reference = "AbstractFetcherThread.processFetchRequest, LogLoader.recoverLog",
-.versions = "trunk of October 2024",
-.workaround = "move the leadership to an intact replica, and delete the corrupt copy",
-.scenario = "corrupt_record"},
-.explains = kStuckClients | kDirtyReads | Anomalies{Anomaly::kNoRecovery, Anomaly::kPollSkip, Anomaly::kSkippedProcessing},
-.observe = observe_corrupt_record};
+    .info = {.id = "corrupt-record",
+             .kind = CaveatKind::kOutsideFaultModel,
+             .evidence = Evidence::kSource,
+             .summary = "A record is corrupt on the disk of a replica, and Kafka does not repair "
+                        "it, so followers and consumers that read from this replica stop there",
+             .reference = "AbstractFetcherThread.processFetchRequest, LogLoader.recoverLog",
+             .versions = "trunk of October 2024",
+             .workaround = "move the leadership to an intact replica, and delete the corrupt copy",
+             .scenario = "corrupt_record"},
+    .explains = kStuckClients | kDirtyReads |
+                Anomalies{Anomaly::kNoRecovery, Anomaly::kPollSkip, Anomaly::kSkippedProcessing},
+    .observe = observe_corrupt_record};
 
 }  // namespace assize::checkers

@@ -12,11 +12,14 @@ void observe_damaged_client_message(Observation& seen) {
         if (setup.is_node(client)) continue;
         const Cause cause{each.received_at, to_string(each)};
         seen.add(Anomalies::all(), {.client = client}, cause);
-        if (const ConsumerSetup* consumer = setup.consumer(client); consumer && consumer->membership) {
+        if (const ConsumerSetup* consumer = setup.consumer(client);
+            consumer && consumer->membership) {
             seen.add(Anomalies::all(), {.group = consumer->membership->group}, cause);
         }
-        if (const ProducerSetup* producer = setup.producer(client); producer && !producer->transactional_id.empty()) {
-            seen.add(kOfBrokenTransactions | kTransactionInvariants | kStuckClients, {.transactional_id = producer->transactional_id}, cause);
+        if (const ProducerSetup* producer = setup.producer(client);
+            producer && !producer->transactional_id.empty()) {
+            seen.add(kOfBrokenTransactions | kTransactionInvariants | kStuckClients,
+                     {.transactional_id = producer->transactional_id}, cause);
         }
     }
 }
@@ -24,15 +27,21 @@ void observe_damaged_client_message(Observation& seen) {
 }  // namespace
 
 const Caveat kDamagedClientMessage{
-.info = {.id = "damaged-client-message",
-.kind = CaveatKind::kOutsideFaultModel,
-.evidence = Evidence::kDocumented,
-.summary = "Bits flip in a message to or from a client, outside of the checksum of a record batch, so the client writes or reads with a wrong offset, partition or id",
-.reference = "Kafka's documentation, Implementation: Record Batch (only batches have a CRC)",
-.versions = "trunk of October 2024",
-.workaround = "use TLS between clients and brokers",
-.scenario = "damaged_client_message"},
-.explains = Anomalies::all().without({Anomaly::kUnexpectedRead, Anomaly::kLocalInvariant, Anomaly::kLateSend, Anomaly::kRoleInvariant, Anomaly::kReplicaInvariant, Anomaly::kLostMetadata, Anomaly::kNoRecovery}),
-.observe = observe_damaged_client_message};
+    .info = {.id = "damaged-client-message",
+             .kind = CaveatKind::kOutsideFaultModel,
+             .evidence = Evidence::kDocumented,
+             .summary =
+                 "Bits flip in a message to or from a client, outside of the checksum of a record "
+                 "batch, so the client writes or reads with a wrong offset, partition or id",
+             .reference =
+                 "Kafka's documentation, Implementation: Record Batch (only batches have a CRC)",
+             .versions = "trunk of October 2024",
+             .workaround = "use TLS between clients and brokers",
+             .scenario = "damaged_client_message"},
+    .explains = Anomalies::all().without({Anomaly::kUnexpectedRead, Anomaly::kLocalInvariant,
+                                          Anomaly::kLateSend, Anomaly::kRoleInvariant,
+                                          Anomaly::kReplicaInvariant, Anomaly::kLostMetadata,
+                                          Anomaly::kNoRecovery}),
+    .observe = observe_damaged_client_message};
 
 }  // namespace assize::checkers

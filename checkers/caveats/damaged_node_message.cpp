@@ -15,16 +15,19 @@ void observe_damaged_node_message(Observation& seen) {
 }  // namespace
 
 const Caveat kDamagedNodeMessage{
-.info = {.id = "damaged-node-message",
-.kind = CaveatKind::kOutsideFaultModel,
-.evidence = Evidence::kDocumented,
-.summary = "Bits flip in a message between nodes, outside of the checksum of a record batch, so a node acts on a wrong offset, epoch or id",
-.reference = "Kafka's documentation, Implementation: Record Batch (only batches have a CRC)",
-.versions = "trunk of October 2024",
-.workaround = "use TLS between nodes",
-.scenario = "damaged_node_message"},
-.explains = Anomalies::all().without({Anomaly::kUnexpectedRead, Anomaly::kLocalInvariant, Anomaly::kLateSend}),
-.observe = observe_damaged_node_message,
-.may_be_unscoped = true};
+    .info = {.id = "damaged-node-message",
+             .kind = CaveatKind::kOutsideFaultModel,
+             .evidence = Evidence::kDocumented,
+             .summary = "Bits flip in a message between nodes, outside of the checksum of a record "
+                        "batch, so a node acts on a wrong offset, epoch or id",
+             .reference =
+                 "Kafka's documentation, Implementation: Record Batch (only batches have a CRC)",
+             .versions = "trunk of October 2024",
+             .workaround = "use TLS between nodes",
+             .scenario = "damaged_node_message"},
+    .explains = Anomalies::all().without(
+        {Anomaly::kUnexpectedRead, Anomaly::kLocalInvariant, Anomaly::kLateSend}),
+    .observe = observe_damaged_node_message,
+    .may_be_unscoped = true};
 
 }  // namespace assize::checkers

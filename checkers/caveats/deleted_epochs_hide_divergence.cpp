@@ -7,21 +7,23 @@ namespace {
 
 void observe_deleted_epochs_hide_divergence(Observation& seen) {
     using enum UndetectedDivergence::Cause;
-    for (const auto cause : {kDeletedEpoch, kDeletedDivergence, kCompactedEpoch}) add_divergence(seen, cause);
+    for (const auto cause : {kDeletedEpoch, kDeletedDivergence, kCompactedEpoch})
+        add_divergence(seen, cause);
 }
 
 }  // namespace
 
 const Caveat kDeletedEpochsHideDivergence{
-.info = {.id = "deleted-epochs-hide-divergence",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "Deletion or compaction removes the leader epochs that show a divergence, so a follower keeps divergent records, and serves them when it is elected",
-.reference = "LeaderEpochFileCache.endOffsetFor; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "delete records only while all replicas are in sync",
-.scenario = "deleted_epochs_hide_divergence"},
-.explains = kOfDivergence,
-.observe = observe_deleted_epochs_hide_divergence};
+    .info = {.id = "deleted-epochs-hide-divergence",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary = "Deletion or compaction removes the leader epochs that show a divergence, "
+                        "so a follower keeps divergent records, and serves them when it is elected",
+             .reference = "LeaderEpochFileCache.endOffsetFor; we know of no report",
+             .versions = "trunk of October 2024",
+             .workaround = "delete records only while all replicas are in sync",
+             .scenario = "deleted_epochs_hide_divergence"},
+    .explains = kOfDivergence,
+    .observe = observe_deleted_epochs_hide_divergence};
 
 }  // namespace assize::checkers

@@ -6,21 +6,27 @@ namespace assize::checkers {
 namespace {
 
 void observe_downgrade_stores_target_assignment(Observation& seen) {
-    add_withdrawals(seen, Withdrawals::Reason::kDowngrade, "had not revoked the partition when a downgrade of its group stored the target assignment");
+    add_withdrawals(
+        seen, Withdrawals::Reason::kDowngrade,
+        "had not revoked the partition when a downgrade of its group stored the target assignment");
 }
 
 }  // namespace
 
 const Caveat kDowngradeStoresTargetAssignment{
-.info = {.id = "downgrade-stores-target-assignment",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A downgrade to the classic protocol stores the target assignment, so after the next upgrade a partition that a member has not revoked yet gets a second owner",
-.reference = "ClassicGroup.fromConsumerGroup, ConsumerGroup.fromClassicGroup; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "set group.consumer.migration.policy=upgrade",
-.scenario = "downgrade_stores_target_assignment"},
-.explains = {Anomaly::kTwoOwners},
-.observe = observe_downgrade_stores_target_assignment};
+    .info =
+        {.id = "downgrade-stores-target-assignment",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kSource,
+         .summary =
+             "A downgrade to the classic protocol stores the target assignment, so after the next "
+             "upgrade a partition that a member has not revoked yet gets a second owner",
+         .reference =
+             "ClassicGroup.fromConsumerGroup, ConsumerGroup.fromClassicGroup; we know of no report",
+         .versions = "trunk of October 2024",
+         .workaround = "set group.consumer.migration.policy=upgrade",
+         .scenario = "downgrade_stores_target_assignment"},
+    .explains = {Anomaly::kTwoOwners},
+    .observe = observe_downgrade_stores_target_assignment};
 
 }  // namespace assize::checkers

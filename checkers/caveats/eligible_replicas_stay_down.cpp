@@ -16,28 +16,34 @@ void observe_eligible_replicas_stay_down(Observation& seen) {
         const auto runs = [&](std::int32_t broker) { return seen.run().is_running(broker); };
         if (!state || std::ranges::any_of(state->eligible(), runs)) continue;
         std::vector<std::string> names;
-        for (const std::int32_t broker : state->eligible()) names.push_back(seen.setup().node_name(broker));
+        for (const std::int32_t broker : state->eligible())
+            names.push_back(seen.setup().node_name(broker));
         const std::string_view who = names.size() == 1   ? "the only member of ISR and ELR is"
                                      : names.size() == 2 ? "both members of ISR and ELR are"
                                                          : "all members of ISR and ELR are";
-        add_impaired(seen, partition, seen.after_healing(
-            names.empty() ? partition + " has no leader: ISR and ELR are empty"
-                          : fmt::format("{} has no leader: {} down ({})", partition, who, fmt::join(names, " "))));
+        add_impaired(
+            seen, partition,
+            seen.after_healing(names.empty() ? partition + " has no leader: ISR and ELR are empty"
+                                             : fmt::format("{} has no leader: {} down ({})",
+                                                           partition, who, fmt::join(names, " "))));
     }
 }
 
 }  // namespace
 
 const Caveat kEligibleReplicasStayDown{
-.info = {.id = "eligible-replicas-stay-down",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "All members of the ISR and the ELR of a partition stay down, so it has no leader",
-.reference = "Kafka's documentation, Design: Unclean leader election; KIP-966",
-.versions = "all",
-.workaround = "restart one of these brokers, or request an unclean election, which can lose records",
-.scenario = "eligible_replicas_stay_down"},
-.explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
-.observe = observe_eligible_replicas_stay_down};
+    .info =
+        {.id = "eligible-replicas-stay-down",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kDocumented,
+         .summary =
+             "All members of the ISR and the ELR of a partition stay down, so it has no leader",
+         .reference = "Kafka's documentation, Design: Unclean leader election; KIP-966",
+         .versions = "all",
+         .workaround =
+             "restart one of these brokers, or request an unclean election, which can lose records",
+         .scenario = "eligible_replicas_stay_down"},
+    .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_eligible_replicas_stay_down};
 
 }  // namespace assize::checkers

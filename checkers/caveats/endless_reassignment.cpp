@@ -13,26 +13,33 @@ void observe_endless_reassignment(Observation& seen) {
     for (const std::string& partition : seen.run().partitions()) {
         const LossOracle::PartitionState* state = seen.losses().in_force(partition);
         if (!state || !state->adds_removed_replica) continue;
-        const auto is_in_sync = [&](std::int32_t broker) { return state->isr.contains(broker) || !seen.run().is_running(broker); };
+        const auto is_in_sync = [&](std::int32_t broker) {
+            return state->isr.contains(broker) || !seen.run().is_running(broker);
+        };
         if (!std::ranges::all_of(state->replicas, is_in_sync)) continue;
-        add_impaired(seen, partition, seen.after_healing(fmt::format(
-            "a reassignment of {} replaced another one, and removes a replica that the other one "
-            "added: Kafka does not end it until it is cancelled", partition)));
+        add_impaired(
+            seen, partition,
+            seen.after_healing(fmt::format("a reassignment of {} replaced another one, and removes "
+                                           "a replica that the other one "
+                                           "added: Kafka does not end it until it is cancelled",
+                                           partition)));
     }
 }
 
 }  // namespace
 
 const Caveat kEndlessReassignment{
-.info = {.id = "endless-reassignment",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kReproduced,
-.summary = "A reassignment replaces another one, adds no replica, and removes one that the other one added, so it never completes",
-.reference = "PartitionReassignmentReplicas; tests/conformance/admin/reassignment_changed_on_its_way.transcript",
-.versions = "4.4.0",
-.workaround = "cancel a reassignment before the next one is started",
-.scenario = "endless_reassignment"},
-.explains = {Anomaly::kNoRecovery},
-.observe = observe_endless_reassignment};
+    .info = {.id = "endless-reassignment",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "A reassignment replaces another one, adds no replica, and removes one "
+                        "that the other one added, so it never completes",
+             .reference = "PartitionReassignmentReplicas; "
+                          "tests/conformance/admin/reassignment_changed_on_its_way.transcript",
+             .versions = "4.4.0",
+             .workaround = "cancel a reassignment before the next one is started",
+             .scenario = "endless_reassignment"},
+    .explains = {Anomaly::kNoRecovery},
+    .observe = observe_endless_reassignment};
 
 }  // namespace assize::checkers

@@ -12,9 +12,13 @@ void observe_epoch_bump_after_failed_send(Observation& seen) {
         for (std::uint32_t number = 0; number < sends.of(producer).size(); ++number) {
             const ledger::Send& send = sends.of(producer)[number];
             const ledger::SentBatch* batch = sends.batch_of({producer, number});
-            if (!send.outcome || send.ok() || !batch || send.partition != each.first.partition) continue;
-            if (batch->producer_id != each.first.producer_id || batch->producer_epoch != each.first.producer_epoch) continue;
-            add_epoch_bump(seen, each, {batch->ended, "a batch of the same producer and partition had failed"});
+            if (!send.outcome || send.ok() || !batch || send.partition != each.first.partition)
+                continue;
+            if (batch->producer_id != each.first.producer_id ||
+                batch->producer_epoch != each.first.producer_epoch)
+                continue;
+            add_epoch_bump(seen, each,
+                           {batch->ended, "a batch of the same producer and partition had failed"});
             break;
         }
     }
@@ -23,15 +27,17 @@ void observe_epoch_bump_after_failed_send(Observation& seen) {
 }  // namespace
 
 const Caveat kEpochBumpAfterFailedSend{
-.info = {.id = "epoch-bump-after-failed-send",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "After a failed send an idempotent producer retries its other batches in a new epoch, so those that were already written are written twice",
-.reference = "TransactionManager.handleFailedBatch; TransactionManager.bumpIdempotentProducerEpoch; KIP-360",
-.versions = "trunk of October 2024",
-.workaround = "max.in.flight.requests.per.connection=1, or transactions",
-.scenario = "epoch_bump_after_failed_send"},
-.explains = {Anomaly::kDuplicateWrite},
-.observe = observe_epoch_bump_after_failed_send};
+    .info = {.id = "epoch-bump-after-failed-send",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary = "After a failed send an idempotent producer retries its other batches in a "
+                        "new epoch, so those that were already written are written twice",
+             .reference = "TransactionManager.handleFailedBatch; "
+                          "TransactionManager.bumpIdempotentProducerEpoch; KIP-360",
+             .versions = "trunk of October 2024",
+             .workaround = "max.in.flight.requests.per.connection=1, or transactions",
+             .scenario = "epoch_bump_after_failed_send"},
+    .explains = {Anomaly::kDuplicateWrite},
+    .observe = observe_epoch_bump_after_failed_send};
 
 }  // namespace assize::checkers

@@ -21,7 +21,8 @@ bool has_expired(const Observation& seen, ledger::SendRef ref) {
 /// Source: Kafka, TransactionManager.maybeTransitionToErrorState.
 bool keeps_epoch(const Observation& seen, const ledger::Send& failed, std::uint32_t later) {
     if (failed.transaction == later) return true;
-    if (failed.transaction == ledger::kNoNumber || seen.setup().transaction_version >= 2) return false;
+    if (failed.transaction == ledger::kNoNumber || seen.setup().transaction_version >= 2)
+        return false;
     const ledger::Transaction& one = seen.ledger().transactions().all()[failed.transaction];
     const ledger::Transaction& other = seen.ledger().transactions().all()[later];
     return one.producer_id == other.producer_id && one.producer_epoch == other.producer_epoch &&
@@ -35,9 +36,14 @@ void observe_failed_batch_sequence_reused(Observation& seen) {
         if (send.transaction == ledger::kNoNumber || each.is_of_other_producer) continue;
         for (ledger::SendRef ref{each.send.producer, 0}; ref < each.send; ++ref.number) {
             const ledger::Send& failed = sends.at(ref);
-            if (failed.partition != send.partition || failed.error == ledger::kNoNumber || send.ended < failed.ended ||
-                !keeps_epoch(seen, failed, send.transaction) || has_expired(seen, ref)) continue;
-            add_false_acknowledgement(seen, each.send, {failed.ended, "an earlier batch had failed, and the record got the sequence numbers of a written one"});
+            if (failed.partition != send.partition || failed.error == ledger::kNoNumber ||
+                send.ended < failed.ended || !keeps_epoch(seen, failed, send.transaction) ||
+                has_expired(seen, ref))
+                continue;
+            add_false_acknowledgement(seen, each.send,
+                                      {failed.ended,
+                                       "an earlier batch had failed, and the record got the "
+                                       "sequence numbers of a written one"});
             break;
         }
     }
@@ -46,15 +52,20 @@ void observe_failed_batch_sequence_reused(Observation& seen) {
 }  // namespace
 
 const Caveat kFailedBatchSequenceReused{
-.info = {.id = "failed-batch-sequence-reused",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A transactional producer gives the sequence numbers of a failed but written batch to the next one, which is acknowledged as a duplicate and not written",
-.reference = "TransactionManager.handleFailedBatch; TxnPartitionEntry.adjustSequencesDueToFailedBatch; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "rely on the result of the commit, not of a send; that needs transaction.version=2",
-.scenario = "failed_batch_sequence_reused"},
-.explains = kOfBrokenTransactions | Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets},
-.observe = observe_failed_batch_sequence_reused};
+    .info =
+        {.id = "failed-batch-sequence-reused",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kSource,
+         .summary = "A transactional producer gives the sequence numbers of a failed but written "
+                    "batch to the next one, which is acknowledged as a duplicate and not written",
+         .reference = "TransactionManager.handleFailedBatch; "
+                      "TxnPartitionEntry.adjustSequencesDueToFailedBatch; we know of no report",
+         .versions = "trunk of October 2024",
+         .workaround =
+             "rely on the result of the commit, not of a send; that needs transaction.version=2",
+         .scenario = "failed_batch_sequence_reused"},
+    .explains =
+        kOfBrokenTransactions | Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets},
+    .observe = observe_failed_batch_sequence_reused};
 
 }  // namespace assize::checkers

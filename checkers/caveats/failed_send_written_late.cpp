@@ -11,22 +11,26 @@ void observe_failed_send_written_late(Observation& seen) {
         const ledger::SentBatch* later = sends.batch_of(each.later);
         const sim::EventId sent = later ? later->first_sent : sends.at(each.later).invoked;
         if (given_up.ok() || given_up.ended == ledger::kNoEvent || sent < given_up.ended) continue;
-        seen.add(each, {given_up.ended, "the producer had given it up: what is in flight may still be written, behind what was sent since"});
+        seen.add(each, {given_up.ended,
+                        "the producer had given it up: what is in flight may still be written, "
+                        "behind what was sent since"});
     }
 }
 
 }  // namespace
 
 const Caveat kFailedSendWrittenLate{
-.info = {.id = "failed-send-written-late",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kSource,
-.summary = "The producer reports a send as failed while its request is in flight, and the leader writes it after records that were sent later",
-.reference = "Sender.sendProducerData; Sender.handleProduceResponse",
-.versions = "trunk of October 2024",
-.workaround = "enable.idempotence=true; treat the result of a send that timed out as unknown",
-.scenario = "failed_send_written_late"},
-.explains = {Anomaly::kReorderedWrite},
-.observe = observe_failed_send_written_late};
+    .info = {.id = "failed-send-written-late",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "The producer reports a send as failed while its request is in flight, and "
+                        "the leader writes it after records that were sent later",
+             .reference = "Sender.sendProducerData; Sender.handleProduceResponse",
+             .versions = "trunk of October 2024",
+             .workaround =
+                 "enable.idempotence=true; treat the result of a send that timed out as unknown",
+             .scenario = "failed_send_written_late"},
+    .explains = {Anomaly::kReorderedWrite},
+    .observe = observe_failed_send_written_late};
 
 }  // namespace assize::checkers

@@ -10,8 +10,8 @@ namespace assize::checkers {
 namespace {
 
 /// A leader also waits for a follower outside of the ISR that has caught up recently, by its wall
-/// clock. It computes the high watermark again only after an append, a fetch from a new offset, or a
-/// new ISR. A coordinator answers only when all its records are committed.
+/// clock. It computes the high watermark again only after an append, a fetch from a new offset, or
+/// a new ISR. A coordinator answers only when all its records are committed.
 void observe_high_watermark_waits_for_follower(Observation& seen) {
     for (const std::string& group : seen.groups()) {
         const std::string partition = seen.run().offsets_partition_of(group);
@@ -19,15 +19,23 @@ void observe_high_watermark_waits_for_follower(Observation& seen) {
         if (!leader || leader->high_watermark >= leader->end) continue;
         const LossOracle::PartitionState& state = *seen.losses().in_force(partition);
         const PartitionShadow& logs = *seen.losses().logs_of(partition);
-        const auto has_all = [&](std::int32_t broker) { return logs.find(broker) && logs.find(broker)->end == leader->end; };
+        const auto has_all = [&](std::int32_t broker) {
+            return logs.find(broker) && logs.find(broker)->end == leader->end;
+        };
         if (!std::ranges::all_of(state.isr, has_all)) continue;
-        const bool has_gone_back = seen.processes().find(seen.setup().node_name(*state.leader)).has_clock_gone_back;
+        const bool has_gone_back =
+            seen.processes().find(seen.setup().node_name(*state.leader)).has_clock_gone_back;
         for (const std::int32_t broker : state.replicas) {
             const ReplicaShadow* follower = logs.find(broker);
-            if (state.isr.contains(broker) || seen.run().is_running(broker) || !follower || (follower->end < leader->high_watermark && !has_gone_back)) continue;
-            add_stuck_group(seen, group, seen.after_healing(fmt::format(
-                "{} stopped before it joined the ISR of {}, and holds the high watermark at {} until the next write",
-                seen.setup().node_name(broker), partition, leader->high_watermark)));
+            if (state.isr.contains(broker) || seen.run().is_running(broker) || !follower ||
+                (follower->end < leader->high_watermark && !has_gone_back))
+                continue;
+            add_stuck_group(
+                seen, group,
+                seen.after_healing(fmt::format(
+                    "{} stopped before it joined the ISR of {}, and holds the high watermark at {} "
+                    "until the next write",
+                    seen.setup().node_name(broker), partition, leader->high_watermark)));
         }
     }
 }
@@ -35,15 +43,18 @@ void observe_high_watermark_waits_for_follower(Observation& seen) {
 }  // namespace
 
 const Caveat kHighWatermarkWaitsForFollower{
-.info = {.id = "high-watermark-waits-for-follower",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A follower outside of the ISR stops after it has caught up, and holds back the high watermark until the next write, so a group waits for its coordinator",
-.reference = "Partition.maybeIncrementLeaderHW, Partition.updateFollowerFetchState; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "restart the follower, or cause a write to the partition",
-.scenario = "high_watermark_waits_for_follower"},
-.explains = kStuckGroup,
-.observe = observe_high_watermark_waits_for_follower};
+    .info = {.id = "high-watermark-waits-for-follower",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "A follower outside of the ISR stops after it has caught up, and holds back the "
+                 "high watermark until the next write, so a group waits for its coordinator",
+             .reference = "Partition.maybeIncrementLeaderHW, Partition.updateFollowerFetchState; "
+                          "we know of no report",
+             .versions = "trunk of October 2024",
+             .workaround = "restart the follower, or cause a write to the partition",
+             .scenario = "high_watermark_waits_for_follower"},
+    .explains = kStuckGroup,
+    .observe = observe_high_watermark_waits_for_follower};
 
 }  // namespace assize::checkers

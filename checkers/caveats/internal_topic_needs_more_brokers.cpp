@@ -8,11 +8,13 @@ namespace {
 
 void observe_internal_topic_needs_more_brokers(Observation& seen) {
     if (const auto why = why_topic_is_missing("__consumer_offsets", seen.run())) {
-        for (const std::string& group : seen.groups()) add_stuck_group(seen, group, seen.after_healing(*why));
+        for (const std::string& group : seen.groups())
+            add_stuck_group(seen, group, seen.after_healing(*why));
     }
     if (const auto why = why_topic_is_missing("__transaction_state", seen.run())) {
         for (const ProducerSetup& producer : seen.setup().producers) {
-            if (!producer.transactional_id.empty()) add_stuck_client(seen, producer.name, seen.after_healing(*why));
+            if (!producer.transactional_id.empty())
+                add_stuck_client(seen, producer.name, seen.after_healing(*why));
         }
     }
 }
@@ -20,15 +22,17 @@ void observe_internal_topic_needs_more_brokers(Observation& seen) {
 }  // namespace
 
 const Caveat kInternalTopicNeedsMoreBrokers{
-.info = {.id = "internal-topic-needs-more-brokers",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "Fewer brokers run than the replication factor of an internal topic that does not exist yet, so groups or transactions get no coordinator",
-.reference = "offsets.topic.replication.factor; KIP-115",
-.versions = "trunk of October 2024",
-.workaround = "start more brokers, or lower the replication factor of the internal topic",
-.scenario = "internal_topic_needs_more_brokers"},
-.explains = kStuckGroup,
-.observe = observe_internal_topic_needs_more_brokers};
+    .info = {.id = "internal-topic-needs-more-brokers",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary = "Fewer brokers run than the replication factor of an internal topic that "
+                        "does not exist yet, so groups or transactions get no coordinator",
+             .reference = "offsets.topic.replication.factor; KIP-115",
+             .versions = "trunk of October 2024",
+             .workaround =
+                 "start more brokers, or lower the replication factor of the internal topic",
+             .scenario = "internal_topic_needs_more_brokers"},
+    .explains = kStuckGroup,
+    .observe = observe_internal_topic_needs_more_brokers};
 
 }  // namespace assize::checkers

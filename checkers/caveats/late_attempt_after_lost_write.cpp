@@ -11,26 +11,35 @@ void observe_late_attempt_after_lost_write(Observation& seen) {
         const ledger::Send& send = ledger.sends().at(each.earlier);
         if (send.acks == 0 || !send.ok() || each.earlier_at.written == ledger::kNoNumber) continue;
         const ledger::WrittenBatch& late = ledger.logs().written()[each.earlier_at.written];
-        const auto epoch = epoch_of(ledger, location_of(ledger, each.earlier, send.partition, send.offset).written);
+        const auto epoch = epoch_of(
+            ledger, location_of(ledger, each.earlier, send.partition, send.offset).written);
         // With idempotence the log has to refuse the attempt.
-        const bool may_be_lost = send.acks == 1 || (late.producer_id < 0 && epoch && is_taken_by_loss(seen, ledger.partition_name(send.partition), send.offset, *epoch));
+        const bool may_be_lost =
+            send.acks == 1 ||
+            (late.producer_id < 0 && epoch &&
+             is_taken_by_loss(seen, ledger.partition_name(send.partition), send.offset, *epoch));
         if (late.written < send.ended || !may_be_lost) continue;
-        seen.add(each, {send.ended, "the acknowledged copy was lost, and an attempt that had timed out was written later"});
+        seen.add(each, {send.ended,
+                        "the acknowledged copy was lost, and an attempt that had timed out was "
+                        "written later"});
     }
 }
 
 }  // namespace
 
 const Caveat kLateAttemptAfterLostWrite{
-.info = {.id = "late-attempt-after-lost-write",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kSource,
-.summary = "Without idempotence an attempt that timed out is written after later records, and the acknowledged copy is lost, so the record is out of order",
-.reference = "Sender.handleProduceResponse; UnifiedLog.analyzeAndValidateProducerState checks only batches with a producer id",
-.versions = "trunk of October 2024",
-.workaround = "acks=all with enable.idempotence=true",
-.scenario = "late_attempt_after_lost_write"},
-.explains = {Anomaly::kReorderedWrite},
-.observe = observe_late_attempt_after_lost_write};
+    .info = {.id = "late-attempt-after-lost-write",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "Without idempotence an attempt that timed out is written after later "
+                        "records, and the acknowledged copy is lost, so the record is out of order",
+             .reference =
+                 "Sender.handleProduceResponse; UnifiedLog.analyzeAndValidateProducerState checks "
+                 "only batches with a producer id",
+             .versions = "trunk of October 2024",
+             .workaround = "acks=all with enable.idempotence=true",
+             .scenario = "late_attempt_after_lost_write"},
+    .explains = {Anomaly::kReorderedWrite},
+    .observe = observe_late_attempt_after_lost_write};
 
 }  // namespace assize::checkers

@@ -12,24 +12,32 @@ namespace {
 void observe_late_broker_registration(Observation& seen) {
     const NodeFailures& failures = seen.trackers().node_failures;
     for (const auto& [name, node] : failures.nodes()) {
-        if (!node.registered || !failures.is_replaced(*node.registered) || !seen.processes().is_running(name)) continue;
-        add_stuck_node(seen, name, seen.after_healing(fmt::format(
-            "a late registration from before its restart replaced that of {}: its heartbeats fail until the next restart", name)));
+        if (!node.registered || !failures.is_replaced(*node.registered) ||
+            !seen.processes().is_running(name))
+            continue;
+        add_stuck_node(
+            seen, name,
+            seen.after_healing(fmt::format("a late registration from before its restart replaced "
+                                           "that of {}: its heartbeats fail until the next restart",
+                                           name)));
     }
 }
 
 }  // namespace
 
 const Caveat kLateBrokerRegistration{
-.info = {.id = "late-broker-registration",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A registration from before a restart arrives late and replaces that of the running broker, whose heartbeats then fail with STALE_BROKER_EPOCH for ever",
-.reference = "ClusterControlManager.registerBroker, BrokerLifecycleManager; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "restart the broker",
-.scenario = "late_broker_registration"},
-.explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
-.observe = observe_late_broker_registration};
+    .info =
+        {.id = "late-broker-registration",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kSource,
+         .summary = "A registration from before a restart arrives late and replaces that of the "
+                    "running broker, whose heartbeats then fail with STALE_BROKER_EPOCH for ever",
+         .reference =
+             "ClusterControlManager.registerBroker, BrokerLifecycleManager; we know of no report",
+         .versions = "trunk of October 2024",
+         .workaround = "restart the broker",
+         .scenario = "late_broker_registration"},
+    .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_late_broker_registration};
 
 }  // namespace assize::checkers

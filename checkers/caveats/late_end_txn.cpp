@@ -11,26 +11,37 @@ namespace {
 
 /// Returns true if the producer of a request had begun another transaction in the same epoch before
 /// an event.
-bool is_of_earlier_transaction(const ledger::Transactions& transactions, const ledger::EndRequest& request, sim::EventId event) {
+bool is_of_earlier_transaction(const ledger::Transactions& transactions,
+                               const ledger::EndRequest& request, sim::EventId event) {
     const std::vector<ledger::Transaction>& all = transactions.all();
     const ledger::Transaction& own = all[request.transaction];
-    return std::any_of(all.begin() + request.transaction + 1, all.end(), [&](const ledger::Transaction& each) {
-        return each.began < event && each.producer_id == own.producer_id && each.producer_epoch == own.producer_epoch;
-    });
+    return std::any_of(all.begin() + request.transaction + 1, all.end(),
+                       [&](const ledger::Transaction& each) {
+                           return each.began < event && each.producer_id == own.producer_id &&
+                                  each.producer_epoch == own.producer_epoch;
+                       });
 }
 
 /// The first EndTxn that arrives while a transaction is ongoing decides it.
 void observe_late_end_txn(Observation& seen) {
     const ledger::Transactions& transactions = seen.ledger().transactions();
-    for (const TransactionRequests::Decision& decision : seen.trackers().transaction_requests.decisions) {
+    for (const TransactionRequests::Decision& decision :
+         seen.trackers().transaction_requests.decisions) {
         for (const ledger::EndRequest& request : transactions.end_requests()) {
-            if (request.transaction == ledger::kNoNumber || request.received < decision.ongoing_since || decision.event < request.received ||
-                seen.ledger().word(transactions.all()[request.transaction].id) != decision.transactional_id ||
-                !is_of_earlier_transaction(transactions, request, decision.event)) continue;
-            add_broken_transactions(seen, decision.transactional_id, decision.event, decision.event,
+            if (request.transaction == ledger::kNoNumber ||
+                request.received < decision.ongoing_since || decision.event < request.received ||
+                seen.ledger().word(transactions.all()[request.transaction].id) !=
+                    decision.transactional_id ||
+                !is_of_earlier_transaction(transactions, request, decision.event))
+                continue;
+            add_broken_transactions(
+                seen, decision.transactional_id, decision.event, decision.event,
                 {request.received,
-                 fmt::format("with transaction.version={} a late EndTxn of {} ended its next transaction", seen.setup().transaction_version, decision.transactional_id),
-                 {{request.sent, "the EndTxn of an earlier transaction"}, {request.received, "it arrives late, and ends this one"}}});
+                 fmt::format(
+                     "with transaction.version={} a late EndTxn of {} ended its next transaction",
+                     seen.setup().transaction_version, decision.transactional_id),
+                 {{request.sent, "the EndTxn of an earlier transaction"},
+                  {request.received, "it arrives late, and ends this one"}}});
         }
     }
 }
@@ -38,15 +49,17 @@ void observe_late_end_txn(Observation& seen) {
 }  // namespace
 
 const Caveat kLateEndTxn{
-.info = {.id = "late-end-txn",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kDocumented,
-.summary = "With transaction.version below 2 all transactions of a producer have one epoch, so a delayed EndTxn request commits or aborts a part of the next one",
-.reference = "KAFKA-17754; KIP-890",
-.versions = "all with transaction.version below 2",
-.workaround = "transaction.version=2, with clients of 4.0 or later",
-.scenario = "late_end_txn_v1"},
-.explains = kOfBrokenTransactions,
-.observe = observe_late_end_txn};
+    .info = {.id = "late-end-txn",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kDocumented,
+             .summary =
+                 "With transaction.version below 2 all transactions of a producer have one epoch, "
+                 "so a delayed EndTxn request commits or aborts a part of the next one",
+             .reference = "KAFKA-17754; KIP-890",
+             .versions = "all with transaction.version below 2",
+             .workaround = "transaction.version=2, with clients of 4.0 or later",
+             .scenario = "late_end_txn_v1"},
+    .explains = kOfBrokenTransactions,
+    .observe = observe_late_end_txn};
 
 }  // namespace assize::checkers

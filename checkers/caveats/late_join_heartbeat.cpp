@@ -6,21 +6,25 @@ namespace assize::checkers {
 namespace {
 
 void observe_late_join_heartbeat(Observation& seen) {
-    add_withdrawals(seen, Withdrawals::Reason::kLateHeartbeat, "had a late heartbeat, which the coordinator took for a revocation");
+    add_withdrawals(seen, Withdrawals::Reason::kLateHeartbeat,
+                    "had a late heartbeat, which the coordinator took for a revocation");
 }
 
 }  // namespace
 
 const Caveat kLateJoinHeartbeat{
-.info = {.id = "late-join-heartbeat",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kReproduced,
-.summary = "The heartbeat with which a member first tried to join arrives late and counts as a revocation, so another member gets partitions that the first one still reads",
-.reference = "CurrentAssignmentBuilder.ownsRevokedPartitions; KAFKA-19233; only the coordinator's side was reproduced",
-.versions = "4.4.0",
-.workaround = "none known",
-.scenario = "late_join_heartbeat"},
-.explains = {Anomaly::kTwoOwners},
-.observe = observe_late_join_heartbeat};
+    .info = {.id = "late-join-heartbeat",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary =
+                 "The heartbeat with which a member first tried to join arrives late and counts as "
+                 "a revocation, so another member gets partitions that the first one still reads",
+             .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions; KAFKA-19233; only the "
+                          "coordinator's side was reproduced",
+             .versions = "4.4.0",
+             .workaround = "none known",
+             .scenario = "late_join_heartbeat"},
+    .explains = {Anomaly::kTwoOwners},
+    .observe = observe_late_join_heartbeat};
 
 }  // namespace assize::checkers

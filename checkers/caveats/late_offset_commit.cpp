@@ -8,33 +8,39 @@ namespace assize::checkers {
 namespace {
 
 void observe_late_offset_commit(Observation& seen) {
-    const std::string text = "a coordinator accepts the commits of a member in the order in which they arrive, and one was delayed";
+    const std::string text =
+        "a coordinator accepts the commits of a member in the order in which they arrive, and one "
+        "was delayed";
     for (const Regress& each : seen.regressions()) {
         const auto& commits = seen.ledger().commits().find(each.group, each.partition);
-        if (commits.is_overtaken(*each.after, commits.request_of(*each.before))) seen.add(each, {each.after->written, text});
+        if (commits.is_overtaken(*each.after, commits.request_of(*each.before)))
+            seen.add(each, {each.after->written, text});
     }
     for (const Incident* each : seen.incidents()) {
         const ledger::CommittedOffset* setback = setback_of(*each, seen.ledger());
         const auto& commits = seen.ledger().commits().find(each->group, each->partition);
         const auto was_replaced = [&](const ledger::CommittedOffset& other) {
-            return other.offset > each->last && other.written < setback->written && commits.is_overtaken(*setback, commits.request_of(other));
+            return other.offset > each->last && other.written < setback->written &&
+                   commits.is_overtaken(*setback, commits.request_of(other));
         };
-        if (setback && std::ranges::any_of(commits.written, was_replaced)) seen.add(*each, {setback->written, text});
+        if (setback && std::ranges::any_of(commits.written, was_replaced))
+            seen.add(*each, {setback->written, text});
     }
 }
 
 }  // namespace
 
 const Caveat kLateOffsetCommit{
-.info = {.id = "late-offset-commit",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kSource,
-.summary = "A commit times out and arrives after the next one of its member, so the committed offset goes back, and the next owner repeats records",
-.reference = "OffsetMetadataManager.validateOffsetCommit",
-.versions = "trunk of October 2024",
-.workaround = "none known",
-.scenario = "late_offset_commit"},
-.explains = {Anomaly::kCommitRegression, Anomaly::kRepeatedProcessing},
-.observe = observe_late_offset_commit};
+    .info = {.id = "late-offset-commit",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "A commit times out and arrives after the next one of its member, so the "
+                        "committed offset goes back, and the next owner repeats records",
+             .reference = "OffsetMetadataManager.validateOffsetCommit",
+             .versions = "trunk of October 2024",
+             .workaround = "none known",
+             .scenario = "late_offset_commit"},
+    .explains = {Anomaly::kCommitRegression, Anomaly::kRepeatedProcessing},
+    .observe = observe_late_offset_commit};
 
 }  // namespace assize::checkers

@@ -7,27 +7,34 @@ namespace {
 void observe_leadership_returns_in_flight(Observation& seen) {
     const ledger::Sends& sends = seen.ledger().sends();
     for (const Reordering& each : seen.reorderings()) {
-        const ProducerSetup* producer = seen.setup().producer(sends.producer_name(each.earlier.producer));
+        const ProducerSetup* producer =
+            seen.setup().producer(sends.producer_name(each.earlier.producer));
         if (!producer || producer->enable_idempotence || producer->max_in_flight == 1) continue;
         const ledger::SentBatch* first = sends.batch_of(each.earlier);
         const ledger::SentBatch* second = sends.batch_of(each.later);
-        if (!first || !second || first->broker == second->broker || second->first_sent < first->first_sent) continue;
-        seen.add(each, {second->first_sent, "without enable.idempotence a batch for a new leader does not wait for one that is in flight to the old leader, which may lead again"});
+        if (!first || !second || first->broker == second->broker ||
+            second->first_sent < first->first_sent)
+            continue;
+        seen.add(each, {second->first_sent,
+                        "without enable.idempotence a batch for a new leader does not wait for one "
+                        "that is in flight to the old leader, which may lead again"});
     }
 }
 
 }  // namespace
 
 const Caveat kLeadershipReturnsInFlight{
-.info = {.id = "leadership-returns-in-flight",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kReproduced,
-.summary = "Leadership moves and returns while a batch is in flight, so without idempotence it is written after later batches even with retries=0",
-.reference = "docs/kafka/order-without-retries.md; a gap in the documentation of max.in.flight.requests.per.connection",
-.versions = "4.4.0",
-.workaround = "enable.idempotence=true, or max.in.flight.requests.per.connection=1",
-.scenario = "leadership_returns_in_flight"},
-.explains = {Anomaly::kReorderedWrite},
-.observe = observe_leadership_returns_in_flight};
+    .info = {.id = "leadership-returns-in-flight",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "Leadership moves and returns while a batch is in flight, so without "
+                        "idempotence it is written after later batches even with retries=0",
+             .reference = "docs/kafka/order-without-retries.md; a gap in the documentation of "
+                          "max.in.flight.requests.per.connection",
+             .versions = "4.4.0",
+             .workaround = "enable.idempotence=true, or max.in.flight.requests.per.connection=1",
+             .scenario = "leadership_returns_in_flight"},
+    .explains = {Anomaly::kReorderedWrite},
+    .observe = observe_leadership_returns_in_flight};
 
 }  // namespace assize::checkers

@@ -9,23 +9,28 @@ namespace {
 void observe_log_in_two_directories(Observation& seen) {
     add_divergence(seen, UndetectedDivergence::Cause::kSecondLog);
     for (const auto& [name, node] : seen.trackers().node_failures.nodes()) {
-        if ((!node.has_log_twice && !node.had_log_twice) || !node.ever_had_failed_directory) continue;
-        add_stuck_node(seen, name, seen.after_healing(name + " does not start: it created a log again while its first directory had failed, and has it twice now"));
+        if ((!node.has_log_twice && !node.had_log_twice) || !node.ever_had_failed_directory)
+            continue;
+        add_stuck_node(
+            seen, name,
+            seen.after_healing(name + " does not start: it created a log again while its first "
+                                      "directory had failed, and has it twice now"));
     }
 }
 
 }  // namespace
 
 const Caveat kLogInTwoDirectories{
-.info = {.id = "log-in-two-directories",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A replica is assigned to a broker again while the directory of its first log has failed, so the broker has the log twice, and does not start again",
-.reference = "LogManager.getOrCreateLog and loadLog",
-.versions = "trunk of October 2024",
-.workaround = "delete the log in the directory that had failed",
-.scenario = "log_in_two_directories"},
-.explains = kOfDivergence | Anomalies{Anomaly::kNoRecovery},
-.observe = observe_log_in_two_directories};
+    .info = {.id = "log-in-two-directories",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary = "A replica is assigned to a broker again while the directory of its first "
+                        "log has failed, so the broker has the log twice, and does not start again",
+             .reference = "LogManager.getOrCreateLog and loadLog",
+             .versions = "trunk of October 2024",
+             .workaround = "delete the log in the directory that had failed",
+             .scenario = "log_in_two_directories"},
+    .explains = kOfDivergence | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_log_in_two_directories};
 
 }  // namespace assize::checkers

@@ -12,27 +12,33 @@ namespace {
 void observe_log_start_inside_batch(Observation& seen) {
     for (const auto& [partition, leader_epoch] : seen.trackers().node_failures.refusals()) {
         const auto& deletions = seen.run().white_box().retention().of(partition);
-        const auto request = std::ranges::find(deletions, Deletion::Limit::kRequest, &Deletion::limit);
+        const auto request =
+            std::ranges::find(deletions, Deletion::Limit::kRequest, &Deletion::limit);
         const LossOracle::PartitionState* state = seen.losses().in_force(partition);
         if (request == deletions.end() || !state || state->leader_epoch != leader_epoch) continue;
-        add_impaired(seen, partition, {request->event, fmt::format(
-            "DeleteRecords moved the log start of {} into a batch, and a follower whose log ends there "
-            "refuses that batch until the next election", partition)});
+        add_impaired(seen, partition,
+                     {request->event, fmt::format("DeleteRecords moved the log start of {} into a "
+                                                  "batch, and a follower whose log ends there "
+                                                  "refuses that batch until the next election",
+                                                  partition)});
     }
 }
 
 }  // namespace
 
 const Caveat kLogStartInsideBatch{
-.info = {.id = "log-start-inside-batch",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "DeleteRecords moves the log start into a batch, and a follower whose log ends there refuses that batch, so it stays out of the ISR until the next election",
-.reference = "UnifiedLog.append, Partition.appendRecordsToFollowerOrFutureReplica; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "delete records only while all replicas are in sync",
-.scenario = "log_start_inside_batch"},
-.explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
-.observe = observe_log_start_inside_batch};
+    .info = {.id = "log-start-inside-batch",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "DeleteRecords moves the log start into a batch, and a follower whose log ends "
+                 "there refuses that batch, so it stays out of the ISR until the next election",
+             .reference = "UnifiedLog.append, Partition.appendRecordsToFollowerOrFutureReplica; we "
+                          "know of no report",
+             .versions = "trunk of October 2024",
+             .workaround = "delete records only while all replicas are in sync",
+             .scenario = "log_start_inside_batch"},
+    .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_log_start_inside_batch};
 
 }  // namespace assize::checkers

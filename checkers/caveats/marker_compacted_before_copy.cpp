@@ -16,9 +16,13 @@ void observe_marker_compacted_before_copy(Observation& seen) {
     // and the coordinator gives up. Source: KIP-1228; KAFKA-19999.
     for (const auto& [id, partitions] : seen.run().white_box().transactions().partitions_by_id()) {
         for (const std::string& partition : partitions) {
-            const UndetectedDivergence* difference = seen.run().white_box().differences().first_in(partition);
+            const UndetectedDivergence* difference =
+                seen.run().white_box().differences().first_in(partition);
             if (!difference || difference->cause != kCause) continue;
-            add_stuck_transaction(seen, id, {difference->since, fmt::format("a replica of {} may refuse a repeated marker: {}", partition, to_string(kCause))});
+            add_stuck_transaction(
+                seen, id,
+                {difference->since, fmt::format("a replica of {} may refuse a repeated marker: {}",
+                                                partition, to_string(kCause))});
         }
     }
 }
@@ -26,15 +30,20 @@ void observe_marker_compacted_before_copy(Observation& seen) {
 }  // namespace
 
 const Caveat kMarkerCompactedBeforeCopy{
-.info = {.id = "marker-compacted-before-copy",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kDocumented,
-.summary = "Compaction removes a transaction marker before a lagging replica has copied it, so on that replica the transaction stays open or gets the outcome of the next one",
-.reference = "Redpanda's blog, 25 June 2026: \"Kafka's log compaction corrupts data. Here's how we fixed it\"",
-.versions = "3.9 to 4.2, by that report",
-.workaround = "empty the disk of a broker that was away for longer than delete.retention.ms",
-.scenario = "marker_compacted_before_copy"},
-.explains = kOfDivergence,
-.observe = observe_marker_compacted_before_copy};
+    .info =
+        {.id = "marker-compacted-before-copy",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kDocumented,
+         .summary =
+             "Compaction removes a transaction marker before a lagging replica has copied it, so "
+             "on that replica the transaction stays open or gets the outcome of the next one",
+         .reference = "Redpanda's blog, 25 June 2026: \"Kafka's log compaction corrupts data. "
+                      "Here's how we fixed it\"",
+         .versions = "3.9 to 4.2, by that report",
+         .workaround =
+             "empty the disk of a broker that was away for longer than delete.retention.ms",
+         .scenario = "marker_compacted_before_copy"},
+    .explains = kOfDivergence,
+    .observe = observe_marker_compacted_before_copy};
 
 }  // namespace assize::checkers

@@ -17,8 +17,10 @@ bool is_out_of_window(const ledger::Ledger& ledger, const ledger::OutOfOrder& re
     if (refused == written.end() || refused->broker == refusal.broker) return false;
     std::set<std::int64_t> later;  // By first sequence number: a retry counts once.
     for (const ledger::WrittenBatch& each : batches_like(ledger, *refused)) {
-        const bool is_later = each.producer_epoch == refused->producer_epoch && each.base_sequence > refused->base_sequence;
-        const bool is_there = each.written < refusal.event && (each.survives || each.broker == refusal.broker);
+        const bool is_later = each.producer_epoch == refused->producer_epoch &&
+                              each.base_sequence > refused->base_sequence;
+        const bool is_there =
+            each.written < refusal.event && (each.survives || each.broker == refusal.broker);
         if (is_later && is_there) later.insert(each.base_sequence);
     }
     return later.size() >= kBatchesRetained;
@@ -28,7 +30,9 @@ void observe_more_than_five_batches(Observation& seen) {
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         for (const ledger::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
             if (!is_out_of_window(seen.ledger(), refusal)) continue;
-            add_epoch_bump(seen, each, {refusal.event, "the log had five later batches of the producer, and refused a retry"});
+            add_epoch_bump(seen, each,
+                           {refusal.event,
+                            "the log had five later batches of the producer, and refused a retry"});
         }
     }
 }
@@ -36,15 +40,18 @@ void observe_more_than_five_batches(Observation& seen) {
 }  // namespace
 
 const Caveat kMoreThanFiveBatches{
-.info = {.id = "more-than-five-batches",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A new leader gets five more batches while one is in flight to the old leader, so it refuses the retry of that one, which is written again in a new epoch",
-.reference = "RecordAccumulator.shouldStopDrainBatchesForPartition; KAFKA-9199 and KAFKA-18905, which do not mention duplicates",
-.versions = "trunk of October 2024",
-.workaround = "max.in.flight.requests.per.connection=1",
-.scenario = "more_than_five_batches"},
-.explains = {Anomaly::kDuplicateWrite},
-.observe = observe_more_than_five_batches};
+    .info = {.id = "more-than-five-batches",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "A new leader gets five more batches while one is in flight to the old leader, so "
+                 "it refuses the retry of that one, which is written again in a new epoch",
+             .reference = "RecordAccumulator.shouldStopDrainBatchesForPartition; KAFKA-9199 and "
+                          "KAFKA-18905, which do not mention duplicates",
+             .versions = "trunk of October 2024",
+             .workaround = "max.in.flight.requests.per.connection=1",
+             .scenario = "more_than_five_batches"},
+    .explains = {Anomaly::kDuplicateWrite},
+    .observe = observe_more_than_five_batches};
 
 }  // namespace assize::checkers

@@ -8,22 +8,27 @@ namespace {
 void observe_offset_fetch_below_high_watermark(Observation& seen) {
     for (const StaleFetch& each : seen.stale_fetches()) {
         if (each.require_stable || each.high_watermark > each.committed.written_at) continue;
-        seen.add(violation_of(each), {each.event, "without requireStable, " + each.coordinator + " answered from the offsets below its high watermark, which lags behind at a new coordinator"});
+        seen.add(violation_of(each),
+                 {each.event, "without requireStable, " + each.coordinator +
+                                  " answered from the offsets below its high watermark, which lags "
+                                  "behind at a new coordinator"});
     }
 }
 
 }  // namespace
 
 const Caveat kOffsetFetchBelowHighWatermark{
-.info = {.id = "offset-fetch-below-high-watermark",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kReproduced,
-.summary = "A new coordinator answers OffsetFetch as of its high watermark, which lags behind, so it returns an older offset than the acknowledged one, or none",
-.reference = "GroupCoordinatorService.fetchOffsets; we know of no report",
-.versions = "4.4.0",
-.workaround = "read offsets with requireStable, as consumers do",
-.scenario = "coordinator_moves_offset_goes_back"},
-.explains = {Anomaly::kStaleOffsetFetch},
-.observe = observe_offset_fetch_below_high_watermark};
+    .info = {.id = "offset-fetch-below-high-watermark",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary =
+                 "A new coordinator answers OffsetFetch as of its high watermark, which lags "
+                 "behind, so it returns an older offset than the acknowledged one, or none",
+             .reference = "GroupCoordinatorService.fetchOffsets; we know of no report",
+             .versions = "4.4.0",
+             .workaround = "read offsets with requireStable, as consumers do",
+             .scenario = "coordinator_moves_offset_goes_back"},
+    .explains = {Anomaly::kStaleOffsetFetch},
+    .observe = observe_offset_fetch_below_high_watermark};
 
 }  // namespace assize::checkers

@@ -9,13 +9,19 @@ namespace {
 
 void observe_offsets_removed(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
-        for (const ledger::CommittedOffset& commit : seen.ledger().commits().find(each->group, each->partition).written) {
+        for (const ledger::CommittedOffset& commit :
+             seen.ledger().commits().find(each->group, each->partition).written) {
             if (commit.removed == ledger::kNoEvent || each->began < commit.removed) continue;
-            const bool is_cause = each->anomaly == GroupAnomaly::kRepeated ? commit.offset > each->first
-                                                                           : each->kind == CauseKind::kNoCommittedOffset && &commit == each->written && resets_to_latest(seen, each->other);
+            const bool is_cause = each->anomaly == GroupAnomaly::kRepeated
+                                      ? commit.offset > each->first
+                                      : each->kind == CauseKind::kNoCommittedOffset &&
+                                            &commit == each->written &&
+                                            resets_to_latest(seen, each->other);
             if (!is_cause) continue;
             const bool has_expired = commit.removal == model::OffsetRemoval::kExpired;
-            seen.add(*each, {commit.removed, fmt::format("the committed offset {} {}", commit.offset, has_expired ? "had expired" : "was deleted")});
+            seen.add(*each,
+                     {commit.removed, fmt::format("the committed offset {} {}", commit.offset,
+                                                  has_expired ? "had expired" : "was deleted")});
         }
     }
 }
@@ -23,15 +29,18 @@ void observe_offsets_removed(Observation& seen) {
 }  // namespace
 
 const Caveat kOffsetsRemoved{
-.info = {.id = "offsets-removed",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "The committed offsets of a group expire or are deleted, so the next owner begins at auto.offset.reset, and repeats or skips records",
-.reference = "offsets.retention.minutes",
-.versions = "trunk of October 2024",
-.workaround = "keep offsets.retention.minutes above the longest time for which the group is stopped",
-.scenario = "offsets_removed"},
-.explains = kProcessing,
-.observe = observe_offsets_removed};
+    .info =
+        {.id = "offsets-removed",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kDocumented,
+         .summary = "The committed offsets of a group expire or are deleted, so the next owner "
+                    "begins at auto.offset.reset, and repeats or skips records",
+         .reference = "offsets.retention.minutes",
+         .versions = "trunk of October 2024",
+         .workaround =
+             "keep offsets.retention.minutes above the longest time for which the group is stopped",
+         .scenario = "offsets_removed"},
+    .explains = kProcessing,
+    .observe = observe_offsets_removed};
 
 }  // namespace assize::checkers

@@ -14,13 +14,19 @@ namespace {
 void observe_open_transaction_start_deleted(Observation& seen) {
     const ledger::Logs& logs = seen.ledger().logs();
     for (std::uint32_t partition = 0; partition < logs.partitions().size(); ++partition) {
-        for (const ledger::Logs::OpenedTransaction& each : logs.partitions()[partition].transactions) {
+        for (const ledger::Logs::OpenedTransaction& each :
+             logs.partitions()[partition].transactions) {
             const auto* deletion = logs.partitions()[partition].deletion_of(each.first);
             if (!deletion) continue;
-            Scope scope = scope_of_transaction(seen.ledger(), transaction_of(seen.ledger(), logs.written()[each.opened_by]));
+            Scope scope = scope_of_transaction(
+                seen.ledger(), transaction_of(seen.ledger(), logs.written()[each.opened_by]));
             scope.partition = seen.ledger().partition_name(partition);
-            scope.offsets = {each.first, each.marker == ledger::kNoNumber ? Range().end : logs.written()[each.marker].base};
-            const std::string text = fmt::format("the first records of an open transaction, from {}@{} on, were deleted", scope.partition, each.first);
+            scope.offsets = {each.first, each.marker == ledger::kNoNumber
+                                             ? Range().end
+                                             : logs.written()[each.marker].base};
+            const std::string text =
+                fmt::format("the first records of an open transaction, from {}@{} on, were deleted",
+                            scope.partition, each.first);
             seen.add({Anomaly::kUnstableRead}, std::move(scope), {deletion->event, text});
         }
     }
@@ -29,15 +35,18 @@ void observe_open_transaction_start_deleted(Observation& seen) {
 }  // namespace
 
 const Caveat kOpenTransactionStartDeleted{
-.info = {.id = "open-transaction-start-deleted",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "The records of an open transaction are deleted, so a replica that starts at the new log start does not know it, and serves later records before it ends",
-.reference = "ProducerStateManager.truncateFullyAndStartAt; isolation.level; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "do not delete records above the last stable offset",
-.scenario = "open_transaction_start_deleted"},
-.explains = {Anomaly::kUnstableRead},
-.observe = observe_open_transaction_start_deleted};
+    .info =
+        {.id = "open-transaction-start-deleted",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kSource,
+         .summary = "The records of an open transaction are deleted, so a replica that starts at "
+                    "the new log start does not know it, and serves later records before it ends",
+         .reference =
+             "ProducerStateManager.truncateFullyAndStartAt; isolation.level; we know of no report",
+         .versions = "trunk of October 2024",
+         .workaround = "do not delete records above the last stable offset",
+         .scenario = "open_transaction_start_deleted"},
+    .explains = {Anomaly::kUnstableRead},
+    .observe = observe_open_transaction_start_deleted};
 
 }  // namespace assize::checkers

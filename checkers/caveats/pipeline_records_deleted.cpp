@@ -11,16 +11,21 @@ void observe_pipeline_records_deleted(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         const auto* deletion = deletion_before_reset(*each, seen.run());
         if (!deletion || each->anomaly != GroupAnomaly::kSkipped) continue;
-        seen.add(*each, {deletion->event, "the records were deleted before the next member came to them"});
+        seen.add(*each,
+                 {deletion->event, "the records were deleted before the next member came to them"});
     }
     for (const GroupDelivery::Part* part : seen.parts()) {
         if (!part->wrong_folds.first) continue;
         const std::string worker = producer_of(seen.ledger(), part->wrong_folds.first->result);
         for (const std::string& results : seen.setup().partitions_of(part->pipeline->output)) {
             const Deletion* deletion = seen.run().deletion_of(results, 0);
-            if (!deletion || !deletion->is_due || deletion->event > part->wrong_folds.first->restored) continue;
+            if (!deletion || !deletion->is_due ||
+                deletion->event > part->wrong_folds.first->restored)
+                continue;
             seen.add({Anomaly::kWrongResult}, {.partition = part->partition, .client = worker},
-                     {deletion->event, fmt::format("{} restores its state from {}, of which {} deleted records", worker, results, to_string(deletion->limit))});
+                     {deletion->event,
+                      fmt::format("{} restores its state from {}, of which {} deleted records",
+                                  worker, results, to_string(deletion->limit))});
         }
     }
 }
@@ -28,15 +33,17 @@ void observe_pipeline_records_deleted(Observation& seen) {
 }  // namespace
 
 const Caveat kPipelineRecordsDeleted{
-.info = {.id = "pipeline-records-deleted",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "Retention or DeleteRecords removes inputs or results of a pipeline, so inputs have no result, or a worker restores an incomplete state",
-.reference = "retention.ms",
-.versions = "trunk of October 2024",
-.workaround = "keep inputs until they are processed, and results while workers restore their state from them",
-.scenario = "pipeline_records_deleted"},
-.explains = {Anomaly::kSkippedProcessing, Anomaly::kWrongResult},
-.observe = observe_pipeline_records_deleted};
+    .info = {.id = "pipeline-records-deleted",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary = "Retention or DeleteRecords removes inputs or results of a pipeline, so "
+                        "inputs have no result, or a worker restores an incomplete state",
+             .reference = "retention.ms",
+             .versions = "trunk of October 2024",
+             .workaround = "keep inputs until they are processed, and results while workers "
+                           "restore their state from them",
+             .scenario = "pipeline_records_deleted"},
+    .explains = {Anomaly::kSkippedProcessing, Anomaly::kWrongResult},
+    .observe = observe_pipeline_records_deleted};
 
 }  // namespace assize::checkers

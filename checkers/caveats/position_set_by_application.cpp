@@ -14,10 +14,14 @@ void observe_position_set_by_application(Observation& seen) {
         if (each->position_by == model::PositionReason::kSeek) {
             seen.add(*each, {each->began, "the application set the position of its consumer"});
         }
-        const bool is_by_last = each->kind == CauseKind::kOffsetWentBack || each->kind == CauseKind::kCommittedFromOutside;
-        for (const ledger::CommittedOffset* commit : {is_by_last ? each->written : nullptr, setback_of(*each, seen.ledger())}) {
+        const bool is_by_last = each->kind == CauseKind::kOffsetWentBack ||
+                                each->kind == CauseKind::kCommittedFromOutside;
+        for (const ledger::CommittedOffset* commit :
+             {is_by_last ? each->written : nullptr, setback_of(*each, seen.ledger())}) {
             if (!commit || commit->generation >= 0) continue;
-            seen.add(*each, {commit->written, fmt::format("offset {} was committed from outside of the group", commit->offset)});
+            seen.add(*each, {commit->written,
+                             fmt::format("offset {} was committed from outside of the group",
+                                         commit->offset)});
         }
     }
 }
@@ -25,15 +29,16 @@ void observe_position_set_by_application(Observation& seen) {
 }  // namespace
 
 const Caveat kPositionSetByApplication{
-.info = {.id = "position-set-by-application",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "The application seeks, or an offset is committed from outside of the group, so records are repeated or skipped",
-.reference = "KafkaConsumer, \"Controlling The Consumer's Position\"",
-.versions = "trunk of October 2024",
-.workaround = "none known",
-.scenario = "position_set_by_application"},
-.explains = kProcessing,
-.observe = observe_position_set_by_application};
+    .info = {.id = "position-set-by-application",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary = "The application seeks, or an offset is committed from outside of the "
+                        "group, so records are repeated or skipped",
+             .reference = "KafkaConsumer, \"Controlling The Consumer's Position\"",
+             .versions = "trunk of October 2024",
+             .workaround = "none known",
+             .scenario = "position_set_by_application"},
+    .explains = kProcessing,
+    .observe = observe_position_set_by_application};
 
 }  // namespace assize::checkers

@@ -13,7 +13,8 @@ sim::EventId last_answered_before(const ledger::Ledger& ledger, const ledger::Wr
     const auto& sent = ledger.sends().batches();
     sim::EventId last = ledger::kNoEvent;
     for (const ledger::WrittenBatch& each : batches_like(ledger, batch)) {
-        const sim::EventId ended = each.sent == ledger::kNoNumber ? ledger::kNoEvent : sent[each.sent].ended;
+        const sim::EventId ended =
+            each.sent == ledger::kNoNumber ? ledger::kNoEvent : sent[each.sent].ended;
         if (each.written < ended && ended < sent[batch.sent].first_sent) last = each.written;
     }
     return last;
@@ -24,7 +25,8 @@ sim::EventId last_in_order(const ledger::Ledger& ledger, const Reordering& found
     const ledger::WrittenBatch& later = ledger.logs().written()[found.later_at.written];
     sim::EventId last = ledger::kNoEvent;
     const auto look_at = [&](std::int64_t, const ledger::OffsetRow& row) {
-        const bool is_before = row.send.producer == found.earlier.producer && row.send < found.earlier;
+        const bool is_before =
+            row.send.producer == found.earlier.producer && row.send < found.earlier;
         if (!is_before || row.written == ledger::kNoNumber) return;
         // A replaced leader may have written it to another log.
         const ledger::WrittenBatch& batch = ledger.logs().written()[row.written];
@@ -37,14 +39,21 @@ sim::EventId last_in_order(const ledger::Ledger& ledger, const Reordering& found
 
 void observe_producer_id_expired(Observation& seen) {
     const ledger::Ledger& ledger = seen.ledger();
-    const auto add_if_expired = [&](const auto& found, const ledger::WrittenBatch& batch, sim::EventId from, sim::EventId to) {
-        for (const ledger::Logs::Expiry& expiry : ledger.logs().partitions()[batch.partition].expired) {
-            if (expiry.producer_id != batch.producer_id || expiry.event < from || to < expiry.event) continue;
-            return seen.add(found, {expiry.event, "the log had forgotten the producer after producer.id.expiration.ms, and took a batch with any epoch and sequence number"});
+    const auto add_if_expired = [&](const auto& found, const ledger::WrittenBatch& batch,
+                                    sim::EventId from, sim::EventId to) {
+        for (const ledger::Logs::Expiry& expiry :
+             ledger.logs().partitions()[batch.partition].expired) {
+            if (expiry.producer_id != batch.producer_id || expiry.event < from || to < expiry.event)
+                continue;
+            return seen.add(found,
+                            {expiry.event,
+                             "the log had forgotten the producer after producer.id.expiration.ms, "
+                             "and took a batch with any epoch and sequence number"});
         }
     };
     for (const RepeatedBatch& each : repeated_batches(seen)) {
-        const sim::EventId from = each.has_new_epoch() ? last_answered_before(ledger, each.first) : each.first.written;
+        const sim::EventId from =
+            each.has_new_epoch() ? last_answered_before(ledger, each.first) : each.first.written;
         add_if_expired(each.duplicate, each.first, from, each.again.written);
     }
     for (const Reordering& each : seen.reorderings()) {
@@ -55,7 +64,8 @@ void observe_producer_id_expired(Observation& seen) {
         if (each.earlier_at.written != ledger::kNoNumber) {
             // A batch of an old epoch needs no gap in the sequence numbers, only a late expiry.
             const ledger::WrittenBatch& earlier = ledger.logs().written()[each.earlier_at.written];
-            if (earlier.producer_epoch < later.producer_epoch) until = std::max(until, earlier.written);
+            if (earlier.producer_epoch < later.producer_epoch)
+                until = std::max(until, earlier.written);
         }
         add_if_expired(each, later, last_in_order(ledger, each), until);
     }
@@ -64,15 +74,17 @@ void observe_producer_id_expired(Observation& seen) {
 }  // namespace
 
 const Caveat kProducerIdExpired{
-.info = {.id = "producer-id-expired",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "A log forgets an idle producer while its batches are in flight, and then accepts any sequence number, so records are duplicated or reordered",
-.reference = "producer.id.expiration.ms; ProducerAppendInfo.checkSequence",
-.versions = "trunk of October 2024",
-.workaround = "keep producer.id.expiration.ms above delivery.timeout.ms and above the age of record timestamps",
-.scenario = "producer_state_lost"},
-.explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
-.observe = observe_producer_id_expired};
+    .info = {.id = "producer-id-expired",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary = "A log forgets an idle producer while its batches are in flight, and then "
+                        "accepts any sequence number, so records are duplicated or reordered",
+             .reference = "producer.id.expiration.ms; ProducerAppendInfo.checkSequence",
+             .versions = "trunk of October 2024",
+             .workaround = "keep producer.id.expiration.ms above delivery.timeout.ms and above the "
+                           "age of record timestamps",
+             .scenario = "producer_state_lost"},
+    .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
+    .observe = observe_producer_id_expired};
 
 }  // namespace assize::checkers

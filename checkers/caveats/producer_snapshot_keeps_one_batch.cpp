@@ -11,12 +11,22 @@ namespace {
 void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const auto refusals = refusals_of(seen.ledger(), each);
-        for (const ledger::Logs::Load& load : seen.ledger().logs().partitions()[each.first.partition].loads) {
-            const auto is_after_load = [&](const ledger::OutOfOrder& refusal) { return refusal.broker == load.broker && refusal.event > load.event; };
+        for (const ledger::Logs::Load& load :
+             seen.ledger().logs().partitions()[each.first.partition].loads) {
+            const auto is_after_load = [&](const ledger::OutOfOrder& refusal) {
+                return refusal.broker == load.broker && refusal.event > load.event;
+            };
             // The requests of a real producer do not show which error made it bump its epoch.
-            const bool was_asked = seen.setup().has_real_clients ? load.broker == each.again.broker : std::ranges::any_of(refusals, is_after_load);
-            if (load.event < each.first.written || !was_asked || count_unanswered(seen.ledger(), each.first, load.event) < 2) continue;
-            add_epoch_bump(seen, each, {load.event, seen.setup().node_name(load.broker) + " knew only the last of several unacknowledged batches after it had read its log, and refused a retry"});
+            const bool was_asked = seen.setup().has_real_clients
+                                       ? load.broker == each.again.broker
+                                       : std::ranges::any_of(refusals, is_after_load);
+            if (load.event < each.first.written || !was_asked ||
+                count_unanswered(seen.ledger(), each.first, load.event) < 2)
+                continue;
+            add_epoch_bump(seen, each,
+                           {load.event, seen.setup().node_name(load.broker) +
+                                            " knew only the last of several unacknowledged batches "
+                                            "after it had read its log, and refused a retry"});
         }
     }
 }
@@ -24,15 +34,18 @@ void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
 }  // namespace
 
 const Caveat kProducerSnapshotKeepsOneBatch{
-.info = {.id = "producer-snapshot-keeps-one-batch",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kReproduced,
-.summary = "After a restart or truncation a log knows only the last batch of a producer and refuses retries of earlier ones, which are written again in a new epoch",
-.reference = "ProducerStateManager.writeSnapshot; TransactionManager.canRetry; we know of no report",
-.versions = "4.4.0",
-.workaround = "max.in.flight.requests.per.connection=1, or transactions",
-.scenario = "producer_snapshot_keeps_one_batch"},
-.explains = {Anomaly::kDuplicateWrite},
-.observe = observe_producer_snapshot_keeps_one_batch};
+    .info = {.id = "producer-snapshot-keeps-one-batch",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary =
+                 "After a restart or truncation a log knows only the last batch of a producer and "
+                 "refuses retries of earlier ones, which are written again in a new epoch",
+             .reference = "ProducerStateManager.writeSnapshot; TransactionManager.canRetry; we "
+                          "know of no report",
+             .versions = "4.4.0",
+             .workaround = "max.in.flight.requests.per.connection=1, or transactions",
+             .scenario = "producer_snapshot_keeps_one_batch"},
+    .explains = {Anomaly::kDuplicateWrite},
+    .observe = observe_producer_snapshot_keeps_one_batch};
 
 }  // namespace assize::checkers

@@ -6,26 +6,34 @@ namespace assize::checkers {
 namespace {
 
 void observe_producer_state_deleted(Observation& seen) {
-    add_overtaking(seen, NoState::kDeleted, "the log had deleted the batches of the producer, and took a later batch before an earlier one");
+    add_overtaking(seen, NoState::kDeleted,
+                   "the log had deleted the batches of the producer, and took a later batch before "
+                   "an earlier one");
     for (const RepeatedBatch& each : repeated_batches(seen)) {
-        const auto* deletion = seen.ledger().logs().partitions()[each.first.partition].deletion_of(each.first.base);
+        const auto* deletion =
+            seen.ledger().logs().partitions()[each.first.partition].deletion_of(each.first.base);
         if (!deletion || deletion->by == ledger::Logs::DeletedBy::kTopicDeletion) continue;
-        seen.add(each.duplicate, {deletion->event, "the first copy was deleted before the second was written, and a replica that began anew at the log start does not know the producer"});
+        seen.add(each.duplicate,
+                 {deletion->event,
+                  "the first copy was deleted before the second was written, and a replica that "
+                  "began anew at the log start does not know the producer"});
     }
 }
 
 }  // namespace
 
 const Caveat kProducerStateDeleted{
-.info = {.id = "producer-state-deleted",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "The records of a producer are deleted, so a replica that starts at the new log start accepts any sequence number, and duplicates or reorders records",
-.reference = "producer.id.expiration.ms; ProducerStateManager.truncateFullyAndStartAt",
-.versions = "trunk of October 2024",
-.workaround = "do not delete records that are younger than delivery.timeout.ms",
-.scenario = "producer_state_deleted"},
-.explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
-.observe = observe_producer_state_deleted};
+    .info = {.id = "producer-state-deleted",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary =
+                 "The records of a producer are deleted, so a replica that starts at the new log "
+                 "start accepts any sequence number, and duplicates or reorders records",
+             .reference = "producer.id.expiration.ms; ProducerStateManager.truncateFullyAndStartAt",
+             .versions = "trunk of October 2024",
+             .workaround = "do not delete records that are younger than delivery.timeout.ms",
+             .scenario = "producer_state_deleted"},
+    .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
+    .observe = observe_producer_state_deleted};
 
 }  // namespace assize::checkers

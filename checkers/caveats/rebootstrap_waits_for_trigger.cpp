@@ -15,7 +15,8 @@ namespace {
 void observe_rebootstrap_waits_for_trigger(Observation& seen) {
     const Healing& healing = seen.run().healing();
     for (const ConsumerSetup& consumer : seen.setup().consumers) {
-        if (!consumer.rebootstraps || healing.consumers_awaited_for >= consumer.rebootstrap_trigger) continue;
+        if (!consumer.rebootstraps || healing.consumers_awaited_for >= consumer.rebootstrap_trigger)
+            continue;
         const std::vector<std::string> down = brokers_awaited_by(seen, consumer);
         const auto& refused_by = seen.processes().find(consumer.name).refused_by;
         const auto is_tried = [&](const std::string& broker) {
@@ -23,24 +24,30 @@ void observe_rebootstrap_waits_for_trigger(Observation& seen) {
             return refused != refused_by.end() && refused->second > healing.final_check_began;
         };
         if (std::ranges::count_if(down, is_tried) < 2) continue;
-        add_stuck_client(seen, consumer.name, seen.after_healing(fmt::format(
-            "{} tries the brokers of its last metadata in turn, and {} stay down: it may use "
-            "bootstrap.servers only after metadata.recovery.rebootstrap.trigger.ms", consumer.name, fmt::join(down, " "))));
+        add_stuck_client(
+            seen, consumer.name,
+            seen.after_healing(fmt::format(
+                "{} tries the brokers of its last metadata in turn, and {} stay down: it may use "
+                "bootstrap.servers only after metadata.recovery.rebootstrap.trigger.ms",
+                consumer.name, fmt::join(down, " "))));
     }
 }
 
 }  // namespace
 
 const Caveat kRebootstrapWaitsForTrigger{
-.info = {.id = "rebootstrap-waits-for-trigger",
-.kind = CaveatKind::kModelGap,
-.evidence = Evidence::kReproduced,
-.summary = "A consumer tries several stopped brokers in turn and bootstraps again only after the trigger time; the Java client often does so earlier, when their backoffs overlap",
-.reference = "metadata.recovery.rebootstrap.trigger.ms; KIP-1102; docs/kafka/rules.md",
-.versions = "4.4.0",
-.workaround = "lower metadata.recovery.rebootstrap.trigger.ms",
-.scenario = "rebootstrap_waits_for_trigger"},
-.explains = kStuckGroup,
-.observe = observe_rebootstrap_waits_for_trigger};
+    .info =
+        {.id = "rebootstrap-waits-for-trigger",
+         .kind = CaveatKind::kModelGap,
+         .evidence = Evidence::kReproduced,
+         .summary =
+             "A consumer tries several stopped brokers in turn and bootstraps again only after the "
+             "trigger time; the Java client often does so earlier, when their backoffs overlap",
+         .reference = "metadata.recovery.rebootstrap.trigger.ms; KIP-1102; docs/kafka/rules.md",
+         .versions = "4.4.0",
+         .workaround = "lower metadata.recovery.rebootstrap.trigger.ms",
+         .scenario = "rebootstrap_waits_for_trigger"},
+    .explains = kStuckGroup,
+    .observe = observe_rebootstrap_waits_for_trigger};
 
 }  // namespace assize::checkers

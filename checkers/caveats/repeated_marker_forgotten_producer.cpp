@@ -15,24 +15,29 @@ void observe_repeated_marker_forgotten_producer(Observation& seen) {
     for (const auto& [producer, partition] : seen.trackers().client_failures.out_of_order_in) {
         const std::uint32_t number = seen.ledger().find_partition(partition);
         if (number >= logs.size() || logs[number].expired.empty()) continue;
-        add_stuck_client(seen, producer, {logs[number].expired.front().event, fmt::format(
-            "{} forgot the sequence numbers of {} (producer.id.expiration.ms), and with transaction.version={} an abort does not reset them",
-            partition, producer, seen.setup().transaction_version)});
+        add_stuck_client(
+            seen, producer,
+            {logs[number].expired.front().event,
+             fmt::format("{} forgot the sequence numbers of {} (producer.id.expiration.ms), and "
+                         "with transaction.version={} an abort does not reset them",
+                         partition, producer, seen.setup().transaction_version)});
     }
 }
 
 }  // namespace
 
 const Caveat kRepeatedMarkerForgottenProducer{
-.info = {.id = "repeated-marker-forgotten-producer",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A repeated marker restores an expired producer without its sequence number, so with transaction.version below 2 each later commit fails",
-.reference = "ProducerAppendInfo.checkSequence; TransactionManager.maybeTransitionToErrorState; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "transaction.version=2, or restart the producer",
-.scenario = "repeated_marker_forgotten_producer"},
-.explains = kStuckGroup,
-.observe = observe_repeated_marker_forgotten_producer};
+    .info = {.id = "repeated-marker-forgotten-producer",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary = "A repeated marker restores an expired producer without its sequence "
+                        "number, so with transaction.version below 2 each later commit fails",
+             .reference = "ProducerAppendInfo.checkSequence; "
+                          "TransactionManager.maybeTransitionToErrorState; we know of no report",
+             .versions = "trunk of October 2024",
+             .workaround = "transaction.version=2, or restart the producer",
+             .scenario = "repeated_marker_forgotten_producer"},
+    .explains = kStuckGroup,
+    .observe = observe_repeated_marker_forgotten_producer};
 
 }  // namespace assize::checkers

@@ -7,22 +7,28 @@ namespace {
 void observe_replaced_coordinator_answers(Observation& seen) {
     for (const StaleFetch& each : seen.stale_fetches()) {
         if (each.coordinator_epoch >= each.committed.coordinator_epoch) continue;
-        seen.add(violation_of(each), {each.committed.written, each.coordinator + " had been replaced as the coordinator, and did not know it yet"});
+        seen.add(
+            violation_of(each),
+            {each.committed.written,
+             each.coordinator + " had been replaced as the coordinator, and did not know it yet"});
     }
 }
 
 }  // namespace
 
 const Caveat kReplacedCoordinatorAnswers{
-.info = {.id = "replaced-coordinator-answers",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kSource,
-.summary = "A coordinator that has been replaced and does not know it yet answers OffsetFetch, so it returns an older offset than the acknowledged one",
-.reference = "GroupCoordinatorService.fetchOffsets, CoordinatorRuntime.withActiveContextOrThrow",
-.versions = "trunk of October 2024",
-.workaround = "none known",
-.scenario = "replaced_coordinator_answers"},
-.explains = {Anomaly::kStaleOffsetFetch},
-.observe = observe_replaced_coordinator_answers};
+    .info =
+        {.id = "replaced-coordinator-answers",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kSource,
+         .summary = "A coordinator that has been replaced and does not know it yet answers "
+                    "OffsetFetch, so it returns an older offset than the acknowledged one",
+         .reference =
+             "GroupCoordinatorService.fetchOffsets, CoordinatorRuntime.withActiveContextOrThrow",
+         .versions = "trunk of October 2024",
+         .workaround = "none known",
+         .scenario = "replaced_coordinator_answers"},
+    .explains = {Anomaly::kStaleOffsetFetch},
+    .observe = observe_replaced_coordinator_answers};
 
 }  // namespace assize::checkers

@@ -8,22 +8,29 @@ namespace {
 void observe_session_timeout_out_of_range(Observation& seen) {
     for (const ConsumerSetup& consumer : seen.setup().consumers) {
         if (!consumer.membership || consumer.membership->is_session_timeout_valid) continue;
-        add_stuck_client(seen, consumer.name, seen.after_healing(consumer.name + " cannot join: its session.timeout.ms is not between group.min.session.timeout.ms and group.max.session.timeout.ms"));
+        add_stuck_client(
+            seen, consumer.name,
+            seen.after_healing(consumer.name +
+                               " cannot join: its session.timeout.ms is not between "
+                               "group.min.session.timeout.ms and group.max.session.timeout.ms"));
     }
 }
 
 }  // namespace
 
 const Caveat kSessionTimeoutOutOfRange{
-.info = {.id = "session-timeout-out-of-range",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "The session.timeout.ms of a consumer is outside of the range that the brokers allow, so it cannot join its group",
-.reference = "session.timeout.ms",
-.versions = "trunk of October 2024",
-.workaround = "choose a value between group.min.session.timeout.ms and group.max.session.timeout.ms",
-.scenario = "session_timeout_out_of_range"},
-.explains = kStuckGroup,
-.observe = observe_session_timeout_out_of_range};
+    .info =
+        {.id = "session-timeout-out-of-range",
+         .kind = CaveatKind::kLimit,
+         .evidence = Evidence::kDocumented,
+         .summary = "The session.timeout.ms of a consumer is outside of the range that the brokers "
+                    "allow, so it cannot join its group",
+         .reference = "session.timeout.ms",
+         .versions = "trunk of October 2024",
+         .workaround =
+             "choose a value between group.min.session.timeout.ms and group.max.session.timeout.ms",
+         .scenario = "session_timeout_out_of_range"},
+    .explains = kStuckGroup,
+    .observe = observe_session_timeout_out_of_range};
 
 }  // namespace assize::checkers

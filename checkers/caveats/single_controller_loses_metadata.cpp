@@ -12,22 +12,25 @@ namespace {
 void observe_single_controller_loses_metadata(Observation& seen) {
     const auto& lost = seen.run().white_box().quorum().metadata_lost();
     if (!lost || std::ranges::count(seen.setup().nodes, true, &NodeSetup::is_voter) != 1) return;
-    add_lost_metadata(seen, fmt::format("a fault took records from the disk of {}, the only controller", seen.setup().node_name(lost->voter)));
+    add_lost_metadata(seen,
+                      fmt::format("a fault took records from the disk of {}, the only controller",
+                                  seen.setup().node_name(lost->voter)));
 }
 
 }  // namespace
 
 const Caveat kSingleControllerLosesMetadata{
-.info = {.id = "single-controller-loses-metadata",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kSource,
-.summary = "The only controller loses its disk, or loses power after it has committed records and before it has synced them, so committed metadata is lost",
-.reference = "KafkaRaftClient.flushLeaderLog",
-.versions = "trunk of October 2024",
-.workaround = "run three or five controllers",
-.scenario = "single_controller_loses_metadata"},
-.explains = kOfLostMetadata,
-.observe = observe_single_controller_loses_metadata,
-.may_be_unscoped = true};
+    .info = {.id = "single-controller-loses-metadata",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "The only controller loses its disk, or loses power after it has committed "
+                        "records and before it has synced them, so committed metadata is lost",
+             .reference = "KafkaRaftClient.flushLeaderLog",
+             .versions = "trunk of October 2024",
+             .workaround = "run three or five controllers",
+             .scenario = "single_controller_loses_metadata"},
+    .explains = kOfLostMetadata,
+    .observe = observe_single_controller_loses_metadata,
+    .may_be_unscoped = true};
 
 }  // namespace assize::checkers

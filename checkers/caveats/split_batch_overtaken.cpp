@@ -8,31 +8,38 @@ namespace {
 
 void observe_split_batch_overtaken(Observation& seen) {
     for (const Reordering& each : seen.reorderings()) {
-        const ProducerSetup* producer = seen.setup().producer(producer_of(seen.ledger(), each.earlier));
+        const ProducerSetup* producer =
+            seen.setup().producer(producer_of(seen.ledger(), each.earlier));
         if (!producer || producer->enable_idempotence || producer->max_in_flight == 1) continue;
         const auto& splits = seen.trackers().client_failures.splits;
-        const auto split = splits.find({producer->name, seen.ledger().partition_name(each.earlier_at.partition)});
+        const auto split =
+            splits.find({producer->name, seen.ledger().partition_name(each.earlier_at.partition)});
         // A part of a split batch is first sent after the batch that overtakes it.
         const ledger::SentBatch* first = seen.ledger().sends().batch_of(each.earlier);
         const ledger::SentBatch* second = seen.ledger().sends().batch_of(each.later);
-        if (split == splits.end() || !first || !second || first->first_sent < second->first_sent) continue;
-        seen.add(each, {split->second, fmt::format(
-            "a batch of {} was too large for the broker, and was split and sent again after later ones: retries=0 does not prevent that", producer->name)});
+        if (split == splits.end() || !first || !second || first->first_sent < second->first_sent)
+            continue;
+        seen.add(each, {split->second,
+                        fmt::format("a batch of {} was too large for the broker, and was split and "
+                                    "sent again after later ones: retries=0 does not prevent that",
+                                    producer->name)});
     }
 }
 
 }  // namespace
 
 const Caveat kSplitBatchOvertaken{
-.info = {.id = "split-batch-overtaken",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "Without idempotence a batch that is too large is split and sent again even with retries=0, so its records are written after later ones",
-.reference = "Sender.completeBatch; the documentation of max.in.flight.requests.per.connection promises order without retries",
-.versions = "trunk of October 2024",
-.workaround = "enable.idempotence=true, or a batch.size below max.message.bytes",
-.scenario = "split_batch_overtaken"},
-.explains = {Anomaly::kReorderedWrite},
-.observe = observe_split_batch_overtaken};
+    .info = {.id = "split-batch-overtaken",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary = "Without idempotence a batch that is too large is split and sent again "
+                        "even with retries=0, so its records are written after later ones",
+             .reference = "Sender.completeBatch; the documentation of "
+                          "max.in.flight.requests.per.connection promises order without retries",
+             .versions = "trunk of October 2024",
+             .workaround = "enable.idempotence=true, or a batch.size below max.message.bytes",
+             .scenario = "split_batch_overtaken"},
+    .explains = {Anomaly::kReorderedWrite},
+    .observe = observe_split_batch_overtaken};
 
 }  // namespace assize::checkers

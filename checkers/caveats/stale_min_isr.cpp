@@ -5,20 +5,24 @@ namespace assize::checkers {
 
 namespace {
 
-void observe_stale_min_isr(Observation& seen) { add_losses(seen, Loss::Cause::kStaleMinIsr); }
+void observe_stale_min_isr(Observation& seen) {
+    add_losses(seen, Loss::Cause::kStaleMinIsr);
+}
 
 }  // namespace
 
 const Caveat kStaleMinIsr{
-.info = {.id = "stale-min-isr",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kReproduced,
-.summary = "A leader learns late that min.insync.replicas was raised, and commits records alone, so a replica that is elected from the ELR lacks them",
-.reference = "docs/kafka/stale-min-isr.md; we know of no report",
-.versions = "4.4.0",
-.workaround = "raise min.insync.replicas only while all replicas are in sync and all brokers have current metadata",
-.scenario = "stale_min_isr"},
-.explains = kOfLosses,
-.observe = observe_stale_min_isr};
+    .info = {.id = "stale-min-isr",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "A leader learns late that min.insync.replicas was raised, and commits "
+                        "records alone, so a replica that is elected from the ELR lacks them",
+             .reference = "docs/kafka/stale-min-isr.md; we know of no report",
+             .versions = "4.4.0",
+             .workaround = "raise min.insync.replicas only while all replicas are in sync and all "
+                           "brokers have current metadata",
+             .scenario = "stale_min_isr"},
+    .explains = kOfLosses,
+    .observe = observe_stale_min_isr};
 
 }  // namespace assize::checkers

@@ -8,24 +8,29 @@ void observe_static_leader_misses_partitions(Observation& seen) {
     for (const std::string& group : seen.groups()) {
         const StaleAssignments::Group state = seen.trackers().stale_assignments.of(group);
         if (!state.has_skipped_assignment) continue;
-        const Cause cause = seen.after_healing("a static member returned without a rebalance: as the leader of its group it does not assign partitions that were added while it was away (KIP-814)");
+        const Cause cause = seen.after_healing(
+            "a static member returned without a rebalance: as the leader of its group it does not "
+            "assign partitions that were added while it was away (KIP-814)");
         seen.add({Anomaly::kUnstableGroup}, {.group = group}, cause);
-        for (const std::string& partition : state.added) seen.add({Anomaly::kConsumerBehind}, {.partition = partition, .group = group}, cause);
+        for (const std::string& partition : state.added)
+            seen.add({Anomaly::kConsumerBehind}, {.partition = partition, .group = group}, cause);
     }
 }
 
 }  // namespace
 
 const Caveat kStaticLeaderMissesPartitions{
-.info = {.id = "static-leader-misses-partitions",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "Partitions are added while the static leader of a classic group is away, and it returns without a rebalance, so nobody reads them",
-.reference = "ConsumerCoordinator.onLeaderElected; KIP-814; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "cause a rebalance after adding partitions, or use group.protocol=consumer",
-.scenario = "static_leader_misses_partitions"},
-.explains = kStuckGroup,
-.observe = observe_static_leader_misses_partitions};
+    .info = {.id = "static-leader-misses-partitions",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary = "Partitions are added while the static leader of a classic group is away, "
+                        "and it returns without a rebalance, so nobody reads them",
+             .reference = "ConsumerCoordinator.onLeaderElected; KIP-814; we know of no report",
+             .versions = "trunk of October 2024",
+             .workaround =
+                 "cause a rebalance after adding partitions, or use group.protocol=consumer",
+             .scenario = "static_leader_misses_partitions"},
+    .explains = kStuckGroup,
+    .observe = observe_static_leader_misses_partitions};
 
 }  // namespace assize::checkers

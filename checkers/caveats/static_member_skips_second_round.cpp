@@ -8,24 +8,31 @@ namespace {
 void observe_static_member_skips_second_round(Observation& seen) {
     for (const ConsumerSetup& consumer : seen.setup().consumers) {
         if (!consumer.membership || !consumer.membership->is_cooperative) continue;
-        if (!seen.trackers().stale_assignments.of(consumer.membership->group).has_skipped_round) continue;
-        add_stuck_group(seen, consumer.membership->group, seen.after_healing(
-            "a static member returned without a rebalance, and without the partitions that it had to revoke: nobody starts the second round of the cooperative rebalance"));
+        if (!seen.trackers().stale_assignments.of(consumer.membership->group).has_skipped_round)
+            continue;
+        add_stuck_group(
+            seen, consumer.membership->group,
+            seen.after_healing(
+                "a static member returned without a rebalance, and without the partitions that it "
+                "had to revoke: nobody starts the second round of the cooperative rebalance"));
     }
 }
 
 }  // namespace
 
 const Caveat kStaticMemberSkipsSecondRound{
-.info = {.id = "static-member-skips-second-round",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kSource,
-.summary = "A static member restarts between the two rounds of a cooperative rebalance, so the second round never begins, and the revoked partitions have no owner",
-.reference = "GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin; we know of no report",
-.versions = "trunk of October 2024",
-.workaround = "cause another rebalance, or use an eager assignor",
-.scenario = "static_member_skips_second_round"},
-.explains = kStuckGroup,
-.observe = observe_static_member_skips_second_round};
+    .info = {.id = "static-member-skips-second-round",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "A static member restarts between the two rounds of a cooperative rebalance, so "
+                 "the second round never begins, and the revoked partitions have no owner",
+             .reference = "GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin; we "
+                          "know of no report",
+             .versions = "trunk of October 2024",
+             .workaround = "cause another rebalance, or use an eager assignor",
+             .scenario = "static_member_skips_second_round"},
+    .explains = kStuckGroup,
+    .observe = observe_static_member_skips_second_round};
 
 }  // namespace assize::checkers

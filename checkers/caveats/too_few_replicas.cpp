@@ -14,26 +14,32 @@ void observe_too_few_replicas(Observation& seen) {
         const LossOracle::PartitionState* state = seen.losses().in_force(partition);
         if (!state) continue;
         const auto running = std::ranges::count_if(state->replicas, [&](std::int32_t broker) {
-            const bool has_failed = seen.run().down_reasons().runs_after_failure(seen.setup().node_name(broker));
+            const bool has_failed =
+                seen.run().down_reasons().runs_after_failure(seen.setup().node_name(broker));
             return seen.run().is_running(broker) && (!has_failed || state->isr.contains(broker));
         });
         if (running >= state->min_isr) continue;
-        add_unwritable(seen, partition, seen.after_healing(fmt::format("{} takes no writes: {} of its replicas run, and min.insync.replicas={}", partition, running, state->min_isr)));
+        add_unwritable(seen, partition,
+                       seen.after_healing(fmt::format(
+                           "{} takes no writes: {} of its replicas run, and min.insync.replicas={}",
+                           partition, running, state->min_isr)));
     }
 }
 
 }  // namespace
 
 const Caveat kTooFewReplicas{
-.info = {.id = "too-few-replicas",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "Fewer replicas of a partition run than min.insync.replicas, so it takes no writes, and groups and transactions that need it wait",
-.reference = "min.insync.replicas",
-.versions = "trunk of October 2024",
-.workaround = "restart the brokers; keep the replication factor above min.insync.replicas",
-.scenario = "too_few_replicas"},
-.explains = kStuckClients,
-.observe = observe_too_few_replicas};
+    .info = {.id = "too-few-replicas",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary = "Fewer replicas of a partition run than min.insync.replicas, so it takes "
+                        "no writes, and groups and transactions that need it wait",
+             .reference = "min.insync.replicas",
+             .versions = "trunk of October 2024",
+             .workaround =
+                 "restart the brokers; keep the replication factor above min.insync.replicas",
+             .scenario = "too_few_replicas"},
+    .explains = kStuckClients,
+    .observe = observe_too_few_replicas};
 
 }  // namespace assize::checkers

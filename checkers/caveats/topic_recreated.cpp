@@ -10,24 +10,31 @@ void observe_topic_recreated(Observation& seen) {
     const auto& logs = seen.ledger().logs().partitions();
     for (const Duplicate& each : seen.duplicates()) {
         const auto [old, created] = std::minmax(each.one.partition, each.other.partition);
-        const auto* deletion = created < logs.size() ? logs[old].deletion_of(INT64_MAX - 1) : nullptr;
-        if (!deletion || seen.ledger().partition_name(old) != seen.ledger().partition_name(created) || old == created) continue;
-        seen.add(each, {deletion->event, "the topic was deleted and created again, and its new log does not know the producer"});
+        const auto* deletion =
+            created < logs.size() ? logs[old].deletion_of(INT64_MAX - 1) : nullptr;
+        if (!deletion ||
+            seen.ledger().partition_name(old) != seen.ledger().partition_name(created) ||
+            old == created)
+            continue;
+        seen.add(each, {deletion->event,
+                        "the topic was deleted and created again, and its new log does not know "
+                        "the producer"});
     }
 }
 
 }  // namespace
 
 const Caveat kTopicRecreated{
-.info = {.id = "topic-recreated",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kSource,
-.summary = "A topic is deleted and created again while a batch is unacknowledged, and the new log does not know the producer, so the retry is written there too",
-.reference = "ProducerAppendInfo.checkSequence",
-.versions = "trunk of October 2024",
-.workaround = "stop the producers before a topic is deleted",
-.scenario = "topic_recreated"},
-.explains = {Anomaly::kDuplicateWrite},
-.observe = observe_topic_recreated};
+    .info = {.id = "topic-recreated",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "A topic is deleted and created again while a batch is unacknowledged, and "
+                        "the new log does not know the producer, so the retry is written there too",
+             .reference = "ProducerAppendInfo.checkSequence",
+             .versions = "trunk of October 2024",
+             .workaround = "stop the producers before a topic is deleted",
+             .scenario = "topic_recreated"},
+    .explains = {Anomaly::kDuplicateWrite},
+    .observe = observe_topic_recreated};
 
 }  // namespace assize::checkers

@@ -8,22 +8,24 @@ namespace {
 
 void observe_transaction_timeout_above_maximum(Observation& seen) {
     for (const ProducerSetup& producer : seen.setup().producers) {
-        if (auto why = why_timeout_is_refused(producer, seen.run())) add_stuck_client(seen, producer.name, seen.after_healing(*why));
+        if (auto why = why_timeout_is_refused(producer, seen.run()))
+            add_stuck_client(seen, producer.name, seen.after_healing(*why));
     }
 }
 
 }  // namespace
 
 const Caveat kTransactionTimeoutAboveMaximum{
-.info = {.id = "transaction-timeout-above-maximum",
-.kind = CaveatKind::kLimit,
-.evidence = Evidence::kDocumented,
-.summary = "The coordinator refuses a producer whose transaction.timeout.ms is above transaction.max.timeout.ms, so its application makes no progress",
-.reference = "transaction.timeout.ms; TransactionCoordinator.handleInitProducerId",
-.versions = "trunk of October 2024",
-.workaround = "lower transaction.timeout.ms, or raise transaction.max.timeout.ms",
-.scenario = "transaction_timeout_above_maximum"},
-.explains = kStuckGroup,
-.observe = observe_transaction_timeout_above_maximum};
+    .info = {.id = "transaction-timeout-above-maximum",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kDocumented,
+             .summary = "The coordinator refuses a producer whose transaction.timeout.ms is above "
+                        "transaction.max.timeout.ms, so its application makes no progress",
+             .reference = "transaction.timeout.ms; TransactionCoordinator.handleInitProducerId",
+             .versions = "trunk of October 2024",
+             .workaround = "lower transaction.timeout.ms, or raise transaction.max.timeout.ms",
+             .scenario = "transaction_timeout_above_maximum"},
+    .explains = kStuckGroup,
+    .observe = observe_transaction_timeout_above_maximum};
 
 }  // namespace assize::checkers

@@ -15,7 +15,9 @@ namespace {
 void observe_wiped_replica_not_elected(Observation& seen) {
     const ClusterSetup& cluster = seen.setup().cluster;
     const Healing& healing = seen.run().healing();
-    if (cluster.rebalances_leaders && healing.ended_at - healing.began_at >= cluster.imbalance_check_interval) return;
+    if (cluster.rebalances_leaders &&
+        healing.ended_at - healing.began_at >= cluster.imbalance_check_interval)
+        return;
     for (const std::string& partition : seen.run().partitions()) {
         const LossOracle::PartitionState* state = seen.losses().in_force(partition);
         if (!state || state->leader) continue;
@@ -23,26 +25,35 @@ void observe_wiped_replica_not_elected(Observation& seen) {
         for (const std::int32_t broker : state->eligible()) {
             if (seen.run().is_running(broker)) running.push_back(seen.setup().node_name(broker));
         }
-        const auto was_wiped = [&](const std::string& name) { return seen.processes().find(name).wipes > 0; };
+        const auto was_wiped = [&](const std::string& name) {
+            return seen.processes().find(name).wipes > 0;
+        };
         if (running.empty() || !std::ranges::all_of(running, was_wiped)) continue;
-        add_impaired(seen, partition, seen.after_healing(fmt::format(
-            "{} has no leader yet: {} came back with an empty disk, and Kafka elects it only at the "
-            "next check of the leader imbalance (every {} s)", partition, fmt::join(running, " "), cluster.imbalance_check_interval / sim::Duration::seconds(1))));
+        add_impaired(seen, partition,
+                     seen.after_healing(fmt::format(
+                         "{} has no leader yet: {} came back with an empty disk, and Kafka elects "
+                         "it only at the "
+                         "next check of the leader imbalance (every {} s)",
+                         partition, fmt::join(running, " "),
+                         cluster.imbalance_check_interval / sim::Duration::seconds(1))));
     }
 }
 
 }  // namespace
 
 const Caveat kWipedReplicaNotElected{
-.info = {.id = "wiped-replica-not-elected",
-.kind = CaveatKind::kKafkaBug,
-.evidence = Evidence::kReproduced,
-.summary = "The last member of the ISR returns with an empty disk, and is unfenced before its replica has a directory, so it is not elected until the next imbalance check",
-.reference = "ReplicationControlManager.handleAssignReplicasToDirs; docs/kafka/rules.md",
-.versions = "4.4.0",
-.workaround = "request an election, or lower leader.imbalance.check.interval.seconds",
-.scenario = "wiped_replica_not_elected"},
-.explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
-.observe = observe_wiped_replica_not_elected};
+    .info = {.id = "wiped-replica-not-elected",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary =
+                 "The last member of the ISR returns with an empty disk, and is unfenced before "
+                 "its replica has a directory, so it is not elected until the next imbalance check",
+             .reference =
+                 "ReplicationControlManager.handleAssignReplicasToDirs; docs/kafka/rules.md",
+             .versions = "4.4.0",
+             .workaround = "request an election, or lower leader.imbalance.check.interval.seconds",
+             .scenario = "wiped_replica_not_elected"},
+    .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_wiped_replica_not_elected};
 
 }  // namespace assize::checkers

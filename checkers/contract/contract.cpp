@@ -26,7 +26,8 @@ Guarantee Contract::of(Property property) const {
         auto of_group = guarantee_for_group(property, setup_, consumer.membership->group);
         if (of_group && of_group->is_promised()) return std::move(*of_group);
         // A pipeline, or a group that hands partitions over, is the subject of its property.
-        const bool is_subject = property == Property::kExactlyOnce || property == Property::kOrderlyHandover;
+        const bool is_subject =
+            property == Property::kExactlyOnce || property == Property::kOrderlyHandover;
         if (of_group && (is_subject || !guarantee.is_promised())) guarantee = std::move(*of_group);
     }
     return guarantee;
@@ -41,14 +42,19 @@ Guarantee Contract::of(Property property, const Violation& violation) const {
     if (Anomalies{kAbortedRead, kUncommittedRead, kUnstableRead}.contains(violation.anomaly)) {
         const ConsumerSetup* consumer = setup_.consumer(scope.client);
         if (consumer && consumer->reads_committed) return of_cluster(property);
-        return not_promised("with isolation.level=read_uncommitted a consumer gets the records of all transactions");
+        return not_promised(
+            "with isolation.level=read_uncommitted a consumer gets the records of all "
+            "transactions");
     }
     if (violation.anomaly == kUnverifiedWrite && !verifies_writes()) return without_verification();
     if (violation.anomaly == kInconsistentOffsets && violation.acks.value_or(-1) != -1) {
-        return not_promised("with acks=1 another record may take the place of one that only a leader had");
+        return not_promised(
+            "with acks=1 another record may take the place of one that only a leader had");
     }
-    const ProducerSetup as_acknowledged{.name = violation.producer, .acks = violation.acks.value_or(-1)};
-    const ProducerSetup* producer = violation.acks ? &as_acknowledged : setup_.producer(violation.producer);
+    const ProducerSetup as_acknowledged{.name = violation.producer,
+                                        .acks = violation.acks.value_or(-1)};
+    const ProducerSetup* producer =
+        violation.acks ? &as_acknowledged : setup_.producer(violation.producer);
     auto guarantee = producer ? guarantee_for_producer(property, *producer) : std::nullopt;
     return guarantee ? std::move(*guarantee) : of_producers(property);
 }
@@ -68,7 +74,8 @@ Guarantee Contract::of_cluster(Property property) const {
         case Property::kAtomicity:
             return promised("a transaction has one decision, and all its partitions get it");
         case Property::kReadCommitted:
-            return promised("with isolation.level=read_committed a consumer gets committed records only");
+            return promised(
+                "with isolation.level=read_committed a consumer gets committed records only");
         case Property::kSendsEnd:
             return promised("a send ends within max.block.ms and delivery.timeout.ms");
         case Property::kProducerSequence:
@@ -82,7 +89,8 @@ Guarantee Contract::of_cluster(Property property) const {
 }
 
 Guarantee Contract::of_progress(Property property) const {
-    if (property == Property::kTransactionsClose && !verifies_writes()) return without_verification();
+    if (property == Property::kTransactionsClose && !verifies_writes())
+        return without_verification();
     if (!healing_.began) return not_promised("the faults were never healed");
     if (healing_.has_failed() && property != Property::kClusterRecovers) {
         return not_promised("the cluster did not recover: " + healing_.lacks);
@@ -90,7 +98,8 @@ Guarantee Contract::of_progress(Property property) const {
     return promised("after the faults were healed, all goes on");
 }
 
-/// Returns true if a leader asks the coordinator before it writes a batch of a transaction (KIP-890).
+/// Returns true if a leader asks the coordinator before it writes a batch of a transaction
+/// (KIP-890).
 bool Contract::verifies_writes() const {
     return setup_.transaction_version >= 2 || setup_.verifies_transactions;
 }

@@ -18,50 +18,51 @@ Guarantee at_least_once(const ConsumerSetup& consumer, const std::string& group)
                 return promised(group + " commits no offsets, and begins with the earliest record");
             }
             return not_promised(group +
-                              " commits no offsets, and auto.offset.reset=latest skips "
-                              "what was written while it did not read");
+                                " commits no offsets, and auto.offset.reset=latest skips "
+                                "what was written while it did not read");
         case CommitTime::kBeforeProcessing:
             return not_promised(group +
-                              " commits an offset before it has processed the records "
-                              "below: a crash in between skips them");
+                                " commits an offset before it has processed the records "
+                                "below: a crash in between skips them");
         case CommitTime::kAfterProcessing:
             return promised(group + " commits an offset after it has processed the records below");
         case CommitTime::kAutomatic: break;
     }
     if (member.processes_before_poll) {
         return promised(group +
-                       " processes all records of a poll() before the next, and "
-                       "enable.auto.commit commits nothing else");
+                        " processes all records of a poll() before the next, and "
+                        "enable.auto.commit commits nothing else");
     }
     return not_promised(group +
-                      " goes on polling while it processes records: enable.auto.commit "
-                      "commits offsets of records that are not processed yet");
+                        " goes on polling while it processes records: enable.auto.commit "
+                        "commits offsets of records that are not processed yet");
 }
 
 Guarantee at_most_once(const ConsumerSetup& consumer, const std::string& group) {
     switch (consumer.membership->commits) {
         case CommitTime::kNever:
             return not_promised(group +
-                              " commits no offsets: the next owner of a partition "
-                              "processes its records again");
+                                " commits no offsets: the next owner of a partition "
+                                "processes its records again");
         case CommitTime::kBeforeProcessing:
             return promised(group + " commits an offset before it processes the records below");
         case CommitTime::kAfterProcessing:
             return not_promised(group +
-                              " commits offsets after processing: the next owner of a "
-                              "partition repeats what was not committed");
+                                " commits offsets after processing: the next owner of a "
+                                "partition repeats what was not committed");
         case CommitTime::kAutomatic: break;
     }
     return not_promised(group +
-                      " commits every auto.commit.interval.ms: the next owner of a "
-                      "partition repeats what was processed since");
+                        " commits every auto.commit.interval.ms: the next owner of a "
+                        "partition repeats what was processed since");
 }
 
 Guarantee orderly_handover(const ConsumerSetup& consumer, const std::string& group) {
     const MembershipSetup& member = *consumer.membership;
     if (member.commits == CommitTime::kNever) return not_promised(group + " commits no offsets");
     if (!member.processes_before_poll) {
-        return not_promised(group + " may still process records when it gives their partition back");
+        return not_promised(group +
+                            " may still process records when it gives their partition back");
     }
     return promised(group + " commits what it has processed before it gives a partition back");
 }
@@ -96,20 +97,22 @@ Guarantee guarantee_for_pipeline(const RunConfig& setup, const PipelineSetup& pi
     }
     if (!pipeline.offsets_in_transaction) {
         return not_promised(name +
-                        " commits its offsets outside of the transactions with its results: a "
-                        "crash in between repeats or loses inputs");
+                            " commits its offsets outside of the transactions with its results: a "
+                            "crash in between repeats or loses inputs");
     }
     if (!pipeline.names_member && !has_one_id(setup, pipeline)) {
-        return not_promised(name +
-                        " does not name its members in transactions (KIP-447): a worker that has "
-                        "lost a partition can still commit results for it");
+        return not_promised(
+            name +
+            " does not name its members in transactions (KIP-447): a worker that has "
+            "lost a partition can still commit results for it");
     }
     return promised(name + " commits its offsets and results in one transaction");
 }
 
 }  // namespace
 
-std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig& setup, std::string_view group) {
+std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig& setup,
+                                             std::string_view group) {
     if (const PipelineSetup* pipeline = setup.pipeline(group)) {
         if (property != Property::kExactlyOnce) return std::nullopt;
         return guarantee_for_pipeline(setup, *pipeline);

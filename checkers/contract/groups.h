@@ -9,8 +9,9 @@
 namespace assize::checkers {
 
 /// Returns the guarantee for the records that a group or pipeline processes; none if the property
-/// is not about them. A group has it if each of its members has: that follows from when they commit.
-/// Source: C7 and T12; KIP-447.
-std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig& setup, std::string_view group);
+/// is not about them. A group has it if each of its members has: that follows from when they
+/// commit. Source: C7 and T12; KIP-447.
+std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig& setup,
+                                             std::string_view group);
 
 }  // namespace assize::checkers

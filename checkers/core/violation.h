@@ -14,35 +14,35 @@ namespace assize::checkers {
 
 /// The kinds of violations. Those of records have Jepsen's names.
 enum class Anomaly : std::uint8_t {
-    kLostWrite,            // An acknowledged record is not in the log.
-    kDuplicateWrite,       // A record is at two offsets.
-    kReorderedWrite,       // A record is behind one that was sent after it.
-    kMisplacedWrite,       // Records with one key are in two partitions.
-    kInconsistentOffsets,  // Two clients saw different records at one offset.
-    kUnexpectedRead,       // A record exists that was not sent, or that failed for certain.
-    kPollSkip,             // A consumer passed a record.
-    kNonmonotonicPoll,     // A consumer went back.
-    kTornTransaction,      // A transaction took effect in part, or not as its producer was told.
-    kAbortedRead,          // A consumer read a record of an aborted transaction ...
-    kUncommittedRead,      // ... of an open one ...
-    kUnstableRead,         // ... or one behind the begin of another producer's open transaction.
-    kRepeatedProcessing,   // A group or pipeline processed a record twice ...
-    kSkippedProcessing,    // ... or not at all.
-    kWrongResult,          // A result of a pipeline does not follow from the inputs before it.
-    kCommitRegression,     // A lower offset was committed after a higher one.
-    kStaleOffsetFetch,     // A coordinator returned an older offset than the acknowledged one.
-    kTwoOwners,            // Two members of a group had one partition.
-    kLateSend,             // A send did not end within its timeouts.
-    kNoRecovery,           // After healing, a broker or partition is still impaired ...
-    kConsumerBehind,       // ... a consumer or group does not catch up ...
-    kUnstableGroup,        // ... a group does not become stable ...
-    kOpenTransaction,      // ... or a transaction does not end.
-    kLostMetadata,         // The controllers lost committed metadata.
-    kLocalInvariant,       // An invariant that compares a log with its own disk is violated ...
-    kRoleInvariant,        // ... one about roles, epochs and timeouts ...
-    kReplicaInvariant,     // ... one about the records of replicas ...
+    kLostWrite,             // An acknowledged record is not in the log.
+    kDuplicateWrite,        // A record is at two offsets.
+    kReorderedWrite,        // A record is behind one that was sent after it.
+    kMisplacedWrite,        // Records with one key are in two partitions.
+    kInconsistentOffsets,   // Two clients saw different records at one offset.
+    kUnexpectedRead,        // A record exists that was not sent, or that failed for certain.
+    kPollSkip,              // A consumer passed a record.
+    kNonmonotonicPoll,      // A consumer went back.
+    kTornTransaction,       // A transaction took effect in part, or not as its producer was told.
+    kAbortedRead,           // A consumer read a record of an aborted transaction ...
+    kUncommittedRead,       // ... of an open one ...
+    kUnstableRead,          // ... or one behind the begin of another producer's open transaction.
+    kRepeatedProcessing,    // A group or pipeline processed a record twice ...
+    kSkippedProcessing,     // ... or not at all.
+    kWrongResult,           // A result of a pipeline does not follow from the inputs before it.
+    kCommitRegression,      // A lower offset was committed after a higher one.
+    kStaleOffsetFetch,      // A coordinator returned an older offset than the acknowledged one.
+    kTwoOwners,             // Two members of a group had one partition.
+    kLateSend,              // A send did not end within its timeouts.
+    kNoRecovery,            // After healing, a broker or partition is still impaired ...
+    kConsumerBehind,        // ... a consumer or group does not catch up ...
+    kUnstableGroup,         // ... a group does not become stable ...
+    kOpenTransaction,       // ... or a transaction does not end.
+    kLostMetadata,          // The controllers lost committed metadata.
+    kLocalInvariant,        // An invariant that compares a log with its own disk is violated ...
+    kRoleInvariant,         // ... one about roles, epochs and timeouts ...
+    kReplicaInvariant,      // ... one about the records of replicas ...
     kTransactionInvariant,  // ... or one about transactions.
-    kUnverifiedWrite,  // A leader wrote a batch of a transaction that lacks its partition.
+    kUnverifiedWrite,       // A leader wrote a batch of a transaction that lacks its partition.
 };
 
 /// A set of anomalies.
@@ -86,7 +86,7 @@ struct Scope {
     Range offsets = {};
     Range leader_epochs = {};  // In which the records were written; -1 if that is unknown.
     std::string client = {};   // The name of its process.
-    std::string peer = {};  // A second client of a violation. A cause may have touched either.
+    std::string peer = {};     // A second client of a violation. A cause may have touched either.
     std::string group = {};
     std::string transactional_id = {};
     Range transactions = {};  // Indexes in the ledger's transactions.

@@ -170,7 +170,7 @@ void Violations::add(Invariant invariant, Finding finding) {
                     .seen_at = event_,
                     .causes = std::move(finding.causes),
                     .partition = std::move(finding.partition),
-.producer_id = finding.producer_id});
+                    .producer_id = finding.producer_id});
     if (on_violation_) on_violation_(all_.back());
 }
 

@@ -39,7 +39,7 @@ struct InvariantViolation {
     sim::EventId seen_at;
     std::vector<WitnessStep> causes = {};  // Earlier events that led to it.
     std::string partition = {};            // The log that it is about, if there is one.
-    std::int64_t producer_id = -1;  // The same.
+    std::int64_t producer_id = -1;         // The same.
 };
 
 /// Returns one line: "R6 of orders-0: <statement>: expected ..., observed ... (events 3, 17)".

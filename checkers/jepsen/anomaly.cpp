@@ -88,11 +88,11 @@ std::string_view to_string(AnomalyKind kind) {
     return kNames[static_cast<std::size_t>(kind)];
 }
 
-void Anomaly::tell(std::string_view name, Term term) {
+void HistoryAnomaly::tell(std::string_view name, Term term) {
     details.push_back({.name = name, .term = std::move(term)});
 }
 
-bool Findings::is_allowed(AnomalyKind kind, Trait trait, const Setting& setting) {
+bool HistoryFindings::is_allowed(AnomalyKind kind, Trait trait, const Setting& setting) {
     if (is_always_allowed(kind)) return true;
     if (trait == Trait::kAppendOrder) return true;  // Only there when ww-deps asks for it.
     if (setting.sub_via == SubVia::kSubscribe && is_allowed_by_subscribing(kind)) return true;

@@ -61,7 +61,7 @@ enum class Trait : std::uint8_t {
     kAcknowledgedOnly,  // Offsets that contradict one another, of which at most one was polled.
 };
 
-struct Anomaly {
+struct HistoryAnomaly {
     AnomalyKind kind;
     Trait trait = Trait::kNone;
     std::vector<Detail> details;
@@ -78,16 +78,17 @@ struct AnomalyGroup {
     static constexpr std::size_t kMaxShown = 32;
 
     std::uint64_t count = 0;
-    std::vector<Anomaly> shown;
+    std::vector<HistoryAnomaly> shown;
 };
 using AnomalyGroups = std::map<AnomalyKind, AnomalyGroup>;
 
 /// Takes anomalies down, sorted by whether the setting allows them.
-class Findings {
+class HistoryFindings {
 public:
-    explicit Findings(const Setting& setting) : setting_(setting) {}
+    explicit HistoryFindings(const Setting& setting) : setting_(setting) {}
 
-    /// Counts an anomaly. `describe()` makes the Anomaly, and is called for the first ones only.
+    /// Counts an anomaly. `describe()` makes the HistoryAnomaly, and is called for the first ones
+    /// only.
     template <class Describe>
     void add(AnomalyKind kind, Trait trait, const Describe& describe) {
         auto& groups = is_allowed(kind, trait, setting_) ? allowed_ : forbidden_;

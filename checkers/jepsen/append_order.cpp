@@ -15,7 +15,7 @@ struct Acknowledged {
     OpId writer;
 };
 
-Anomaly anomaly_of(const Logs& logs, const Acknowledged& first, const Acknowledged& later) {
+HistoryAnomaly anomaly_of(const Logs& logs, const Acknowledged& first, const Acknowledged& later) {
     const History& history = logs.history();
     return {.kind = AnomalyKind::kAppendNotLinearizable,
             .details = {{"key", history.key_of(first.message)},
@@ -31,7 +31,7 @@ Anomaly anomaly_of(const Logs& logs, const Acknowledged& first, const Acknowledg
 // Walks one key's log from its end.
 class Backwards {
 public:
-    Backwards(const Logs& logs, Findings& findings) : logs_(logs), findings_(findings) {}
+    Backwards(const Logs& logs, HistoryFindings& findings) : logs_(logs), findings_(findings) {}
 
     void judge(std::span<const Logs::Entry> key) {
         std::optional<Acknowledged> behind;
@@ -72,12 +72,12 @@ private:
     }
 
     const Logs& logs_;
-    Findings& findings_;
+    HistoryFindings& findings_;
 };
 
 }  // namespace
 
-void check_append_order(const Logs& logs, Findings& findings) {
+void check_append_order(const Logs& logs, HistoryFindings& findings) {
     if (!logs.history().has_invocations()) return;
     const auto entries = logs.entries();
     Backwards judge(logs, findings);

@@ -19,7 +19,7 @@ bool was_put_to_the_test(const History& history) {
 
 HistoryVerdict check_history(const History& history, const Setting& setting) {
     const Logs logs(history);
-    Findings findings(setting);
+    HistoryFindings findings(setting);
     check_inconsistent_offsets(logs, findings);
     check_duplicates(logs, findings);
     check_aborted_reads(logs, findings);

@@ -17,7 +17,7 @@ enum class Validity : std::uint8_t {
 
 struct HistoryVerdict {
     Validity validity;
-    Findings findings;
+    HistoryFindings findings;
 };
 
 /// Looks for all anomalies. Time and memory are linear in the history but for sorting.

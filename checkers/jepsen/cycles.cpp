@@ -34,8 +34,8 @@ bool covers(Dependencies all, Dependencies some) {
     return all.ww >= some.ww && all.wr >= some.wr && all.realtime >= some.realtime;
 }
 
-Anomaly anomaly_of(const Logs& logs, const DependencyGraph& graph, AnomalyKind kind,
-                   const Cycle& cycle) {
+HistoryAnomaly anomaly_of(const Logs& logs, const DependencyGraph& graph, AnomalyKind kind,
+                          const Cycle& cycle) {
     std::vector<OpId> ops;
     std::vector<std::string> edges;
     std::vector<std::string> reasons;
@@ -57,7 +57,7 @@ Anomaly anomaly_of(const Logs& logs, const DependencyGraph& graph, AnomalyKind k
 
 // A poll that returned before the send began is the plainest cycle, and is reported each time.
 std::vector<bool> check_reads_of_the_future(const Logs& logs, const DependencyGraph& graph,
-                                            Findings& findings) {
+                                            HistoryFindings& findings) {
     const History& history = logs.history();
     std::vector<bool> told(graph.nodes());
     if (!history.has_invocations()) return told;
@@ -81,7 +81,7 @@ std::vector<bool> check_reads_of_the_future(const Logs& logs, const DependencyGr
 
 class CycleChecker {
 public:
-    CycleChecker(const Logs& logs, const DependencyGraph& graph, Findings& findings)
+    CycleChecker(const Logs& logs, const DependencyGraph& graph, HistoryFindings& findings)
         : logs_(logs), graph_(graph), findings_(findings) {}
 
     void judge(WwDeps ww_deps) {
@@ -127,14 +127,14 @@ private:
 
     const Logs& logs_;
     const DependencyGraph& graph_;
-    Findings& findings_;
+    HistoryFindings& findings_;
     std::vector<bool> on_a_cycle_;
     std::vector<Told> told_;
 };
 
 }  // namespace
 
-void check_cycles(const Logs& logs, WwDeps ww_deps, Findings& findings) {
+void check_cycles(const Logs& logs, WwDeps ww_deps, HistoryFindings& findings) {
     const DependencyGraph graph(logs);
     CycleChecker(logs, graph, findings).judge(ww_deps);
 }

@@ -53,7 +53,7 @@ struct Unknown {
 
 class GroupHistoryChecker {
 public:
-    GroupHistoryChecker(const Logs& logs, Findings& findings)
+    GroupHistoryChecker(const Logs& logs, HistoryFindings& findings)
         : logs_(logs), history_(logs.history()), findings_(findings) {}
 
     void judge() {
@@ -123,7 +123,7 @@ private:
         const auto first = key.commits.begin() + (before - key.commits.data());
         if (std::any_of(first, key.commits.end(), lower)) return;
         findings_.add(AnomalyKind::kGroupDeliversTwice, [&] {
-            return Anomaly{
+            return HistoryAnomaly{
                 .kind = AnomalyKind::kGroupDeliversTwice,
                 .details = {{"group", name_of(group)},
                             {"key", history_.key_of(polled.message)},
@@ -155,7 +155,7 @@ private:
 
     void regress(const GroupCommit& before, const Committed& now, std::uint32_t group, OpId op) {
         findings_.add(AnomalyKind::kCommittedOffsetRegress, [&] {
-            return Anomaly{
+            return HistoryAnomaly{
                 .kind = AnomalyKind::kCommittedOffsetRegress,
                 .details = {{"group", name_of(group)},
                             {"key", now.key},
@@ -203,7 +203,7 @@ private:
     void lose(std::uint32_t group, const Logs::Entry& entry, const GroupCommit& before,
               const GroupCommit& later) {
         findings_.add(AnomalyKind::kGroupLosesRecords, [&] {
-            return Anomaly{
+            return HistoryAnomaly{
                 .kind = AnomalyKind::kGroupLosesRecords,
                 .details = {{"group", name_of(group)},
                             {"key", entry.key},
@@ -225,7 +225,7 @@ private:
 
     const Logs& logs_;
     const History& history_;
-    Findings& findings_;
+    HistoryFindings& findings_;
     std::map<std::int64_t, Member> members_;  // By process.
     std::map<std::pair<std::uint32_t, KeyId>, GroupKey> keys_;
     std::vector<Unknown> unknown_;
@@ -233,7 +233,7 @@ private:
 
 }  // namespace
 
-void check_groups(const Logs& logs, Findings& findings) {
+void check_groups(const Logs& logs, HistoryFindings& findings) {
     GroupHistoryChecker(logs, findings).judge();
 }
 

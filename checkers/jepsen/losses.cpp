@@ -40,7 +40,7 @@ struct Unseen {
 
 }  // namespace
 
-void check_lost_writes(const Logs& logs, Findings& findings) {
+void check_lost_writes(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
     const std::vector<std::optional<MaxRead>> reads = max_reads(logs);
     MessageId last(UINT32_MAX);
@@ -54,7 +54,7 @@ void check_lost_writes(const Logs& logs, Findings& findings) {
         if (!writer || !logs.must_have_committed(*writer)) continue;
         last = entry.message;
         findings.add(AnomalyKind::kLostWrite, [&] {
-            return Anomaly{
+            return HistoryAnomaly{
                 .kind = AnomalyKind::kLostWrite,
                 .details = {{"key", entry.key},
                             {"value", entry.message},
@@ -74,7 +74,7 @@ void check_lost_writes(const Logs& logs, Findings& findings) {
     }
 }
 
-void check_unseen(const Logs& logs, Findings& findings) {
+void check_unseen(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
     std::map<KeyId, Unseen> unseen;
     std::int64_t count = 0;
@@ -101,7 +101,7 @@ void check_unseen(const Logs& logs, Findings& findings) {
             }
         }
         if (by_key.size() > kMaxListed) by_key.resize(kMaxListed);
-        Anomaly anomaly{
+        HistoryAnomaly anomaly{
             .kind = AnomalyKind::kUnseen,
             .details = {{"count", count}, {"unseen", by_key}, {"messages", messages}},
             .expected = "all that was acknowledged has been polled at the end",

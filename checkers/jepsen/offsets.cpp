@@ -27,7 +27,7 @@ std::vector<bool> polled_by_anybody(const History& history) {
 
 }  // namespace
 
-void check_inconsistent_offsets(const Logs& logs, Findings& findings) {
+void check_inconsistent_offsets(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
     const auto entries = logs.entries();
     std::vector<bool> polled;  // Made when it is first needed.
@@ -50,19 +50,20 @@ void check_inconsistent_offsets(const Logs& logs, Findings& findings) {
             for (const Logs::Entry& entry : those.first(std::min(those.size(), kMaxListed))) {
                 values.push_back(entry.message);
             }
-            return Anomaly{.kind = AnomalyKind::kInconsistentOffsets,
-                           .details = {{"key", first.key},
-                                       {"offset", first.offset},
-                                       {"index", rank},
-                                       {"values", values}},
-                           .expected = fmt::format("one value at offset {} of key {}", first.offset,
-                                                   to_string(history.name_of(first.key))),
-                           .observed = list_of(history, values)};
+            return HistoryAnomaly{
+                .kind = AnomalyKind::kInconsistentOffsets,
+                .details = {{"key", first.key},
+                            {"offset", first.offset},
+                            {"index", rank},
+                            {"values", values}},
+                .expected = fmt::format("one value at offset {} of key {}", first.offset,
+                                        to_string(history.name_of(first.key))),
+                .observed = list_of(history, values)};
         });
     }
 }
 
-void check_duplicates(const Logs& logs, Findings& findings) {
+void check_duplicates(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
     // Offsets of the few messages that lie at several, in one pass.
     std::map<MessageId, std::vector<std::int64_t>> offsets;
@@ -75,13 +76,13 @@ void check_duplicates(const Logs& logs, Findings& findings) {
             std::vector<std::int64_t> some(
                 where.begin(),
                 where.begin() + static_cast<std::ptrdiff_t>(std::min(where.size(), kMaxListed)));
-            Anomaly anomaly{.kind = AnomalyKind::kDuplicate,
-                            .details = {{"key", history.key_of(id)},
-                                        {"value", id},
-                                        {"count", static_cast<std::int64_t>(where.size())},
-                                        {"offsets", some}},
-                            .expected = fmt::format("{} at one offset", naming(history, id)),
-                            .observed = fmt::format("at offsets {}", fmt::join(some, ", "))};
+            HistoryAnomaly anomaly{.kind = AnomalyKind::kDuplicate,
+                                   .details = {{"key", history.key_of(id)},
+                                               {"value", id},
+                                               {"count", static_cast<std::int64_t>(where.size())},
+                                               {"offsets", some}},
+                                   .expected = fmt::format("{} at one offset", naming(history, id)),
+                                   .observed = fmt::format("at offsets {}", fmt::join(some, ", "))};
             if (const auto writer = logs.writer_of(id)) {
                 anomaly.tell("writer", *writer);
                 anomaly.ops.push_back(*writer);

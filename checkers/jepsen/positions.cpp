@@ -26,11 +26,12 @@ std::int64_t delta(const Position& from, const Position& to) {
 }
 
 // Requires: delta(from, to) != 1.
-Anomaly anomaly_of(const Logs& logs, AnomalyKind kind, const Position& from, const Position& to) {
+HistoryAnomaly anomaly_of(const Logs& logs, AnomalyKind kind, const Position& from,
+                          const Position& to) {
     const History& history = logs.history();
     const std::int64_t distance = delta(from, to);
     const bool is_skip = distance > 1;
-    Anomaly anomaly{
+    HistoryAnomaly anomaly{
         .kind = kind,
         .details = {{"key", history.key_of(from.message)},
                     {"values", std::vector<MessageId>{from.message, to.message}},
@@ -86,7 +87,7 @@ private:
 
 class WithinOperations {
 public:
-    WithinOperations(const Logs& logs, Findings& findings)
+    WithinOperations(const Logs& logs, HistoryFindings& findings)
         : logs_(logs), findings_(findings), last_(logs.history().keys()) {}
 
     void judge(OpId op) {
@@ -118,13 +119,13 @@ private:
     }
 
     const Logs& logs_;
-    Findings& findings_;
+    HistoryFindings& findings_;
     ByKey<Position> last_;
 };
 
 class AlongProcess {
 public:
-    AlongProcess(const Logs& logs, Findings& findings)
+    AlongProcess(const Logs& logs, HistoryFindings& findings)
         : logs_(logs),
           findings_(findings),
           polled_(logs.history().keys()),
@@ -197,7 +198,7 @@ private:
     }
 
     const Logs& logs_;
-    Findings& findings_;
+    HistoryFindings& findings_;
     ByKey<Position> polled_;
     ByKey<Position> sent_;
     ByKey<OpId> begun_;  // The keys that this operation has come to.
@@ -205,12 +206,12 @@ private:
 
 }  // namespace
 
-void check_within_operations(const Logs& logs, Findings& findings) {
+void check_within_operations(const Logs& logs, HistoryFindings& findings) {
     WithinOperations judge(logs, findings);
     for (std::uint32_t op = 0; op < logs.history().size(); ++op) judge.judge(OpId(op));
 }
 
-void check_along_processes(const Logs& logs, Findings& findings) {
+void check_along_processes(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
     std::vector<std::uint32_t> order(history.size());
     std::iota(order.begin(), order.end(), 0);

@@ -7,7 +7,7 @@
 
 namespace assize::checkers {
 
-void check_aborted_reads(const Logs& logs, Findings& findings) {
+void check_aborted_reads(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
     for (std::uint32_t at = 0; at < history.size(); ++at) {
         const OpId reader(at);
@@ -19,23 +19,24 @@ void check_aborted_reads(const Logs& logs, Findings& findings) {
             const AnomalyKind kind =
                 is_ok ? AnomalyKind::kG1a : AnomalyKind::kAbortedReadInAbortedReader;
             findings.add(kind, [&] {
-                return Anomaly{.kind = kind,
-                               .details = {{"key", history.key_of(polled.message)},
-                                           {"value", polled.message},
-                                           {"reader", reader},
-                                           {"writer", *writer}},
-                               .expected = fmt::format("{} is never polled: {} failed to send it",
-                                                       naming(history, polled.message),
-                                                       naming(history, *writer)),
-                               .observed = fmt::format("{} polled it at offset {}",
-                                                       naming(history, reader), polled.offset),
-                               .ops = {*writer, reader}};
+                return HistoryAnomaly{
+                    .kind = kind,
+                    .details = {{"key", history.key_of(polled.message)},
+                                {"value", polled.message},
+                                {"reader", reader},
+                                {"writer", *writer}},
+                    .expected =
+                        fmt::format("{} is never polled: {} failed to send it",
+                                    naming(history, polled.message), naming(history, *writer)),
+                    .observed = fmt::format("{} polled it at offset {}", naming(history, reader),
+                                            polled.offset),
+                    .ops = {*writer, reader}};
             });
         }
     }
 }
 
-void check_garbage_reads(const Logs& logs, Findings& findings) {
+void check_garbage_reads(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
     std::vector<bool> told(history.messages());
     for (std::uint32_t at = 0; at < history.size(); ++at) {
@@ -44,7 +45,7 @@ void check_garbage_reads(const Logs& logs, Findings& findings) {
             if (logs.writer_of(polled.message) || told[polled.message.value()]) continue;
             told[polled.message.value()] = true;
             findings.add(AnomalyKind::kGarbageRead, [&] {
-                return Anomaly{
+                return HistoryAnomaly{
                     .kind = AnomalyKind::kGarbageRead,
                     .details = {{"key", history.key_of(polled.message)},
                                 {"value", polled.message},
@@ -59,7 +60,7 @@ void check_garbage_reads(const Logs& logs, Findings& findings) {
     }
 }
 
-void check_precommitted_reads(const Logs& logs, Findings& findings) {
+void check_precommitted_reads(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
     constexpr std::uint32_t kNobody = UINT32_MAX;
     std::vector<std::uint32_t> sent_by(history.messages(), kNobody);
@@ -70,7 +71,7 @@ void check_precommitted_reads(const Logs& logs, Findings& findings) {
         for (const Polled& polled : history.polled_by(op)) {
             if (sent_by[polled.message.value()] != at) continue;
             findings.add(AnomalyKind::kPrecommittedRead, [&] {
-                return Anomaly{
+                return HistoryAnomaly{
                     .kind = AnomalyKind::kPrecommittedRead,
                     .details = {{"key", history.key_of(polled.message)},
                                 {"value", polled.message},

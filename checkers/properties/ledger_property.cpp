@@ -6,12 +6,12 @@
 #include "checkers/properties/delivery/at_most_once.h"
 #include "checkers/properties/delivery/exactly_once.h"
 #include "checkers/properties/delivery/no_phantom.h"
+#include "checkers/properties/group/orderly_handover.h"
 #include "checkers/properties/order/no_skip.h"
 #include "checkers/properties/order/offset_stable.h"
 #include "checkers/properties/order/partition_order.h"
 #include "checkers/properties/order/producer_order.h"
 #include "checkers/properties/transaction/atomicity.h"
-#include "checkers/properties/group/orderly_handover.h"
 #include "checkers/properties/transaction/read_committed.h"
 
 namespace assize::checkers {
@@ -40,8 +40,7 @@ bool saw_records(const Ledger& ledger) {
     return !ledger.logs().written().empty() || ledger.read_spans().delivered() > 0;
 }
 
-bool reads_committed(const RunState& run, const Ledger& ledger,
-                     const ledger::ReadSpan& read_span) {
+bool reads_committed(const RunState& run, const Ledger& ledger, const ledger::ReadSpan& read_span) {
     const ConsumerSetup* consumer =
         run.setup().consumer(ledger.read_spans().reader_name(read_span.reader));
     return consumer && consumer->reads_committed;
@@ -63,8 +62,10 @@ sim::EventId settled_by(std::uint32_t transaction, const RunState& run) {
 }
 
 Scope scope_of(const Ledger& ledger, SendRef send, const ledger::RecordLocation& location) {
-    Scope scope = send.known() ? scope_of_transaction(ledger, ledger.sends().at(send).transaction) : Scope();
-    if (location.partition != ledger::kNoNumber) scope.partition = ledger.partition_name(location.partition);
+    Scope scope =
+        send.known() ? scope_of_transaction(ledger, ledger.sends().at(send).transaction) : Scope();
+    if (location.partition != ledger::kNoNumber)
+        scope.partition = ledger.partition_name(location.partition);
     scope.offsets = Range::of(location.offset);
     scope.leader_epochs = Range::of(epoch_of(ledger, location.written).value_or(-1));
     scope.client = producer_of(ledger, send);

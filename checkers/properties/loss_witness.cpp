@@ -96,10 +96,9 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
     const sim::EventId until = lead ? lead->event : drop ? drop->event : lost.missed_at;
     if (const auto isr = shrunken_isr(of_partition, until)) steps.push_back(*isr);
     if (lost.append) {
-        steps.push_back(
-            {lost.append->event,
-             fmt::format("{} writes it at {}", run.setup().node_name(lost.append->broker),
-                         lost.offset)});
+        steps.push_back({lost.append->event,
+                         fmt::format("{} writes it at {}",
+                                     run.setup().node_name(lost.append->broker), lost.offset)});
     }
     steps.push_back({lost.acked_at, std::string(kThePromise)});
     if (lost.append) {

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/properties/run_state.h"
 #include "checkers/properties/partition_events.h"
+#include "checkers/properties/run_state.h"
 #include "checkers/verdict.h"
 #include "sim/trace.h"
 

@@ -13,22 +13,29 @@ std::optional<std::string> why_topic_is_missing(std::string_view topic, const Ru
         return node.is_broker && run.is_running(node.id);
     });
     if (running >= setup->replication_factor) return std::nullopt;
-    return fmt::format("{} cannot be created: its replication factor is {}, and {} of the brokers run", topic,
+    return fmt::format(
+        "{} cannot be created: its replication factor is {}, and {} of the brokers run", topic,
         setup->replication_factor, running);
 }
 
-std::optional<std::string> why_timeout_is_refused(const ProducerSetup& producer, const RunState& run) {
+std::optional<std::string> why_timeout_is_refused(const ProducerSetup& producer,
+                                                  const RunState& run) {
     constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
     const std::string error = run.refused_producers().error_of(producer.name).value_or("");
     const sim::Duration limit = run.setup().cluster.transaction_max_timeout;
-    if (producer.transactional_id.empty() || error.empty() || producer.transaction_timeout <= limit) return std::nullopt;
-    return fmt::format("{} was told {}: transaction.timeout.ms={} is above transaction.max.timeout.ms={}",
+    if (producer.transactional_id.empty() || error.empty() || producer.transaction_timeout <= limit)
+        return std::nullopt;
+    return fmt::format(
+        "{} was told {}: transaction.timeout.ms={} is above transaction.max.timeout.ms={}",
         producer.name, error, producer.transaction_timeout / kMillisecond, limit / kMillisecond);
 }
 
-std::optional<std::string> why_producer_is_refused(const ProducerSetup& producer, const RunState& run) {
-    const bool still_retries = !producer.transactional_id.empty() && run.refused_producers().error_of(producer.name) == "";
-    return still_retries ? why_topic_is_missing("__transaction_state", run) : why_timeout_is_refused(producer, run);
+std::optional<std::string> why_producer_is_refused(const ProducerSetup& producer,
+                                                   const RunState& run) {
+    const bool still_retries =
+        !producer.transactional_id.empty() && run.refused_producers().error_of(producer.name) == "";
+    return still_retries ? why_topic_is_missing("__transaction_state", run)
+                         : why_timeout_is_refused(producer, run);
 }
 
 }  // namespace assize::checkers

@@ -42,7 +42,8 @@ void RunState::on_phase(const Events& event) {
     const auto* phase = event.as<model::PhaseBegan>();
     const auto* ended = event.as<model::HealingEnded>();
     const bool is_final_check = phase && phase->phase == model::Phase::kFinalCheck;
-    const bool is_healing = ended || is_final_check || (phase && phase->phase == model::Phase::kHealing);
+    const bool is_healing =
+        ended || is_final_check || (phase && phase->phase == model::Phase::kHealing);
     if (is_healing && !healing_.began) healing_ = {.began = event.id, .began_at = event.at};
     if (is_final_check) {
         healing_.final_check_began = event.id;
@@ -75,7 +76,8 @@ bool RunState::has_quorum() const {
 
 bool RunState::has_running_member(std::string_view group) const {
     return std::ranges::any_of(setup_.consumers, [&](const ConsumerSetup& each) {
-        return each.membership && each.membership->group == group && processes_.is_running(each.name);
+        return each.membership && each.membership->group == group &&
+               processes_.is_running(each.name);
     });
 }
 

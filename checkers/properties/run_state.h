@@ -40,11 +40,10 @@ struct Healing {
 /// The configuration of a run and its state so far, for all checkers. It decides nothing.
 class RunState {
 public:
-    using Events =
-        EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
-                   RefusedProducers::Events,
-                   EventOf<model::PhaseBegan, model::HealingEnded, model::ConsumersAwaited,
-                           model::ConfigChanged>>;
+    using Events = EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
+                              RefusedProducers::Events,
+                              EventOf<model::PhaseBegan, model::HealingEnded,
+                                      model::ConsumersAwaited, model::ConfigChanged>>;
 
     /// Requires: all outlive this.
     RunState(const RunConfig& setup, const sim::Trace& trace, const RunClock& clock,
@@ -66,7 +65,8 @@ public:
 
     /// Returns the partitions of all topics, also of the internal ones: "orders-0".
     std::vector<std::string> partitions() const;
-    /// Returns the partition of __consumer_offsets with the state of a group. Empty if there is none.
+    /// Returns the partition of __consumer_offsets with the state of a group. Empty if there is
+    /// none.
     std::string offsets_partition_of(std::string_view group) const {
         return offsets_topic_.partition_of(group);
     }
@@ -75,7 +75,9 @@ public:
         return transactions_topic_.partition_of(transactional_id);
     }
 
-    bool is_running(std::int32_t node) const { return processes_.is_running(setup_.node_name(node)); }
+    bool is_running(std::int32_t node) const {
+        return processes_.is_running(setup_.node_name(node));
+    }
     /// Returns true if most voters of the metadata quorum run.
     bool has_quorum() const;
     bool has_running_member(std::string_view group) const;

@@ -51,8 +51,7 @@ std::string why_unread(std::string_view partition, const RunState& run) {
     if (!run.has_quorum()) return "most of the controllers are down";
     if (!state) return fmt::format("{} could not be read to its end in time", partition);
     if (!state->leader) return fmt::format("{} has no leader", partition);
-    if (auto damage = damage_at_leader(partition, run))
-        return std::move(*damage);
+    if (auto damage = damage_at_leader(partition, run)) return std::move(*damage);
     if (std::ssize(state->isr) < state->min_isr) {
         return fmt::format(
             "{} has fewer in-sync replicas ({}) than min.insync.replicas={}, so that its high "
@@ -72,8 +71,9 @@ std::optional<std::string> damage_at_leader(std::string_view partition, const Ru
 }
 
 Violation unchecked_records(std::int64_t records, const std::string& why) {
-    const std::string summary = fmt::format("{} acknowledged record{} could not be checked{}{}", records,
-                       records == 1 ? "" : "s", why.empty() ? "" : ": ", why);
+    const std::string summary =
+        fmt::format("{} acknowledged record{} could not be checked{}{}", records,
+                    records == 1 ? "" : "s", why.empty() ? "" : ": ", why);
     return {.anomaly = Anomaly::kLostWrite,
             .scope = {},
             .at = ledger::kNoEvent,

@@ -102,7 +102,8 @@ Violation violation_of(const KraftChecker::FatalElection& lost, const RunConfig&
     const auto describe = [lost, &setup](PropertyVerdict& verdict) {
         verdict.summary = "the controllers lost committed metadata";
         verdict.expected = "a controller with all committed records";
-        verdict.observed = fmt::format("{} lacks some in epoch {}", setup.node_name(lost.leader), lost.epoch);
+        verdict.observed =
+            fmt::format("{} lacks some in epoch {}", setup.node_name(lost.leader), lost.epoch);
         verdict.witness = {{lost.seen_at, "violated here"}, {lost.won_at, "it is elected"}};
         keep_few(verdict.witness);
     };
@@ -186,7 +187,8 @@ Findings WhiteBoxProperty::finish(const RunState& run) {
             verdict.subjects = subjects_.at(at);
         };
     }
-    if (const auto& lost = box_.quorum().metadata_lost(); lost && property_ == Property::kMetadataDurable) {
+    if (const auto& lost = box_.quorum().metadata_lost();
+        lost && property_ == Property::kMetadataDurable) {
         findings.violations.push_back(violation_of(*lost, run.setup()));
     }
     return findings;
@@ -195,7 +197,8 @@ Findings WhiteBoxProperty::finish(const RunState& run) {
 Violation violation_of(const InvariantViolation& violation, const WhiteBox& box) {
     return {.anomaly = anomaly_of(violation.invariant),
             .scope = {.partition = violation.partition,
-                      .transactional_id = box.transactions().transactional_id_of(violation.producer_id)},
+                      .transactional_id =
+                          box.transactions().transactional_id_of(violation.producer_id)},
             .at = violation.seen_at,
             .describe = [violation](PropertyVerdict& verdict) { tell(verdict, violation); }};
 }

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/white_box.h"
+#include "checkers/properties/property.h"
 #include "model/facts.h"
 
 namespace assize::checkers {

@@ -282,8 +282,10 @@ struct HealingEnded {
               "leader");
         field("lacks", &HealingEnded::lacks,
               "parts of the cluster that did not recover, and the reason");
-        field("brokers", &HealingEnded::brokers, "names of the brokers among them, separated by spaces");
-        field("partitions", &HealingEnded::partitions, "names of the partitions among them, separated by spaces");
+        field("brokers", &HealingEnded::brokers,
+              "names of the brokers among them, separated by spaces");
+        field("partitions", &HealingEnded::partitions,
+              "names of the partitions among them, separated by spaces");
     }
 };
 

@@ -27,7 +27,8 @@ private:
     std::string stuck_moves() const;
     bool must_be_alive(model::BrokerId broker) const;
     bool has_a_quorum() const;
-    std::string missing_in(const std::string& broker, const model::metadata::MetadataImage& image) const;
+    std::string missing_in(const std::string& broker,
+                           const model::metadata::MetadataImage& image) const;
     std::string missing_in(const model::TopicPartition& partition) const;
     std::vector<std::string> names_of_dead(const model::metadata::BrokerIds& brokers) const;
 

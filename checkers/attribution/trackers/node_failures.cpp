@@ -8,7 +8,9 @@ namespace assize::checkers {
 
 void NodeFailures::on_event(const Events& event) {
     if (!event.emitter) return;
-    const auto node = [&]() -> Node& { return nodes_[std::string(trace_.name(event.emitter->process))]; };
+    const auto node = [&]() -> Node& {
+        return nodes_[std::string(trace_.name(event.emitter->process))];
+    };
     if (const auto* directory = event.as<model::LogDirectoryFailed>()) {
         node().failed_directory = directory->path;
         node().ever_had_failed_directory = true;
@@ -36,7 +38,8 @@ void NodeFailures::on_event(const Events& event) {
 
 bool NodeFailures::is_replaced(const model::BrokerRegistered& own) const {
     return std::ranges::any_of(accepted_, [&](const auto& each) {
-        return each.broker == own.broker && each.broker_epoch > own.epoch && each.incarnation != own.incarnation;
+        return each.broker == own.broker && each.broker_epoch > own.epoch &&
+               each.incarnation != own.incarnation;
     });
 }
 

@@ -14,8 +14,8 @@ namespace assize::checkers {
 /// Tracks the failures of nodes and followers that Kafka does not repair by itself.
 class NodeFailures {
 public:
-    using Events = EventOf<WorldFacts, model::LogDirectoryFailed, model::KraftFailed, model::NodeFailed,
-                           model::BrokerFencingLearned, model::BrokerRegistered,
+    using Events = EventOf<WorldFacts, model::LogDirectoryFailed, model::KraftFailed,
+                           model::NodeFailed, model::BrokerFencingLearned, model::BrokerRegistered,
                            model::BrokerRegistrationAccepted, model::FetcherStopped>;
 
     /// The state of a node since its last start.

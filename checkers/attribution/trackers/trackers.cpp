@@ -11,13 +11,17 @@ void Trackers::add_to(Router& router) {
     router.add(metadata_answers);
     router.add(unread_markers);
     if (run.setup().transaction_version < 2) router.add(transaction_requests);
-    if (!run.setup().pipelines.empty()) router.add(stale_partition_counts);
     const auto is_member = [](const ConsumerSetup& each) { return each.membership.has_value(); };
     if (std::ranges::none_of(run.setup().consumers, is_member)) return;
-    router.add(stale_end_offsets);
     router.add(stale_assignments);
     router.add(late_heartbeats);
     router.add(withdrawals);
+    const auto omits_epoch = [](const ConsumerSetup& each) {
+        return each.membership && !each.membership->commits_leader_epoch;
+    };
+    if (std::ranges::none_of(run.setup().consumers, omits_epoch)) return;
+    router.add(stale_end_offsets);
+    router.add(stale_partition_counts);
 }
 
 }  // namespace assize::checkers

@@ -32,14 +32,16 @@ public:
 
     void on_event(const Events& event) {
         if (const auto* pending = event.as<model::OffsetPending>()) {
-            offsets.push_back({std::string(pending->group), std::string(pending->partition), pending->offset, pending->producer_id, event.id});
+            offsets.push_back({std::string(pending->group), std::string(pending->partition),
+                               pending->offset, pending->producer_id, event.id});
             return;
         }
         const auto& changed = *event.as<model::TransactionStateChanged>();
         const std::string id(changed.transactional_id);
         sim::EventId& since = ongoing_since_.try_emplace(id, event.id).first->second;
         if (changed.to == "Ongoing" && changed.from != "Ongoing") since = event.id;
-        if (changed.reason == model::kEndedByProducerReason) decisions.push_back({id, since, event.id});
+        if (changed.reason == model::kEndedByProducerReason)
+            decisions.push_back({id, since, event.id});
     }
 
     std::vector<Decision> decisions;

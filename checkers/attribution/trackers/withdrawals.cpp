@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "checkers/invariants/group/group_checker.h"
 #include "checkers/core/field.h"
+#include "checkers/invariants/group/group_checker.h"
 
 namespace assize::checkers {
 
@@ -19,7 +19,8 @@ void Withdrawals::on_event(const Events& event) {
     } else if (const auto* ended = event.as<model::ConsumerRebalanceEnded>()) {
         Consumer& consumer = groups_[std::string(ended->group)].consumers[process()];
         consumer.member = ended->member;
-        if (std::exchange(consumer.generation, ended->generation) != ended->generation) consumer.has_missed_downgrade = false;
+        if (std::exchange(consumer.generation, ended->generation) != ended->generation)
+            consumer.has_missed_downgrade = false;
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
         Group& group = groups_[std::string(changed->group)];
         const bool was_classic = std::exchange(group.is_classic, changed->protocol != "consumer");
@@ -32,7 +33,8 @@ void Withdrawals::on_event(const Events& event) {
     }
 }
 
-void Withdrawals::on(const model::PartitionAssigned& fact, const std::string& consumer, sim::EventId event) {
+void Withdrawals::on(const model::PartitionAssigned& fact, const std::string& consumer,
+                     sim::EventId event) {
     const std::string id(fact.group), partition(fact.partition);
     Group& group = groups_[id];
     Consumer& known = group.consumers[consumer];
@@ -54,12 +56,16 @@ void Withdrawals::on(const model::MemberAssigned& fact, sim::EventId event) {
     Partitions before = std::exchange(group.stored[member], now);
     for (auto& [name, consumer] : group.consumers) {
         if (consumer.member != member) continue;
-        const bool is_late = heartbeats_.last_of(run_.processes().find(name).host) > std::exchange(consumer.stored_at, event);
+        const bool is_late = heartbeats_.last_of(run_.processes().find(name).host) >
+                             std::exchange(consumer.stored_at, event);
         const bool has_left = fact.generation == kEpochOfAbsentStaticMember;
-        const Reason reason = has_left ? Reason::kStaticMemberLeft : is_late ? Reason::kLateHeartbeat : Reason::kDowngrade;
+        const Reason reason = has_left  ? Reason::kStaticMemberLeft
+                              : is_late ? Reason::kLateHeartbeat
+                                        : Reason::kDowngrade;
         for (const std::string& partition : consumer.owned) {
             before.erase(partition);
-            const bool is_withdrawn = !now.contains(partition) && (is_late || consumer.has_missed_downgrade);
+            const bool is_withdrawn =
+                !now.contains(partition) && (is_late || consumer.has_missed_downgrade);
             if (has_left || is_withdrawn) all_.push_back({reason, id, partition, name, event});
         }
     }
@@ -68,18 +74,23 @@ void Withdrawals::on(const model::MemberAssigned& fact, sim::EventId event) {
     for (const std::string& partition : now) not_taken.erase(partition);
 }
 
-void Withdrawals::release(const std::string& consumer, std::string_view partition, sim::EventId event) {
-    const auto is_meant = [&](const std::string& each) { return partition.empty() || each == partition; };
+void Withdrawals::release(const std::string& consumer, std::string_view partition,
+                          sim::EventId event) {
+    const auto is_meant = [&](const std::string& each) {
+        return partition.empty() || each == partition;
+    };
     for (auto& [id, group] : groups_) {
         const auto known = group.consumers.find(consumer);
         if (known != group.consumers.end()) std::erase_if(known->second.owned, is_meant);
     }
     for (Withdrawal& each : all_) {
-        if (each.until.value() == 0 && each.consumer == consumer && is_meant(each.partition)) each.until = event;
+        if (each.until.value() == 0 && each.consumer == consumer && is_meant(each.partition))
+            each.until = event;
     }
 }
 
-bool Withdrawals::has_stored_assignment(const std::string& group, const std::string& consumer) const {
+bool Withdrawals::has_stored_assignment(const std::string& group,
+                                        const std::string& consumer) const {
     const auto known = groups_.find(group);
     if (known == groups_.end()) return false;
     const auto own = known->second.consumers.find(consumer);

@@ -19,8 +19,9 @@ namespace assize::checkers {
 /// revocation. Source: Kafka, CurrentAssignmentBuilder.ownsRevokedPartitions.
 class Withdrawals {
 public:
-    using Events = EventOf<WorldFacts, model::PartitionAssigned, model::PartitionRevoked,
-                           model::ConsumerRebalanceEnded, model::GroupStateChanged, model::MemberAssigned>;
+    using Events =
+        EventOf<WorldFacts, model::PartitionAssigned, model::PartitionRevoked,
+                model::ConsumerRebalanceEnded, model::GroupStateChanged, model::MemberAssigned>;
 
     enum class Reason : std::uint8_t {
         kStaticMemberLeft,  // It stays in the group, but releases what it had to revoke.
@@ -38,12 +39,14 @@ public:
     };
 
     /// Requires: both outlive this object, and see each event first.
-    Withdrawals(const RunState& run, const LateHeartbeats& heartbeats) : run_(run), heartbeats_(heartbeats) {}
+    Withdrawals(const RunState& run, const LateHeartbeats& heartbeats)
+        : run_(run), heartbeats_(heartbeats) {}
 
     void on_event(const Events& event);
 
     const std::vector<Withdrawal>& all() const { return all_; }
-    /// Returns true if a consumer has exactly the partitions that its coordinator has stored for it.
+    /// Returns true if a consumer has exactly the partitions that its coordinator has stored for
+    /// it.
     bool has_stored_assignment(const std::string& group, const std::string& consumer) const;
 
 private:

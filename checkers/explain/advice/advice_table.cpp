@@ -1,8 +1,8 @@
 #include <array>
 
-#include "checkers/properties/property.h"
 #include "checkers/explain/advice/advice_row.h"
 #include "checkers/explain/advice/changes.h"
+#include "checkers/properties/property.h"
 
 namespace assize::checkers {
 

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <string>
 
-#include "checkers/properties/property.h"
 #include "checkers/explain/advice/changes.h"
+#include "checkers/properties/property.h"
 
 namespace assize::checkers::changes_of_consumers {
 

@@ -2,8 +2,8 @@
 #include <string>
 #include <utility>
 
-#include "checkers/properties/property.h"
 #include "checkers/explain/advice/changes.h"
+#include "checkers/properties/property.h"
 
 namespace assize::checkers::changes_of_producers {
 

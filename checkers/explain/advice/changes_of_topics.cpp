@@ -4,9 +4,9 @@
 #include <string>
 #include <utility>
 
-#include "checkers/properties/property.h"
 #include "checkers/core/witness.h"
 #include "checkers/explain/advice/changes.h"
+#include "checkers/properties/property.h"
 
 namespace assize::checkers {
 

@@ -6,18 +6,18 @@
 
 namespace assize::checkers {
 
-std::vector<WitnessStep> causes_among(std::span<const Cause> causes, sim::EventId impact) {
+std::vector<WitnessStep> causes_among(std::span<const CausalEvent> causes, sim::EventId impact) {
     const std::span earlier(causes.begin(),
-                            std::ranges::upper_bound(causes, impact, {}, &Cause::effect));
+                            std::ranges::upper_bound(causes, impact, {}, &CausalEvent::effect));
     if (earlier.empty()) return {};
     std::vector<WitnessStep> steps;
     int taken = 0;
     for (auto each = earlier.rbegin(); each != earlier.rend() && taken < 2; ++each) {
-        if (each->kind == Cause::Kind::kTruncation && each->effect != impact) continue;
+        if (each->kind == CausalEvent::Kind::kTruncation && each->effect != impact) continue;
         if (steps.size() + each->steps.size() > kMaxCauses) break;
         steps.insert(steps.begin(), each->steps.begin(), each->steps.end());
         taken += 1;
-        if (each->kind == Cause::Kind::kElectionAfterTruncation) break;  // The whole cause.
+        if (each->kind == CausalEvent::Kind::kElectionAfterTruncation) break;  // The whole cause.
     }
     if (steps.empty()) return earlier.back().steps;
     keep_few(steps);  // Two causes can share a step.

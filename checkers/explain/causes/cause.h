@@ -14,7 +14,7 @@ namespace assize::checkers {
 inline constexpr std::size_t kMaxCauses = 4;
 
 /// A few steps that often precede a broken promise. Invariant: 1 to kMaxCauses steps, in order.
-struct Cause {
+struct CausalEvent {
     enum class Kind : std::uint8_t { kOther, kTruncation, kElectionAfterTruncation };
 
     std::vector<WitnessStep> steps;
@@ -25,6 +25,6 @@ struct Cause {
 /// Returns the steps of the last two causes up to the impact. A truncation alone counts only if
 /// it is the impact, or if there is nothing else: all followers make one after an election, which
 /// would hide the cause. Requires: causes are sorted by their effects.
-std::vector<WitnessStep> causes_among(std::span<const Cause> causes, sim::EventId impact);
+std::vector<WitnessStep> causes_among(std::span<const CausalEvent> causes, sim::EventId impact);
 
 }  // namespace assize::checkers

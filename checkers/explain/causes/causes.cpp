@@ -9,8 +9,8 @@ namespace assize::checkers {
 namespace {
 
 bool has_witness_of_breach(const PropertyVerdict& verdict) {
-    return verdict.status == Status::kViolated && verdict.promise == Promise::kPromised && !verdict.caveat &&
-           !verdict.witness.empty();
+    return verdict.status == Status::kViolated && verdict.promise == Promise::kPromised &&
+           !verdict.caveat && !verdict.witness.empty();
 }
 
 bool is_about_controllers(const PropertyVerdict& verdict) {

@@ -27,7 +27,7 @@ public:
 
     void on_event(const Events& event);
 
-    std::span<const Cause> all() const { return causes_; }
+    std::span<const CausalEvent> all() const { return causes_; }
 
 private:
     struct Node {
@@ -45,7 +45,7 @@ private:
 
     const sim::Trace& trace_;
     std::map<std::int32_t, Node> nodes_;
-    std::vector<Cause> causes_;
+    std::vector<CausalEvent> causes_;
 };
 
 }  // namespace assize::checkers

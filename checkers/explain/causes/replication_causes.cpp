@@ -138,7 +138,7 @@ void ReplicationCauses::on(const model::TruncationDecided& fact, sim::EventId ev
     Replica& replica = partition.replicas[fact.broker.value()];
     replica.shortened = step;
     replica.has_truncated = true;
-    partition.causes.push_back({.steps = {step}, .kind = Cause::Kind::kTruncation});
+    partition.causes.push_back({.steps = {step}, .kind = CausalEvent::Kind::kTruncation});
 }
 
 void ReplicationCauses::on(const model::LogTruncated& fact, sim::EventId event,
@@ -146,7 +146,7 @@ void ReplicationCauses::on(const model::LogTruncated& fact, sim::EventId event,
     Replica& replica = partition.replicas[fact.broker];
     replica.log_end = fact.to;
     if (!replica.shortened || !replica.has_truncated) return;
-    Cause& last = partition.causes.back();
+    CausalEvent& last = partition.causes.back();
     if (last.effect == replica.shortened->event) last.effect = event;
 }
 
@@ -166,7 +166,7 @@ void ReplicationCauses::on(const model::PartitionChanged& fact, sim::EventId eve
     Replica& leader = partition.replicas[*fact.leader];
     const auto shortened = std::exchange(leader.shortened, std::nullopt);
     if (!shortened) return;
-    using enum Cause::Kind;
+    using enum CausalEvent::Kind;
     partition.causes.push_back({.steps = {*shortened, {event, "elected with that log"}},
                                 .kind = leader.has_truncated ? kElectionAfterTruncation : kOther});
 }
@@ -185,7 +185,8 @@ void ReplicationCauses::on(const model::ConsumerPositionSet& fact, sim::ProcessI
     }
 }
 
-std::span<const Cause> ReplicationCauses::about(const std::vector<SubjectRange>& subjects) const {
+std::span<const CausalEvent> ReplicationCauses::about(
+    const std::vector<SubjectRange>& subjects) const {
     for (const SubjectRange& subject : subjects) {
         const auto found = partitions_.find(subject.name);
         if (found == partitions_.end() || found->second.causes.empty()) continue;

@@ -41,7 +41,7 @@ public:
     void on_event(const Events& event);
 
     /// Returns the causes in the first partition among the subjects that has any.
-    std::span<const Cause> about(const std::vector<SubjectRange>& subjects) const;
+    std::span<const CausalEvent> about(const std::vector<SubjectRange>& subjects) const;
 
 private:
     struct Replica {
@@ -64,7 +64,7 @@ private:
     struct Partition {
         std::string name;
         std::map<std::int32_t, Replica> replicas = {};
-        std::vector<Cause> causes = {};
+        std::vector<CausalEvent> causes = {};
     };
     /// A response with OFFSET_OUT_OF_RANGE.
     struct OutOfRange {

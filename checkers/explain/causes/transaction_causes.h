@@ -18,11 +18,11 @@ public:
 
     void on_event(const EventOf<model::TransactionStateChanged>& event);
 
-    std::span<const Cause> all() const { return causes_; }
+    std::span<const CausalEvent> all() const { return causes_; }
 
 private:
     const ledger::Ledger& ledger_;
-    std::vector<Cause> causes_;
+    std::vector<CausalEvent> causes_;
 };
 
 }  // namespace assize::checkers

@@ -69,8 +69,7 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     run_impact.deleted_unread = find_deleted_unread(ledger_);
     count_by_verdict(run_impact, verdict);
     run_impact.impacts = impacts_of(run_impact, verdict);
-    std::ranges::move(find_expired(groups_.parts(run)),
-                      std::back_inserter(run_impact.impacts));
+    std::ranges::move(find_expired(groups_.parts(run)), std::back_inserter(run_impact.impacts));
     std::ranges::move(find_refusals(ledger_, faults_, run.setup(), run_impact.sent),
                       std::back_inserter(run_impact.impacts));
     if (auto refused = find_refused_producers(run)) {

@@ -2,7 +2,6 @@
 
 #include <optional>
 
-#include "checkers/properties/run_state.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/core/run_impact.h"
@@ -10,6 +9,7 @@
 #include "checkers/explain/impact/latencies.h"
 #include "checkers/explain/impact/outages.h"
 #include "checkers/properties/group/delivery.h"
+#include "checkers/properties/run_state.h"
 #include "checkers/state/ledger.h"
 #include "checkers/verdict.h"
 #include "sim/trace.h"

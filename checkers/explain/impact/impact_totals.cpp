@@ -189,8 +189,7 @@ private:
                           .property = {},
                           .sentence = {}};
         const PropertyVerdict* verdict = verdict_.find(property);
-        const bool is_described =
-            verdict && verdict->has_violation() && verdict->group == name;
+        const bool is_described = verdict && verdict->has_violation() && verdict->group == name;
         if (is_described) found.property = verdict->name;
         const GroupAnomaly anomaly =
             impact == Impact::kSkipped ? GroupAnomaly::kSkipped : GroupAnomaly::kRepeated;

@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "checkers/properties/refusals.h"
-#include "checkers/caveats/stuck_producers.h"
 
 namespace assize::checkers {
 

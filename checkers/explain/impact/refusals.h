@@ -4,10 +4,10 @@
 #include <optional>
 #include <vector>
 
-#include "checkers/properties/run_state.h"
 #include "checkers/core/run_config.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
+#include "checkers/properties/run_state.h"
 #include "checkers/state/ledger.h"
 
 namespace assize::checkers {

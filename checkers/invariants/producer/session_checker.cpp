@@ -40,7 +40,7 @@ void SessionChecker::on(const model::ProducerIdObtained& fact, const sim::Event&
                      .expected = fmt::format("another epoch than {}", fact.producer_epoch),
                      .observed = "two producers have it",
                      .witnesses = {owner->second.event},
-.producer_id = fact.producer_id});
+                     .producer_id = fact.producer_id});
 }
 
 void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Event& event) {

@@ -206,8 +206,8 @@ void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
 void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
                                          const model::BecameLeader& fact) {
     for (Loss& loss : losses_) {
-        const bool is_unclean = loss.cause == Loss::Cause::kUncleanElection ||
-                                loss.cause == Loss::Cause::kStaleMinIsr;
+        const bool is_unclean =
+            loss.cause == Loss::Cause::kUncleanElection || loss.cause == Loss::Cause::kStaleMinIsr;
         if (!is_unclean || loss.partition != partition.label ||
             loss.leader_epoch <= fact.leader_epoch.value())
             continue;

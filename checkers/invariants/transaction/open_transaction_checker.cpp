@@ -88,7 +88,7 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
                      .observed = *wrong,
                      .causes = {{coordinators_.last_change(*fact.producer_id),
                                  std::string(kBatchIsLateFromHere)}},
-.producer_id = *fact.producer_id});
+                     .producer_id = *fact.producer_id});
 }
 
 /// A marker is removed delete.retention.ms after the records of its transaction. A replica that
@@ -134,7 +134,7 @@ void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaLoca
          .expected = fmt::format("an epoch above {}, which the records have", open->last_epoch),
          .observed = fmt::format("epoch {}", fact.producer_epoch),
          .witnesses = {open->began},
-.producer_id = fact.producer_id});
+         .producer_id = fact.producer_id});
 }
 
 void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
@@ -158,7 +158,7 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
          .observed = fmt::format("{}, with the high watermark at {}", fact.last_stable_offset,
                                  fact.high_watermark),
          .witnesses = {is_begun ? unstable->began : sim::EventId(0)},
-.producer_id = is_begun ? unstable->producer_id : -1});
+         .producer_id = is_begun ? unstable->producer_id : -1});
 }
 
 // --- Truncation.

@@ -135,7 +135,8 @@ void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim:
     const auto [found, is_new] = coordinators_.try_emplace(
         {std::string(fact.partition), fact.coordinator_epoch}, event.emitter->process, event.id);
     if (is_new || found->second.first == event.emitter->process) return;
-    violate(Invariant::kT2, {.text = std::string(fact.partition), .partition = std::string(fact.partition)},
+    violate(Invariant::kT2,
+            {.text = std::string(fact.partition), .partition = std::string(fact.partition)},
             fmt::format("{} as the coordinator in leader epoch {}",
                         trace_.name(found->second.first), fact.coordinator_epoch),
             std::string(trace_.name(event.emitter->process)), found->second.second);
@@ -269,7 +270,8 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
         }
         const bool is_written = marker && marker->event > decision.event;
         if (is_written && marker->at < committed_end(partition)) continue;
-        violate(Invariant::kT4, {fmt::format("transactional id {}", known.id), decision.producer_id, partition},
+        violate(Invariant::kT4,
+                {fmt::format("transactional id {}", known.id), decision.producer_id, partition},
                 fmt::format("a committed marker in {}", partition),
                 is_written ? fmt::format("it is at {}, and the high watermark is {}", marker->at,
                                          committed_end(partition))
@@ -354,7 +356,8 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
         }
     }
     const Subject about{fmt::format("{}@{} (producer id {}, epoch {})", label, fact.base,
-                                          fact.producer_id, fact.producer_epoch), fact.producer_id, label};
+                                    fact.producer_id, fact.producer_epoch),
+                        fact.producer_id, label};
     if (other) {
         violate(Invariant::kT5, about, decision_in_words(other->commit),
                 decision_in_words(fact.commit), other->event);
@@ -381,7 +384,8 @@ std::string TransactionChecker::transactional_id_of(std::int64_t producer_id) co
 std::map<std::string, TransactionChecker::Partitions> TransactionChecker::partitions_by_id() const {
     std::map<std::string, Partitions> all;
     for (const auto& [id, known] : known_) {
-        all[id] = known.steps.present.empty() ? Partitions() : known.steps.present.back().partitions;
+        all[id] =
+            known.steps.present.empty() ? Partitions() : known.steps.present.back().partitions;
     }
     return all;
 }

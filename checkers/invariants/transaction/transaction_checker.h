@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/invariants/transaction/forgotten_records.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/offsets_topic.h"
+#include "checkers/invariants/transaction/forgotten_records.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/coordinator_records.h"
 #include "checkers/state/cluster/replica_logs.h"

@@ -143,8 +143,8 @@ bool AckedSurvives::is_aborted(const std::string& partition, std::int64_t offset
     return row && ledger_.fate_of(*row) == ledger::TransactionFate::kAborted;
 }
 
-void AckedSurvives::judge(const std::string& name, const Partition& partition,
-                          const RunState& run, Tally& tally) const {
+void AckedSurvives::judge(const std::string& name, const Partition& partition, const RunState& run,
+                          Tally& tally) const {
     const bool is_compacted = run.may_compact(name);
     const OffsetsByKey last = is_compacted ? last_offsets(name, partition) : OffsetsByKey();
     const auto is_replaced = [&](const Acked& acked) {
@@ -167,8 +167,7 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
             awaited = awaited || acked.acks < 0;
             continue;
         }
-        if (acked.offset >= partition.final_read->end &&
-            run.is_too_late_to_check(acked.event)) {
+        if (acked.offset >= partition.final_read->end && run.is_too_late_to_check(acked.event)) {
             const ledger::OffsetRow* row = row_at(name, acked.offset);
             if (row && row->fate == ledger::OffsetFate::kNotCommitted) {
                 tally.unknown += 1;
@@ -183,8 +182,7 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition,
         } else {
             std::optional<std::string> instead;
             if (found != partition.read.end()) instead = found->second.value;
-            tally.lost.push_back(
-                {&name, &acked, &*partition.final_read, std::move(instead)});
+            tally.lost.push_back({&name, &acked, &*partition.final_read, std::move(instead)});
         }
     }
     if (awaited) tally.unread.push_back(&name);
@@ -206,8 +204,7 @@ bool AckedSurvives::add_if_lost_earlier(const std::string& name, const Acked& ac
         if (!election || !deletion || deletion->event < election->event) return false;
     }
     if (!election) return false;
-    tally.lost.push_back(
-        {&name, &acked, nullptr, std::nullopt, election->event});
+    tally.lost.push_back({&name, &acked, nullptr, std::nullopt, election->event});
     return true;
 }
 
@@ -225,12 +222,9 @@ Findings AckedSurvives::finish(const RunState& run) {
     Findings findings{.property = Property::kAckedSurvives,
                       .was_tested = acknowledged > 0,
                       .reports_doubts_first = !found.unread.empty()};
-    findings.exposure = {{"acknowledged", acknowledged},
-                        {"with_acks_all", found.with_all},
-                        {"survived", found.survived},
-                        {"deleted", found.deleted},
-                        {"lost", std::ssize(found.lost)},
-                        {"without_offset", without_offset_}};
+    findings.exposure = {{"acknowledged", acknowledged},   {"with_acks_all", found.with_all},
+                         {"survived", found.survived},     {"deleted", found.deleted},
+                         {"lost", std::ssize(found.lost)}, {"without_offset", without_offset_}};
     for (const Lost& lost : found.lost) findings.violations.push_back(violation_of(lost, run));
     if (found.unknown == 0) return findings;
     findings.doubts = {unchecked_records(
@@ -249,18 +243,18 @@ Violation AckedSurvives::violation_of(const Lost& lost, const RunState& run) con
     scope.leader_epochs = Range::of(acked.append ? acked.append->leader_epoch : -1);
     scope.client = trace_.name(acked.producer);
     const sim::EventId removed = lost.read ? removal_of(ledger_, location) : lost.election;
-    return {.anomaly = Anomaly::kLostWrite,
-            .scope = scope,
-            .at = removed != ledger::kNoEvent ? removed : lost.read->event,
-            .describe = [this, lost, &run](PropertyVerdict& verdict) { explain(lost, run, verdict); },
-            .producer = scope.client,
-            .acks = acked.acks};
+    return {
+        .anomaly = Anomaly::kLostWrite,
+        .scope = scope,
+        .at = removed != ledger::kNoEvent ? removed : lost.read->event,
+        .describe = [this, lost, &run](PropertyVerdict& verdict) { explain(lost, run, verdict); },
+        .producer = scope.client,
+        .acks = acked.acks};
 }
 
 // --- Text ------------------------------------------------------------------------------------
 
-void AckedSurvives::explain(const Lost& lost, const RunState& run,
-                            PropertyVerdict& verdict) const {
+void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdict& verdict) const {
     const Acked& acked = *lost.acked;
     const std::string& where = *lost.partition;
     const TopicSetup* topic = run.setup().topic(topic_of(where));

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/properties/partition_events.h"
+#include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
 #include "model/facts.h"
 
@@ -79,14 +79,14 @@ private:
         const std::string* partition;
         const Acked* acked;
         const FinalRead* read;
-        std::optional<std::string> instead;  // The record that the reader found there.
+        std::optional<std::string> instead;        // The record that the reader found there.
         sim::EventId election = ledger::kNoEvent;  // If `read` is null: it lost the record.
     };
     /// All records that were lost or could not be checked.
     struct Tally {
         std::vector<Lost> lost;
         std::vector<const std::string*> unread;  // Partitions with records of acks=all.
-        std::int64_t with_all = 0;  // Acknowledged with acks=all.
+        std::int64_t with_all = 0;               // Acknowledged with acks=all.
         std::int64_t survived = 0;
         std::int64_t deleted = 0;
         std::int64_t unknown = 0;

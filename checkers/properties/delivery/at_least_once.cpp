@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <string_view>
-#include <optional>
 #include <vector>
 
 #include "checkers/properties/group/delivery.h"
@@ -241,11 +241,12 @@ private:
     void miss(const ReadSpan& read_span, std::int64_t offset, const OffsetRow& row,
               const ReadSpan::Turn* reset = nullptr, std::int64_t position_before_reset = 0) {
         found_.passed += 1;
-        found_.cases.push_back({.send = row.send,
-                        .location = location_of(ledger_, row.send, read_span.partition, offset),
-                        .read_span = &read_span,
-                        .reset = reset,
-                        .position_before_reset = position_before_reset});
+        found_.cases.push_back(
+            {.send = row.send,
+             .location = location_of(ledger_, row.send, read_span.partition, offset),
+             .read_span = &read_span,
+             .reset = reset,
+             .position_before_reset = position_before_reset});
     }
 
     const Ledger& ledger_;
@@ -339,26 +340,33 @@ Violation violation_of(const Missing& missing, const RunState& run) {
         .anomaly = Anomaly::kLostWrite,
         .scope = scope_of(ledger, missing.send, location),
         .at = removal_of(ledger, location),
-        .describe = [&ledger, missing](PropertyVerdict& verdict) { tell(verdict, ledger, missing); },
+        .describe = [&ledger,
+                     missing](PropertyVerdict& verdict) { tell(verdict, ledger, missing); },
         .producer = producer_of(ledger, missing.send)};
     if (missing.read_span && !missing.read_span->is_final()) {
         violation.anomaly = Anomaly::kPollSkip;
         violation.scope.client = ledger.read_spans().reader_name(missing.read_span->reader);
-        violation.at = missing.reset ? missing.reset->event : passed(*missing.read_span, location.offset);
+        violation.at =
+            missing.reset ? missing.reset->event : passed(*missing.read_span, location.offset);
     }
     if (violation.at == kNoEvent) violation.at = run.last_event();
     return violation;
 }
 
 Violation doubt_about_late_consumer(const MissingSends& missing, const Ledger& ledger) {
-    const auto describe = [&ledger, late = missing.late, behind = missing.behind](PropertyVerdict& verdict) {
+    const auto describe = [&ledger, late = missing.late,
+                           behind = missing.behind](PropertyVerdict& verdict) {
         verdict.summary = fmt::format("{} had not come to the end of {} when the run ended",
                                       ledger.read_spans().reader_name(late->reader),
                                       ledger.partition_name(late->partition));
         verdict.expected = "all that the final read found";
         verdict.observed = fmt::format("{} records were still to be delivered", behind);
     };
-    return {.anomaly = Anomaly::kPollSkip, .scope = {}, .at = kNoEvent, .describe = describe, .cases = missing.behind};
+    return {.anomaly = Anomaly::kPollSkip,
+            .scope = {},
+            .at = kNoEvent,
+            .describe = describe,
+            .cases = missing.behind};
 }
 
 }  // namespace
@@ -373,11 +381,13 @@ void add_missing_sends(Findings& findings, const RunState& run) {
         findings.exposure["for_consumers"] = missing.for_consumers;
         findings.exposure["passed_by_consumers"] = missing.passed;
     }
-    for (const Missing& each : missing.cases) findings.violations.push_back(violation_of(each, run));
+    for (const Missing& each : missing.cases)
+        findings.violations.push_back(violation_of(each, run));
     if (missing.unchecked > 0) {
         findings.doubts.push_back(unchecked_records(missing.unchecked, missing.why_unchecked));
     }
-    if (missing.behind > 0) findings.doubts.push_back(doubt_about_late_consumer(missing, run.ledger()));
+    if (missing.behind > 0)
+        findings.doubts.push_back(doubt_about_late_consumer(missing, run.ledger()));
 }
 
 Findings AtLeastOnce::finish(const RunState& run) {

@@ -50,7 +50,10 @@ private:
             std::erase_if(locations,
                           [](const RecordLocation& at) { return !at.survives && !at.deleted; });
             for (std::size_t i = 1; i < locations.size(); ++i) {
-                found_.push_back({.send = send, .one = locations[i - 1], .other = locations[i], .is_first = i == 1});
+                found_.push_back({.send = send,
+                                  .one = locations[i - 1],
+                                  .other = locations[i],
+                                  .is_first = i == 1});
             }
         } else if (delivered > 1) {
             suspects_.insert(send);
@@ -75,17 +78,19 @@ private:
     }
 
     void give_again(const ReadSpan& read_span, const Delivery& first, const Delivery& again) {
-        Duplicate duplicate{.send = again.send,
-                            .one = location_of(ledger_, again.send, read_span.partition, first.offset),
-                            .other = location_of(ledger_, again.send, read_span.partition, again.offset),
-                            .read_span = &read_span,
-                            .again = again.event};
+        Duplicate duplicate{
+            .send = again.send,
+            .one = location_of(ledger_, again.send, read_span.partition, first.offset),
+            .other = location_of(ledger_, again.send, read_span.partition, again.offset),
+            .read_span = &read_span,
+            .again = again.event};
         if (duplicate.one.delivered == kNoEvent) duplicate.one.delivered = first.event;
         found_.push_back(duplicate);
     }
 
     const Ledger& ledger_;
-    std::set<SendRef> suspects_;  // Delivered at several offsets, of which at most one still exists.
+    std::set<SendRef>
+        suspects_;  // Delivered at several offsets, of which at most one still exists.
     std::vector<Duplicate> found_;
 };
 
@@ -175,7 +180,8 @@ Violation violation_of(const Duplicate& duplicate, const Ledger& ledger) {
         .anomaly = Anomaly::kDuplicateWrite,
         .scope = scope_of(ledger, duplicate.send, later),
         .at = std::max(written(later), duplicate.again),
-        .describe = [&ledger, duplicate](PropertyVerdict& verdict) { tell(verdict, ledger, duplicate); },
+        .describe = [&ledger,
+                     duplicate](PropertyVerdict& verdict) { tell(verdict, ledger, duplicate); },
         .cases = duplicate.is_first ? 1 : 0,
         .producer = producer_of(ledger, duplicate.send)};
     if (duplicate.read_span && duplicate.one.offset == duplicate.other.offset) {

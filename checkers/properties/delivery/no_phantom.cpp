@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include <optional>
-#include <vector>
 #include <string>
+#include <vector>
 
 #include "checkers/properties/witness_builder.h"
 
@@ -123,20 +123,23 @@ Findings NoPhantom::finish(const RunState& run) {
     Findings findings{.property = Property::kNoPhantom, .was_tested = read_spans.delivered() > 0};
     findings.exposure["delivered"] = read_spans.delivered();
     const auto add = [&](const auto& found, const RecordLocation& location, sim::EventId at) {
-        findings.violations.push_back(
-            {.anomaly = Anomaly::kUnexpectedRead,
-             .scope = scope_of(ledger_, found.send, location),
-             .at = at,
-             .describe = [this, found](PropertyVerdict& verdict) { tell(verdict, ledger_, found); }});
+        findings.violations.push_back({.anomaly = Anomaly::kUnexpectedRead,
+                                       .scope = scope_of(ledger_, found.send, location),
+                                       .at = at,
+                                       .describe = [this, found](PropertyVerdict& verdict) {
+                                           tell(verdict, ledger_, found);
+                                       }});
     };
     for (const Phantom& each : read_spans.phantoms()) {
         add(each, {.partition = each.partition, .offset = each.offset}, each.event);
     }
     // The ledger keeps only the first ones.
     if (!findings.violations.empty()) {
-        findings.violations.back().cases += read_spans.phantom_count() - std::ssize(findings.violations);
+        findings.violations.back().cases +=
+            read_spans.phantom_count() - std::ssize(findings.violations);
     }
-    for (const FalseFailure& each : find_false_failures(ledger_)) add(each, each.location, run.last_event());
+    for (const FalseFailure& each : find_false_failures(ledger_))
+        add(each, each.location, run.last_event());
     return findings;
 }
 

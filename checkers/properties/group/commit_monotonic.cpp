@@ -22,8 +22,7 @@ using model::PositionReason;
 
 class RegressSearch {
 public:
-    RegressSearch(const Ledger& ledger, const RunState& run)
-        : ledger_(ledger), run_(run) {}
+    RegressSearch(const Ledger& ledger, const RunState& run) : ledger_(ledger), run_(run) {}
 
     std::vector<Regress> search() {
         ledger_.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
@@ -120,23 +119,26 @@ std::vector<Regress> find_regressions(const RunState& run) {
 }
 
 Violation violation_of(const Regress& found, const Ledger& ledger) {
-    return {.anomaly = Anomaly::kCommitRegression,
-            .scope = {.partition = ledger.partition_name(found.partition),
-                      .offsets = {found.after->offset, found.before->offset},
-                      .client = found.request ? ledger.read_spans().reader_name(found.request->reader) : "",
-                      .group = ledger.group_name(found.group)},
-            .at = found.after->written,
-            .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); }};
+    return {
+        .anomaly = Anomaly::kCommitRegression,
+        .scope = {.partition = ledger.partition_name(found.partition),
+                  .offsets = {found.after->offset, found.before->offset},
+                  .client =
+                      found.request ? ledger.read_spans().reader_name(found.request->reader) : "",
+                  .group = ledger.group_name(found.group)},
+        .at = found.after->written,
+        .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); }};
 }
 
 Findings CommitMonotonic::finish(const RunState& run) {
     RegressSearch search(ledger_, run);
     Findings findings{.property = Property::kCommitMonotonic};
     add_invariants(findings, box_);
-    for (const Regress& each : search.search()) findings.violations.push_back(violation_of(each, ledger_));
+    for (const Regress& each : search.search())
+        findings.violations.push_back(violation_of(each, ledger_));
     findings.was_tested = search.committed() > 0;
     findings.exposure = {{"offsets_committed", search.committed()},
-                        {"set_back_by_right", search.set_back()}};
+                         {"set_back_by_right", search.set_back()}};
     return findings;
 }
 

@@ -1,10 +1,10 @@
 #pragma once
 
-#include <vector>
 #include <cstdint>
+#include <vector>
 
-#include "checkers/properties/property.h"
 #include "checkers/invariants/white_box.h"
+#include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
 
 namespace assize::checkers {

@@ -44,9 +44,11 @@ void settle(Incident& incident, const RunState& run, const Ledger& ledger) {
 /// Returns true if the next owner began where it did for a reason that no transaction has a part
 /// in. A reset explains only the inputs that no committed offset had passed before it.
 bool is_by_position(const Incident& incident) {
-    if (incident.kind == CauseKind::kOffsetExpired || incident.kind == CauseKind::kOffsetDeleted) return true;
+    if (incident.kind == CauseKind::kOffsetExpired || incident.kind == CauseKind::kOffsetDeleted)
+        return true;
     if (incident.position_by != model::PositionReason::kReset) return false;
-    if (incident.anomaly == GroupAnomaly::kRepeated) return incident.kind == CauseKind::kPositionSetBack;
+    if (incident.anomaly == GroupAnomaly::kRepeated)
+        return incident.kind == CauseKind::kPositionSetBack;
     return !incident.written || incident.written->offset <= incident.first;
 }
 
@@ -74,7 +76,7 @@ bool has_seen_all(const GroupDelivery::Part& part, const PartitionHistory& histo
 }  // namespace
 
 std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
- const Ledger& ledger, const PromiseOfIncident& promise_of) {
+                                  const Ledger& ledger, const PromiseOfIncident& promise_of) {
     std::map<std::pair<GroupAnomaly, CauseKind>, GroupCause> by_kind;
     for (const Incident* incident : incidents) {
         const auto [found, is_new] = by_kind.try_emplace({incident->anomaly, incident->kind});
@@ -109,8 +111,7 @@ void GroupDelivery::analyse(const RunState& run) const {
     add_unread(run);
 }
 
-GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history,
-                                           const RunState& run) const {
+GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history, const RunState& run) const {
     Part part{.group = ledger_.group_name(history.group),
               .partition = ledger_.partition_name(history.partition)};
     part.pipeline = run.setup().pipeline(part.group);
@@ -163,7 +164,8 @@ void GroupDelivery::add_unread(const RunState& run) const {
     }
 }
 
-std::vector<GroupSummary> GroupDelivery::summaries(const RunState& run, const PromiseOfIncident& promise_of) const {
+std::vector<GroupSummary> GroupDelivery::summaries(const RunState& run,
+                                                   const PromiseOfIncident& promise_of) const {
     std::map<std::string, GroupSummary> summaries;
     std::map<std::string, std::vector<const Incident*>> incidents;
     for (const Part& part : parts(run)) {

@@ -1,16 +1,16 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <functional>
 #include <vector>
 
-#include "checkers/properties/property.h"
 #include "checkers/properties/group/duplicates.h"
 #include "checkers/properties/group/pipeline_results.h"
 #include "checkers/properties/group/skips.h"
+#include "checkers/properties/property.h"
 #include "checkers/state/group_positions.h"
 #include "checkers/state/ledger.h"
 #include "checkers/verdict.h"
@@ -50,7 +50,8 @@ public:
     /// Requires: no fact comes after the first call.
     const std::vector<Part>& parts(const RunState& run) const;
     /// Returns the sums of each group, but for those of pipelines.
-    std::vector<GroupSummary> summaries(const RunState& run, const PromiseOfIncident& promise_of) const;
+    std::vector<GroupSummary> summaries(const RunState& run,
+                                        const PromiseOfIncident& promise_of) const;
 
 private:
     void analyse(const RunState& run) const;
@@ -64,7 +65,8 @@ private:
 
 /// Sums up the causes of incidents by their kinds, the one of most records first.
 std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
-                                  const ledger::Ledger& ledger, const PromiseOfIncident& promise_of);
+                                  const ledger::Ledger& ledger,
+                                  const PromiseOfIncident& promise_of);
 
 Violation violation_of(const Incident& incident, const RunState& run);
 /// Returns the doubt about the records of a part that its group has yet to process.
@@ -79,7 +81,8 @@ void check_groups(Findings& findings, GroupAnomaly anomaly, const GroupDelivery&
 void check_pipelines(Findings& findings, const GroupDelivery& delivery, const RunState& run);
 
 /// Returns the sums of each pipeline, in the order of RunConfig::pipelines.
-std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery, const RunState& run,
+std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery,
+                                                    const RunState& run,
                                                     const PromiseOfIncident& promise_of);
 
 }  // namespace assize::checkers

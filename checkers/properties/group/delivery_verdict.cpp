@@ -15,7 +15,8 @@ namespace {
 /// Returns the event with which a group repeated the records, or went on behind them.
 sim::EventId time_of(const Incident& incident, const RunState& run) {
     sim::EventId at = std::max(incident.again, incident.began);
-    if (incident.transaction != ledger::kNoNumber) at = std::max(at, settled_by(incident.transaction, run));
+    if (incident.transaction != ledger::kNoNumber)
+        at = std::max(at, settled_by(incident.transaction, run));
     if (at == ledger::kNoEvent && incident.kind == CauseKind::kNotDelivered) {
         at = incident.one->first_delivery_above(incident.last);
     }
@@ -45,9 +46,11 @@ Violation violation_of(const Incident& incident, const RunState& run) {
 
 Violation doubt_about(const GroupDelivery::Part& part) {
     const auto describe = [&part](PropertyVerdict& verdict) {
-        verdict.summary = fmt::format("{} {} had not come to the end of {} when the run ended",
-                                      part.pipeline ? "pipeline" : "group", part.group, part.partition);
-        verdict.expected = part.pipeline ? "a committed result of each input" : "all that the final read found";
+        verdict.summary =
+            fmt::format("{} {} had not come to the end of {} when the run ended",
+                        part.pipeline ? "pipeline" : "group", part.group, part.partition);
+        verdict.expected =
+            part.pipeline ? "a committed result of each input" : "all that the final read found";
         verdict.observed = fmt::format("{} {} were still to be processed", verdict.cases,
                                        part.pipeline ? "inputs" : "records");
     };

@@ -67,6 +67,5 @@ struct Incident {
     std::optional<model::PositionReason> position_by = std::nullopt;  // What set that position.
     std::uint32_t transaction = ledger::kNoNumber;  // Of a pipeline: that has the result.
 };
-};
 
 }  // namespace assize::checkers

@@ -109,14 +109,16 @@ Violation violation_of(const StaleFetch& stale) {
                       .group = stale.group},
             .at = stale.event,
             .describe = [&stale](PropertyVerdict& verdict) {
-                tell(verdict, stale.group, stale.partition, stale.coordinator, stale.fetched, stale.committed, stale.event);
+                tell(verdict, stale.group, stale.partition, stale.coordinator, stale.fetched,
+                     stale.committed, stale.event);
             }};
 }
 
 Findings OffsetsSurvive::finish(const RunState&) {
-    Findings findings{.property = Property::kOffsetsSurvive,
-                      .was_tested = fetched_ > 0,
-                      .exposure = {{"offsets_fetched", fetched_}, {"coordinators_loaded", loaded_}}};
+    Findings findings{
+        .property = Property::kOffsetsSurvive,
+        .was_tested = fetched_ > 0,
+        .exposure = {{"offsets_fetched", fetched_}, {"coordinators_loaded", loaded_}}};
     for (const StaleFetch& each : stale_) findings.violations.push_back(violation_of(each));
     add_invariants(findings, box_);
     return findings;

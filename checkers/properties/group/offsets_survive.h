@@ -8,26 +8,26 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/white_box.h"
+#include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
 
-    /// A response that is older than an acknowledged commit.
-    struct StaleFetch {
-        std::string group;
-        std::string partition;
-        ledger::CommittedOffset committed;
-        std::optional<std::int64_t> fetched;
-        std::int32_t coordinator_epoch;
-        bool require_stable;
-        std::int64_t high_watermark;  // Of the coordinator, before the response.
-        std::string coordinator;
-        sim::EventId event;
-    };
+/// A response that is older than an acknowledged commit.
+struct StaleFetch {
+    std::string group;
+    std::string partition;
+    ledger::CommittedOffset committed;
+    std::optional<std::int64_t> fetched;
+    std::int32_t coordinator_epoch;
+    bool require_stable;
+    std::int64_t high_watermark;  // Of the coordinator, before the response.
+    std::string coordinator;
+    sim::EventId event;
+};
 
 Violation violation_of(const StaleFetch& stale);
 

@@ -10,7 +10,8 @@ Findings OrderlyHandover::finish(const RunState& run) {
     const auto is_handed_over = [](const ledger::ReadSpan& read_span) {
         return read_span.end == ledger::ReadSpanEnd::kRevoked && !read_span.processed.empty();
     };
-    const std::int64_t handovers = std::ranges::count_if(ledger_.read_spans().all(), is_handed_over);
+    const std::int64_t handovers =
+        std::ranges::count_if(ledger_.read_spans().all(), is_handed_over);
     Findings findings{.property = Property::kOrderlyHandover,
                       .was_tested = handovers > 0,
                       .exposure = {{"handovers", handovers}}};

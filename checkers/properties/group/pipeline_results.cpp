@@ -120,7 +120,7 @@ WrongFolds find_wrong_folds(const PartitionHistory& history, const Ledger& ledge
                            .expected = ledger::in_digits(fold.count(), fold.value()),
                            .observed = ledger::in_digits(made.count, made.fold),
                            .event = made.event,
-.restored = next->read_span->transformed.front().event};
+                           .restored = next->read_span->transformed.front().event};
         }
     });
     return wrong;

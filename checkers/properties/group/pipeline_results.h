@@ -26,7 +26,7 @@ struct WrongFolds {
         ledger::SendRef result;
         std::string expected;  // "3/00c0ffee00c0ffee"
         std::string observed;
-        sim::EventId event;  // When the result was made.
+        sim::EventId event;     // When the result was made.
         sim::EventId restored;  // The first result of its worker since it got the partition.
     };
     std::int64_t count = 0;

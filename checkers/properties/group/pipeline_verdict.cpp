@@ -89,7 +89,8 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
         }
         // A wrong fold follows from an incident in its own partition.
         const bool has_incident = !part.repeats.incidents.empty() || !part.skips.incidents.empty();
-        if (part.wrong_folds.first && !has_incident) wrong_results.push_back(wrong_result_of(part, ledger));
+        if (part.wrong_folds.first && !has_incident)
+            wrong_results.push_back(wrong_result_of(part, ledger));
         if (part.skips.behind > 0 && run.has_running_member(part.group)) {
             findings.doubts.push_back(doubt_about(part));
         }
@@ -97,7 +98,8 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
     std::ranges::move(wrong_results, std::back_inserter(findings.violations));
 }
 
-std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery, const RunState& run,
+std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery,
+                                                    const RunState& run,
                                                     const PromiseOfIncident& promise_of) {
     const ledger::Ledger& ledger = run.ledger();
     std::vector<PipelineSummary> summaries;

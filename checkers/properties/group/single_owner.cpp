@@ -119,21 +119,21 @@ void SingleOwner::check(const std::string& group_id, const std::string& partitio
 
 void SingleOwner::tell(PropertyVerdict& verdict, const Case& found) {
     const auto& [group, partition, one, other, event] = found;
-        verdict.summary = fmt::format("{} and {} both had {} for group {}", one.first, other.first,
-                                      partition, group);
-        verdict.expected = fmt::format("one member of group {} that has {}", group, partition);
-        verdict.observed =
-            fmt::format("{} had it since generation {}, and {} got it in generation {}", one.first,
-                        one.second.generation, other.first, other.second.generation);
-        const auto [older, newer] =
-            std::minmax(one.second.assigned_before, other.second.assigned_before);
-        verdict.witness = {{older, "its claim, which the next step makes outdated"},
-                           {newer, "its earlier claim"},
-                           {one.second.assigned_at, one.first + " gets " + partition},
-                           {event, "violated here"}};
-        keep_few(verdict.witness);
-        const std::int64_t generation = other.second.generation;
-        verdict.subjects = {{"group", group, generation, generation + 1}};
+    verdict.summary =
+        fmt::format("{} and {} both had {} for group {}", one.first, other.first, partition, group);
+    verdict.expected = fmt::format("one member of group {} that has {}", group, partition);
+    verdict.observed =
+        fmt::format("{} had it since generation {}, and {} got it in generation {}", one.first,
+                    one.second.generation, other.first, other.second.generation);
+    const auto [older, newer] =
+        std::minmax(one.second.assigned_before, other.second.assigned_before);
+    verdict.witness = {{older, "its claim, which the next step makes outdated"},
+                       {newer, "its earlier claim"},
+                       {one.second.assigned_at, one.first + " gets " + partition},
+                       {event, "violated here"}};
+    keep_few(verdict.witness);
+    const std::int64_t generation = other.second.generation;
+    verdict.subjects = {{"group", group, generation, generation + 1}};
 }
 
 Findings SingleOwner::finish(const RunState&) {
@@ -143,7 +143,10 @@ Findings SingleOwner::finish(const RunState&) {
     for (const Case& each : cases_) {
         findings.violations.push_back(
             {.anomaly = Anomaly::kTwoOwners,
-             .scope = {.partition = each.partition, .client = each.one.first, .peer = each.other.first, .group = each.group},
+             .scope = {.partition = each.partition,
+                       .client = each.one.first,
+                       .peer = each.other.first,
+                       .group = each.group},
              .at = each.event,
              .describe = [&each](PropertyVerdict& verdict) { tell(verdict, each); }});
     }

@@ -26,29 +26,35 @@ ClusterRecovers::Names ClusterRecovers::leaderless() const {
     Names names;
     for (std::string& name : run_.partitions()) {
         const LossOracle::PartitionState* state = run_.losses().in_force(name);
-        if (state && !(state->leader && run_.is_running(*state->leader))) names.insert(std::move(name));
+        if (state && !(state->leader && run_.is_running(*state->leader)))
+            names.insert(std::move(name));
     }
     return names;
 }
 
 void ClusterRecovers::tell(PropertyVerdict& verdict, const Scope& scope) const {
     const Healing& healing = run_.healing();
-    const std::string lacks = healing.has_failed() ? healing.lacks : "there is no leader of " + scope.partition;
+    const std::string lacks =
+        healing.has_failed() ? healing.lacks : "there is no leader of " + scope.partition;
     verdict.summary = "the cluster did not recover: " + lacks;
     verdict.expected = fmt::format("a recovery of the cluster after {}, when healing began",
                                    in_ms(healing.began_at));
     verdict.observed = fmt::format("at {}: {}", in_ms(healing.ended_at), lacks);
-    verdict.witness = {{*healing.ended, "violated here"}, {last_fault_, "the last fault"}, {*healing.began, "the healing begins"}};
+    verdict.witness = {{*healing.ended, "violated here"},
+                       {last_fault_, "the last fault"},
+                       {*healing.began, "the healing begins"}};
     if (const LossOracle::PartitionState* state = run_.losses().in_force(scope.partition)) {
         verdict.witness.push_back({state->decided_at, "the last decision on " + scope.partition});
-        verdict.subjects = {{"leader_epoch", scope.partition, state->leader_epoch, state->leader_epoch + 1}};
+        verdict.subjects = {
+            {"leader_epoch", scope.partition, state->leader_epoch, state->leader_epoch + 1}};
     }
     keep_few(verdict.witness);
 }
 
 Violation ClusterRecovers::violation_of(Scope scope, sim::EventId at) const {
     const auto describe = [this, scope](PropertyVerdict& verdict) { tell(verdict, scope); };
-    return {.anomaly = Anomaly::kNoRecovery, .scope = std::move(scope), .at = at, .describe = describe};
+    return {
+        .anomaly = Anomaly::kNoRecovery, .scope = std::move(scope), .at = at, .describe = describe};
 }
 
 Findings ClusterRecovers::finish(const RunState& run) {
@@ -62,15 +68,19 @@ Findings ClusterRecovers::finish(const RunState& run) {
             verdict.expected = "the end of healing";
             verdict.observed = "none";
         };
-        if (healing.began) findings.doubts.push_back({Anomaly::kNoRecovery, {}, ledger::kNoEvent, describe});
+        if (healing.began)
+            findings.doubts.push_back({Anomaly::kNoRecovery, {}, ledger::kNoEvent, describe});
         return findings;
     }
     std::vector<Violation>& found = findings.violations;
-    for (const std::string& name : brokers_) found.push_back(violation_of({.node = name}, *healing.ended));
-    for (const std::string& name : partitions_) found.push_back(violation_of({.partition = name}, *healing.ended));
+    for (const std::string& name : brokers_)
+        found.push_back(violation_of({.node = name}, *healing.ended));
+    for (const std::string& name : partitions_)
+        found.push_back(violation_of({.partition = name}, *healing.ended));
     for (const std::string& name : leaderless()) {
         // A broker that stays down can be elected later, until its session has expired.
-        const bool is_too_early = run.losses().in_force(name)->leader && !leaderless_.contains(name);
+        const bool is_too_early =
+            run.losses().in_force(name)->leader && !leaderless_.contains(name);
         if (is_too_early || partitions_.contains(name)) continue;
         found.push_back(violation_of({.partition = name}, run.last_event()));
     }

@@ -118,7 +118,8 @@ Findings ConsumersCatchUp::finish(const RunState& run) {
     findings.was_tested = findings.exposure["positions"] > 0;
     findings.exposure["behind"] = std::ssize(findings.violations);
     const bool had_time = run.healing().consumers_awaited && !run.healing().has_failed();
-    if (!had_time && !findings.violations.empty()) findings.doubts = std::exchange(findings.violations, {});
+    if (!had_time && !findings.violations.empty())
+        findings.doubts = std::exchange(findings.violations, {});
     return findings;
 }
 
@@ -138,13 +139,18 @@ void ConsumersCatchUp::add_consumers(Findings& findings, const RunState& run) co
                 verdict.expected = "a final read of the partition";
                 verdict.observed = "no final read that was completed";
             };
-            findings.doubts.push_back({Anomaly::kConsumerBehind, {}, ledger::kNoEvent, describe, 0});
+            findings.doubts.push_back(
+                {Anomaly::kConsumerBehind, {}, ledger::kNoEvent, describe, 0});
         } else if (const auto due = missed(key, entry.second, run)) {
             findings.violations.push_back(
                 {.anomaly = Anomaly::kConsumerBehind,
-                 .scope = {.partition = key.second, .offsets = {due->first, due->last + 1}, .client = key.first},
+                 .scope = {.partition = key.second,
+                           .offsets = {due->first, due->last + 1},
+                           .client = key.first},
                  .at = run.last_event(),
-                 .describe = [this, &key, &run](PropertyVerdict& verdict) { explain(key, run, verdict); }});
+                 .describe = [this, &key, &run](PropertyVerdict& verdict) {
+                     explain(key, run, verdict);
+                 }});
         }
     }
 }
@@ -155,15 +161,20 @@ void ConsumersCatchUp::add_groups(Findings& findings, const RunState& run) const
         findings.exposure["positions"] += 1;
         if (part.skips.behind == 0) continue;
         const std::int64_t from = part.skips.behind_from;
-        findings.violations.push_back(
-            {.anomaly = Anomaly::kConsumerBehind,
-             .scope = {.partition = part.partition, .offsets = {from, from + part.skips.behind}, .client = part.owner, .group = part.group},
-             .at = run.last_event(),
-             .describe = [this, &part, &run](PropertyVerdict& verdict) { explain(part, run, verdict); }});
+        findings.violations.push_back({.anomaly = Anomaly::kConsumerBehind,
+                                       .scope = {.partition = part.partition,
+                                                 .offsets = {from, from + part.skips.behind},
+                                                 .client = part.owner,
+                                                 .group = part.group},
+                                       .at = run.last_event(),
+                                       .describe = [this, &part, &run](PropertyVerdict& verdict) {
+                                           explain(part, run, verdict);
+                                       }});
     }
 }
 
-void ConsumersCatchUp::explain(const GroupDelivery::Part& part, const RunState& run, PropertyVerdict& verdict) const {
+void ConsumersCatchUp::explain(const GroupDelivery::Part& part, const RunState& run,
+                               PropertyVerdict& verdict) const {
     const std::int64_t from = part.skips.behind_from;
     verdict.summary = fmt::format("group {} did not catch up with {}", part.group, part.partition);
     verdict.expected = fmt::format("all records of {} processed", part.partition);
@@ -180,7 +191,8 @@ void ConsumersCatchUp::explain(const GroupDelivery::Part& part, const RunState& 
     verdict.subjects = {{"records", part.partition, from, from + part.skips.behind}};
 }
 
-void ConsumersCatchUp::explain(const Key& key, const RunState& run, PropertyVerdict& verdict) const {
+void ConsumersCatchUp::explain(const Key& key, const RunState& run,
+                               PropertyVerdict& verdict) const {
     const Position& position = positions_.at(key);
     const auto& [consumer, partition] = key;
     const FinalRead& read = final_reads_.find(partition)->second;
@@ -191,10 +203,11 @@ void ConsumersCatchUp::explain(const Key& key, const RunState& run, PropertyVerd
     verdict.observed = position.delivered_at.value() > 0
                            ? fmt::format("its last record was at {}", next - 1)
                            : "it got nothing";
-    verdict.witness = {{position.assigned_at, "the partition is assigned"},
-                       {position.delivered_at, "the last record it got"},
-                       {*read.ended_at, "the final read finds more"},
-                       {run.healing().consumers_awaited.value_or(sim::EventId(0)), "violated here"}};
+    verdict.witness = {
+        {position.assigned_at, "the partition is assigned"},
+        {position.delivered_at, "the last record it got"},
+        {*read.ended_at, "the final read finds more"},
+        {run.healing().consumers_awaited.value_or(sim::EventId(0)), "violated here"}};
     keep_few(verdict.witness);
     verdict.subjects = {{"records", partition, next, *read.last + 1}};
 }

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/properties/group/delivery.h"
+#include "checkers/properties/property.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -61,8 +61,7 @@ private:
     };
 
     /// Returns the records that a consumer has to get, unless it has.
-    std::optional<Due> missed(const Key& key, const Position& position,
-                              const RunState& run) const;
+    std::optional<Due> missed(const Key& key, const Position& position, const RunState& run) const;
     /// Returns the records of [from, end) that each consumer with that isolation level gets.
     std::optional<Due> due_in(std::string_view partition, std::int64_t from, std::int64_t end,
                               bool reads_committed) const;
@@ -70,7 +69,8 @@ private:
     void add_consumers(Findings& findings, const RunState& run) const;
     void add_groups(Findings& findings, const RunState& run) const;
     void explain(const Key& key, const RunState& run, PropertyVerdict& verdict) const;
-    void explain(const GroupDelivery::Part& part, const RunState& run, PropertyVerdict& verdict) const;
+    void explain(const GroupDelivery::Part& part, const RunState& run,
+                 PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;
     const ledger::Ledger& ledger_;

@@ -122,11 +122,10 @@ void GroupStabilises::look_at_groups(const sim::Event& event) {
 
 bool GroupStabilises::is_pending(const RunState& run) const {
     return !run.healing().has_failed() && std::ranges::any_of(groups_, [&](const auto& group) {
-               // It can lose members again, whose JoinGroup waits for a dead coordinator.
-               const bool is_stable =
-                   group.second.stable_at && states_.of(group.first).name == "Stable";
-               return !is_stable && run.has_running_member(group.first);
-           });
+        // It can lose members again, whose JoinGroup waits for a dead coordinator.
+        const bool is_stable = group.second.stable_at && states_.of(group.first).name == "Stable";
+        return !is_stable && run.has_running_member(group.first);
+    });
 }
 
 Findings GroupStabilises::finish(const RunState& run) {
@@ -141,14 +140,16 @@ Findings GroupStabilises::finish(const RunState& run) {
         if (!run.has_running_member(id)) continue;
         judged += 1;
         if (group.stable_at) continue;
-        const auto describe = [this, &entry](PropertyVerdict& verdict) { explain(entry.first, entry.second, verdict); };
+        const auto describe = [this, &entry](PropertyVerdict& verdict) {
+            explain(entry.first, entry.second, verdict);
+        };
         (had_time ? findings.violations : findings.doubts)
             .push_back({Anomaly::kUnstableGroup, {.group = id}, run.last_event(), describe});
     }
     findings.was_tested = judged > 0;
     findings.exposure = {{"groups", judged},
-                        {"rebalances", rebalances},
-                        {"longest_rebalance_ms", longest.nanoseconds() / 1'000'000}};
+                         {"rebalances", rebalances},
+                         {"longest_rebalance_ms", longest.nanoseconds() / 1'000'000}};
     return findings;
 }
 

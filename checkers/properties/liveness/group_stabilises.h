@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/invariants/replication/loss_oracle.h"
+#include "checkers/properties/property.h"
 #include "checkers/state/cluster/group_states.h"
 #include "model/facts.h"
 

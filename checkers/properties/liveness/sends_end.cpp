@@ -93,9 +93,10 @@ Findings SendsEnd::finish(const RunState&) {
             }
         }
     }
-    Findings findings{.property = Property::kSendsEnd,
-                      .was_tested = ended_ > 0,
-                      .exposure = {{"ended", ended_}, {"late", std::ssize(late_)}, {"open", std::ssize(open_)}}};
+    Findings findings{
+        .property = Property::kSendsEnd,
+        .was_tested = ended_ > 0,
+        .exposure = {{"ended", ended_}, {"late", std::ssize(late_)}, {"open", std::ssize(open_)}}};
     std::ranges::sort(late_, {}, [](const Late& late) { return late.send.invoked_at; });
     for (const Late& late : late_) findings.violations.push_back(violation_of(late));
     if (!first_not_due) return findings;

@@ -4,12 +4,12 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <vector>
 #include <utility>
+#include <vector>
 
-#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_clock.h"
+#include "checkers/properties/property.h"
 #include "model/facts.h"
 
 namespace assize::checkers {

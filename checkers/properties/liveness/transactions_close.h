@@ -8,10 +8,10 @@
 #include <string>
 #include <string_view>
 
-#include "checkers/properties/property.h"
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
+#include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
 #include "model/facts.h"
 

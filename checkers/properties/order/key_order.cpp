@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
-#include <algorithm>
-#include <vector>
 #include <tuple>
+#include <vector>
 
 #include "checkers/properties/order/producer_order.h"
 #include "checkers/properties/witness_builder.h"
@@ -108,7 +108,8 @@ Findings KeyOrder::finish(const RunState&) {
         const Send& send = ledger_.sends().at(each.other);
         findings.violations.push_back(
             {.anomaly = Anomaly::kMisplacedWrite,
-             .scope = scope_of(ledger_, each.other, {.partition = send.partition, .offset = send.offset}),
+             .scope = scope_of(ledger_, each.other,
+                               {.partition = send.partition, .offset = send.offset}),
              .at = std::max(send.invoked, send.ended),
              .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); },
              .producer = producer_of(ledger_, each.other)});

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <cstdint>
 #include <limits>
-#include <vector>
 #include <string>
+#include <vector>
 
 #include "checkers/properties/witness_builder.h"
 #include "checkers/state/clients/segments.h"
@@ -29,14 +29,13 @@ struct Skip {
     std::optional<Delivery> before;
     Delivery after;
     std::int64_t offset;
-    SendRef send;  // The record at this offset, if known.
+    SendRef send;                    // The record at this offset, if known.
     std::int32_t leader_epoch = -1;  // The lower one of that record and the one after the gap.
 };
 
 class SkipSearch {
 public:
-    SkipSearch(const Ledger& ledger, const RunState& run)
-        : ledger_(ledger), run_(run) {}
+    SkipSearch(const Ledger& ledger, const RunState& run) : ledger_(ledger), run_(run) {}
 
     std::vector<Skip> search() {
         for (const ReadSpan& read_span : ledger_.read_spans().all()) {
@@ -75,7 +74,8 @@ private:
                       .offset = offset,
                       .send = row.send};
             if (before) skip.before = *before;
-            skip.leader_epoch = std::min(epoch_of(ledger_, row.written), epoch_read(skip)).value_or(-1);
+            skip.leader_epoch =
+                std::min(epoch_of(ledger_, row.written), epoch_read(skip)).value_or(-1);
             found_.push_back(skip);
         });
     }
@@ -156,9 +156,12 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {
 
 Findings NoSkip::finish(const RunState& run) {
     const std::int64_t delivered = ledger_.read_spans().delivered();
-    Findings findings{.property = Property::kNoSkip, .was_tested = delivered > 0, .exposure = {{"delivered", delivered}}};
+    Findings findings{.property = Property::kNoSkip,
+                      .was_tested = delivered > 0,
+                      .exposure = {{"delivered", delivered}}};
     for (const Skip& each : SkipSearch(ledger_, run).search()) {
-        Scope scope = scope_of(ledger_, each.send, {.partition = each.read_span->partition, .offset = each.offset});
+        Scope scope = scope_of(ledger_, each.send,
+                               {.partition = each.read_span->partition, .offset = each.offset});
         scope.leader_epochs = Range::of(each.leader_epoch);
         scope.client = ledger_.read_spans().reader_name(each.read_span->reader);
         findings.violations.push_back(

@@ -2,14 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <tuple>
-#include <algorithm>
-#include <vector>
 #include <utility>
+#include <vector>
 
 #include "checkers/properties/witness_builder.h"
 
@@ -58,15 +58,14 @@ public:
 
 private:
     void add(const Disagreement& found) {
-        found_.push_back(
-                   {.partition = found.partition,
-                    .offset = found.offset,
-                    .one = found.one,
-                    .one_said = found.one_seen,
-                    .one_by = reader(found.one_read_span),
-                    .other = found.other,
-                    .other_said = found.other_seen,
-                    .other_by = reader(found.other_read_span)});
+        found_.push_back({.partition = found.partition,
+                          .offset = found.offset,
+                          .one = found.one,
+                          .one_said = found.one_seen,
+                          .one_by = reader(found.one_read_span),
+                          .other = found.other,
+                          .other_said = found.other_seen,
+                          .other_by = reader(found.other_read_span)});
     }
 
     // All are compared with the first record read there. If that was lost, the later
@@ -94,14 +93,14 @@ private:
         const sim::EventId seen = seen_at(row->send, send.partition, send.offset);
         if (seen == kNoEvent) return;
         found_.push_back({.partition = send.partition,
-                             .offset = send.offset,
-                             .one = ref,
-                             .one_said = send.ended,
-                             .one_by = ledger_.sends().producer_name(ref.producer),
-                             .other = row->send,
-                             .other_said = seen,
-                             .other_by = reader(row->read_span),
-.acks = send.acks});
+                          .offset = send.offset,
+                          .one = ref,
+                          .one_said = send.ended,
+                          .one_by = ledger_.sends().producer_name(ref.producer),
+                          .other = row->send,
+                          .other_said = seen,
+                          .other_by = reader(row->read_span),
+                          .acks = send.acks});
     }
 
     sim::EventId seen_at(SendRef send, std::uint32_t partition, std::int64_t offset) const {
@@ -173,7 +172,8 @@ Findings OffsetStable::finish(const RunState&) {
     for (const Conflict& each : ConflictSearch(ledger_).search()) {
         Violation violation{
             .anomaly = Anomaly::kInconsistentOffsets,
-            .scope = scope_of(ledger_, each.one, {.partition = each.partition, .offset = each.offset}),
+            .scope =
+                scope_of(ledger_, each.one, {.partition = each.partition, .offset = each.offset}),
             .at = std::max(each.one_said, each.other_said),
             .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); },
             .acks = each.acks};
@@ -185,7 +185,8 @@ Findings OffsetStable::finish(const RunState&) {
     // The ledger keeps only the first disagreements.
     const ledger::RecordIndex& index = ledger_.record_index();
     if (!findings.violations.empty()) {
-        findings.violations.front().cases += index.disagreement_count() - std::ssize(index.disagreements());
+        findings.violations.front().cases +=
+            index.disagreement_count() - std::ssize(index.disagreements());
     }
     return findings;
 }

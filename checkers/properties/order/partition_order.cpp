@@ -57,7 +57,8 @@ Findings PartitionOrder::finish(const RunState&) {
     const std::int64_t delivered = ledger_.read_spans().delivered();
     Findings findings{.property = Property::kOrderPartition,
                       .was_tested = delivered > 0,
-                      .exposure = {{"delivered", delivered}, {"readings", std::ssize(ledger_.read_spans().all())}}};
+                      .exposure = {{"delivered", delivered},
+                                   {"readings", std::ssize(ledger_.read_spans().all())}}};
     for (const ReadSpan& read_span : ledger_.read_spans().all()) {
         for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
                                          const Delivery* before) {
@@ -73,7 +74,9 @@ Findings PartitionOrder::finish(const RunState&) {
                            .offsets = Range::of(delivery.offset),
                            .client = ledger_.read_spans().reader_name(read_span.reader)},
                  .at = delivery.event,
-                 .describe = [this, found](PropertyVerdict& verdict) { tell(verdict, ledger_, found); }});
+                 .describe = [this, found](PropertyVerdict& verdict) {
+                     tell(verdict, ledger_, found);
+                 }});
         });
     }
     return findings;

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <map>
 #include <algorithm>
+#include <map>
 #include <tuple>
 #include <vector>
 
@@ -91,24 +91,24 @@ private:
     std::vector<Reordering> found_;
 };
 
-    /// Selects, among the sends that overtook this one, the first that was sent after it.
-    void choose_closest(Reordering& found, const Ledger& ledger) {
-        const Send& earlier = ledger.sends().at(found.earlier);
-        SendRef next = found.earlier;
-        for (next.number += 1; next.number < found.later.number; ++next.number) {
-            const Send& send = ledger.sends().at(next);
-            if (send.incarnation != earlier.incarnation) continue;
-            if (found.order == OrderOf::kKey && send.key != earlier.key) continue;
-            for (const RecordLocation& at : ledger.record_index().locations_of(next)) {
-                const bool ahead = at.partition == found.earlier_at.partition &&
-                                   at.offset < found.earlier_at.offset;
-                if (!ahead || !(at.survives || at.deleted)) continue;
-                found.later = next;
-                found.later_at = at;
-                return;
-            }
+/// Selects, among the sends that overtook this one, the first that was sent after it.
+void choose_closest(Reordering& found, const Ledger& ledger) {
+    const Send& earlier = ledger.sends().at(found.earlier);
+    SendRef next = found.earlier;
+    for (next.number += 1; next.number < found.later.number; ++next.number) {
+        const Send& send = ledger.sends().at(next);
+        if (send.incarnation != earlier.incarnation) continue;
+        if (found.order == OrderOf::kKey && send.key != earlier.key) continue;
+        for (const RecordLocation& at : ledger.record_index().locations_of(next)) {
+            const bool ahead =
+                at.partition == found.earlier_at.partition && at.offset < found.earlier_at.offset;
+            if (!ahead || !(at.survives || at.deleted)) continue;
+            found.later = next;
+            found.later_at = at;
+            return;
         }
     }
+}
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, Reordering found) {
     choose_closest(found, ledger);
@@ -144,14 +144,16 @@ std::vector<Reordering> find_reorderings(const Ledger& ledger, OrderOf order) {
 Violation violation_of(const Reordering& found, const Ledger& ledger) {
     sim::EventId at = kNoEvent;
     for (const RecordLocation& location : {found.earlier_at, found.later_at}) {
-        at = std::max(at, location.written == kNoNumber ? std::max(location.delivered, location.final_read)
-                                                        : ledger.logs().written()[location.written].written);
+        at = std::max(at, location.written == kNoNumber
+                              ? std::max(location.delivered, location.final_read)
+                              : ledger.logs().written()[location.written].written);
     }
-    return {.anomaly = Anomaly::kReorderedWrite,
-            .scope = scope_of(ledger, found.earlier, found.earlier_at),
-            .at = at,
-            .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); },
-            .producer = producer_of(ledger, found.earlier)};
+    return {
+        .anomaly = Anomaly::kReorderedWrite,
+        .scope = scope_of(ledger, found.earlier, found.earlier_at),
+        .at = at,
+        .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); },
+        .producer = producer_of(ledger, found.earlier)};
 }
 
 Findings ProducerOrder::finish(const RunState&) {

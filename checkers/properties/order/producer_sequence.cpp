@@ -108,11 +108,13 @@ void ProducerSequence::raise_epoch(const model::TxnMarkerAppended& fact, const s
 
 void ProducerSequence::violate(const Log& log, std::string expected, const Batch& before,
                                const Batch& now, std::int64_t producer) {
-    const auto describe = [=, partition = std::get<0>(log), broker = std::get<2>(log)](PropertyVerdict& verdict) {
+    const auto describe = [=, partition = std::get<0>(log),
+                           broker = std::get<2>(log)](PropertyVerdict& verdict) {
         const bool again = now.epoch == before.epoch && now.first <= before.first;
         verdict.summary =
-            again ? fmt::format("{} has a batch of producer id {} twice", partition, producer)
-                  : fmt::format("{} has a gap in the batches of producer id {}", partition, producer);
+            again
+                ? fmt::format("{} has a batch of producer id {} twice", partition, producer)
+                : fmt::format("{} has a gap in the batches of producer id {}", partition, producer);
         verdict.expected = expected;
         verdict.observed = fmt::format("sequence number {} in epoch {}, in the log of broker {}",
                                        now.first, now.epoch, broker);

@@ -55,13 +55,14 @@ bool is_broken_without_offsets(const Transaction& transaction, TransactionTally 
     return breach_of(transaction, tally).has_value();
 }
 
-Scope scope_of(const BrokenTransaction& broken, const Ledger& ledger) {
+Scope scope_of_broken(const BrokenTransaction& broken, const Ledger& ledger) {
     const Transaction& transaction = ledger.transactions().all()[broken.number];
     const TransactionTally& tally = broken.tally;
     Scope scope = scope_of_transaction(ledger, broken.number);
     scope.client = ledger.transactions().producer_name(transaction);
     if (!is_broken_without_offsets(transaction, tally)) {
-        scope.group = ledger.group_name((tally.offset_aborted ? tally.offset_aborted : tally.offset_committed)->group);
+        scope.group = ledger.group_name(
+            (tally.offset_aborted ? tally.offset_aborted : tally.offset_committed)->group);
     }
     return scope;
 }
@@ -178,7 +179,7 @@ Findings Atomicity::finish(const RunState& run) {
         if (!breach) continue;
         const BrokenTransaction broken{number, tally, *breach};
         findings.violations.push_back({.anomaly = Anomaly::kTornTransaction,
-                                       .scope = scope_of(broken, ledger_),
+                                       .scope = scope_of_broken(broken, ledger_),
                                        .at = settled_by(number, run),
                                        .describe = [this, broken](PropertyVerdict& verdict) {
                                            AtomicityWitness(verdict, ledger_, broken).tell();

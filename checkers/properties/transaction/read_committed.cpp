@@ -66,15 +66,14 @@ private:
 struct DirtyRead {
     const ReadSpan* read_span;
     Delivery delivery;
-    std::uint32_t written;  // The batch of the record.
+    std::uint32_t written;                // The batch of the record.
     TransactionFate fate;                 // Of the record itself.
     std::uint32_t opened_by = kNoNumber;  // The first batch of the open transaction, if any.
 };
 
 class DirtyReadSearch {
 public:
-    DirtyReadSearch(const Ledger& ledger, const RunState& run)
-        : ledger_(ledger), run_(run) {
+    DirtyReadSearch(const Ledger& ledger, const RunState& run) : ledger_(ledger), run_(run) {
         static_cast<void>(ledger.record_index());
         for (const ledger::Logs::Partition& partition : ledger.logs().partitions()) {
             stable_.emplace_back(ledger.logs(), partition);
@@ -101,7 +100,8 @@ private:
         // Another record is there now: the one that was read is lost.
         if (!row || row->written == kNoNumber || row->send != delivery.send) return;
         const TransactionFate fate = ledger_.fate_of(*row);
-        DirtyRead found{.read_span = &read_span, .delivery = delivery, .written = row->written, .fate = fate};
+        DirtyRead found{
+            .read_span = &read_span, .delivery = delivery, .written = row->written, .fate = fate};
         if (fate != TransactionFate::kAborted) {
             const auto* open = stable_[read_span.partition].open_at(ledger_.logs(), delivery.offset,
                                                                     delivery.event);
@@ -181,16 +181,22 @@ Violation violation_of(const DirtyRead& found, const RunState& run) {
     const bool is_aborted = found.fate == TransactionFate::kAborted;
     const WrittenBatch& batch = written[is_aborted ? found.written : found.opened_by];
     const OffsetRow* first = ledger.record_index().offsets(batch.partition).find(batch.base);
-    Scope scope = scope_of(ledger, first ? first->send : ledger::SendRef{},
-                           {.partition = batch.partition, .offset = found.delivery.offset, .written = found.written});
-    scope.peer = std::exchange(scope.client, ledger.read_spans().reader_name(found.read_span->reader));
+    Scope scope = scope_of(
+        ledger, first ? first->send : ledger::SendRef{},
+        {.partition = batch.partition, .offset = found.delivery.offset, .written = found.written});
+    scope.peer =
+        std::exchange(scope.client, ledger.read_spans().reader_name(found.read_span->reader));
     const bool is_own = written[found.written].producer_id == batch.producer_id;
     // Until the marker is committed, a loss can change the outcome that the reader relied on.
-    const sim::EventId closed = batch.closed_by == kNoNumber ? kNoEvent : written[batch.closed_by].committed;
-    return {.anomaly = is_aborted ? Anomaly::kAbortedRead : is_own ? Anomaly::kUncommittedRead : Anomaly::kUnstableRead,
-            .scope = std::move(scope),
-            .at = std::max(found.delivery.event, closed == kNoEvent ? run.last_event() : closed),
-            .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); }};
+    const sim::EventId closed =
+        batch.closed_by == kNoNumber ? kNoEvent : written[batch.closed_by].committed;
+    return {
+        .anomaly = is_aborted ? Anomaly::kAbortedRead
+                   : is_own   ? Anomaly::kUncommittedRead
+                              : Anomaly::kUnstableRead,
+        .scope = std::move(scope),
+        .at = std::max(found.delivery.event, closed == kNoEvent ? run.last_event() : closed),
+        .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); }};
 }
 
 }  // namespace
@@ -198,7 +204,8 @@ Violation violation_of(const DirtyRead& found, const RunState& run) {
 Findings ReadCommitted::finish(const RunState& run) {
     DirtyReadSearch search(ledger_, run);
     Findings findings{.property = Property::kReadCommitted};
-    for (const DirtyRead& each : search.search()) findings.violations.push_back(violation_of(each, run));
+    for (const DirtyRead& each : search.search())
+        findings.violations.push_back(violation_of(each, run));
     findings.was_tested = search.delivered() > 0 && !ledger_.transactions().all().empty();
     findings.exposure["delivered"] = search.delivered();
     if (!findings.violations.empty()) findings.exposure["aborted"] = search.aborted();

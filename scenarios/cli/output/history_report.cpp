@@ -16,10 +16,10 @@ namespace assize::scenarios {
 namespace {
 
 using Json = nlohmann::ordered_json;
-using checkers::Anomaly;
 using checkers::AnomalyGroup;
 using checkers::AnomalyGroups;
 using checkers::History;
+using checkers::HistoryAnomaly;
 using checkers::OpId;
 using checkers::Validity;
 
@@ -69,7 +69,7 @@ Json as_json(const History& history, const AnomalyGroups& groups) {
     Json json = Json::object();
     for (const auto& [kind, group] : groups) {
         Json& all = json[std::string(to_string(kind))] = Json::array();
-        for (const Anomaly& anomaly : group.shown) {
+        for (const HistoryAnomaly& anomaly : group.shown) {
             Json one = Json::object();
             for (const auto& [name, term] : anomaly.details) {
                 one[std::string(name)] = as_json(history, term);
@@ -82,7 +82,7 @@ Json as_json(const History& history, const AnomalyGroups& groups) {
     return json;
 }
 
-Json counts_of(const checkers::Findings& findings) {
+Json counts_of(const checkers::HistoryFindings& findings) {
     Json counts = Json::object();
     for (const AnomalyGroups* groups : {&findings.forbidden(), &findings.allowed()}) {
         for (const auto& [kind, group] : *groups) {
@@ -108,7 +108,7 @@ std::string operation_line(const History& history, OpId id) {
                        to_string(op.outcome), to_string(op.kind), when);
 }
 
-void print_anomaly(const History& history, const Anomaly& anomaly) {
+void print_anomaly(const History& history, const HistoryAnomaly& anomaly) {
     fmt::print("    expected  {}\n    observed  {}\n", anomaly.expected, anomaly.observed);
     for (std::size_t at = 0; at < std::min(anomaly.ops.size(), kOperationsShown); ++at) {
         fmt::print("    {}    {}\n", at == 0 ? "ops   " : "      ",
@@ -148,7 +148,7 @@ std::string skipped_line(const std::map<std::string, std::uint64_t>& skipped) {
 
 void print_text(const HistoryReport& report) {
     const History& history = report.file.history;
-    const checkers::Findings& findings = report.verdict.findings;
+    const checkers::HistoryFindings& findings = report.verdict.findings;
     fmt::print("{}: {} operations of {} processes, {} messages of {} keys\n", report.path,
                history.size(), processes_in(history), history.messages(), history.keys());
     fmt::print("checked against {}, sub-via {}{}\n",
@@ -174,7 +174,7 @@ void print_text(const HistoryReport& report) {
 
 void print_json(const HistoryReport& report) {
     const History& history = report.file.history;
-    const checkers::Findings& findings = report.verdict.findings;
+    const checkers::HistoryFindings& findings = report.verdict.findings;
     const Validity validity = report.verdict.validity;
     const Json document{
         {"valid",

@@ -54,7 +54,7 @@ std::string info(const Ops& ops, const Setting& setting = {}) {
 // What the first anomaly of a kind says, whether it is allowed or not.
 std::string observed(const Ops& ops, AnomalyKind kind, const Setting& setting = {}) {
     const History history = history_of(ops);
-    const Findings findings = check_history(history, setting).findings;
+    const HistoryFindings findings = check_history(history, setting).findings;
     for (const AnomalyGroups* groups : {&findings.forbidden(), &findings.allowed()}) {
         const auto found = groups->find(kind);
         if (found != groups->end()) return found->second.shown.front().observed;

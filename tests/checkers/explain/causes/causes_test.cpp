@@ -47,10 +47,10 @@ TEST(Causes, later_truncations_do_not_hide_the_one_that_lost_the_record) {
 }
 
 TEST(Causes, a_truncation_that_is_the_violation_is_not_hidden_by_earlier_precursors) {
-    const std::vector<Cause> causes = {{.steps = {{sim::EventId(1), "earlier"}}},
-                                       {.steps = {{sim::EventId(5), "decided"}},
-                                        .kind = Cause::Kind::kTruncation,
-                                        .effect = sim::EventId(6)}};
+    const std::vector<CausalEvent> causes = {{.steps = {{sim::EventId(1), "earlier"}}},
+                                             {.steps = {{sim::EventId(5), "decided"}},
+                                              .kind = CausalEvent::Kind::kTruncation,
+                                              .effect = sim::EventId(6)}};
     EXPECT_EQ(causes_among(causes, sim::EventId(6)).back().role, "decided");
     EXPECT_EQ(causes_among(causes, sim::EventId(7)).back().role, "earlier");
 }
@@ -98,7 +98,7 @@ private:
 };
 
 /// Returns the causes of a restart that loses the only record of the metadata log.
-std::vector<Cause> lose_committed_metadata(bool is_synced) {
+std::vector<CausalEvent> lose_committed_metadata(bool is_synced) {
     ToldTrial trial;
     MetadataCauses causes(trial.trace());
     Tap tap(trial, causes);

@@ -74,6 +74,9 @@ struct MembershipSetup {
     sim::Duration metadata_max_age = sim::Duration::seconds(300);  // metadata.max.age.ms
     bool is_session_timeout_valid = true;  // Within the limits of the brokers.
     bool is_cooperative = false;           // All of its assignors are (KIP-429).
+    /// False if the application commits offsets without their leader epoch (KIP-320). A worker of
+    /// a pipeline then also keeps no leader epochs of its outputs for the next owner's restore.
+    bool commits_leader_epoch = true;
 
     bool operator==(const MembershipSetup&) const = default;
 };

@@ -153,20 +153,29 @@ AdminResult<Offset> Admin::delete_records(sim::Fiber& fiber, const TopicPartitio
 }
 
 AdminResult<Offset> Admin::first_offset(sim::Fiber& fiber, const TopicPartition& partition) {
-    return offset_at(fiber, partition, -2);
+    const auto listed = offset_at(fiber, partition, -2);
+    if (!listed) return sim::Failure(listed.error());
+    return listed->offset;
 }
 
 AdminResult<Offset> Admin::end_offset(sim::Fiber& fiber, const TopicPartition& partition) {
+    const auto listed = end_with_epoch(fiber, partition);
+    if (!listed) return sim::Failure(listed.error());
+    return listed->offset;
+}
+
+AdminResult<ListedOffset> Admin::end_with_epoch(sim::Fiber& fiber,
+                                                const TopicPartition& partition) {
     return offset_at(fiber, partition, -1);
 }
 
-AdminResult<Offset> Admin::offset_at(sim::Fiber& fiber, const TopicPartition& partition,
-                                     std::int64_t timestamp) {
+AdminResult<ListedOffset> Admin::offset_at(sim::Fiber& fiber, const TopicPartition& partition,
+                                           std::int64_t timestamp) {
     wire::ListOffsetsRequest request{.replica_id = -1};
     request.topics.push_back({.name = partition.topic});
     request.topics.front().partitions.push_back(
         {.partition_index = partition.partition, .timestamp = timestamp});
-    return retry(fiber, [&]() -> AdminResult<Offset> {
+    return retry(fiber, [&]() -> AdminResult<ListedOffset> {
         const auto answer = ask_leader(fiber, partition, request, versions::kListOffsets);
         if (!answer) return sim::Failure(answer.error());
         if (answer->topics.empty() || answer->topics.front().partitions.empty()) {
@@ -174,7 +183,9 @@ AdminResult<Offset> Admin::offset_at(sim::Fiber& fiber, const TopicPartition& pa
         }
         const auto& told = answer->topics.front().partitions.front();
         if (told.error_code != ErrorCode::kNone) return admin_failure(told.error_code);
-        return Offset(told.offset);
+        ListedOffset listed{.offset = Offset(told.offset), .leader_epoch = std::nullopt};
+        if (told.leader_epoch >= 0) listed.leader_epoch = LeaderEpoch(told.leader_epoch);
+        return listed;
     });
 }
 

@@ -51,6 +51,11 @@ struct DescribedPartition {
     std::vector<BrokerId> isr;
 };
 
+struct ListedOffset {
+    Offset offset;
+    std::optional<LeaderEpoch> leader_epoch;
+};
+
 /// The replicas that can become leader.
 enum class Election : std::int8_t { kPreferred = 0, kUnclean = 1 };
 
@@ -146,6 +151,8 @@ public:
     /// Returns the first offset, or the high watermark.
     AdminResult<Offset> first_offset(sim::Fiber& fiber, const TopicPartition& partition);
     AdminResult<Offset> end_offset(sim::Fiber& fiber, const TopicPartition& partition);
+    /// Like end_offset(), with the epoch of the leader that answered: it may have been replaced.
+    AdminResult<ListedOffset> end_with_epoch(sim::Fiber& fiber, const TopicPartition& partition);
 
     /// Returns the settings that differ from the defaults, or all settings.
     AdminResult<std::map<std::string, std::string>> describe_configs(sim::Fiber& fiber,
@@ -214,8 +221,8 @@ private:
     auto ask_coordinator(sim::Fiber& fiber, CoordinatorType type, std::string_view key,
                          Attempt attempt);
     AdminResult<wire::MetadataResponse> metadata(sim::Fiber& fiber, std::string_view topic);
-    AdminResult<Offset> offset_at(sim::Fiber& fiber, const TopicPartition& partition,
-                                  std::int64_t timestamp);
+    AdminResult<ListedOffset> offset_at(sim::Fiber& fiber, const TopicPartition& partition,
+                                        std::int64_t timestamp);
     std::int32_t timeout_ms() const;
 
     const config::AdminConfig config_;

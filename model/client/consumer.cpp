@@ -84,8 +84,16 @@ void Consumer::unsubscribe(sim::Fiber& fiber) {
 }
 
 void Consumer::seek(const TopicPartition& partition, Offset offset) {
-    assigned(partition).set_position(incarnation_, offset, std::nullopt, PositionReason::kSeek);
+    seek(partition, OffsetAndMetadata{.offset = offset});
+}
+
+void Consumer::seek(const TopicPartition& partition, const OffsetAndMetadata& offset) {
+    assigned(partition).resume_at(incarnation_, offset, PositionReason::kSeek, metadata_);
     assignment_.work.notify_all();
+}
+
+const std::string& Consumer::committed_metadata(const TopicPartition& partition) {
+    return assigned(partition).committed_metadata();
 }
 
 void Consumer::seek_to(const TopicPartition& partition, const config::AutoOffsetReset& to) {

@@ -72,6 +72,11 @@ public:
     /// Sets the position. Does not check that the offset exists.
     /// Requires, also for the following functions: the partition is assigned.
     void seek(const TopicPartition& partition, Offset offset);
+    /// Like the above. With a leader epoch, a truncation below the offset is detected (KIP-320).
+    void seek(const TopicPartition& partition, const OffsetAndMetadata& offset);
+    /// Returns the text of the committed offset at which the position began, if any. Departs: with
+    /// Kafka's consumer that takes a call of committed(), and so a second OffsetFetch.
+    const std::string& committed_metadata(const TopicPartition& partition);
     /// Sets the position to the start or the end of the log, or to the first record younger than a
     /// duration. The leader determines the offset later. Requires: `to` is not kNone.
     void seek_to(const TopicPartition& partition, const config::AutoOffsetReset& to);

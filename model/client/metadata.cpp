@@ -167,6 +167,17 @@ void Metadata::learn_leader(const TopicPartition& partition, BrokerId broker, Le
     on_changed();
 }
 
+bool Metadata::learn_epoch(const TopicPartition& partition, LeaderEpoch epoch) {
+    const PartitionLeader* known = leader(partition);
+    if (!known || !known->epoch || epoch <= *known->epoch) return false;
+    auto& leaders = topics_.find(partition.topic)->second.leaders;
+    leaders[static_cast<std::size_t>(partition.partition)] = {.broker = std::nullopt,
+                                                              .epoch = epoch};
+    request_update();
+    on_changed();
+    return true;
+}
+
 void Metadata::on_changed() {
     version_ += 1;
     changed_.notify_all();

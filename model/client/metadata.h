@@ -93,6 +93,11 @@ public:
         learn_leader(partition, broker, LeaderEpoch(leader.leader_epoch));
     }
 
+    /// Forgets the leader of a partition if its epoch is below `epoch`, and accepts no such leader
+    /// again. Returns false, and does nothing, if the known epoch is not lower or none is known.
+    /// Source: Kafka, Metadata.updateLastSeenEpochIfNewer.
+    bool learn_epoch(const TopicPartition& partition, LeaderEpoch epoch);
+
     /// Returns the leaders of a topic's partitions, by index, or null if the topic is unknown.
     const std::vector<PartitionLeader>* topic(std::string_view name) const;
     /// Returns null if the partition is unknown.

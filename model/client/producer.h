@@ -59,6 +59,11 @@ public:
     /// Sends all accepted records without lingering, and waits for the results.
     /// Returns false if the deadline passes first, or if the fiber is being unwound.
     bool flush(sim::Fiber& fiber, sim::Deadline deadline = sim::Deadline::never());
+    /// Returns the known leaders of a topic's partitions, by index, or null. Departs: Kafka's
+    /// partitionsFor() does not return their epochs.
+    const std::vector<PartitionLeader>* leaders_of(std::string_view topic) const {
+        return metadata_.topic(topic);
+    }
 
     // Transactions, for a producer with a `transactional.id`. Each function waits at most
     // max.block.ms, then fails with kUnknown: after that only the same function can be called, and

@@ -30,6 +30,7 @@ struct Record {
     std::optional<Bytes> key;
     std::optional<Bytes> value;
     std::vector<RecordHeader> headers;
+    std::optional<LeaderEpoch> leader_epoch = std::nullopt;  // Of its batch. Set by a consumer.
 
     bool operator==(const Record&) const = default;
 };

@@ -59,6 +59,10 @@ const std::vector<Field<ConsumerScenario>>& fields() {
             "when the application commits offsets: \"before\" it processes the records of a poll, "
             "\"after\" that, \"async\" (after that, without waiting), \"auto\" "
             "(enable.auto.commit) or \"none\"; default: \"auto\""),
+        field<&C::commit_leader_epoch, FlagCodec>(
+            "commit_leader_epoch",
+            "the application commits each offset with the leader epoch of its record (KIP-320); "
+            "default: true"),
         field<&C::processing, DurationCodec<0>>("processing",
                                                 "the processing time of each record; default: 0s"),
         field<&C::concurrent, FlagCodec>(
@@ -103,8 +107,8 @@ void validate_subscription(ParseContext& context, const Value& value) {
 
 void validate_keys_of_members(ParseContext& context, const Value& value) {
     if (has_key(value, "group")) return;
-    for (const std::string_view key :
-         {"pattern", "commit", "processing", "concurrent", "joins", "leaves"}) {
+    for (const std::string_view key : {"pattern", "commit", "commit_leader_epoch", "processing",
+                                       "concurrent", "joins", "leaves"}) {
         if (!has_key(value, key)) continue;
         context.refuse(
             location_of(value, key),

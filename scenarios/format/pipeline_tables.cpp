@@ -81,6 +81,9 @@ const std::vector<Field<PipelinePlan>>& fields() {
             "group_metadata",
             "a transaction says by which member of the group its offsets come (KIP-447); default: "
             "true"),
+        field<&P::commit_leader_epoch, FlagCodec>("commit_leader_epoch",
+                                                  "commits have the leader epochs of the inputs "
+                                                  "(KIP-320) and of the outputs; default: true"),
         field<&P::processing, DurationCodec<0>>("processing",
                                                 "the processing time of each record; default: 0s"),
         field<&P::joins, TimesCodec>(

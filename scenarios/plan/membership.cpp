@@ -26,6 +26,7 @@ std::optional<MembershipPlan> membership_of(const ConsumerScenario& consumers, s
     return MembershipPlan{.group = *consumers.group,
                           .pattern = consumers.pattern,
                           .commits = consumers.commits.value_or(defaults.commits),
+                          .commit_leader_epoch = consumers.commit_leader_epoch,
                           .processing = consumers.processing.value_or(defaults.processing),
                           .concurrent = consumers.concurrent.value_or(defaults.concurrent),
                           .joins = time_of(consumers.joins, index),
@@ -77,6 +78,7 @@ ConsumerScenario consumer_table(const ConsumerPlan& consumer) {
     scenario.group = membership.group;
     scenario.pattern = membership.pattern;
     scenario.commits = membership.commits;
+    scenario.commit_leader_epoch = membership.commit_leader_epoch;
     scenario.processing = membership.processing;
     scenario.concurrent = membership.concurrent;
     scenario.joins = list_of(membership.joins);

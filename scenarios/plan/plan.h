@@ -93,6 +93,7 @@ struct MembershipPlan {
     std::string group;                                  // group.id
     std::optional<std::string> pattern = std::nullopt;  // Subscribes to matching topics.
     Commits commits = Commits::kAuto;
+    bool commit_leader_epoch = true;  // False: the application's commits have none (KIP-320).
     sim::Duration processing = sim::Duration::zero();  // Processing time of each record.
     /// True if a worker processes the records while the application continues to poll. Otherwise it
     /// processes all records of a poll() before the next one.
@@ -134,6 +135,8 @@ struct PipelinePlan {
     PipelineOffsets offsets = PipelineOffsets::kInTransaction;
     /// False: transactions do not include the group membership of the consumer (KIP-447).
     bool group_metadata = true;
+    /// False: commits have no leader epochs, neither of the inputs nor of the outputs.
+    bool commit_leader_epoch = true;
     sim::Duration processing = sim::Duration::zero();  // Processing time of each record.
     /// Since the start of the faults phase: none, one time for all workers, or one for each.
     std::vector<sim::Duration> joins = {};

@@ -190,6 +190,8 @@ checkers::ConsumerSetup consumer_setup(const Plan& plan, const ConsumerPlan& con
     setup.membership = membership_setup(consumer.membership->group, consumer.membership->processing,
                                         config, broker);
     setup.membership->commits = commit_time(consumer.membership->commits);
+    setup.membership->commits_leader_epoch =
+        consumer.membership->commit_leader_epoch || consumer.membership->commits == Commits::kAuto;
     setup.membership->processes_before_poll = !consumer.membership->concurrent;
     return setup;
 }
@@ -208,6 +210,7 @@ void add_pipeline(checkers::RunConfig& setup, const PipelinePlan& plan,
         const auto config = config_or_default<model::config::ConsumerConfig>(worker.consumer);
         checkers::ConsumerSetup consumer = consumer_setup(worker.name, plan.from, config);
         consumer.membership = membership_setup(plan.group, plan.processing, config, broker);
+        consumer.membership->commits_leader_epoch = plan.commit_leader_epoch;
         setup.consumers.push_back(std::move(consumer));
         setup.producers.push_back(producer_setup(worker.name, worker.producer));
         pipeline.workers.push_back(worker.name);

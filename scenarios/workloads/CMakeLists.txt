@@ -27,6 +27,7 @@ assize_sources(
   group_member/record_processor.cpp
   group_member/restarting_member.cpp
   pipeline/folded_keys.cpp
+  pipeline/output_epochs.cpp
   pipeline/pipeline_worker.cpp
   pipeline/pipeline_workload.cpp
   pipeline/state_restorer.cpp

@@ -16,11 +16,12 @@ bool may_succeed_later(wire::ErrorCode error) {
 }  // namespace
 
 CommittedPositions::CommittedPositions(const config::ConsumerConfig& config,
-                                       Coordinator& coordinator, Assignment& assignment,
-                                       sim::TaskGroup& tasks, sim::Random random,
-                                       std::optional<PlantedBug> bug)
+                                       Coordinator& coordinator, Metadata& metadata,
+                                       Assignment& assignment, sim::TaskGroup& tasks,
+                                       sim::Random random, std::optional<PlantedBug> bug)
     : config_(config),
       coordinator_(coordinator),
+      metadata_(metadata),
       assignment_(assignment),
       tasks_(tasks),
       backoff_(config.retry_backoff, config.retry_backoff_max),
@@ -98,8 +99,7 @@ void CommittedPositions::answer(sim::Fiber& fiber, const Queries& questions) {
 void CommittedPositions::begin_at(sim::Fiber& fiber, PartitionState& state,
                                   const std::optional<OffsetAndMetadata>& committed) {
     if (committed) {
-        state.set_position(fiber.incarnation(), committed->offset, committed->leader_epoch,
-                           PositionReason::kCommitted);
+        state.resume_at(fiber.incarnation(), *committed, PositionReason::kCommitted, metadata_);
     } else if (const auto reset = reset_policy(config_)) {
         state.request_reset(*reset);
     } else {

@@ -9,6 +9,7 @@
 #include "model/client/consumer/membership.h"
 #include "model/client/consumer/partition_state.h"
 #include "model/client/coordinator.h"
+#include "model/client/metadata.h"
 #include "model/client/offsets.h"
 #include "model/config/client_config.h"
 #include "model/planted_bug.h"
@@ -28,8 +29,8 @@ namespace assize::model::client {
 class CommittedPositions {
 public:
     CommittedPositions(const config::ConsumerConfig& config, Coordinator& coordinator,
-                       Assignment& assignment, sim::TaskGroup& tasks, sim::Random random,
-                       std::optional<PlantedBug> bug);
+                       Metadata& metadata, Assignment& assignment, sim::TaskGroup& tasks,
+                       sim::Random random, std::optional<PlantedBug> bug);
 
     /// Sets the member; null if the consumer is not subscribed.
     void act_for(Membership* member) { member_ = member; }
@@ -59,6 +60,7 @@ private:
 
     const config::ConsumerConfig& config_;
     Coordinator& coordinator_;
+    Metadata& metadata_;
     Assignment& assignment_;
     sim::TaskGroup& tasks_;
     const Backoff backoff_;

@@ -93,6 +93,7 @@ sim::Result<void, wire::ErrorCode> CompletedFetch::unpack(const wire::RecordBatc
     auto records = batch.records_sharing(rest_);
     if (!records) return sim::Failure(wire::ErrorCode::kCorruptMessage);
     records_ = std::move(*records);
+    for (wire::Record& record : records_) record.leader_epoch = batch.leader_epoch();
     while (next_ < records_.size() && records_[next_].offset < position_) ++next_;
     return {};
 }

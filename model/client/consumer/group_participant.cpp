@@ -33,7 +33,8 @@ GroupParticipant::GroupParticipant(sim::Fiber& owner, const config::ConsumerConf
                    random.split("coordinator")),
       owned_(*config.group_id, assignment, metadata),
       commits_(config, coordinator_, assignment, tasks_, random.split("commits"), bug),
-      positions_(config, coordinator_, assignment, tasks_, random.split("positions"), bug),
+      positions_(config, coordinator_, metadata, assignment, tasks_, random.split("positions"),
+                 bug),
       tasks_(owner) {
     const GroupContext context{.config = config_,
                                .coordinator = coordinator_,

@@ -23,12 +23,19 @@ void PartitionState::set_position(const sim::Incarnation& incarnation, Offset po
     position_ = position;
     position_epoch_ = epoch;
     state_ = FetchState::kFetching;
-    // A committed offset may belong to a log that was truncated since.
-    const bool in_doubt = reason == PositionReason::kCommitted && epoch && leader_.epoch;
-    if (in_doubt) state_ = FetchState::kAwaitValidation;
     version_ += 1;
     fetched_.reset();
     preferred_.reset();
+}
+
+void PartitionState::resume_at(const sim::Incarnation& incarnation, const OffsetAndMetadata& stored,
+                               PositionReason reason, Metadata& metadata) {
+    set_position(incarnation, stored.offset, stored.leader_epoch, reason);
+    if (reason == PositionReason::kCommitted) committed_metadata_ = stored.metadata;
+    if (!stored.leader_epoch) return;
+    if (metadata.learn_epoch(partition_, *stored.leader_epoch))
+        on_leader(*metadata.leader(partition_));
+    if (leader_.epoch) state_ = FetchState::kAwaitValidation;
 }
 
 void PartitionState::request_reset(const config::AutoOffsetReset& to) {

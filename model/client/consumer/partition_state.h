@@ -57,6 +57,12 @@ public:
 
     void set_position(const sim::Incarnation& incarnation, Offset position,
                       std::optional<LeaderEpoch> epoch, PositionReason reason);
+    /// Sets a position that was stored earlier. If it has a leader epoch, it is validated first,
+    /// and not by a leader of a lower epoch (KIP-320).
+    /// Source: Kafka, ConsumerUtils.refreshCommittedOffsets and KafkaConsumer.seek.
+    void resume_at(const sim::Incarnation& incarnation, const OffsetAndMetadata& stored,
+                   PositionReason reason, Metadata& metadata);
+    const std::string& committed_metadata() const { return committed_metadata_; }
     /// Requires: `to` is not kNone.
     void request_reset(const config::AutoOffsetReset& to);
     /// Sets the leader from the metadata. If it changed, the position has to be validated, provided
@@ -107,6 +113,7 @@ private:
     FetchState state_ = FetchState::kInitializing;
     std::optional<Offset> position_;
     std::optional<LeaderEpoch> position_epoch_;
+    std::string committed_metadata_;  // Of the committed offset at which the position began.
     config::AutoOffsetReset reset_to_ = config::AutoOffsetReset::kLatest;
     PartitionLeader leader_;
     std::uint64_t version_;

@@ -18,7 +18,7 @@ struct Features {
     bool pipeline = false;
     bool compaction = false;
     bool retention = false;
-    bool unsafe_clients = false;  // Producers without acks=all, idempotence or retries.
+    bool unsafe_clients = false;  // No acks=all, idempotence, retries, or epoch in commits.
     bool unsafe_cluster = false;  // Two replicas, min.insync.replicas=1, unclean elections ...
     bool old_protocols = false;   // Defaults and features of older releases.
     bool bad_disks = false;       // Disks that fail, lie or rot.

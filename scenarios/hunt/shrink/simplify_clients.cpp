@@ -50,6 +50,9 @@ constexpr void (*kConsumerChanges[])(ConsumerPlan& consumer) = {
         consumer.membership->processing = sim::Duration::zero();
         consumer.membership->concurrent = false;
     },
+    [](ConsumerPlan& consumer) {
+        if (consumer.membership) consumer.membership->commit_leader_epoch = true;
+    },
 };
 constexpr void (*kPipelineChanges[])(PipelinePlan& pipeline) = {
     [](PipelinePlan& pipeline) {
@@ -63,6 +66,7 @@ constexpr void (*kPipelineChanges[])(PipelinePlan& pipeline) = {
     },
     [](PipelinePlan& pipeline) { pipeline.abort_ratio = sim::Chance::never(); },
     [](PipelinePlan& pipeline) { pipeline.processing = sim::Duration::zero(); },
+    [](PipelinePlan& pipeline) { pipeline.commit_leader_epoch = true; },
 };
 
 template <auto clients, class Changes>

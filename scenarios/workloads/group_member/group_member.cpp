@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scenarios/workloads/group_member/record_offsets.h"
 #include "scenarios/workloads/record_facts.h"
 #include "sim/sync/task_group.h"
 
@@ -17,16 +18,6 @@ constexpr sim::Duration kPauseAfterError = 100_ms;
 
 /// The time between the last record and the commit, in which a fault can occur.
 constexpr sim::Duration kBeforeCommit = 1_us;
-
-/// Returns the offsets after these records.
-model::client::Offsets ends_of(const std::vector<model::client::PartitionRecords>& records) {
-    model::client::Offsets ends;
-    for (const model::client::PartitionRecords& some : records) {
-        ends.insert_or_assign(some.partition, model::client::OffsetAndMetadata{
-                                                  .offset = next(some.records.back().offset)});
-    }
-    return ends;
-}
 
 }  // namespace
 
@@ -85,7 +76,11 @@ void GroupMember::deliver(const sim::Incarnation& incarnation, const Records& re
 /// Returns false if the records must not be processed. A commit without a response is repeated:
 /// only a success guarantees that no other member gets the records, too.
 bool GroupMember::commit_first(sim::Fiber& fiber, const Records& records) {
-    const model::client::Offsets ends = ends_of(records);
+    const RecordOffsets offsets(membership_.commit_leader_epoch);
+    model::client::Offsets ends;
+    for (const model::client::PartitionRecords& some : records) {
+        ends.insert_or_assign(some.partition, offsets.after(some.records.back()));
+    }
     for (;;) {
         const auto committed = consumer_.commit_sync(fiber, ends);
         if (committed) return true;
@@ -99,10 +94,11 @@ bool GroupMember::commit_first(sim::Fiber& fiber, const Records& records) {
 }
 
 void GroupMember::read_again(const Records& records) {
+    const RecordOffsets offsets(membership_.commit_leader_epoch);
     const Partitions assigned = consumer_.assignment();
     for (const model::client::PartitionRecords& some : records) {
         if (std::ranges::find(assigned, some.partition) == assigned.end()) continue;
-        consumer_.seek(some.partition, some.records.front().offset);
+        consumer_.seek(some.partition, offsets.at(some.records.front()));
     }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/workloads/group_member/record_offsets.h"
 #include "scenarios/workloads/record_facts.h"
 
 namespace assize::scenarios {
@@ -17,10 +18,12 @@ bool is_among(const std::vector<model::TopicPartition>& partitions,
 }  // namespace
 
 void RecordProcessor::add(const model::client::PartitionRecords& records) {
+    const RecordOffsets offsets(plan_.commit_leader_epoch);
     for (const model::wire::Record& record : records.records) {
         waiting_.push_back({.partition = records.partition,
                             .offset = record.offset,
-                            .value = std::string(identity(record))});
+                            .value = std::string(identity(record)),
+                            .after = offsets.after(record)});
     }
     changed_.notify_all();
 }
@@ -43,8 +46,7 @@ void RecordProcessor::process_next(sim::Fiber& fiber) {
     const sim::Duration time = plan_.processing + slowed_by_;
     if (time > sim::Duration::zero()) fiber.sleep(time);
     emit_processed(fiber.incarnation(), plan_.group, record.partition, record.offset, record.value);
-    processed_.insert_or_assign(record.partition,
-                                model::client::OffsetAndMetadata{.offset = next(record.offset)});
+    processed_.insert_or_assign(record.partition, record.after);
     current_.reset();
     changed_.notify_all();
 }

@@ -43,6 +43,7 @@ private:
         model::TopicPartition partition;
         model::Offset offset;
         std::string value;
+        model::client::OffsetAndMetadata after;  // The offset to commit.
     };
 
     void process_next(sim::Fiber& fiber);

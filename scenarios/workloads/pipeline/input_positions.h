@@ -1,11 +1,11 @@
 #pragma once
 
-#include <map>
 #include <vector>
 
 #include "model/client/consumer/record.h"
 #include "model/client/offsets.h"
 #include "model/types.h"
+#include "scenarios/workloads/group_member/record_offsets.h"
 
 namespace assize::scenarios {
 
@@ -13,23 +13,25 @@ namespace assize::scenarios {
 /// commits, and those to return to if that is aborted.
 class InputPositions {
 public:
+    explicit InputPositions(RecordOffsets offsets) : offsets_(offsets) {}
+
     /// Called with polled records before they are transformed.
     void on_polled(const std::vector<model::client::PartitionRecords>& records) {
         for (const model::client::PartitionRecords& some : records) {
-            begin_.try_emplace(some.partition, some.records.front().offset);
+            begin_.try_emplace(some.partition, offsets_.at(some.records.front()));
         }
     }
-    void on_transformed(const model::TopicPartition& partition, model::Offset offset) {
-        done_.insert_or_assign(partition, model::client::OffsetAndMetadata{.offset = next(offset)});
+    void on_transformed(const model::TopicPartition& partition, const model::wire::Record& record) {
+        done_.insert_or_assign(partition, offsets_.after(record));
     }
 
     /// Returns the offsets to commit with the open transaction.
     const model::client::Offsets& done() const { return done_; }
     /// Returns the offsets to return to after an abort.
-    const std::map<model::TopicPartition, model::Offset>& begin() const { return begin_; }
+    const model::client::Offsets& begin() const { return begin_; }
 
     void commit() {
-        for (const auto& [partition, end] : done_) begin_.insert_or_assign(partition, end.offset);
+        for (const auto& [partition, end] : done_) begin_.insert_or_assign(partition, end);
         done_.clear();
     }
     void abort() { done_.clear(); }
@@ -41,7 +43,8 @@ public:
     }
 
 private:
-    std::map<model::TopicPartition, model::Offset> begin_;
+    RecordOffsets offsets_;
+    model::client::Offsets begin_;
     model::client::Offsets done_;
 };
 

@@ -27,6 +27,7 @@ PipelineWorker::PipelineWorker(sim::Fiber& fiber, const Setup& setup, Lasting la
     : plan_(setup.plan),
       lasting_(lasting),
       restorer_(setup.bootstrap, setup.plan.to),
+      inputs_(RecordOffsets(setup.plan.commit_leader_epoch)),
       writer_(fiber, setup.bootstrap, setup.producer),
       consumer_(fiber, setup.bootstrap, setup.consumer, setup.bug) {}
 
@@ -54,7 +55,7 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
     const bool ends_transaction = polled->empty() || !to_restore.empty();
     const bool committed = !ends_transaction || end_transaction(fiber);
     // The restorer would wait for an open transaction of this worker.
-    if (!to_restore.empty()) restorer_.restore(fiber, to_restore, keys_);
+    if (!to_restore.empty()) restore(fiber, to_restore);
     if (committed && transform_all(fiber, *polled)) note_progress(fiber);
 }
 
@@ -77,6 +78,14 @@ PipelineWorker::Partitions PipelineWorker::take_partitions_to_restore(sim::Fiber
         return true;
     });
     return ready;
+}
+
+void PipelineWorker::restore(sim::Fiber& fiber, const Partitions& partitions) {
+    if (!plan_.commit_leader_epoch) output_epochs_ = OutputEpochs();
+    for (const model::TopicPartition& each : partitions) {
+        output_epochs_.raise(consumer_.committed_metadata(each));
+    }
+    restorer_.restore(fiber, partitions, keys_, output_epochs_);
 }
 
 // --- Transactions.
@@ -103,7 +112,7 @@ bool PipelineWorker::transform(sim::Fiber& fiber, const model::TopicPartition& p
         settle(fiber, writer_.abort(fiber));
         return false;
     }
-    inputs_.on_transformed(partition, record.offset);
+    inputs_.on_transformed(partition, record);
     transformed_ += 1;
     return transformed_ < plan_.records_per_transaction || end_transaction(fiber);
 }
@@ -144,12 +153,26 @@ bool PipelineWorker::end_transaction(sim::Fiber& fiber) {
 
 Ending PipelineWorker::commit(sim::Fiber& fiber) {
     if (plan_.offsets == PipelineOffsets::kInTransaction) {
-        writer_.add_offsets(fiber, inputs_.done(),
+        writer_.add_offsets(fiber, offsets_to_commit(fiber),
                             plan_.group_metadata
                                 ? consumer_.group_metadata()
                                 : model::client::GroupMetadata{.group_id = plan_.group});
     }
     return writer_.commit(fiber);
+}
+
+model::client::Offsets PipelineWorker::offsets_to_commit(sim::Fiber& fiber) {
+    if (!plan_.commit_leader_epoch) return inputs_.done();
+    // Only then does the producer know the leaders that have the outputs. Kafka Streams also
+    // flushes before it sends offsets.
+    writer_.producer().flush(fiber);
+    if (const auto* leaders = writer_.producer().leaders_of(plan_.to)) {
+        for (std::size_t i = 0; i < leaders->size(); ++i)
+            output_epochs_.raise(i, (*leaders)[i].epoch);
+    }
+    model::client::Offsets offsets = inputs_.done();
+    for (auto& [partition, offset] : offsets) offset.metadata = output_epochs_.to_text();
+    return offsets;
 }
 
 /// Keeps the changes of the transaction, or discards them.
@@ -162,7 +185,9 @@ void PipelineWorker::settle(sim::Fiber& fiber, Ending ending) {
         inputs_.abort();
         return read_again();
     }
-    const model::client::Offsets offsets = inputs_.done();
+    const model::client::Offsets offsets = plan_.offsets == PipelineOffsets::kByConsumer
+                                               ? offsets_to_commit(fiber)
+                                               : model::client::Offsets();
     keys_.commit();
     inputs_.commit();
     if (plan_.offsets == PipelineOffsets::kInTransaction) return;

@@ -13,6 +13,7 @@
 #include "scenarios/workloads/group_member/restarting_member.h"
 #include "scenarios/workloads/pipeline/folded_keys.h"
 #include "scenarios/workloads/pipeline/input_positions.h"
+#include "scenarios/workloads/pipeline/output_epochs.h"
 #include "scenarios/workloads/pipeline/state_restorer.h"
 #include "scenarios/workloads/producer/chosen_aborts.h"
 #include "scenarios/workloads/producer/send_journal.h"
@@ -62,6 +63,7 @@ private:
     void poll(sim::Fiber& fiber);
     void deliver(const sim::Incarnation& incarnation, const Records& records);
     Partitions take_partitions_to_restore(sim::Fiber& fiber);
+    void restore(sim::Fiber& fiber, const Partitions& partitions);
     bool transform_all(sim::Fiber& fiber, const Records& records);
     bool transform(sim::Fiber& fiber, const model::TopicPartition& partition,
                    const model::wire::Record& record);
@@ -69,6 +71,7 @@ private:
               const model::wire::Record& record);
     bool end_transaction(sim::Fiber& fiber);
     TransactionalWriter::Ending commit(sim::Fiber& fiber);
+    model::client::Offsets offsets_to_commit(sim::Fiber& fiber);
     void settle(sim::Fiber& fiber, TransactionalWriter::Ending ending);
     void read_again();
     void forget(const Partitions& partitions);
@@ -79,6 +82,7 @@ private:
     const StateRestorer restorer_;
     FoldedKeys keys_;
     InputPositions inputs_;
+    OutputEpochs output_epochs_;
     Partitions to_restore_;         // Assigned partitions without restored states.
     std::int32_t transformed_ = 0;  // Records in the open transaction.
     std::int32_t aborted_ = 0;      // Transactions since the last one that was committed.

@@ -13,17 +13,20 @@ using namespace sim::literals;
 namespace {
 
 constexpr sim::Duration kPauseBeforeRetry = 100_ms;
+/// The epochs of a topic that was created again may never reach those of a checkpoint.
+constexpr sim::Duration kWaitForEpochs = 30_s;
 
 std::optional<StateRestorer::Ends> ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin,
-                                                const std::string& topic) {
+                                                const std::string& topic, OutputEpochs& epochs) {
     const auto described = admin.describe_topic(fiber, topic);
     if (!described) return std::nullopt;
     StateRestorer::Ends ends;
     for (std::size_t i = 0; i < described->size(); ++i) {
         const model::TopicPartition partition{topic, static_cast<std::int32_t>(i)};
-        const auto end = admin.end_offset(fiber, partition);
+        const auto end = admin.end_with_epoch(fiber, partition);
         if (!end) return std::nullopt;
-        if (*end > model::Offset(0)) ends.emplace(partition, *end);
+        epochs.raise(i, end->leader_epoch);
+        if (end->offset > model::Offset(0)) ends.emplace(partition, end->offset);
     }
     return ends;
 }
@@ -38,8 +41,8 @@ void drop_reached(sim::Fiber& fiber, model::client::Consumer& consumer, StateRes
 }  // namespace
 
 void StateRestorer::restore(sim::Fiber& fiber, const std::vector<model::TopicPartition>& inputs,
-                            FoldedKeys& keys) const {
-    Ends ends = high_watermarks(fiber);
+                            FoldedKeys& keys, OutputEpochs& epochs) const {
+    Ends ends = high_watermarks(fiber, epochs);
     if (ends.empty()) return;
     model::config::ConsumerConfig config;
     config.isolation_level = model::config::IsolationLevel::kReadCommitted;
@@ -66,13 +69,19 @@ void StateRestorer::restore(sim::Fiber& fiber, const std::vector<model::TopicPar
 }
 
 /// Returns the high watermarks of the partitions that are not empty.
-StateRestorer::Ends StateRestorer::high_watermarks(sim::Fiber& fiber) const {
+StateRestorer::Ends StateRestorer::high_watermarks(sim::Fiber& fiber, OutputEpochs& epochs) const {
     model::config::AdminConfig config;
     config.request_timeout = 5_s;
     config.default_api_timeout = 15_s;
     model::client::Admin admin(fiber, bootstrap_, config);
+    const sim::MonotonicInstant waits_until = fiber.now() + kWaitForEpochs;
     for (;;) {
-        if (const auto ends = ask_for_ends(fiber, admin, topic_)) return *ends;
+        OutputEpochs answered;
+        const auto ends = ask_for_ends(fiber, admin, topic_, answered);
+        if (ends && (answered.covers(epochs) || fiber.now() >= waits_until)) {
+            epochs = std::move(answered);
+            return *ends;
+        }
         fiber.sleep(kPauseBeforeRetry);
     }
 }

@@ -8,6 +8,7 @@
 #include "model/client/consumer.h"
 #include "model/types.h"
 #include "scenarios/workloads/pipeline/folded_keys.h"
+#include "scenarios/workloads/pipeline/output_epochs.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
 
@@ -27,12 +28,14 @@ public:
     StateRestorer(std::vector<sim::Address> bootstrap, std::string topic)
         : bootstrap_(std::move(bootstrap)), topic_(std::move(topic)) {}
 
-    /// Restores the states of the keys in these input partitions.
+    /// Restores the states of the keys in these input partitions. `epochs` has the checkpoints
+    /// of their last owners: end offsets of older leaders are not accepted. Afterwards it has the
+    /// epochs of the leaders that answered.
     void restore(sim::Fiber& fiber, const std::vector<model::TopicPartition>& inputs,
-                 FoldedKeys& keys) const;
+                 FoldedKeys& keys, OutputEpochs& epochs) const;
 
 private:
-    Ends high_watermarks(sim::Fiber& fiber) const;
+    Ends high_watermarks(sim::Fiber& fiber, OutputEpochs& epochs) const;
 
     const std::vector<sim::Address> bootstrap_;
     const std::string topic_;

@@ -239,6 +239,7 @@ MembershipPlan membership() {
         .group = "billing",
         .commits = pick<Commits>(
             {Commits::kBefore, Commits::kAfter, Commits::kAsync, Commits::kAuto, Commits::kNone}),
+        .commit_leader_epoch = flag(),
         .processing = duration(Duration::seconds(9)),
         .concurrent = flag()};
     if (flag()) membership.pattern = pick<std::string>({"orders|other.*", "[\"a-z\\\\.]+"});
@@ -275,6 +276,7 @@ PipelinePlan pipeline() {
                           .records_per_transaction = static_cast<std::int32_t>(number(1, 100)),
                           .abort_ratio = chance(999'999),
                           .group_metadata = flag(),
+                          .commit_leader_epoch = flag(),
                           .processing = duration(Duration::seconds(9)),
                           .consumer_config = {{"isolation.level", "read_committed"},
                                               {"auto.offset.reset", "earliest"}},

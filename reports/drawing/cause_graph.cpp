@@ -154,7 +154,7 @@ std::string dot_label(const std::vector<std::string>& paragraphs, std::int32_t w
 
 std::optional<CauseGraph> make_cause_graph(const EventLog& log, const checkers::Verdict& verdict) {
     const checkers::PropertyVerdict* property = shown_property(verdict);
-    if (!property || property->status != checkers::Status::kViolated) return std::nullopt;
+    if (!property || !property->has_violation()) return std::nullopt;
     std::map<std::size_t, std::string> witness;  // Step and role, by place in the log.
     int number = 0;
     for (const checkers::WitnessStep& step : property->witness) {

@@ -31,6 +31,7 @@ function statusText(run, property) {
 function whatCameOut(property, goTo) {
   const parts = [];
   if (property.summary) parts.push(element("div", {}, property.summary));
+  parts.push(...property.caveats.map((label) => element("div", {}, element("b", {}, label))));
   if (property.expected) {
     parts.push(element("div", {class: "quiet"}, `expected: ${property.expected}`),
                element("div", {class: "quiet"}, `observed: ${property.observed}`));

@@ -7,6 +7,7 @@
 #include "reports/html/lane_data.h"
 #include "reports/html/slice.h"
 #include "reports/json/verdict_json.h"
+#include "reports/terminal/caveat_text.h"
 #include "reports/terminal/headline.h"
 #include "reports/trace/replica_state.h"
 
@@ -65,11 +66,19 @@ Json properties_of(const checkers::Verdict& verdict) {
         }
         Json exposure = Json::array();
         for (const auto& [name, count] : each.exposure) exposure.push_back({name, count});
+        Json caveats = Json::array();
+        for (const checkers::CaveatInfo* one : each.caveats) caveats.push_back(caveat_label(*one));
+        Json cause = Json::array();
+        for (const CaveatLine& line : caveat_lines(each))
+            cause.push_back(Json::array({line.name, line.text}));
         const checkers::PropertyRow* row = checkers::find_property(each.name);
         all.push_back({{"name", each.name},
                        {"meaning", row ? row->meaning : ""},
                        {"promised", each.promise == checkers::Promise::kPromised},
                        {"reason", each.reason},
+                       {"caveat", each.caveat ? caveat_label(*each.caveat) : ""},
+                       {"caveats", caveats},
+                       {"cause", cause},
                        {"status", checkers::to_string(each.status)},
                        {"summary", each.summary},
                        {"expected", each.expected},

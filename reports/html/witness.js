@@ -32,7 +32,9 @@ function addToWitness(part) {
 
 function propertyInWords(about) {
   const rows = [["guarantee", element("code", {}, about.name)]];
-  rows.push([about.promised ? "promised" : "not promised", about.reason]);
+  if (about.caveat) rows.push(["caveat", element("b", {}, about.caveat)], ...about.cause);
+  const promise = about.promised ? "promised" : "not promised";
+  rows.push([about.caveat ? "in this run" : promise, about.reason]);
   if (about.expected) rows.push(["expected", about.expected], ["observed", about.observed]);
   if (about.cases > 1) rows.push(["cases", `${grouped(about.cases)}; this is the first`]);
   return element("dl", {class: "facts"}, rows.filter(([, text]) => text).flatMap(([name, text]) =>

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "reports/json/json_members.h"
@@ -49,6 +50,39 @@ void witness_members(JsonMembers& json, std::vector<checkers::WitnessStep>& witn
     for (std::size_t i = 0; i < events.size(); ++i) witness.push_back({events[i], roles[i]});
 }
 
+using Catalogue = std::vector<const checkers::CaveatInfo*>;
+
+// A caveat is written as its id.
+void transfer_caveat(JsonMembers json, const checkers::CaveatInfo*& caveat,
+                     const Catalogue& catalogue) {
+    std::string id(caveat ? caveat->id : "");
+    json.transfer(id);
+    if (!json.is_reading() || id.empty()) return;
+    const auto found = std::ranges::find(catalogue, id, &checkers::CaveatInfo::id);
+    if (found == catalogue.end()) json.reject("a caveat of this version of Assize");
+    caveat = *found;
+}
+
+void caveat_members(JsonMembers json, checkers::PropertyVerdict& property,
+                    const Catalogue& catalogue) {
+    std::vector<std::string> ids(property.caveats.size());
+    json.optional("caveats", ids);
+    if (ids.empty()) return;
+    property.caveats.resize(ids.size());
+    for (std::size_t i = 0; i < ids.size(); ++i) {
+        JsonMembers element = json.member("caveats").element(i);
+        transfer_caveat(element, property.caveats[i], catalogue);
+        if (!property.caveats[i]) element.reject("the id of a caveat");
+    }
+    transfer_caveat(json.member("caveat"), property.caveat, catalogue);
+    using enum checkers::CaveatChoice;
+    bool is_allowed = property.choice == kAllowed;
+    bool is_denied = property.choice == kDenied;
+    json.required("allowed", is_allowed);
+    json.required("denied", is_denied);
+    property.choice = is_denied ? kDenied : is_allowed ? kAllowed : kNone;
+}
+
 }  // namespace
 
 // --- The members of verdict.json, in its order. JsonMembers finds these functions by
@@ -79,6 +113,8 @@ static void members(JsonMembers& json, checkers::Expectation& expectation) {
     json.required("property", expectation.property);
     status_member(json, "expected", expectation.expected);
     json.required("met", expectation.met);
+    if (json.is_reading() || !expectation.caveat.empty())
+        json.optional("caveat", expectation.caveat);
 }
 
 static void members(JsonMembers& json, checkers::GroupCause& cause) {
@@ -220,6 +256,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     run.determinism = is_checked ? Determinism::kChecked : Determinism::kNotChecked;
     json.optional("expectations", run.verdict.expectations);
     json.required("properties", run.verdict.properties);
+    json.optional("has_unscoped_caveat", run.verdict.has_unscoped_caveat);
     json.optional("account", run.verdict.run_impact);
     json.optional("advice", run.verdict.advice);
     json.optional("groups", run.verdict.groups);
@@ -233,13 +270,20 @@ static void members(JsonMembers& json, RunSummary& run) {
     if (json.is_reading() || run.stopped_early) json.optional("stopped_early", run.stopped_early);
 }
 
+static void transfer_run(JsonMembers json, RunSummary& run, const Catalogue& catalogue) {
+    json.transfer(run);
+    for (std::size_t i = 0; i < run.verdict.properties.size(); ++i) {
+        caveat_members(json.member("properties").element(i), run.verdict.properties[i], catalogue);
+    }
+}
+
 std::string hash_text(std::uint64_t hash) {
     return fmt::format("{:016x}", hash);
 }
 
 nlohmann::ordered_json verdict_document(RunSummary run) {
     nlohmann::ordered_json json;
-    JsonMembers(json, JsonMembers::Direction::kWrite).transfer(run);
+    transfer_run({json, JsonMembers::Direction::kWrite}, run, {});
     return json;
 }
 
@@ -249,11 +293,12 @@ std::string to_verdict_json(const RunSummary& run) {
 }
 
 tl::expected<RunSummary, std::string> read_verdict_json(std::string_view text,
-                                                        std::string_view name) {
+                                                        std::string_view name,
+                                                        const Catalogue& catalogue) {
     try {
         nlohmann::ordered_json json = nlohmann::ordered_json::parse(text);
         RunSummary run;
-        JsonMembers(json, JsonMembers::Direction::kRead).transfer(run);
+        transfer_run({json, JsonMembers::Direction::kRead}, run, catalogue);
         return run;
     } catch (const BadJsonMember& bad) {
         return tl::unexpected(fmt::format("{}: {}", name, bad.what()));

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
+#include <vector>
 
 #include "reports/trace/run_summary.h"
 
@@ -21,8 +22,10 @@ nlohmann::ordered_json verdict_document(RunSummary run);
 
 /// What to_verdict_json() wrote; members that only it writes may be missing.
 /// Fails: with a sentence that names the member that makes no sense and what it may be, or the
-/// place where the text is no JSON; `name` is what the file is called.
-tl::expected<RunSummary, std::string> read_verdict_json(std::string_view text,
-                                                        std::string_view name);
+/// place where the text is no JSON; `name` is what the file is called. Ids of caveats are looked up
+/// in `catalogue`.
+tl::expected<RunSummary, std::string> read_verdict_json(
+    std::string_view text, std::string_view name,
+    const std::vector<const checkers::CaveatInfo*>& catalogue = {});
 
 }  // namespace assize::reports

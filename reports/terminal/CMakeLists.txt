@@ -3,6 +3,7 @@ assize_sources(
   reports
   HEADERS
   summary_text.h
+  caveat_text.h
   headline.h
   run_impact_text.h
   terminal.h
@@ -10,6 +11,7 @@ assize_sources(
   witness_lines.h
   SOURCES
   summary_text.cpp
+  caveat_text.cpp
   headline.cpp
   run_impact_text.cpp
   terminal.cpp

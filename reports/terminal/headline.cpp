@@ -7,6 +7,7 @@
 #include <cctype>
 #include <utility>
 
+#include "reports/terminal/caveat_text.h"
 #include "reports/trace/timeline.h"
 
 namespace assize::reports {
@@ -67,9 +68,25 @@ std::string in_capitals(const ImpactTotal& impact) {
     return fmt::format("{} {}", label_of_impact(impact), amount_of(impact));
 }
 
+// The user's choice about a violation: ", as expected", ", allowed", ", denied", or nothing.
+std::string_view choice_in_words(const Lead& lead, const Verdict& verdict) {
+    const checkers::CaveatInfo* caveat = lead.property ? lead.property->caveat : nullptr;
+    if (caveat && lead.property->choice == checkers::CaveatChoice::kDenied) return ", denied";
+    if (lead.expectation && lead.expectation->met) return ", as expected";
+    if (!caveat || lead.property->choice == checkers::CaveatChoice::kNone) return "";
+    const bool is_expected =
+        std::ranges::count(verdict.expectations, caveat->id, &Expectation::caveat) > 0;
+    return is_expected ? ", as expected" : ", allowed";
+}
+
 // --- A headline for each kind of lead.
 
 Headline not_as_expected(const Lead& lead) {
+    if (!lead.expectation->caveat.empty()) {
+        return {Tone::kBad, "NOT AS EXPECTED", nullptr,
+                fmt::format("the scenario expects a violation caused by {}, and the run has none",
+                            lead.expectation->caveat)};
+    }
     if (!lead.property) {
         return {Tone::kBad, "NOT AS EXPECTED", nullptr,
                 fmt::format("the scenario expects something of {}, which nobody judged",
@@ -82,25 +99,25 @@ Headline not_as_expected(const Lead& lead) {
 }
 
 // With the number of records that were affected, if there is one.
-Headline violated(const Lead& lead) {
-    const bool is_expected = lead.expectation && lead.expectation->met;
-    std::string label = "VIOLATED";
-    if (is_expected) label += ", as expected";
+Headline violated(const Lead& lead, const Verdict& verdict) {
+    const bool is_open = lead.property->status == Status::kUndecided;
+    std::string label = is_open ? "UNDECIDED" : "VIOLATED";
+    label += choice_in_words(lead, verdict);
     if (!is_promised(*lead.property)) label += ", not promised";
-    Headline headline{Tone::kBad, std::move(label), lead.property, lead.property->summary};
+    Headline headline{is_open ? Tone::kUnsure : Tone::kBad, std::move(label), lead.property,
+                      lead.property->summary};
     if (!lead.impact) return headline;
     headline.sentence = in_capitals(*lead.impact);
     headline.detail = lead.property->summary;
     return headline;
 }
 
-Headline affected(const Lead& lead) {
+Headline affected(const Lead& lead, const Verdict& verdict) {
     const ImpactTotal& impact = *lead.impact;
-    const bool is_expected = lead.expectation && lead.expectation->met;
     return {.tone = Tone::kUnsure,
             .label = label_of_impact(impact),
             .about = lead.property,
-            .sentence = amount_of(impact) + (is_expected ? ", as expected" : ""),
+            .sentence = amount_of(impact).append(choice_in_words(lead, verdict)),
             .detail = lead.property ? lead.property->summary : impact.sentence,
             .has_impact = true};
 }
@@ -121,18 +138,18 @@ Headline held(const Verdict& verdict) {
 Headline headline_for(const Lead& lead, const Verdict& verdict) {
     switch (lead.kind) {
         case Lead::Kind::kBroken:
-        case Lead::Kind::kExpected: return violated(lead);
+        case Lead::Kind::kExpected: return violated(lead, verdict);
         case Lead::Kind::kNotAsExpected: return not_as_expected(lead);
         case Lead::Kind::kRecords:
-        case Lead::Kind::kImpact: return affected(lead);
+        case Lead::Kind::kImpact: return affected(lead, verdict);
         case Lead::Kind::kUndecided: return undecided(lead);
         case Lead::Kind::kNothing: break;
     }
     return held(verdict);
 }
 
-// Impacts that are worse than the one that leads, those that no number of the summary shows, and
-// the reason for an exit code that the headline does not give.
+// Impacts that are worse than the one that leads, those that no number of the summary shows, other
+// known causes of violations, and the reason for an exit code that the headline does not give.
 std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
     std::vector<std::string> also;
     for (const ImpactTotal& each : verdict.run_impact.impacts) {
@@ -143,10 +160,16 @@ std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
             &each == lead.impact || (lead.property && each.property == lead.property->name);
         if (!is_told && (is_worse || is_counted_nowhere)) also.push_back(in_capitals(each));
     }
+    std::vector<const checkers::CaveatInfo*> caveats = verdict.caveats();
+    std::ranges::stable_sort(caveats, is_more_urgent);
+    for (const checkers::CaveatInfo* each : caveats) {
+        if (!lead.property || each != lead.property->caveat) also.push_back(caveat_label(*each));
+    }
     const bool is_undecided = verdict.result == checkers::Result::kUndecided;
     if (!is_undecided || lead.kind == Lead::Kind::kUndecided) return also;
     for (const PropertyVerdict& each : verdict.properties) {
-        if (each.status != Status::kUndecided || !is_promised(each)) continue;
+        if (each.status != Status::kUndecided || !is_promised(each) || verdict.is_accepted(each))
+            continue;
         also.push_back("UNDECIDED " + each.summary);
         break;
     }

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "reports/terminal/caveat_text.h"
 #include "reports/terminal/headline.h"
 #include "reports/terminal/run_impact_text.h"
 #include "reports/terminal/summary_text.h"
@@ -101,13 +102,20 @@ private:
         if (!headline_.also.empty()) {
             wrapper_.phrases(padded("also", kIndent.size()), headline_.also, ", ", kIndent.size());
         }
+        if (!headline_.about) return;
+        for (const CaveatLine& line : caveat_lines(*headline_.about)) {
+            wrapper_.text(padded(line.name, kFootMargin), line.text);
+        }
     }
 
-    // The reason why it was not promised, then the first case.
+    // Its known cause, or the reason why it was not promised; then the first case.
     void write_explanation() {
         const checkers::PropertyVerdict* about = headline_.about;
         const bool is_promised = !about || about->promise == checkers::Promise::kPromised;
-        if (!is_promised && !about->reason.empty()) {
+        if (about && about->caveat) {
+            wrapper_.phrases(kIndent, {caveat_label(*about->caveat), about->reason}, ": ",
+                             kIndent.size());
+        } else if (!is_promised && !about->reason.empty()) {
             wrapper_.text(std::string(kIndent) + "not promised: ", about->reason);
         }
         const bool is_first = about && about->cases > 1;
@@ -134,7 +142,7 @@ private:
     }
 
     // The steps and the picture. Where the picture would have no room, each step takes one line;
-    // where that does not help, there is none.
+    // where that does not help, there is none. The steps are shortened for the page alone, too.
     void write_lead_witness() {
         const TextWrapper before = wrapper_;
         for (const StepLines lines : {StepLines::kAsItTakes, StepLines::kOneEach}) {
@@ -144,6 +152,9 @@ private:
         }
         wrapper_ = before;
         write_witness(StepLines::kAsItTakes);
+        if (wrapper_.lines().size() + lines_of([this] { write_foot(); }) < options_.lines) return;
+        wrapper_ = before;
+        write_witness(StepLines::kOneEach);
     }
 
     void write_witness(StepLines lines) {

@@ -132,8 +132,7 @@ void Assembly::add_row(const RowParts& row) {
                               .more = {}});
     const bool last_step = main.step && parts_.property &&
                            *main.step == static_cast<int>(parts_.property->witness.size());
-    timeline_.rows.back().violation =
-        last_step && parts_.property->status == checkers::Status::kViolated;
+    timeline_.rows.back().violation = last_step && parts_.property->has_violation();
     shown_[main.index - selection_.begin] = true;
     for (const sim::EventId id : row.folded) show(*log.find(id));
     for (const Shown* part : row.parts) {

@@ -6,6 +6,7 @@
 
 #include "scenarios/cli/options/seed.h"
 #include "scenarios/cli/output/print_error.h"
+#include "scenarios/plan/caveat_names.h"
 
 namespace assize::scenarios {
 
@@ -14,8 +15,8 @@ namespace {
 bool has_work(const Plan& plan, const RunResult& result) {
     // A plan that was shrunk may break a promise without any record.
     const auto is_violated = [](const checkers::PropertyVerdict& each) {
-        return each.status == checkers::Status::kViolated &&
-               each.promise == checkers::Promise::kPromised;
+        return each.caveat || (each.status == checkers::Status::kViolated &&
+                               each.promise == checkers::Promise::kPromised);
     };
     if (std::ranges::any_of(result.verdict.properties, is_violated)) return true;
     return result.served || std::ranges::any_of(plan.producers, [](const ProducerPlan& each) {
@@ -38,6 +39,21 @@ void add_strict(CLI::App& parser, bool& strict) {
     parser.add_flag("--strict", strict,
                     "Exit code 1 also for harm that no promise covers: records that were lost, "
                     "torn, skipped, duplicated or reordered, and what is stuck");
+}
+
+void add_caveat_policy(CLI::App& parser, checkers::CaveatPolicy& policy) {
+    const auto add = [&](const char* name, checkers::CaveatPolicy::Ids& ids, const char* meaning) {
+        const auto insert = [&ids](const std::vector<std::string>& given) {
+            ids.insert(given.begin(), given.end());
+        };
+        parser.add_option_function<std::vector<std::string>>(name, insert, meaning)
+            ->type_name("ID[,ID]")
+            ->delimiter(',')
+            ->allow_extra_args(false)
+            ->check([](const std::string& id) { return check_caveat_id(id).value_or(""); });
+    };
+    add("--allow", policy.allowed, "Accept violations with this known cause: assize list caveats");
+    add("--deny", policy.denied, "Fail on violations with this known cause, even if it is allowed");
 }
 
 bool has_verdict(const Plan& plan, const RunResult& result) {

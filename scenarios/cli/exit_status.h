@@ -20,6 +20,8 @@ constexpr Strictness strictness_of(bool strict) {
 }
 /// Adds --strict to a command. Requires: `strict` outlives the parser.
 void add_strict(CLI::App& parser, bool& strict);
+/// Adds --allow and --deny to a command. Requires: `policy` outlives the parser.
+void add_caveat_policy(CLI::App& parser, checkers::CaveatPolicy& policy);
 
 /// Returns true if a run has a verdict.
 bool has_verdict(const Plan& plan, const RunResult& result);

@@ -33,10 +33,10 @@ sim::Result<Plan, LoadError> read_only_plan(const std::string& path) {
     return load_plan({.path = path});
 }
 
-Outcome run_once(const Plan& plan, Judged judged) {
+Outcome run_once(const Plan& plan, const AttemptLimits& limits) {
     const InterruptGuard interrupt_guard;
-    return run_in_worker(plan, {.limits = {.judged = judged},
-                                .interrupted = InterruptGuard::is_interrupt_requested});
+    return run_in_worker(plan,
+                         {.limits = limits, .interrupted = InterruptGuard::is_interrupt_requested});
 }
 
 /// Explains why there is no failure to work with.
@@ -44,6 +44,13 @@ LoadError no_failure(const std::string& path, const std::string& property, const
     if (InterruptGuard::is_interrupt_requested()) return {ExitCode::kInterrupted, "interrupted"};
     if (outcome.ending == Outcome::Ending::kNoVerdict) {
         return {ExitCode::kBadInput, fmt::format("{}: {}", path, outcome.why)};
+    }
+    if (outcome.failures.empty() && !outcome.caveats.empty()) {
+        return {
+            ExitCode::kNothingRan,
+            fmt::format("{}: its run breaks no promised guarantee; --strict or --deny {} includes "
+                        "violations with a known cause",
+                        path, outcome.caveats.front())};
     }
     if (outcome.failures.empty()) {
         return {ExitCode::kNothingRan,
@@ -64,15 +71,19 @@ std::string plan_path_of(const std::string& run_or_plan) {
 }
 
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
-                                                      const std::string& property, Judged judged) {
+                                                      const std::string& property,
+                                                      const AttemptLimits& limits) {
     const std::string path = plan_path_of(run_or_plan);
     auto plan = read_only_plan(path);
     if (!plan) return sim::Failure(plan.error());
-    Outcome outcome = run_once(*plan, judged);
+    Outcome outcome = run_once(*plan, limits);
     // A plan of a corpus expects the failure that it was kept for.
     std::stable_partition(
-        outcome.failures.begin(), outcome.failures.end(),
-        [&](const Failure& failure) { return plan->expect.contains(failure.property); });
+        outcome.failures.begin(), outcome.failures.end(), [&](const Failure& failure) {
+            return plan->expect.contains(failure.property) ||
+                   std::ranges::count(plan->expected_caveats, failure.caveat) > 0 ||
+                   limits.caveats.denied.contains(failure.caveat);
+        });
     const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
         return property.empty() || failure.property == property;
     });

@@ -26,6 +26,6 @@ std::string plan_path_of(const std::string& run_or_plan);
 /// such failure.
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
                                                       const std::string& property = {},
-                                                      Judged judged = Judged::kPromises);
+                                                      const AttemptLimits& limits = {});
 
 }  // namespace assize::scenarios

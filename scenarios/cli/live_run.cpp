@@ -52,7 +52,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     ProgressLine progress(common, fmt::format("running {}", plan.scenario));
     RunOptions run_options{.reproduce = options.reproduce,
                            .trace_file = options.trace_file,
-                           .external_clients = options.external_clients};
+                           .external_clients = options.external_clients,
+                           .caveats = options.caveats};
     if (options.external_clients) run_options.max_time = sim::Duration::max();
     run_options.observers.push_back([&](sim::Trace& trace) {
         return std::make_unique<reports::EventRecorder>(trace, live_run.log);

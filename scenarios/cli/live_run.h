@@ -24,6 +24,7 @@ struct LiveOptions {
     bool ends_itself =
         false;  // `external_clients` reacts to Ctrl-C and limits, and reports progress.
     Limits limits = {};
+    checkers::CaveatPolicy caveats = {};
 };
 
 /// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under

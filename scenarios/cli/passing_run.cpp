@@ -14,7 +14,7 @@ namespace {
 
 bool breaks(const checkers::Verdict& verdict, const std::string& property) {
     const checkers::PropertyVerdict* found = verdict.find(property);
-    return found && found->status == checkers::Status::kViolated;
+    return found && found->has_violation();
 }
 
 }  // namespace
@@ -22,7 +22,7 @@ bool breaks(const checkers::Verdict& verdict, const std::string& property) {
 sim::Result<ExaminedRun, LoadError> nearest_passing_run(const ExaminedRun& failed,
                                                         const CommonOptions& common) {
     const checkers::PropertyVerdict* leading = failed.summary.verdict.leading();
-    if (!leading || leading->status != checkers::Status::kViolated) {
+    if (!leading || !leading->has_violation()) {
         return sim::Failure(
             LoadError{ExitCode::kUsage,
                       fmt::format("{} has no failure to explain; name a second run", failed.path)});

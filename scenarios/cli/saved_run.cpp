@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "checkers/check.h"
 #include "reports/json/verdict_json.h"
 #include "reports/trace/trace_reader.h"
 #include "scenarios/os/input_file.h"
@@ -43,7 +44,7 @@ sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder) {
     const std::string verdict = (path / "verdict.json").string();
     const auto text = read_whole_file(verdict);
     if (!text) return sim::Failure(text.error());
-    auto summary = reports::read_verdict_json(*text, verdict);
+    auto summary = reports::read_verdict_json(*text, verdict, checkers::list_caveats());
     if (!summary) return sim::Failure(std::move(summary.error()));
     const fs::path trace = path / "trace.jsonl.zst";
     auto log = reports::read_trace(trace);

@@ -40,7 +40,7 @@ sim::Result<serve::Session, LoadError> load_session(const std::string& plan_path
 std::string violations_in(const checkers::Verdict& verdict) {
     std::vector<std::string_view> names;
     for (const checkers::PropertyVerdict& property : verdict.properties) {
-        if (property.status == checkers::Status::kViolated) names.push_back(property.name);
+        if (property.has_violation()) names.push_back(property.name);
     }
     return names.empty() ? "nothing" : fmt::format("{}", fmt::join(names, ", "));
 }
@@ -87,7 +87,7 @@ LoadError needs_standalone_plan(const std::string& plan_path) {
 }
 
 sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::string& plan_path,
-                                               const std::string& as_plan, const Limits& limits,
+                                               const std::string& as_plan, LiveOptions options,
                                                const CommonOptions& common) {
     if (std::error_code ignored; std::filesystem::equivalent(plan_path, as_plan, ignored)) {
         return sim::Failure(
@@ -100,9 +100,8 @@ sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::stri
     if (!served) return sim::Failure(LoadError{ExitCode::kBadInput, served.error()});
     serve::Recording recording(*session);
     serve::RealClients clients(session->header, recording);
-    const std::string reproduce = "assize replay " + for_shell(plan_path);
-    LiveRun again = run_live(
-        *served, {.reproduce = reproduce, .external_clients = &clients, .limits = limits}, common);
+    options.external_clients = &clients;
+    LiveRun again = run_live(*served, options, common);
     if (!session->is_whole()) again.result.notes.emplace_back("the recording has no end");
     if (as_plan.empty() || again.result.stopped_early || !has_verdict(plan, again.result))
         return again;

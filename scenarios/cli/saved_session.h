@@ -17,7 +17,7 @@ LoadError needs_standalone_plan(const std::string& plan_path);
 /// needs no session to that file, and prints whether it fails in the same way.
 /// Fails: kBadInput for a damaged session; kCannotWrite and kNothingRan for `as_plan`.
 sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::string& plan_path,
-                                               const std::string& as_plan, const Limits& limits,
+                                               const std::string& as_plan, LiveOptions options,
                                                const CommonOptions& common);
 
 }  // namespace assize::scenarios

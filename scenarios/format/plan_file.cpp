@@ -58,6 +58,7 @@ Scenario scenario_of(const Plan& plan) {
                    .within = plan.phases.healing.within},
         .faults = plan.faults,
         .expect = plan.expect,
+        .expected_caveats = plan.expected_caveats,
     };
     if (plan.schedule != SchedulePlan{}) scenario.schedule = plan.schedule;
     for (const ProducerPlan& each : plan.producers) {

@@ -4,6 +4,7 @@
 #include "model/planted_bug.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/tables.h"
+#include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/property_names.h"
 
 namespace assize::scenarios::file {
@@ -60,20 +61,49 @@ void add_flat(const Table& table, const std::string& prefix, Table& flat) {
     }
 }
 
-/// The expected results by property. The quotes of `durability.acked-survives` are optional:
-/// without them TOML and `--set` read it as nested tables.
-struct ExpectationsCodec {
-    using Flat = MapCodec<WordCodec<StatusWords>, PropertyRule>;
-    using type = Flat::type;
-    static std::optional<type> read(ParseContext& context, const Value& value) {
+struct CaveatIdCodec : TextCodec {
+    static std::optional<std::string> read(ParseContext& context, const Value& value) {
+        auto id = TextCodec::read(context, value);
+        if (const auto wrong = id ? check_caveat_id(*id) : std::nullopt) {
+            context.refuse(value.location, *wrong);
+        }
+        return id;
+    }
+};
+
+/// The table [expect]: results by property, and a list of caveats. The quotes of
+/// `durability.acked-survives` are optional: without them TOML and `--set` read it as nested
+/// tables.
+struct ExpectTable {
+    using Results = MapCodec<WordCodec<StatusWords>, PropertyRule>;
+    using Caveats = ListCodec<CaveatIdCodec>;
+    static constexpr const char* kCaveats = "caveats";
+
+    static void read(ParseContext& context, const Value& value, Scenario& into) {
         const Table* table = value.table();
-        if (!table) return Flat::read(context, value);
+        if (!table) return context.expect(value, "a table");
         Table flat;
         add_flat(*table, "", flat);
-        return Flat::read(context, {.is = std::move(flat), .location = value.location});
+        if (const Entry* caveats = flat.find(kCaveats)) {
+            into.expected_caveats =
+                Caveats::read(context, caveats->value).value_or(Caveats::type());
+            std::erase_if(flat.entries, [](const Entry& each) { return each.key == kCaveats; });
+        }
+        into.expect = *Results::read(context, {.is = std::move(flat), .location = value.location});
     }
-    static Value write(const type& expectations) { return Flat::write(expectations); }
-    static Table schema(Language language) { return Flat::schema(language); }
+    static std::optional<Value> write(const Scenario& from, const Scenario*) {
+        if (from.expect.empty() && from.expected_caveats.empty()) return std::nullopt;
+        Value value = Results::write(from.expect);
+        if (!from.expected_caveats.empty()) {
+            value.table()->add(kCaveats, Caveats::write(from.expected_caveats));
+        }
+        return value;
+    }
+    static Table schema(Language language) {
+        Table all = Results::schema(language);
+        all.find("properties")->value.table()->add(kCaveats, Value::of(Caveats::schema(language)));
+        return all;
+    }
 };
 
 // "all", "random core", or the nodes of the core.
@@ -215,8 +245,12 @@ const std::vector<Field<Scenario>>& fields() {
         field<&S::hunt, StructCodec<HuntScenario>>(
             "hunt", "the random parts that a hunt adds to the scenario", Presence::kOptional,
             In::kScenarios),
-        field<&S::expect, ExpectationsCodec>(
-            "expect", "the expected results of properties; all other promises must hold"),
+        Field<S>{.name = "expect",
+                 .documentation = "the expected results of properties, and the caveats that must "
+                                  "cause a violation; all other promises must hold",
+                 .read = ExpectTable::read,
+                 .write = ExpectTable::write,
+                 .schema = ExpectTable::schema},
     };
     return kFields;
 }

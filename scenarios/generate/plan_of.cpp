@@ -126,6 +126,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
                    .healing = healing_of(scenario, random)},
         .schedule = scenario.schedule.value_or(SchedulePlan{}),
         .expect = scenario.expect,
+        .expected_caveats = scenario.expected_caveats,
     };
     plan.cluster.bug = scenario.bug;
     return plan;

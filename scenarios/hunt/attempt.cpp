@@ -13,38 +13,46 @@ namespace assize::scenarios {
 namespace {
 
 Failure failure_of(const checkers::PropertyVerdict& verdict, const WitnessShapes& shapes) {
+    const std::string caveat(verdict.caveat ? verdict.caveat->id : "");
     return {.property = verdict.name,
-            .signature = shapes.signature(verdict.name, verdict.witness),
+            .signature = verdict.caveat ? verdict.name + "-" + caveat
+                                        : shapes.signature(verdict.name, verdict.witness),
             .summary = verdict.summary,
             .expected = verdict.expected,
             .observed = verdict.observed,
-            .unpromised = verdict.promise == checkers::Promise::kPromised ? "" : verdict.reason};
+            .unpromised = verdict.promise == checkers::Promise::kPromised ? "" : verdict.reason,
+            .caveat = caveat};
 }
 
 bool is_failure(const checkers::Verdict& verdict, const checkers::PropertyVerdict& property,
-                Judged judged) {
+                const AttemptLimits& limits) {
+    using enum checkers::CaveatChoice;
+    if (!property.has_violation()) return false;
+    // Unlike property.choice, this does not include the caveats that the plan expects.
+    const auto choice = property.caveat ? limits.caveats.choice_for(property.caveat->id) : kNone;
+    if (choice != kNone) return choice == kDenied;
+    if (limits.judged == Judged::kAll) return true;
     if (property.status != checkers::Status::kViolated) return false;
-    if (judged == Judged::kAll) return true;
     if (property.promise != checkers::Promise::kPromised) return false;
-    const checkers::Expectation* expectation = expectation_of(verdict, property);
-    const bool is_expected = expectation && expectation->expected == checkers::Status::kViolated;
-    return judged == Judged::kPromises || !is_expected;
+    return limits.judged == Judged::kPromises || !verdict.is_accepted(property);
 }
 
-/// Returns the violations, the leading one first.
+/// Returns the violations, the leading one first. Those with a known cause come last.
 std::vector<Failure> failures_of(const checkers::Verdict& verdict, const WitnessShapes& shapes,
-                                 Judged judged) {
+                                 const AttemptLimits& limits) {
     std::vector<Failure> failures;
     const checkers::PropertyVerdict* leading = verdict.leading();
     for (const checkers::PropertyVerdict& each : verdict.properties) {
-        if (!is_failure(verdict, each, judged)) continue;
+        if (!is_failure(verdict, each, limits)) continue;
         const auto at = &each == leading ? failures.begin() : failures.end();
         failures.insert(at, failure_of(each, shapes));
     }
+    std::ranges::stable_partition(failures,
+                                  [](const Failure& each) { return each.caveat.empty(); });
     return failures;
 }
 
-/// Returns the properties that the plan expects to be violated, but that held.
+/// Returns the violations that the plan expects, but that did not happen.
 std::vector<Failure> unmet_expectations(const checkers::Verdict& verdict) {
     std::vector<Failure> failures;
     for (const checkers::Expectation& each : verdict.expectations) {
@@ -52,9 +60,13 @@ std::vector<Failure> unmet_expectations(const checkers::Verdict& verdict) {
         const bool held = !property || property->status == checkers::Status::kHeld ||
                           property->status == checkers::Status::kVacuous;
         if (each.met || each.expected != checkers::Status::kViolated || !held) continue;
-        failures.push_back({.property = each.property,
-                            .signature = each.property + std::string(kNotAsExpected),
-                            .summary = "it held, but the scenario expects it to be violated"});
+        const std::string& name = each.caveat.empty() ? each.property : each.caveat;
+        failures.push_back(
+            {.property = name,
+             .signature = name + std::string(kNotAsExpected),
+             .summary = each.caveat.empty()
+                            ? "it held, but the scenario expects it to be violated"
+                            : "it caused no violation, but the scenario expects one"});
     }
     return failures;
 }
@@ -62,7 +74,7 @@ std::vector<Failure> unmet_expectations(const checkers::Verdict& verdict) {
 std::string why_undecided(const checkers::Verdict& verdict) {
     for (const checkers::PropertyVerdict& each : verdict.properties) {
         if (each.promise == checkers::Promise::kPromised &&
-            each.status == checkers::Status::kUndecided) {
+            each.status == checkers::Status::kUndecided && !verdict.is_accepted(each)) {
             return each.name + ": " + each.summary;
         }
     }
@@ -103,6 +115,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     const ProbeRecorder* probes = nullptr;
     options.over_limit = [&](std::uint64_t events) { return events > limits.max_events; };
     options.max_time = limits.max_time;
+    options.caveats = limits.caveats;
     options.observers.push_back([&](sim::Trace& trace) {
         auto observer = std::make_unique<WitnessShapes>(trace);
         shapes = observer.get();
@@ -114,11 +127,13 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
         return observer;
     });
     options.on_verdict = [&](const checkers::Verdict& verdict) {
-        outcome.failures = failures_of(verdict, *shapes, limits.judged);
+        outcome.failures = failures_of(verdict, *shapes, limits);
         if (limits.judged == Judged::kUnexpected && outcome.failures.empty()) {
             outcome.failures = unmet_expectations(verdict);
         }
         outcome.probes = probes->reached();
+        for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
+        outcome.has_unscoped_caveat = verdict.has_unscoped_caveat;
     };
     const RunResult result = run(plan, options);
     outcome.trace_hash = result.trace_hash;

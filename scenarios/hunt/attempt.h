@@ -26,10 +26,11 @@ struct AttemptLimits {
     std::uint64_t max_events = 5'000'000;
     sim::Duration max_time = sim::Duration::seconds(1'800);  // Virtual.
     Judged judged = Judged::kPromises;
+    checkers::CaveatPolicy caveats = {};  // Takes precedence over `judged`.
 };
 
-/// Runs a plan in this process and sums up the result. Sets the limits and `on_verdict` of
-/// `options`. Requires: no other simulation exists in this thread.
+/// Runs a plan in this process and sums up the result. Sets the limits, `caveats` and `on_verdict`
+/// of `options`. Requires: no other simulation exists in this thread.
 Outcome attempt(const Plan& plan, const AttemptLimits& limits = {}, RunOptions options = {});
 
 }  // namespace assize::scenarios

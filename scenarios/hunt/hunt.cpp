@@ -47,6 +47,7 @@ public:
         if (!is_replay(job)) return options_.source.plan(seed(job));
         Plan plan = corpus_entry(job).plan;
         plan.expect.clear();
+        plan.expected_caveats.clear();
         return plan;
     }
 

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -43,8 +44,10 @@ struct HuntOptions {
     AttemptLimits of_run = {};
     int wall_seconds_of_run = 60;
     std::vector<CorpusEntry> corpus = {};  // Run first, by the shard with index 0.
-    std::string keep_in = {};              // The corpus folder for new failures.
-    std::string git = {};                  // Noted in their files.
+    /// Failures that are known, but not understood: the names of their plans, by signature.
+    std::map<std::string, std::string> open_plans = {};
+    std::string keep_in = {};  // The corpus folder for new failures.
+    std::string git = {};      // Noted in their files.
     std::function<Shrunk(const Plan&, const Failure&, const ShrinkOptions&)> shrink = {};
     std::function<bool()> interrupted = {};
     /// Called after each run, and about ten times a second.

@@ -12,22 +12,24 @@ namespace assize::scenarios {
 ///
 /// Two failures with equal signatures are of one kind: the same property broke, and the events that
 /// explain it are of the same kinds and happened in the same kinds of processes. Times, numbers and
-/// names do not count.
+/// names do not count. With a known cause, only the property and that cause count.
 struct Failure {
     std::string property;  // "durability.acked-survives", or "crash" for an exception.
-    /// The property and a hash of the witness: "durability.acked-survives-7b3e01c2".
+    /// The property and a hash of the witness: "durability.acked-survives-7b3e01c2". Or the
+    /// property and the caveat.
     std::string signature;
     std::string summary = {};  // One sentence, in the words of the verdict.
     std::string expected = {};
     std::string observed = {};
     std::string unpromised = {};  // Why no promise covers it. Empty if one does.
+    std::string caveat = {};      // The id of its known cause. Empty if it has none.
     bool operator==(const Failure&) const = default;
 };
 
 /// The result of a run as far as a hunt needs it. Small, because workers send it to the hunt.
 struct Outcome {
     enum class Ending : std::uint8_t {
-        kHeld,
+        kHeld,       // No failure. Violations with a known cause are in `caveats`.
         kViolated,   // A promised guarantee broke: see `failures`.
         kUndecided,  // The run shows no violation, but does not prove a guarantee either.
         kCrashed,    // The code under test crashed: see `failures`.
@@ -40,6 +42,8 @@ struct Outcome {
     std::vector<Failure> failures = {};    // The leading one first.
     std::vector<std::string> probes = {};  // The coverage probes that it reached, sorted.
     RunStats stats = {};
+    std::vector<std::string> caveats = {};  // The known causes of its violations, sorted.
+    bool has_unscoped_caveat = false;       // See Verdict.
 };
 
 std::string_view to_string(Outcome::Ending ending);

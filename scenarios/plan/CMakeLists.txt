@@ -2,6 +2,7 @@
 assize_sources(
   scenarios
   HEADERS
+  caveat_names.h
   consumer_defaults.h
   event_kinds.h
   fault.h
@@ -24,6 +25,7 @@ assize_sources(
   topic_plan.h
   topology.h
   SOURCES
+  caveat_names.cpp
   event_kinds.cpp
   fault.cpp
   faults/message_faults.cpp

@@ -258,6 +258,7 @@ struct Plan {
     PhasePlan phases = {};
     SchedulePlan schedule = {};
     std::map<std::string, checkers::Status> expect = {};  // By property.
+    std::vector<std::string> expected_caveats = {};       // Each must cause a violation.
     bool operator==(const Plan&) const = default;
 };
 

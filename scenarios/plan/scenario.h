@@ -181,6 +181,7 @@ struct Scenario {
     std::vector<FaultPlan> faults = {};
     std::vector<RandomFaults> random_faults = {};
     std::map<std::string, checkers::Status> expect = {};
+    std::vector<std::string> expected_caveats = {};
 
     bool operator==(const Scenario&) const = default;
 };

@@ -44,6 +44,10 @@ constexpr sim::Duration kStep = 10_ms;
 std::vector<checkers::Expectation> expectations(const Plan& plan) {
     std::vector<checkers::Expectation> expectations;
     for (const auto& [property, status] : plan.expect) expectations.push_back({property, status});
+    for (const std::string& id : plan.expected_caveats) {
+        expectations.push_back(
+            {.property = "", .expected = checkers::Status::kViolated, .caveat = id});
+    }
     return expectations;
 }
 
@@ -325,7 +329,7 @@ void Run::finish() {
         result_.stats.records_delivered = workload_->delivered();
     }
     if (options_.external_clients) options_.external_clients->report(result_);
-    result_.verdict = checkers_.finish(expectations(plan_));
+    result_.verdict = checkers_.finish(expectations(plan_), options_.caveats);
     if (options_.on_verdict) options_.on_verdict(result_.verdict);
     observers_.clear();
 }

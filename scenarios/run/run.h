@@ -41,6 +41,7 @@ struct RunOptions {
     };
     /// Called after the last event, before the run is checked.
     std::function<void()> on_last_event = {};
+    checkers::CaveatPolicy caveats = {};
 };
 
 struct RunStats {

@@ -10,7 +10,10 @@
 namespace assize::scenarios::serve {
 
 Plan without_workload(Plan plan) {
-    if (!plan.producers.empty()) plan.expect.clear();
+    if (!plan.producers.empty()) {
+        plan.expect.clear();
+        plan.expected_caveats.clear();
+    }
     for (ProducerPlan& producer : plan.producers) producer.sends.clear();
     return plan;
 }

@@ -20,6 +20,7 @@
 
 namespace assize {
 
+using checkers::CaveatPolicy;
 using scenarios::Plan;
 namespace gen = scenarios::gen;
 
@@ -39,13 +40,14 @@ inline const ::testing::TestInfo& current_test() {
 }
 
 /// Each failure of a test gets its own folder.
-inline PlanCheckOptions options_for(std::string property = {}) {
+inline PlanCheckOptions options_for(CaveatPolicy caveats = {}, std::string property = {}) {
     const char* out = std::getenv("ASSIZE_OUT");
     const ::testing::TestInfo& test = current_test();
     return {.property = std::move(property),
             .folder = std::string(out ? out : "out/tests") + "/" + test.test_suite_name() + "." +
                       test.name() + "-" + std::to_string(test.result()->total_part_count() + 1),
-            .program = ASSIZE_PROGRAM};
+            .program = ASSIZE_PROGRAM,
+            .caveats = std::move(caveats)};
 }
 
 inline void expect_held(const PlanCheck& check, const char* file, int line) {
@@ -63,15 +65,15 @@ inline bool has_reported_failure() {
     return false;
 }
 
-inline void assert_in_property(const char* file, int line, const Plan& plan,
-                               std::string property = {}) {
+inline void assert_in_property(const char* file, int line, const Plan& plan, std::string property,
+                               CaveatPolicy caveats = {}) {
     // RapidCheck repeats a failed case and shrinks its arguments. Each try would shrink a plan.
     current_case.is_reported = has_reported_failure();
     if (current_case.is_reported) RC_DISCARD("See the failure above.");
     if (::testing::Test::HasFailure()) {
         RC_FAIL("An EXPECT or ASSERT failed. RapidCheck does not see those: use RC_ASSERT.");
     }
-    PlanCheckOptions options = options_for(std::move(property));
+    PlanCheckOptions options = options_for(std::move(caveats), std::move(property));
     options.fixed = current_case.fixed;
     const PlanCheck check = check_plan(plan, options);
     if (check.result == PlanCheck::Result::kUndecided) RC_DISCARD(check.message);
@@ -80,19 +82,27 @@ inline void assert_in_property(const char* file, int line, const Plan& plan,
     if (check.result == PlanCheck::Result::kFailed) RC_FAIL("See the failure above.");
 }
 
+/// By default random plans are judged as in a hunt: only unknown causes are failures.
+inline void assert_in_property(const char* file, int line, const Plan& plan,
+                               CaveatPolicy caveats = {.allows_all = true}) {
+    assert_in_property(file, line, plan, std::string(), std::move(caveats));
+}
+
 }  // namespace scenarios::gtest
 
 }  // namespace assize
 
 /// Asserts in a RapidCheck property that a plan keeps all promised guarantees, or the one that a
-/// second argument names. An undecided run is discarded.
+/// second argument names. A last argument may be a CaveatPolicy. An undecided run is discarded.
 #define ASSIZE_RC_ASSERT_HOLDS(...) \
     ::assize::scenarios::gtest::assert_in_property(__FILE__, __LINE__, __VA_ARGS__)
 
-/// Defines a test that runs a scenario file or a plan file. An undecided run fails.
-#define ASSIZE_SCENARIO_TEST(Suite, Name, path)                                           \
+/// Defines a test that runs a scenario file or a plan file. A fourth argument may be a
+/// CaveatPolicy. An undecided run fails.
+#define ASSIZE_SCENARIO_TEST(Suite, Name, path, ...)                                      \
     TEST(Suite, Name) {                                                                   \
         namespace ours = ::assize::scenarios;                                             \
-        ours::gtest::expect_held(ours::check_plan_file(path, ours::gtest::options_for()), \
-                                 __FILE__, __LINE__);                                     \
+        ours::gtest::expect_held(                                                         \
+            ours::check_plan_file(path, ours::gtest::options_for(__VA_ARGS__)), __FILE__, \
+            __LINE__);                                                                    \
     }

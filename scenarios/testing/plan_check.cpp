@@ -16,6 +16,7 @@
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
+#include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/property_names.h"
 #include "scenarios/plan/suggest.h"
 
@@ -47,8 +48,8 @@ PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
     PlanCheck check = failed_check(comment_at_top(text));
     check.report = write_report_of(path, options.program);
     check.reproduce =
-        fmt::format("{} replay {}{}", for_shell(options.program), for_shell(path.string()),
-                    options.property.empty() ? "" : " --strict");
+        fmt::format("{} replay {}{}{}", for_shell(options.program), for_shell(path.string()),
+                    options.property.empty() ? "" : " --strict", policy_options(options.caveats));
     if (!check.report.empty()) check.message += fmt::format("report     {}\n", check.report);
     check.message += fmt::format("reproduce  {}\n", check.reproduce);
     return check;
@@ -69,8 +70,14 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
     if (!wanted.empty() && std::ranges::count(file::property_names(), wanted) == 0) {
         return failed_check(unknown_word("guarantee", wanted, file::property_names()));
     }
+    for (const auto* ids : {&options.caveats.allowed, &options.caveats.denied}) {
+        for (const std::string& id : *ids) {
+            if (const auto wrong = check_caveat_id(id)) return failed_check(*wrong);
+        }
+    }
     const Judged judged = wanted.empty() ? Judged::kUnexpected : Judged::kAll;
-    const Outcome outcome = run_in_worker(plan, {.limits = {.judged = judged}});
+    const AttemptLimits limits{.judged = judged, .caveats = options.caveats};
+    const Outcome outcome = run_in_worker(plan, {.limits = limits});
     const auto failure = std::ranges::find_if(outcome.failures, [&](const Failure& each) {
         return wanted.empty() || each.property == wanted || each.property == kCrashProperty;
     });
@@ -79,7 +86,8 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
     if (failure->signature.ends_with(kNotAsExpected)) {
         return keep_for_test({.plan = plan, .failure = *failure}, "", options);
     }
-    const Shrunk shrunk = shrink(plan, *failure, {.judged = judged, .fixed = options.fixed});
+    const Shrunk shrunk =
+        shrink(plan, *failure, {.limits = limits, .judged = judged, .fixed = options.fixed});
     return keep_for_test(shrunk, note_of(shrunk, plan), options);
 }
 

@@ -15,6 +15,7 @@ struct PlanCheckOptions {
     std::string folder;   // For the plan and the report of a failure.
     std::string program;  // The path of `assize`, which writes the report.
     Fixed fixed = Fixed::kNothing;
+    checkers::CaveatPolicy caveats = {};
 };
 
 /// The result of a plan in a test.

@@ -4,10 +4,12 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/cli/command.h"
@@ -64,7 +66,7 @@ ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common
     if (options.plan.empty()) {
         return print_error(ExitCode::kUsage, "corpus add: which run or plan? (RUN|PLAN)");
     }
-    const auto failing = find_failing_plan(options.plan, {}, options.judged);
+    const auto failing = find_failing_plan(options.plan, {}, {.judged = options.judged});
     if (!failing) return print_error_lines(failing.error().code, failing.error().why);
     const auto text = read_text(failing->path);
     const std::string note = text ? note_in(comment_at_top(*text)) : "";
@@ -111,16 +113,17 @@ std::vector<CorpusStatus> find_statuses(const std::vector<CorpusEntry>& corpus,
         progress.show([&] { return fmt::format("{} of {} plans", ended, corpus.size()); });
         return InterruptGuard::is_interrupt_requested();
     };
-    for (const Judged judged : {Judged::kPromises, Judged::kAll}) {
-        std::vector<std::size_t> chosen;
+    std::map<std::pair<Judged, std::string>, std::vector<std::size_t>> by_limits;
+    for (std::size_t i = 0; i < corpus.size(); ++i) {
+        by_limits[{corpus[i].judged(), corpus[i].failure.caveat}].push_back(i);
+    }
+    for (const auto& group : by_limits) {
+        const std::vector<std::size_t>& chosen = group.second;
         std::vector<const Plan*> plans;
-        for (std::size_t i = 0; i < corpus.size(); ++i) {
-            if (corpus[i].judged() != judged) continue;
-            chosen.push_back(i);
-            plans.push_back(&corpus[i].plan);
-        }
-        const RunPlansOptions how{
-            .workers = options.workers, .limits = {.judged = judged}, .interrupted = interrupted};
+        for (const std::size_t i : chosen) plans.push_back(&corpus[i].plan);
+        const RunPlansOptions how{.workers = options.workers,
+                                  .limits = corpus[chosen.front()].limits(),
+                                  .interrupted = interrupted};
         run_plans(plans, how, [&](std::size_t index, const Outcome& outcome) {
             corpus_statuses[chosen[index]] = corpus_status_of(corpus[chosen[index]], outcome);
             ++ended;

@@ -8,8 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "checkers/check.h"
 #include "checkers/core/property_table.h"
 #include "model/planted_bug.h"
+#include "reports/terminal/caveat_text.h"
+#include "reports/terminal/text_wrapper.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/options/scenario_library.h"
 #include "scenarios/cli/output/print_error.h"
@@ -24,8 +27,8 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-const std::vector<std::string> kLists{"scenarios", "properties", "faults",
-                                      "variants",  "events",     "probes"};
+const std::vector<std::string> kLists{"scenarios", "properties", "faults", "variants",
+                                      "events",    "probes",     "caveats"};
 
 // --- Events.
 
@@ -61,6 +64,8 @@ std::string shown(const std::filesystem::path& path) {
 
 void print_scenarios() {
     for (const LibraryScenario& scenario : scenario_library()) {
+        const auto subject = scenario.path.parent_path().filename();
+        if (subject == kCaveatsSubject || subject == kOpenSubject) continue;
         fmt::print("{:<28} {}\n", scenario.name, scenario.title);
         if (!scenario.expect_violated.empty()) {
             fmt::print("{:<28} expects violations of {}\n", "",
@@ -68,6 +73,7 @@ void print_scenarios() {
         }
     }
     fmt::print("\nFolder: {}; run one with: assize run leader_crash\n", shown(library_folder()));
+    fmt::print("More scenarios show the known causes of violations: assize list caveats\n");
 }
 
 Json scenarios_json() {
@@ -149,6 +155,37 @@ Json probes_json() {
     return all;
 }
 
+// --- Caveats.
+
+void print_caveats() {
+    std::vector<const checkers::CaveatInfo*> all = checkers::list_caveats();
+    std::ranges::stable_sort(all, reports::is_more_urgent);
+    reports::TextWrapper page(100);
+    for (const checkers::CaveatInfo* each : all) {
+        page.line(
+            fmt::format("{}   {}, {}", each->id, to_string(each->kind), to_string(each->evidence)));
+        page.text("    ", each->summary);
+        page.line(fmt::format("    assize run {}", each->scenario));
+    }
+    fmt::print("{}\n\nWith --json: references, versions and workarounds.\n",
+               fmt::join(page.lines(), "\n"));
+}
+
+Json caveats_json() {
+    Json all = Json::array();
+    for (const checkers::CaveatInfo* each : checkers::list_caveats()) {
+        all.push_back({{"id", each->id},
+                       {"kind", to_string(each->kind)},
+                       {"evidence", to_string(each->evidence)},
+                       {"summary", each->summary},
+                       {"reference", each->reference},
+                       {"versions", each->versions},
+                       {"workaround", each->workaround},
+                       {"scenario", each->scenario}});
+    }
+    return all;
+}
+
 // --- The command.
 
 Json json_of(const std::string& what) {
@@ -166,6 +203,7 @@ void print(const std::string& what) {
     if (what == "faults") return print_faults();
     if (what == "events") return print_events();
     if (what == "probes") return print_probes();
+    if (what == "caveats") return print_caveats();
     print_bugs();
 }
 
@@ -182,7 +220,8 @@ ExitCode run_list(const std::string& what, const CommonOptions& common) {
                            "the folder of the scenario library was moved or deleted");
     }
     if (common.json) {
-        fmt::print("{}\n", Json{{what, json_of(what)}}.dump(2));
+        fmt::print("{}\n",
+                   (what == "caveats" ? caveats_json() : Json{{what, json_of(what)}}).dump(2));
     } else {
         print(what);
     }
@@ -193,8 +232,7 @@ ExitCode run_list(const std::string& what, const CommonOptions& common) {
 
 Command add_list(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser = line.add_subcommand(
-        "list",
-        "List scenarios, guarantees, faults, planted bugs, kinds of events, or coverage probes");
+        "list", "List scenarios, guarantees, faults, planted bugs, events, probes or caveats");
     const auto what = std::make_shared<std::string>();
     parser->add_option("what", *what, fmt::format("The list: {}", fmt::join(kLists, ", ")));
     return Command{.parser = parser, .run = [what, &common] { return run_list(*what, common); }};

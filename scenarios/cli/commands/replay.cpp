@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/check.h"
 #include "reports/json/verdict_json.h"
 #include "reports/terminal/terminal.h"
 #include "reports/trace/trace_reader.h"
@@ -21,6 +22,8 @@
 #include "scenarios/cli/output/summary.h"
 #include "scenarios/cli/saved_session.h"
 #include "scenarios/format/plan_file.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/plan/caveat_names.h"
 #include "scenarios/run/run_folder.h"
 
 namespace assize::scenarios {
@@ -28,6 +31,14 @@ namespace assize::scenarios {
 namespace fs = std::filesystem;
 
 namespace {
+
+struct ReplayOptions {
+    std::string path;
+    std::string as_plan;
+    bool strict = false;
+    Limits limits = {};
+    checkers::CaveatPolicy caveats = {};
+};
 
 /// A plan with the results of its last run, if they exist.
 struct SavedPlan {
@@ -55,7 +66,7 @@ sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
     if (!fs::exists(verdict, ignored)) return saved;
     const auto text = read_text(verdict);
     if (!text) return sim::Failure(text.error());
-    auto summary = reports::read_verdict_json(*text, verdict);
+    auto summary = reports::read_verdict_json(*text, verdict, checkers::list_caveats());
     if (!summary) return sim::Failure(LoadError{ExitCode::kBadInput, summary.error()});
     saved.summary = std::move(*summary);
     return saved;
@@ -87,23 +98,25 @@ std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
     return what + "\n  " + first_difference(*before, log).value_or("all events are the same");
 }
 
-ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictness strictness,
-                    const Limits& limits, const CommonOptions& common) {
-    const auto saved = find_saved_plan(path);
+ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
+    const auto saved = find_saved_plan(options.path);
     if (!saved) return print_error_lines(saved.error().code, saved.error().why);
     const auto plan = read_saved_plan(*saved);
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
 
-    const std::string reproduce = fmt::format("assize replay {}", path);
+    const std::string reproduce =
+        "assize replay " + for_shell(options.path) + policy_options(options.caveats);
     const bool is_served = saved->is_served();
-    if (!is_served && !as_plan.empty()) {
+    if (!is_served && !options.as_plan.empty()) {
         return print_error(ExitCode::kUsage,
                            fmt::format("--as-plan is for runs of assize serve; {} needs no session",
                                        saved->plan_path));
     }
-    const auto replayed = is_served
-                              ? replay_session(*plan, saved->plan_path, as_plan, limits, common)
-                              : run_live(*plan, {.reproduce = reproduce, .limits = limits}, common);
+    const LiveOptions live{
+        .reproduce = reproduce, .limits = options.limits, .caveats = options.caveats};
+    const auto replayed =
+        is_served ? replay_session(*plan, saved->plan_path, options.as_plan, live, common)
+                  : run_live(*plan, live, common);
     if (!replayed) return print_error_lines(replayed.error().code, replayed.error().why);
     const LiveRun& again = *replayed;
     if (!has_verdict(*plan, again.result)) {
@@ -120,7 +133,8 @@ ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictn
     if (!is_same && is_partial) {
         print_error(ExitCode::kUndecided, "the traces were not compared: a limit stopped a run");
     }
-    if (is_same || is_partial) return exit_code_of(*plan, again.result, strictness);
+    if (is_same || is_partial)
+        return exit_code_of(*plan, again.result, strictness_of(options.strict));
     return print_error(ExitCode::kNonDeterminism, what_differs(*saved, summary, again.log));
 }
 
@@ -129,22 +143,19 @@ ExitCode run_replay(const std::string& path, const std::string& as_plan, Strictn
 Command add_replay(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser =
         line.add_subcommand("replay", "Run a plan again, and verify that all events are the same");
-    const auto path = std::make_shared<std::string>();
-    const auto strict = std::make_shared<bool>(false);
-    const auto as_plan = std::make_shared<std::string>();
+    const auto options = std::make_shared<ReplayOptions>();
     parser
-        ->add_option("--as-plan", *as_plan,
+        ->add_option("--as-plan", options->as_plan,
                      "Write a plan with simulated clients in place of the real ones")
         ->type_name("FILE");
-    add_strict(*parser, *strict);
-    const auto limits = std::make_shared<Limits>();
-    add_limits(*parser, *limits);
-    parser->add_option("run", *path, "The folder of a run, such as out/latest, or a plan")
+    add_strict(*parser, options->strict);
+    add_caveat_policy(*parser, options->caveats);
+    add_limits(*parser, options->limits);
+    parser->add_option("run", options->path, "The folder of a run, such as out/latest, or a plan")
         ->type_name("RUN|PLAN")
         ->required();
-    return Command{.parser = parser, .run = [path, as_plan, strict, limits, &common] {
-                       return run_replay(*path, *as_plan, strictness_of(*strict), *limits, common);
-                   }};
+    return Command{.parser = parser,
+                   .run = [options, &common] { return run_replay(*options, common); }};
 }
 
 }  // namespace assize::scenarios

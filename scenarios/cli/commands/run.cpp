@@ -43,7 +43,8 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     const LiveRun live_run = run_live(plan,
                                       {.reproduce = reproduce,
                                        .trace_file = folder->path_of(kTraceFile).string(),
-                                       .limits = options.limits},
+                                       .limits = options.limits,
+                                       .caveats = options.caveats},
                                       common);
     phases.done("the run");
     if (!live_run.result.file_errors.empty()) {

@@ -21,6 +21,7 @@
 #include "scenarios/cli/output/run_output.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/units.h"
+#include "scenarios/plan/caveat_names.h"
 #include "scenarios/serve/real_clients.h"
 #include "scenarios/serve/served_plan.h"
 
@@ -164,7 +165,8 @@ ExitCode serve_plan(const Plan& plan, BrokerPorts open, const ServeOptions& opti
     auto written = folder->write(kPlanFile, plan_text);
     if (!written) return print_error(ExitCode::kCannotWrite, written.error());
 
-    const std::string reproduce = "assize replay " + for_shell(folder->path().string());
+    const std::string reproduce =
+        "assize replay " + for_shell(folder->path().string()) + policy_options(options.caveats);
     LiveSession session({.bootstrap_servers = open.bootstrap_servers,
                          .file = folder->path_of(kSessionFile),
                          .command = options.command,
@@ -177,7 +179,8 @@ ExitCode serve_plan(const Plan& plan, BrokerPorts open, const ServeOptions& opti
                                  .trace_file = folder->path_of(kTraceFile).string(),
                                  .external_clients = &clients,
                                  .ends_itself = true,
-                                 .limits = options.limits},
+                                 .limits = options.limits,
+                                 .caveats = options.caveats},
                                 common);
     phases.done("the session");
 

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "scenarios/cli/command.h"
+#include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/failing_plan.h"
 #include "scenarios/cli/interrupt.h"
 #include "scenarios/cli/output/print_error.h"
@@ -17,6 +18,7 @@
 #include "scenarios/os/cores.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/stopwatch.h"
+#include "scenarios/plan/caveat_names.h"
 
 namespace assize::scenarios {
 
@@ -28,7 +30,7 @@ struct ShrinkCommandOptions {
     std::string property;
     int workers = number_of_cores();
     int seconds = 60;
-    Judged judged = Judged::kPromises;
+    AttemptLimits limits = {};
 };
 
 /// Writes the smallest plan so far, so that an interrupted search can continue with it.
@@ -69,8 +71,9 @@ Shrunk shrink_live(const FailingPlan& failing, const ShrinkCommandOptions& optio
                    PlanWriter& writer, const CommonOptions& common) {
     ProgressLine progress(common, "shrinking");
     Shrunk so_far{.plan = failing.plan, .failure = failing.failure};
-    ShrinkOptions how{.workers = options.workers, .wall_seconds = options.seconds};
-    how.judged = options.judged;
+    ShrinkOptions how{
+        .workers = options.workers, .limits = options.limits, .wall_seconds = options.seconds};
+    how.judged = options.limits.judged;
     how.interrupted = [&] {
         progress.show([&] { return how_far(failing.plan, so_far); });
         return InterruptGuard::is_interrupt_requested();
@@ -95,6 +98,7 @@ void print_shrunk_json(const Shrunk& shrunk, const Plan& original, const std::st
     const Json json{{"plan", out},
                     {"property", shrunk.failure.property},
                     {"signature", shrunk.failure.signature},
+                    {"caveat", shrunk.failure.caveat},
                     {"summary", shrunk.failure.summary},
                     {"runs", shrunk.tries},
                     {"wall_ns", wall_ns},
@@ -104,15 +108,17 @@ void print_shrunk_json(const Shrunk& shrunk, const Plan& original, const std::st
     fmt::print("{}\n", json.dump(2));
 }
 
-void print_shrunk(const Shrunk& shrunk, const Plan& original, const std::string& out) {
+void print_shrunk(const Shrunk& shrunk, const Plan& original, const std::string& out,
+                  const checkers::CaveatPolicy& policy) {
     fmt::print("VIOLATED  {}  {}\n", shrunk.failure.property, shrunk.failure.summary);
+    if (!shrunk.failure.caveat.empty()) fmt::print("caveat    {}\n", shrunk.failure.caveat);
     fmt::print("{}\n", note_of(shrunk, original));
-    fmt::print("wrote      {0}\nreproduce  assize run {0}\n", out);
+    fmt::print("wrote      {0}\nreproduce  assize run {0}{1}\n", out, policy_options(policy));
 }
 
 ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& common) {
     const Stopwatch stopwatch;
-    const auto failing = find_failing_plan(options.path, options.property, options.judged);
+    const auto failing = find_failing_plan(options.path, options.property, options.limits);
     if (!failing) return print_error_lines(failing.error().code, failing.error().why);
     const std::string out = options.out.empty() ? default_output(*failing) : options.out;
     if (const auto file = OutputFile::create(out); !file) {
@@ -126,11 +132,12 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     if (common.json) {
         print_shrunk_json(shrunk, failing->plan, out, stopwatch.elapsed_ns());
     } else if (!common.quiet) {
-        print_shrunk(shrunk, failing->plan, out);
+        print_shrunk(shrunk, failing->plan, out, options.limits.caveats);
     }
     if (!InterruptGuard::is_interrupt_requested()) return ExitCode::kHeld;
     return print_error(ExitCode::kInterrupted,
-                       fmt::format("interrupted; to go on: assize shrink {}", out));
+                       fmt::format("interrupted; to go on: assize shrink {}{}", out,
+                                   policy_options(options.limits.caveats)));
 }
 
 }  // namespace
@@ -155,8 +162,9 @@ Command add_shrink(CLI::App& line, const CommonOptions& common) {
         ->type_name("N")
         ->check(CLI::Range(1, 86'400));
     parser->add_flag_callback(
-        "--strict", [options] { options->judged = Judged::kAll; },
+        "--strict", [options] { options->limits.judged = Judged::kAll; },
         "Also keep a violation that no promise covers");
+    add_caveat_policy(*parser, options->limits.caveats);
     return Command{.parser = parser,
                    .run = [options, &common] { return run_shrink(*options, common); }};
 }

@@ -27,7 +27,7 @@ struct WhyCommand {
 /// Returns the property that explains the run, if it is violated.
 const checkers::PropertyVerdict* violated_in(const ExaminedRun& run) {
     const checkers::PropertyVerdict* leading = run.summary.verdict.leading();
-    return leading && leading->status == checkers::Status::kViolated ? leading : nullptr;
+    return leading && leading->has_violation() ? leading : nullptr;
 }
 
 std::vector<sim::Instant> times_of(const std::vector<checkers::WitnessStep>& witness,
@@ -49,7 +49,9 @@ ExitCode run_why(const WhyCommand& command, const CommonOptions& common) {
                            fmt::format("{} has no failure to explain", run->path));
     }
     ExplainOptions options = command.options;
-    if (property->promise != checkers::Promise::kPromised) options.judged = Judged::kAll;
+    if (property->promise != checkers::Promise::kPromised || property->caveat) {
+        options.judged = Judged::kAll;
+    }
     const InterruptGuard interrupt_guard;
     ProgressLine progress(common, fmt::format("explaining {}", run->path));
     options.interrupted = [&] {

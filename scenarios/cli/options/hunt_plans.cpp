@@ -88,7 +88,10 @@ PlanSource swarm_source(const PlanChoice& swarm) {
 
 sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
     if (choice.paths.empty()) {
-        const PlanChoice swarm{.path = kSwarmPath, .settings = choice.settings, .bug = choice.bug};
+        const PlanChoice swarm{.path = kSwarmPath,
+                               .settings = choice.settings,
+                               .bug = choice.bug,
+                               .caveats = choice.caveats};
         if (auto drawn = draw_chosen(swarm); !drawn) return sim::Failure(drawn.error());
         return swarm_source(swarm);
     }
@@ -101,20 +104,22 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
     const auto file_of = [paths = choice.paths](std::uint64_t seed) {
         return paths[seed % paths.size()];
     };
-    return PlanSource{
-        .plan =
-            [files, bug = choice.bug](std::uint64_t seed) {
-                Plan plan = plan_with_seed((*files)[seed % files->size()], seed);
-                if (bug) plan.cluster.bug = bug;
-                return plan;
-            },
-        .reproduce =
-            [files, bug = choice.bug](std::uint64_t seed) {
-                const HuntedFile& file = (*files)[seed % files->size()];
-                return command_for(
-                    {.path = file.path, .settings = settings_for(file, seed), .bug = bug}, seed);
-            },
-        .file = file_of};
+    return PlanSource{.plan =
+                          [files, bug = choice.bug](std::uint64_t seed) {
+                              Plan plan = plan_with_seed((*files)[seed % files->size()], seed);
+                              if (bug) plan.cluster.bug = bug;
+                              return plan;
+                          },
+                      .reproduce =
+                          [files, choice](std::uint64_t seed) {
+                              const HuntedFile& file = (*files)[seed % files->size()];
+                              return command_for({.path = file.path,
+                                                  .settings = settings_for(file, seed),
+                                                  .bug = choice.bug,
+                                                  .caveats = choice.caveats},
+                                                 seed);
+                          },
+                      .file = file_of};
 }
 
 }  // namespace assize::scenarios

@@ -16,6 +16,7 @@ struct HuntChoice {
     std::vector<std::string> paths;          // Scenarios or plans. Empty: the default swarm.
     std::vector<std::string> settings = {};  // "key=value", for each of them.
     std::optional<model::PlantedBug> bug = std::nullopt;
+    checkers::CaveatPolicy caveats = {};  // For the commands that repeat runs.
 };
 
 /// Reads the files. The seed of a run determines the file, too.

@@ -11,6 +11,7 @@
 #include "scenarios/cli/options/bug_name.h"
 #include "scenarios/cli/options/hunt_plans.h"
 #include "scenarios/cli/options/plan_options.h"
+#include "scenarios/cli/options/scenario_library.h"
 #include "scenarios/cli/options/seed.h"
 #include "scenarios/cli/output/hunt_output.h"
 #include "scenarios/cli/output/print_error.h"
@@ -18,6 +19,7 @@
 #include "scenarios/os/cores.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
+#include "scenarios/plan/caveat_names.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {
@@ -117,23 +119,38 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     for (const std::string& each : settings.settings) command += " --set " + for_shell(each);
     if (!settings.bug.empty()) command += " --bug " + settings.bug;
     if (settings.strict) command += " --strict";
-    return command;
+    return command + policy_options(settings.caveats);
 }
 
-/// Removes the plans that other kinds of hunts have kept: with --strict, or with a planted bug that
-/// this one does not have. Prints the errors of stale plans.
+/// Removes the plans that other kinds of hunts have kept: with --strict, --deny or a planted bug
+/// that this one does not have. Prints the errors of stale plans.
 void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
     std::set<std::optional<model::PlantedBug>> bugs{std::nullopt};
     for (std::uint64_t seed = 0; seed <= settings.paths.size(); ++seed) {
         bugs.insert(options.source.plan(seed).cluster.bug);
     }
     std::erase_if(options.corpus, [&](const CorpusEntry& corpus_entry) {
-        return !bugs.contains(corpus_entry.plan.cluster.bug) ||
-               (corpus_entry.judged() == Judged::kAll && !settings.strict);
+        if (!bugs.contains(corpus_entry.plan.cluster.bug)) return true;
+        const std::string& caveat = corpus_entry.failure.caveat;
+        if (caveat.empty()) return corpus_entry.judged() == Judged::kAll && !settings.strict;
+        return options.of_run.caveats.choice_for(caveat) == checkers::CaveatChoice::kAllowed;
     });
     for (const CorpusEntry& corpus_entry : options.corpus) {
         if (!corpus_entry.error.empty()) print_error_lines(ExitCode::kBadInput, corpus_entry.error);
     }
+}
+
+/// Reads the library's plans of failures that are known, but not understood.
+std::optional<LoadError> take_open_plans(const HuntChoice& choice, HuntOptions& options) {
+    if (library_folder().empty()) return std::nullopt;
+    const auto plans = read_corpus((library_folder() / kOpenSubject).string());
+    if (!plans) return LoadError{ExitCode::kBadInput, plans.error()};
+    for (const CorpusEntry& each : *plans) {
+        // A failure of a planted bug is no known one, even if it has the same signature.
+        if (each.plan.cluster.bug != choice.bug) continue;
+        options.open_plans.emplace(each.failure.signature, std::filesystem::path(each.path).stem());
+    }
+    return std::nullopt;
 }
 
 }  // namespace
@@ -170,12 +187,14 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
     add_set(parser, settings.settings);
     parser.add_flag("--no-shrink", settings.no_shrink, "Keep plans as they were found");
     add_strict(parser, settings.strict);
+    add_caveat_policy(parser, settings.caveats);
     add_all_probes(parser, settings.all_probes);
 }
 
 sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     HuntOptions options;
-    HuntChoice choice{.paths = settings.paths, .settings = settings.settings};
+    HuntChoice choice{
+        .paths = settings.paths, .settings = settings.settings, .caveats = settings.caveats};
     if (auto wrong = take_limits(settings, options)) return sim::Failure(std::move(*wrong));
     if (!settings.bug.empty()) {
         const auto bug = parse_bug(settings.bug);
@@ -189,6 +208,9 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     options.git = build_info().git_revision;
     if (!settings.no_shrink) options.shrink = shrink;
     options.of_run.judged = settings.strict ? Judged::kAll : Judged::kUnexpected;
+    options.of_run.caveats = settings.caveats;
+    options.of_run.caveats.allows_all = !settings.strict;
+    if (auto wrong = take_open_plans(choice, options)) return sim::Failure(std::move(*wrong));
 
     const std::string corpus = settings.corpus.empty()
                                    ? (settings.folder(options.shard) / "corpus").string()

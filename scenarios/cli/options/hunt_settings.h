@@ -26,6 +26,7 @@ struct HuntSettings {
     std::string junit;
     std::string bug;
     std::vector<std::string> settings;
+    checkers::CaveatPolicy caveats;
     bool strict = false;
     bool all_probes = false;
     bool no_shrink = false;

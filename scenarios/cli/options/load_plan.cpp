@@ -14,6 +14,7 @@
 #include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/subprocess.h"
+#include "scenarios/plan/caveat_names.h"
 
 namespace assize::scenarios {
 
@@ -125,7 +126,7 @@ std::string command_for(const PlanChoice& choice, std::uint64_t seed) {
     }
     if (choice.broker_config) command += " --broker-config " + for_shell(*choice.broker_config);
     if (choice.bug) command += fmt::format(" --bug {}", to_string(*choice.bug));
-    return command;
+    return command + policy_options(choice.caveats);
 }
 
 }  // namespace assize::scenarios

@@ -35,11 +35,14 @@ void add_plan_options(CLI::App& parser, PlanOptions& options) {
                     "Enable a historical bug in the cluster (see assize list variants)")
         ->type_name("NAME");
     add_strict(parser, options.strict);
+    add_caveat_policy(parser, options.caveats);
 }
 
 sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options) {
-    PlanChoice choice{
-        .path = options.path, .settings = options.settings, .broker_config = options.broker_config};
+    PlanChoice choice{.path = options.path,
+                      .settings = options.settings,
+                      .broker_config = options.broker_config,
+                      .caveats = options.caveats};
     if (!options.seed.empty()) {
         choice.seed = parse_seed(options.seed);
         if (!choice.seed) {

@@ -18,6 +18,7 @@ struct PlanOptions {
     std::optional<std::string> bug = std::nullopt;
     std::optional<std::string> broker_config = std::nullopt;
     bool strict = false;
+    checkers::CaveatPolicy caveats = {};
 };
 
 /// Adds --set. Requires: `settings` outlives the parser.

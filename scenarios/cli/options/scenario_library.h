@@ -8,6 +8,11 @@
 
 namespace assize::scenarios {
 
+/// Folders of the library: an example of each caveat, and the plans of failures whose cause is not
+/// understood.
+inline constexpr const char* kCaveatsSubject = "caveats";
+inline constexpr const char* kOpenSubject = "open";
+
 /// A scenario of the library.
 struct LibraryScenario {
     std::string name;  // "leader_crash"

@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/check.h"
+#include "reports/terminal/caveat_text.h"
 #include "reports/terminal/text_wrapper.h"
 #include "reports/trace/timeline.h"
 #include "scenarios/cli/options/seed.h"
@@ -72,6 +74,14 @@ public:
         write("expected", kind.failure.expected);
         write("observed", kind.failure.observed.substr(0, kind.failure.observed.find('\n')));
         write("unpromised", kind.failure.unpromised);
+        if (const checkers::CaveatInfo* caveat = checkers::find_caveat(kind.failure.caveat)) {
+            write("caveat", fmt::format("{}: {}", reports::caveat_label(*caveat), caveat->summary));
+        }
+        if (!kind.open_plan.empty()) {
+            write("open", fmt::format("known and open: the plan {} of the library has this "
+                                      "signature, and says what is known",
+                                      kind.open_plan));
+        }
         write("also", fmt::format("{}", fmt::join(kind.also, ", ")));
         if (kind.runs > 0) write("seeds", seeds_of(kind));
         write("plan", plan_of_kind(kind));
@@ -89,6 +99,7 @@ public:
             write("open", fmt::format("{} {}, first with seed {}", many(open.runs, "run"), reason,
                                       seed_text(open.seed)));
         }
+        write_caveats();
         if (result_.replayed > 0) {
             std::vector<std::string> corpus_statuses;
             for (const auto& [corpus_status, count] : result_.corpus) {
@@ -104,6 +115,31 @@ public:
         }
         write("repeated", fmt::format("{} to compare traces; all runs: {:016x}",
                                       many(result_.repeated, "run"), result_.trace_hash));
+    }
+
+    void write_caveats() {
+        std::vector<const checkers::CaveatInfo*> met = checkers::list_caveats();
+        std::erase_if(met, [&](const checkers::CaveatInfo* each) {
+            const std::string id(each->id);
+            return !result_.caveats.contains(id) || !result_.caveat_seeds.contains(id);
+        });
+        std::ranges::stable_sort(met, reports::is_more_urgent);
+        const auto row = [&](std::string_view head, const auto&... cells) {
+            write_command(head, fmt::format("{:<19}  {:>7}  {:<12}  {}", cells...));
+        };
+        if (!met.empty()) row("caveats", "kind", "runs", "first seed", "id");
+        for (const checkers::CaveatInfo* each : met) {
+            const std::string id(each->id);
+            row("", each->is_open() ? "open" : to_string(each->kind),
+                reports::grouped(result_.caveats.at(id)), seed_text(result_.caveat_seeds.at(id)),
+                id);
+        }
+        if (result_.runs == 0) return;
+        const std::int64_t unscoped = result_.runs_with_unscoped_caveat;
+        write("unscoped",
+              fmt::format("{} ({:.2f}%) had a caveat that may explain any later violation",
+                          many(unscoped, "run"),
+                          100 * static_cast<double>(unscoped) / static_cast<double>(result_.runs)));
     }
 
     void write(std::string_view head, const std::string& text) {

@@ -68,9 +68,15 @@ std::string place_in_corpus(const Failure& failure) {
 
 bool CorpusEntry::is_open() const {
     if (is_marked_fixed) return false;
-    if (!error.empty() || !can_be_expected(failure)) return true;
+    if (!error.empty() || !can_be_expected(failure) || !failure.caveat.empty()) return true;
     const auto expected = plan.expect.find(failure.property);
     return expected != plan.expect.end() && expected->second == checkers::Status::kViolated;
+}
+
+AttemptLimits CorpusEntry::limits() const {
+    AttemptLimits of_run{.judged = judged(), .caveats = {.allows_all = true}};
+    if (!failure.caveat.empty()) of_run.caveats.denied = {failure.caveat};
+    return of_run;
 }
 
 sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string& folder) {
@@ -99,7 +105,12 @@ sim::Result<std::string, std::string> keep(const std::string& folder, const Plan
                                            const Failure& failure, const std::string& note) {
     const fs::path path = fs::path(folder) / place_in_corpus(failure);
     Plan open = plan;
-    if (can_be_expected(failure)) open.expect[failure.property] = checkers::Status::kViolated;
+    if (!failure.caveat.empty()) {
+        std::erase(open.expected_caveats, failure.caveat);
+        open.expected_caveats.push_back(failure.caveat);
+    } else if (can_be_expected(failure)) {
+        open.expect[failure.property] = checkers::Status::kViolated;
+    }
     if (auto written = write_whole_file(path, commented_plan(open, failure, note)); !written) {
         return sim::Failure(written.error());
     }
@@ -111,6 +122,7 @@ sim::Result<void, std::string> mark_fixed(const CorpusEntry& corpus_entry) {
     if (!text) return sim::Failure(text.error());
     Plan plan = corpus_entry.plan;
     plan.expect.erase(corpus_entry.failure.property);
+    std::erase(plan.expected_caveats, corpus_entry.failure.caveat);
     return write_whole_file(
         corpus_entry.path,
         fmt::format("{}{}\n{}", comment_at_top(*text), kFixed, to_toml(plan, Defaults::kOmitted)));

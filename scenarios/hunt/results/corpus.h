@@ -14,7 +14,8 @@ namespace assize::scenarios {
 
 // The corpus: a folder with one plan file for each kind of failure that hunts have found:
 // `<folder>/<property>/<signature>.toml`. While the failure is open, the plan expects the property
-// to be violated, so that `assize run` of the file ends with exit code 0.
+// to be violated, or the caveat of the failure, so that `assize run` of the file ends with exit
+// code 0.
 
 /// A plan file of the corpus.
 struct CorpusEntry {
@@ -29,6 +30,8 @@ struct CorpusEntry {
     bool is_open() const;
     /// Returns the violations that count in a run of the plan: all, if it was found with --strict.
     Judged judged() const { return failure.unpromised.empty() ? Judged::kPromises : Judged::kAll; }
+    /// Returns the limits of such a run. The only caveat that counts is that of the failure.
+    AttemptLimits limits() const;
 };
 
 /// Returns the place of a failure in a corpus: "<property>/<signature>.toml".

@@ -13,6 +13,7 @@ inline void members(reports::JsonMembers& json, Failure& failure) {
     json.required("expected", failure.expected);
     json.required("observed", failure.observed);
     json.required("unpromised", failure.unpromised);
+    json.optional("caveat", failure.caveat);
 }
 
 }  // namespace assize::scenarios

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "scenarios/hunt/results/plan_comment.h"
+#include "scenarios/plan/caveat_names.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {
@@ -52,6 +53,8 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     for (const std::string& probe : outcome.probes) {
         if (++result_.probes[probe] == 1) result_.last_new_run = result_.runs;
     }
+    for (const std::string& id : outcome.caveats) add_caveat_runs(result_, id, 1, seed);
+    if (outcome.has_unscoped_caveat) ++result_.runs_with_unscoped_caveat;
     if (outcome.failures.empty()) {
         if (outcome.ending != Outcome::Ending::kHeld || !outcome.why.empty())
             add_open(seed, outcome);
@@ -102,13 +105,15 @@ void Findings::add_replayed(const CorpusEntry& corpus_entry, const Outcome& outc
 
 FailureKind& Findings::add_known(const CorpusEntry& corpus_entry, const Failure& failure,
                                  const Outcome& outcome) {
-    return result_.kinds.emplace_back(FailureKind{.failure = failure,
-                                                  .trace_hash = outcome.trace_hash,
-                                                  .reproduce = "assize replay " + corpus_entry.path,
-                                                  .plan_file = corpus_entry.path,
-                                                  .was_known = true,
-                                                  .faults = corpus_entry.plan.faults.size(),
-                                                  .faults_found = corpus_entry.plan.faults.size()});
+    return result_.kinds.emplace_back(FailureKind{
+        .failure = failure,
+        .trace_hash = outcome.trace_hash,
+        .reproduce = "assize replay " + corpus_entry.path + policy_options(options_.of_run.caveats),
+        .plan_file = corpus_entry.path,
+        .was_known = true,
+        .faults = corpus_entry.plan.faults.size(),
+        .faults_found = corpus_entry.plan.faults.size(),
+        .open_plan = open_plan_of(failure)});
 }
 
 void Findings::add_difference(const Plan& plan, const Outcome& first, const Outcome& second) {
@@ -130,7 +135,8 @@ FailureKind& Findings::add_kind(const Failure& failure, const Plan& plan, const 
                                                .trace_hash = outcome.trace_hash,
                                                .reproduce = options_.source.reproduce(plan.seed),
                                                .faults = plan.faults.size(),
-                                               .faults_found = plan.faults.size()});
+                                               .faults_found = plan.faults.size(),
+                                               .open_plan = open_plan_of(failure)});
     for (const Failure& other : outcome.failures) {
         if (other.property != failure.property) kind.also.push_back(other.property);
     }
@@ -138,6 +144,11 @@ FailureKind& Findings::add_kind(const Failure& failure, const Plan& plan, const 
     shortest_.emplace(failure.signature, FailedRun{plan, outcome.stats.events});
     keep_plan(kind, plan, origin_of(kind));
     return kind;
+}
+
+std::string Findings::open_plan_of(const Failure& failure) const {
+    const auto found = options_.open_plans.find(failure.signature);
+    return found == options_.open_plans.end() ? "" : found->second;
 }
 
 std::string Findings::origin_of(const FailureKind& kind) const {

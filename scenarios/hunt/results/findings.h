@@ -43,6 +43,7 @@ private:
     FailureKind& add_kind(const Failure& failure, const Plan& plan, const Outcome& outcome);
     FailureKind& add_known(const CorpusEntry& corpus_entry, const Failure& failure,
                            const Outcome& outcome);
+    std::string open_plan_of(const Failure& failure) const;
     std::string origin_of(const FailureKind& kind) const;
     void keep_plan(FailureKind& kind, const Plan& plan, const std::string& note);
     void report() const;

@@ -30,6 +30,7 @@ static void members(JsonMembers& json, FailureKind& kind) {
     json.required("plan", kind.plan_file);
     json.required("scenario", kind.scenario);
     json.required("known", kind.was_known);
+    json.optional("open_plan", kind.open_plan);
     json.required("faults", kind.faults);
     json.required("faults_found", kind.faults_found);
     json.required("shrink_runs", kind.shrink_runs);
@@ -60,6 +61,9 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.required("kinds", result.kinds);
     json.required("endings", result.endings);
     json.required("open", result.open);
+    json.optional("caveats", result.caveats);
+    json.optional("caveat_seeds", result.caveat_seeds);
+    json.optional("runs_with_unscoped_caveat", result.runs_with_unscoped_caveat);
     json.required("corpus", result.corpus);
     json.required("probes", result.probes);
     json.hash("trace_hash", result.trace_hash);

@@ -32,6 +32,13 @@ FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure) 
     return found == kinds.end() ? nullptr : &*found;
 }
 
+void add_caveat_runs(HuntResult& into, const std::string& id, std::int64_t runs,
+                     std::uint64_t seed) {
+    into.caveats[id] += runs;
+    std::uint64_t& lowest = into.caveat_seeds.try_emplace(id, seed).first->second;
+    lowest = std::min(lowest, seed);
+}
+
 void merge(HuntResult& into, const HuntResult& part) {
     into.runs += part.runs;
     into.replayed += part.replayed;
@@ -39,6 +46,11 @@ void merge(HuntResult& into, const HuntResult& part) {
     add_counts(into.endings, part.endings);
     add_counts(into.corpus, part.corpus);
     add_counts(into.probes, part.probes);
+    for (const auto& [id, seed] : part.caveat_seeds) {
+        const auto runs = part.caveats.find(id);
+        if (runs != part.caveats.end()) add_caveat_runs(into, id, runs->second, seed);
+    }
+    into.runs_with_unscoped_caveat += part.runs_with_unscoped_caveat;
     for (const auto& [reason, open] : part.open) {
         OpenRuns& known = into.open[reason];
         if (known.runs == 0) known = {.seed = open.seed, .why = open.why};

@@ -25,6 +25,7 @@ struct FailureKind {
     std::size_t faults = 0;                 // Of the plan.
     std::size_t faults_found = 0;           // Of the plan before it was shrunk.
     std::int64_t shrink_runs = 0;           // 0: it was not shrunk.
+    std::string open_plan = {};             // The plan of the library with the same signature.
 };
 inline constexpr std::size_t kSeedsOfKind = 10;
 
@@ -45,8 +46,11 @@ struct HuntResult {
     std::map<std::string, std::int64_t> corpus = {};   // Number of its plans: "still fails" ...
     std::map<std::string, std::int64_t> probes = {};   // Number of runs that reached each.
     std::map<std::string, OpenRuns> open = {};         // By ending and property.
-    std::vector<FailureKind> kinds = {};               // In the order in which they were found.
-    std::uint64_t trace_hash = 0;                      // Of all fresh runs, whatever their order.
+    std::map<std::string, std::int64_t> caveats = {};  // Number of runs in which each was a cause.
+    std::map<std::string, std::uint64_t> caveat_seeds = {};  // The lowest seed of those runs.
+    std::int64_t runs_with_unscoped_caveat = 0;
+    std::vector<FailureKind> kinds = {};  // In the order in which they were found.
+    std::uint64_t trace_hash = 0;         // Of all fresh runs, whatever their order.
     std::int64_t events = 0;
     sim::Duration virtual_time = sim::Duration::zero();
     std::int64_t wall_ns = 0;
@@ -58,6 +62,10 @@ struct HuntResult {
 
 /// Returns the kind with the signature of the failure; null if there is none.
 FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure);
+
+/// Counts runs in which a caveat caused a violation. `seed` is the lowest of them.
+void add_caveat_runs(HuntResult& into, const std::string& id, std::int64_t runs,
+                     std::uint64_t seed);
 
 /// The property of a failure that is no broken promise.
 inline constexpr const char* kCrashProperty = "crash";

@@ -47,6 +47,8 @@ std::string body_of(const FailureKind& kind) {
     };
     line("expected", kind.failure.expected);
     line("observed", kind.failure.observed);
+    line("caveat", kind.failure.caveat);
+    line("known as", kind.open_plan);
     line("signature", kind.failure.signature);
     line("runs", std::to_string(kind.runs));
     line("plan", kind.plan_file);
@@ -91,6 +93,7 @@ std::string to_junit(const HuntResult& result, const std::vector<std::string>& p
     add_value("runs", std::to_string(result.runs));
     add_value("trace_hash", fmt::format("{:016x}", result.trace_hash));
     add_value("git", git);
+    for (const auto& [id, runs] : result.caveats) add_value("caveat." + id, std::to_string(runs));
     for (const std::string& name : names) {
         const pugi::xml_node test_case = add_test_case(suite, name);
         for (const FailureKind& kind : result.kinds) {

@@ -26,6 +26,7 @@ constexpr std::array kFailureLines{FailureLine{"# violates   ", &Failure::proper
                                    FailureLine{"# expected   ", &Failure::expected},
                                    FailureLine{"# observed   ", &Failure::observed},
                                    FailureLine{"# unpromised ", &Failure::unpromised},
+                                   FailureLine{"# caveat     ", &Failure::caveat},
                                    FailureLine{"# signature  ", &Failure::signature}};
 
 std::string on_one_line(std::string text) {

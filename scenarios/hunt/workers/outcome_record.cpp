@@ -14,6 +14,8 @@ static void members(reports::JsonMembers& json, Outcome& outcome) {
     json.required("trace_hash", outcome.trace_hash);
     json.required("failures", outcome.failures);
     json.required("probes", outcome.probes);
+    json.required("caveats", outcome.caveats);
+    json.required("has_unscoped_caveat", outcome.has_unscoped_caveat);
     json.required("events", outcome.stats.events);
     json.nanoseconds("virtual_ns", outcome.stats.virtual_time);
     json.required("wall_ns", outcome.stats.wall_ns);

@@ -1,0 +1,56 @@
+#include "reports/terminal/caveat_text.h"
+
+#include <fmt/format.h>
+
+#include <string_view>
+#include <tuple>
+
+namespace assize::reports {
+
+namespace {
+
+bool is_kafka_bug(const checkers::CaveatInfo& caveat) {
+    return caveat.kind == checkers::CaveatKind::kKafkaBug && !caveat.is_open();
+}
+
+std::string_view evidence_in_words(const checkers::CaveatInfo& caveat) {
+    if (caveat.kind == checkers::CaveatKind::kModelGap) return "the model differs from Kafka here";
+    switch (caveat.evidence) {
+        case checkers::Evidence::kModelOnly: return "only the model is known to do this";
+        case checkers::Evidence::kSource: return "read in Kafka's source";
+        case checkers::Evidence::kDocumented: return "documented";
+        case checkers::Evidence::kReproduced: return "reproduced on a real Kafka";
+    }
+    return "?";
+}
+
+}  // namespace
+
+std::string caveat_label(const checkers::CaveatInfo& caveat) {
+    if (is_kafka_bug(caveat)) return fmt::format("known Kafka bug {}", caveat.id);
+    return fmt::format("{}: {}", caveat.is_open() ? "undecided" : "not promised", caveat.id);
+}
+
+bool is_more_urgent(const checkers::CaveatInfo* a, const checkers::CaveatInfo* b) {
+    const auto rank = [](const checkers::CaveatInfo& caveat) {
+        return std::tuple(!is_kafka_bug(caveat), !caveat.is_open(), caveat.kind);
+    };
+    return rank(*a) < rank(*b);
+}
+
+std::vector<CaveatLine> caveat_lines(const checkers::PropertyVerdict& property) {
+    if (!property.caveat) return {};
+    const checkers::CaveatInfo& caveat = *property.caveat;
+    std::vector<CaveatLine> lines{
+        {"cause", std::string(caveat.summary)},
+        {"evidence", fmt::format("{}: {}", evidence_in_words(caveat), caveat.reference)}};
+    if (is_kafka_bug(caveat)) lines.push_back({"versions", std::string(caveat.versions)});
+    lines.push_back({"workaround", std::string(caveat.workaround)});
+    const bool is_failure = is_kafka_bug(caveat) || caveat.is_open();
+    if (is_failure && property.choice == checkers::CaveatChoice::kNone) {
+        lines.push_back({"to accept", fmt::format("--allow {}", caveat.id)});
+    }
+    return lines;
+}
+
+}  // namespace assize::reports

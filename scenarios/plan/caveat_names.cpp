@@ -1,0 +1,28 @@
+#include "scenarios/plan/caveat_names.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <vector>
+
+#include "checkers/check.h"
+#include "scenarios/plan/suggest.h"
+
+namespace assize::scenarios {
+
+std::optional<std::string> check_caveat_id(std::string_view id) {
+    if (checkers::find_caveat(id)) return std::nullopt;
+    std::vector<std::string> ids;
+    for (const checkers::CaveatInfo* each : checkers::list_caveats()) ids.emplace_back(each->id);
+    return fmt::format("there is no caveat '{}'{}; assize list caveats names all", id,
+                       did_you_mean(id, ids));
+}
+
+std::string policy_options(const checkers::CaveatPolicy& policy) {
+    const auto option = [](std::string_view name, const checkers::CaveatPolicy::Ids& ids) {
+        return ids.empty() ? "" : fmt::format(" {} {}", name, fmt::join(ids, ","));
+    };
+    return option("--allow", policy.allowed) + option("--deny", policy.denied);
+}
+
+}  // namespace assize::scenarios

@@ -142,7 +142,7 @@ private:
     }
 
     // The steps and the picture. Where the picture would have no room, each step takes one line;
-    // where that does not help, there is none. The steps are shortened for the page alone, too.
+    // where that does not help, there is none. The lines of a caveat may need that room, too.
     void write_lead_witness() {
         const TextWrapper before = wrapper_;
         for (const StepLines lines : {StepLines::kAsItTakes, StepLines::kOneEach}) {
@@ -152,6 +152,7 @@ private:
         }
         wrapper_ = before;
         write_witness(StepLines::kAsItTakes);
+        if (!headline_.about || !headline_.about->caveat) return;
         if (wrapper_.lines().size() + lines_of([this] { write_foot(); }) < options_.lines) return;
         wrapper_ = before;
         write_witness(StepLines::kOneEach);

@@ -25,7 +25,7 @@ std::string plan_path_of(const std::string& run_or_plan);
 /// Fails: kBadInput if there is no such plan, or its run has no verdict; kNothingRan if it has no
 /// such failure.
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
-                                                      const std::string& property = {},
-                                                      const AttemptLimits& limits = {});
+                                                      const std::string& property,
+                                                      const AttemptLimits& limits);
 
 }  // namespace assize::scenarios

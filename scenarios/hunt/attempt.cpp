@@ -25,30 +25,30 @@ Failure failure_of(const checkers::PropertyVerdict& verdict, const WitnessShapes
 }
 
 bool is_failure(const checkers::Verdict& verdict, const checkers::PropertyVerdict& property,
-                const AttemptLimits& limits) {
+                Judged judged, const checkers::CaveatPolicy& policy) {
     using enum checkers::CaveatChoice;
     if (!property.has_violation()) return false;
     // Unlike property.choice, this does not include the caveats that the plan expects.
-    const auto choice = property.caveat ? limits.caveats.choice_for(property.caveat->id) : kNone;
+    const auto choice = property.caveat ? policy.choice_for(property.caveat->id) : kNone;
     if (choice != kNone) return choice == kDenied;
-    if (limits.judged == Judged::kAll) return true;
+    if (judged == Judged::kAll) return true;
     if (property.status != checkers::Status::kViolated) return false;
     if (property.promise != checkers::Promise::kPromised) return false;
-    return limits.judged == Judged::kPromises || !verdict.is_accepted(property);
+    return judged == Judged::kPromises || !verdict.is_accepted(property);
 }
 
 /// Returns the violations, the leading one first. Those with a known cause come last.
 std::vector<Failure> failures_of(const checkers::Verdict& verdict, const WitnessShapes& shapes,
-                                 const AttemptLimits& limits) {
+                                 Judged judged, const checkers::CaveatPolicy& policy) {
     std::vector<Failure> failures;
     const checkers::PropertyVerdict* leading = verdict.leading();
     for (const checkers::PropertyVerdict& each : verdict.properties) {
-        if (!is_failure(verdict, each, limits)) continue;
+        if (!is_failure(verdict, each, judged, policy)) continue;
         const auto at = &each == leading ? failures.begin() : failures.end();
         failures.insert(at, failure_of(each, shapes));
     }
-    std::ranges::stable_partition(failures,
-                                  [](const Failure& each) { return each.caveat.empty(); });
+    std::stable_partition(failures.begin(), failures.end(),
+                          [](const Failure& each) { return each.caveat.empty(); });
     return failures;
 }
 
@@ -116,6 +116,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     options.over_limit = [&](std::uint64_t events) { return events > limits.max_events; };
     options.max_time = limits.max_time;
     options.caveats = limits.caveats;
+    if (limits.judged == Judged::kAll) options.caveats.allows_all = false;
     options.observers.push_back([&](sim::Trace& trace) {
         auto observer = std::make_unique<WitnessShapes>(trace);
         shapes = observer.get();
@@ -127,7 +128,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
         return observer;
     });
     options.on_verdict = [&](const checkers::Verdict& verdict) {
-        outcome.failures = failures_of(verdict, *shapes, limits);
+        outcome.failures = failures_of(verdict, *shapes, limits.judged, options.caveats);
         if (limits.judged == Judged::kUnexpected && outcome.failures.empty()) {
             outcome.failures = unmet_expectations(verdict);
         }

@@ -26,7 +26,8 @@ struct AttemptLimits {
     std::uint64_t max_events = 5'000'000;
     sim::Duration max_time = sim::Duration::seconds(1'800);  // Virtual.
     Judged judged = Judged::kPromises;
-    checkers::CaveatPolicy caveats = {};  // Takes precedence over `judged`.
+    /// Its ids take precedence over `judged`, and Judged::kAll over its `allows_all`.
+    checkers::CaveatPolicy caveats = {.allows_all = true};
 };
 
 /// Runs a plan in this process and sums up the result. Sets the limits, `caveats` and `on_verdict`

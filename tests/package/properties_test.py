@@ -61,6 +61,14 @@ class OutsideTests(unittest.TestCase):
         (self.folder / "ours.toml").write_text(SCENARIO + expect)
         self.assertIn("expects it to be violated", self.output_of("*.SurvivesOurScenario", 1))
 
+    def test_a_policy_names_caveats(self):
+        library = Path(__file__).resolve().parents[2] / "scenarios/library"
+        text = next(library.rglob("stale_min_isr.toml")).read_text().partition("\n[expect]")[0]
+        (self.folder / "ours.toml").write_text(text)
+        self.output_of("*.AllowsOne", 0)
+        self.assertIn("did you mean stale-min-isr", self.output_of("*.UnknownCaveat", 1))
+        self.output_of("*.HasNoStaleMinIsr", 0, cases=3)
+
     def test_bad_input_fails_with_its_reason(self):
         self.assertIn("ours.toml", self.output_of("*.SurvivesOurScenario", 1))
         (self.folder / "ours.toml").write_text("[cluster]\nbrokrs = 3\n")

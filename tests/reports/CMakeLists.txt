@@ -8,6 +8,7 @@ assize_test(
   reports_pages_test
   LABEL reports
   SOURCES
+  terminal/caveat_text_test.cpp
   terminal/summary_text_test.cpp
   words/describe_test.cpp
   trace/event_filter_test.cpp

@@ -66,7 +66,8 @@ ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common
     if (options.plan.empty()) {
         return print_error(ExitCode::kUsage, "corpus add: which run or plan? (RUN|PLAN)");
     }
-    const auto failing = find_failing_plan(options.plan, {}, {.judged = options.judged});
+    const auto failing =
+        find_failing_plan(options.plan, {}, {.judged = options.judged, .caveats = {}});
     if (!failing) return print_error_lines(failing.error().code, failing.error().why);
     const auto text = read_text(failing->path);
     const std::string note = text ? note_in(comment_at_top(*text)) : "";

@@ -30,7 +30,7 @@ struct ShrinkCommandOptions {
     std::string property;
     int workers = number_of_cores();
     int seconds = 60;
-    AttemptLimits limits = {};
+    AttemptLimits limits = {.caveats = {}};  // A bug of Kafka is a failure, as for `assize run`.
 };
 
 /// Writes the smallest plan so far, so that an interrupted search can continue with it.

@@ -74,7 +74,7 @@ bool CorpusEntry::is_open() const {
 }
 
 AttemptLimits CorpusEntry::limits() const {
-    AttemptLimits of_run{.judged = judged(), .caveats = {.allows_all = true}};
+    AttemptLimits of_run{.judged = judged()};
     if (!failure.caveat.empty()) of_run.caveats.denied = {failure.caveat};
     return of_run;
 }

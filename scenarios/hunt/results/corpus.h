@@ -30,7 +30,7 @@ struct CorpusEntry {
     bool is_open() const;
     /// Returns the violations that count in a run of the plan: all, if it was found with --strict.
     Judged judged() const { return failure.unpromised.empty() ? Judged::kPromises : Judged::kAll; }
-    /// Returns the limits of such a run. The only caveat that counts is that of the failure.
+    /// Returns the limits of such a run. They deny the caveat of the failure.
     AttemptLimits limits() const;
 };
 

@@ -17,6 +17,15 @@ RC_GTEST_PROP(Cluster, KeepsItsPromises, (const assize::Plan& plan)) {
 
 ASSIZE_SCENARIO_TEST(Cluster, SurvivesOurScenario, "ours.toml")
 
+ASSIZE_SCENARIO_TEST(Mistake, UnknownCaveat, "ours.toml", {.allowed = {"stale-min-is"}})
+
+ASSIZE_SCENARIO_TEST(Caveats, AllowsOne, "ours.toml", {.allowed = {"stale-min-isr"}})
+
+RC_GTEST_PROP(Cluster, HasNoStaleMinIsr, (const assize::Plan& plan)) {
+    ASSIZE_RC_ASSERT_HOLDS(plan,
+                           assize::CaveatPolicy{.denied = {"stale-min-isr"}, .allows_all = true});
+}
+
 RC_GTEST_PROP(OurCluster, NeverHasTwoFaults, ()) {
     const auto ours = assize::scenarios::scenario_file("ours.toml");
     const assize::Plan plan = *assize::gen::plan(ours.cluster);

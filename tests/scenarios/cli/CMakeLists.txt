@@ -18,6 +18,7 @@ assize_test(
   assize::scenarios
   CLI11::CLI11)
 
+assize_script_test(caveats SCRIPT caveats_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(cli SCRIPT cli_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(documentation SCRIPT documentation_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""The table of faults in docs/scenarios.md is what the program knows.
+"""The faults in docs/scenarios.md and the caveats in docs/caveats.md are what the program knows.
 
     documentation_test.py PROGRAM
 
-ASSIZE_REWRITE=1 writes the table anew.
+ASSIZE_REWRITE=1 writes them anew.
 """
 
 import json
@@ -17,9 +17,14 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 PAGE = Path(__file__).resolve().parents[3] / "docs/scenarios.md"
 TABLE = re.compile(r"(?<=\| action \| what happens \| ends \|\n\|---\|---\|---\|\n)(?:\|.*\n)*")
+CAVEATS_PAGE = PAGE.with_name("caveats.md")
+GENERATED = "<!-- The rest is generated from: assize list caveats --json -->\n"
+SECTIONS = {"kafka-bug": "Bugs of Kafka", "open": "Open", "limit": "Limits",
+            "outside-fault-model": "Outside the fault model"}
+EVIDENCE = ["reproduced", "documented", "source", "model-only"]
 
 
-def assize(*arguments: str) -> dict:
+def assize(*arguments: str) -> dict | list:
     done = subprocess.run([PROGRAM, *arguments], check=True, capture_output=True, text=True,
                           encoding="utf-8")
     return json.loads(done.stdout)
@@ -38,6 +43,38 @@ def row(fault: dict, schema: dict) -> str:
     return f"| `{fault['example']}` | {meaning} | {ends} |\n"
 
 
+def section_of(caveat: dict) -> str:
+    is_open = caveat["kind"] == "model-gap" or caveat["evidence"] == "model-only"
+    return "open" if is_open else caveat["kind"]
+
+
+def entry(caveat: dict, paths: dict) -> str:
+    path = paths[caveat["scenario"]].relative_to(PAGE.parents[1])
+    reference = re.sub(r"docs/([\w/-]+\.md)", r"[\1](\1)", caveat["reference"])
+    text = (f"\n### {caveat['id']}\n\n{caveat['summary']}.\n\n"
+            f"- Evidence: `{caveat['evidence']}`. {reference}\n"
+            f"- Versions: {caveat['versions']}\n"
+            f"- Workaround: {caveat['workaround']}\n"
+            f"- Example: [`{caveat['scenario']}`](../{path})\n")
+    return re.sub(r"(?<![\w`])__\w+", r"`\g<0>`", text)  # Markdown reads __ as emphasis.
+
+
+def catalogue(caveats: list) -> str:
+    paths = {path.stem: path for path in (PAGE.parents[1] / "scenarios/library").rglob("*.toml")}
+    counts = (f"\n## The catalogue in numbers\n\n| | {' | '.join(EVIDENCE)} |\n"
+              f"|---|{'---|' * len(EVIDENCE)}\n")
+    entries = ""
+    for section, title in SECTIONS.items():
+        chosen = [each for each in caveats if section_of(each) == section]
+        if not chosen:
+            continue
+        chosen.sort(key=lambda each: EVIDENCE.index(each["evidence"]))
+        cells = [str(sum(each["evidence"] == one for each in chosen)) for one in EVIDENCE]
+        counts += f"| [{title}](#{title.lower().replace(' ', '-')}) | {' | '.join(cells)} |\n"
+        entries += f"\n## {title}\n" + "".join(entry(each, paths) for each in chosen)
+    return counts + entries
+
+
 class Documentation(unittest.TestCase):
     def test_has_all_faults_with_their_keys(self):
         schema = assize("schema")["properties"]["fault"]["items"]["properties"]
@@ -49,6 +86,15 @@ class Documentation(unittest.TestCase):
             PAGE.write_text(TABLE.sub(lambda _: table, page), encoding="utf-8")
             return
         self.assertEqual(table, TABLE.search(page)[0])
+
+    def test_has_all_caveats(self):
+        head, mark, rest = CAVEATS_PAGE.read_text(encoding="utf-8").partition(GENERATED)
+        self.assertTrue(mark)
+        caveats = assize("list", "caveats", "--json")
+        if os.environ.get("ASSIZE_REWRITE"):
+            CAVEATS_PAGE.write_text(head + mark + catalogue(caveats), encoding="utf-8")
+            return
+        self.assertEqual(catalogue(caveats).splitlines(), rest.splitlines())
 
 
 if __name__ == "__main__":

@@ -329,6 +329,7 @@ Plan plan() {
         plan.phases.healing.core = targets();
     }
     if (flag()) {
+        plan.expected_caveats = {"stale-min-isr", "clock-jump"};
         plan.expect = {{"durability.acked-survives", checkers::Status::kViolated},
                        {"order.key", checkers::Status::kUndecided}};
     }

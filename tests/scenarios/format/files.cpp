@@ -15,7 +15,8 @@ std::vector<std::filesystem::path> library_files() {
     std::vector<std::filesystem::path> files;
     const auto folder = std::filesystem::path(ASSIZE_SOURCE_FOLDER) / "scenarios/library";
     for (const auto& each : std::filesystem::recursive_directory_iterator(folder)) {
-        if (each.path().parent_path().filename() == "random") continue;
+        const auto subject = each.path().parent_path().filename();
+        if (subject == "random" || subject == "caveats" || subject == "open") continue;
         if (each.path().extension() == ".toml") files.push_back(each.path());
     }
     std::ranges::sort(files);

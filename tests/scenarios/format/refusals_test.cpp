@@ -385,6 +385,12 @@ TEST(Refusals, ArePropertiesThatThereAreNot) {
               "s.toml:23:15: expected one of held, violated, vacuous, undecided, found 'broken'\n");
 }
 
+TEST(Refusals, AreCaveatsThatThereAreNot) {
+    EXPECT_EQ(refusal(with("[expect]\ncaveats = [\"stale-min-is\"]\n")),
+              "s.toml:23:12: there is no caveat 'stale-min-is' (did you mean stale-min-isr?); "
+              "assize list caveats names all\n");
+}
+
 TEST(Refusals, NameTheOptionThatIsWrong) {
     const auto set = [](const std::string& setting) {
         return refusal(small_scenario(), std::vector<std::string>{setting});

@@ -36,7 +36,9 @@ constexpr std::string_view kLongest = "epoch_exhaustion";
 std::vector<std::string> library() {
     std::vector<std::string> names;
     for (const auto& entry : std::filesystem::recursive_directory_iterator(kFolder)) {
-        if (entry.path().parent_path().filename() == "random") continue;  // See random_test.cpp.
+        // See random_test.cpp and caveats_test.py.
+        const auto subject = entry.path().parent_path().filename();
+        if (subject == "random" || subject == "caveats" || subject == "open") continue;
         if (entry.path().extension() == ".toml") names.push_back(entry.path().stem());
     }
     std::ranges::sort(names);
@@ -79,6 +81,7 @@ TEST_P(Library, KeepsWhatItPromisesAndBreaksWhatItExpects) {
     const auto expected =
         GetParam() == kCanary ? checkers::Result::kViolated : checkers::Result::kHeld;
     const std::vector<std::uint64_t> seeds = seeds_to_try(scenario);
+    const bool expects_nothing = scenario.expect.empty() && scenario.expected_caveats.empty();
     std::vector<std::string> failures;
     for (const std::uint64_t seed : seeds) {
         const std::string wrong = wrong_with(run(plan_of(scenario, seed)), expected);
@@ -87,10 +90,10 @@ TEST_P(Library, KeepsWhatItPromisesAndBreaksWhatItExpects) {
             fmt::format("{}\nreproduce: assize run {} --seed {}", wrong, GetParam(), seed);
         EXPECT_NE(seed, scenario.seed) << "the scenario's own seed must show it: " << failure;
         failures.push_back(failure);
-        if (failures.size() >= kFailuresMost && scenario.expect.empty()) break;
+        if (failures.size() >= kFailuresMost && expects_nothing) break;
     }
     // A violation can depend on chance; a guarantee must always hold.
-    const std::size_t forgiven = scenario.expect.empty() ? 0 : seeds.size() / 10;
+    const std::size_t forgiven = expects_nothing ? 0 : seeds.size() / 10;
     const std::size_t count = failures.size();
     if (count > kFailuresMost) failures.resize(kFailuresMost);
     EXPECT_LE(count, forgiven) << fmt::format("{} of {} seeds:\n{}", count, seeds.size(),

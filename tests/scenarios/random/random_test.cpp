@@ -70,14 +70,14 @@ std::uint64_t environment(const char* name, std::uint64_t otherwise) {
     return value ? std::stoull(value) : otherwise;
 }
 
-/// Returns the false alarms of a run, a line each.
+/// Returns the violations of a run that no caveat explains, a line each.
 std::string alarms_of(const RunResult& result) {
     std::string alarms;
     const auto add = [&](const std::string& alarm) { alarms += "  " + alarm + "\n"; };
     if (result.crash) add("crash: " + *result.crash);
     for (const RunError& error : result.errors) add("error: " + error.what);
     for (const checkers::PropertyVerdict& each : result.verdict.properties) {
-        if (each.promise != checkers::Promise::kPromised) continue;
+        if (each.promise != checkers::Promise::kPromised || each.caveat) continue;
         if (each.status == checkers::Status::kViolated ||
             (each.status == checkers::Status::kUndecided && each.summary.empty())) {
             add(fmt::format("{} {}: {}; expected {}; observed {}", to_string(each.status),

@@ -56,15 +56,15 @@ void ClientHistory::on_read(const std::string& consumer, const TopicPartition& p
     reads.insert_or_assign(offset.value(), std::string(value));
 }
 
-void ClientHistory::excuse(const std::string& partition, Offset from) {
-    std::int64_t& excused = excused_from_.try_emplace(partition, from.value()).first->second;
-    excused = std::min(excused, from.value());
+void ClientHistory::note_legal_loss(const std::string& partition, Offset from) {
+    std::int64_t& lost_from = legally_lost_from_.try_emplace(partition, from.value()).first->second;
+    lost_from = std::min(lost_from, from.value());
 }
 
-bool ClientHistory::is_excused(const TopicPartition& partition, std::int64_t offset) const {
-    if (excused_from_.empty()) return false;
-    const auto found = excused_from_.find(to_string(partition));
-    return found != excused_from_.end() && offset >= found->second;
+bool ClientHistory::is_legally_lost(const TopicPartition& partition, std::int64_t offset) const {
+    if (legally_lost_from_.empty()) return false;
+    const auto found = legally_lost_from_.find(to_string(partition));
+    return found != legally_lost_from_.end() && offset >= found->second;
 }
 
 void ClientHistory::on_event(const sim::Event& event) {
@@ -86,7 +86,7 @@ void ClientHistory::settles(const sim::Event& event, std::string_view partition,
 bool ClientHistory::has_read_all(const std::string& consumer) const {
     const auto found = reads_.find(consumer);
     for (const auto& [partition, up_to] : acknowledged_up_to_) {
-        if (is_excused(partition, up_to)) continue;
+        if (is_legally_lost(partition, up_to)) continue;
         if (found == reads_.end()) return false;
         const auto reads = found->second.find(partition);
         if (reads == found->second.end() || reads->second.rbegin()->first < up_to) return false;
@@ -97,7 +97,7 @@ bool ClientHistory::has_read_all(const std::string& consumer) const {
 std::vector<std::string> ClientHistory::judge() const {
     std::vector<std::string> wrong = violations_;
     for (const auto& [partition, at, what] : jumps_) {
-        if (!is_excused(partition, at)) wrong.push_back(what);
+        if (!is_legally_lost(partition, at)) wrong.push_back(what);
     }
     for (const auto& [consumer, partitions] : reads_) judge_consumer(consumer, wrong);
     judge_agreement(wrong);
@@ -110,7 +110,7 @@ void ClientHistory::judge_consumer(const std::string& consumer,
     const auto& partitions = reads_.at(consumer);
     for (const Send& send : sends_) {
         if (send.state != State::kAcknowledged || !send.offset) continue;
-        if (is_excused(send.partition, send.offset->value())) continue;
+        if (is_legally_lost(send.partition, send.offset->value())) continue;
         const auto reads = partitions.find(send.partition);
         const auto read = reads == partitions.end() ? Reads::const_iterator()
                                                     : reads->second.find(send.offset->value());
@@ -141,7 +141,7 @@ void ClientHistory::judge_reads(const std::string& reader, const TopicPartition&
         std::string_view fault;
         if (!send || send->partition != partition) {
             fault = "a phantom, which nobody sent there";
-        } else if (is_excused(partition, offset)) {
+        } else if (is_legally_lost(partition, offset)) {
             continue;
         } else if (send->state == State::kNotWritten) {
             fault = "which its producer was told is not written";
@@ -161,7 +161,7 @@ void ClientHistory::judge_agreement(std::vector<std::string>& wrong) const {
         for (const auto& [partition, reads] : partitions) {
             for (const auto& [offset, value] : reads) {
                 const auto& known = first[partition].try_emplace(offset, value).first->second;
-                if (known == value || is_excused(partition, offset)) continue;
+                if (known == value || is_legally_lost(partition, offset)) continue;
                 wrong.push_back(fmt::format("{} reads {} at {} of {}, where another read {}",
                                             consumer, value, offset, to_string(partition), known));
             }

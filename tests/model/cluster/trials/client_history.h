@@ -40,7 +40,7 @@ public:
 
     /// Allows the loss of acknowledged records of the partition from that offset on: of records
     /// sent or read there, only their origin is checked.
-    void excuse(const std::string& partition, Offset from);
+    void note_legal_loss(const std::string& partition, Offset from);
 
     // --- Results.
 
@@ -66,7 +66,7 @@ private:
     using BatchKey = std::tuple<std::uint32_t, std::string, std::uint64_t>;
     using Reads = std::map<std::int64_t, std::string>;  // Values by offset.
 
-    bool is_excused(const TopicPartition& partition, std::int64_t offset) const;
+    bool is_legally_lost(const TopicPartition& partition, std::int64_t offset) const;
     void settles(const sim::Event& event, std::string_view partition, std::uint64_t batch);
     void judge_consumer(const std::string& consumer, std::vector<std::string>& wrong) const;
     void judge_reads(const std::string& reader, const TopicPartition& partition, const Reads& reads,
@@ -84,7 +84,7 @@ private:
     std::vector<std::string> violations_;
     /// Reads that did not continue after the last one: position, and description.
     std::vector<std::tuple<TopicPartition, std::int64_t, std::string>> jumps_;
-    std::map<std::string, std::int64_t> excused_from_;  // By partition.
+    std::map<std::string, std::int64_t> legally_lost_from_;  // By partition.
 };
 
 }  // namespace assize::model

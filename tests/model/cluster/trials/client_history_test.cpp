@@ -137,9 +137,9 @@ TEST_F(ClientHistoryTest, a_legal_loss_exempts_later_offsets_and_no_earlier_ones
     read("y", 1, "d");
     EXPECT_FALSE(history_.judge().empty());
     EXPECT_FALSE(history_.has_read_all("x"));
-    history_.excuse("orders-1", Offset(0));
+    history_.note_legal_loss("orders-1", Offset(0));
     EXPECT_FALSE(history_.judge().empty());
-    history_.excuse("orders-0", Offset(1));
+    history_.note_legal_loss("orders-0", Offset(1));
     EXPECT_EQ(history_.judge(), std::vector<std::string>{});
     EXPECT_TRUE(history_.has_read_all("x"));
     read("y", 2, "z");
@@ -150,7 +150,7 @@ TEST_F(ClientHistoryTest, a_loss_below_the_exempt_offsets_is_reported) {
     acknowledge("a", 0);
     acknowledge("b", 1);
     read("x", 1, "b");
-    history_.excuse("orders-0", Offset(1));
+    history_.note_legal_loss("orders-0", Offset(1));
     EXPECT_FALSE(history_.judge().empty());
 }
 

@@ -109,13 +109,13 @@ void Trial::finish() {
     for (int i = 0; i < kConsumers; ++i) {
         const std::string name = fmt::format("consumer-{}", i);
         await(options_.settles_within, name + " at the end of the log", [&] {
-            excuse_losses();
+            note_legal_losses();
             return history_.has_read_all(name);
         });
     }
     await_whole(options_.settles_within);
 
-    excuse_losses();
+    note_legal_losses();
     judge_indexes();
     for (const checkers::InvariantViolation& violation : white_box_.violations()) {
         wrong_.push_back(to_string(violation));
@@ -126,9 +126,9 @@ void Trial::finish() {
     if (!wrong_.empty()) wrong_.push_back(history_.summary());
 }
 
-void Trial::excuse_losses() {
+void Trial::note_legal_losses() {
     for (const checkers::Loss& loss : white_box_.losses().losses()) {
-        if (loss.is_legal()) history_.excuse(loss.partition, Offset(loss.begin));
+        if (loss.is_legal()) history_.note_legal_loss(loss.partition, Offset(loss.begin));
     }
 }
 

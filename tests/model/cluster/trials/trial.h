@@ -126,7 +126,7 @@ private:
     config::ProducerConfig producer_config(sim::Random& random) const;
     void move_replicas(sim::Fiber& fiber);
     bool replicas_are_in_sync() const;
-    void excuse_losses();
+    void note_legal_losses();
     void judge_indexes();
     std::string state() const;
 

@@ -137,7 +137,8 @@ private:
         std::vector<std::string> phrases{headline_.sentence};
         std::ranges::copy(rest_of(run_.verdict, nullptr), std::back_inserter(phrases));
         phrases.push_back(run_in_numbers());
-        wrapper_.phrases(padded(headline_.label, kIndent.size()), phrases, "   ", kIndent.size());
+        wrapper_.phrases(padded(headline_.label + " ", kIndent.size()), phrases, "   ",
+                         kIndent.size());
         color(first, 0, headline_.label.size(), color_of(headline_.tone));
     }
 

@@ -130,10 +130,11 @@ TEST(CaveatText, AnExpectedCaveatThatCausedNothingIsNotAsExpected) {
     RunSummary run = quiet_run();
     run.verdict.result = checkers::Result::kViolated;
     run.verdict.expectations = {{"", checkers::Status::kViolated, false, "a-bug"}};
-    const Headline headline = headline_of(run.verdict);
-    EXPECT_EQ(headline.label, "NOT AS EXPECTED");
-    EXPECT_EQ(headline.sentence,
-              "the scenario expects a violation caused by a-bug, and the run has none");
+    EXPECT_EQ(headline_of(run.verdict).tone, Tone::kBad);
+    EXPECT_NE(terminal_report(run, losing_events())
+                  .find("\nNOT AS EXPECTED the scenario expects a violation caused by a-bug, and "
+                        "the run has none"),
+              std::string::npos);
 }
 
 TEST(CaveatText, IsTheSameAfterTheVerdictWasWrittenAndRead) {

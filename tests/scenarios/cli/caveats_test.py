@@ -123,8 +123,7 @@ class Runs(WithProgram):
     def test_a_limit_passes_unless_it_is_denied(self):
         self.write_example(LIMIT, "limit.toml")
         self.assertIn(f"not promised: {LIMIT}", self.assize("run limit.toml", HELD))
-        self.assertIn(f"--deny {LIMIT}", self.assize("shrink out/latest", NOTHING_RAN).replace(
-            "\n", " "))
+        self.assertIn(f"--deny {LIMIT}", self.assize("shrink out/latest", NOTHING_RAN))
         page = self.assize(f"run limit.toml --deny {LIMIT}", VIOLATED)
         self.assertIn("VIOLATED, denied", page)
         self.assize(page.rpartition("reproduce  ")[2], VIOLATED)

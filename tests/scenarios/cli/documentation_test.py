@@ -17,7 +17,7 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 PAGE = Path(__file__).resolve().parents[3] / "docs/scenarios.md"
 TABLE = re.compile(r"(?<=\| action \| what happens \| ends \|\n\|---\|---\|---\|\n)(?:\|.*\n)*")
-CAVEATS_PAGE = PAGE.with_name("caveats.md")
+CAVEATS_PAGE = PAGE.parents[1] / "docs/caveats.md"
 GENERATED = "<!-- The rest is generated from: assize list caveats --json -->\n"
 SECTIONS = {"kafka-bug": "Bugs of Kafka", "open": "Open", "limit": "Limits",
             "outside-fault-model": "Outside the fault model"}

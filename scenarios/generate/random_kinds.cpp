@@ -91,6 +91,9 @@ std::vector<std::string> apis_of(const Scenario& scenario) {
                                      "OffsetFetch", "FindCoordinator"},
                           std::back_inserter(apis));
     }
+    if (std::ranges::any_of(scenario.consumers, has_consumer_protocol)) {
+        apis.emplace_back("ConsumerGroupHeartbeat");
+    }
     if (!names_of_transactional_ids(scenario).empty()) {
         std::ranges::copy(std::array{"InitProducerId", "AddPartitionsToTxn", "TxnOffsetCommit",
                                      "EndTxn", "WriteTxnMarkers"},
@@ -235,6 +238,11 @@ constexpr std::array kRandomKinds = {
 
 std::span<const RandomKind> random_kinds() {
     return kRandomKinds;
+}
+
+bool has_consumer_protocol(const ConsumerScenario& consumers) {
+    const auto protocol = consumers.config.find("group.protocol");
+    return protocol != consumers.config.end() && protocol->second == "consumer";
 }
 
 }  // namespace assize::scenarios::file

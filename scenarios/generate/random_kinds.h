@@ -26,4 +26,7 @@ struct RandomKind {
 
 std::span<const RandomKind> random_kinds();
 
+/// Returns true if the consumers use the protocol of KIP-848.
+bool has_consumer_protocol(const ConsumerScenario& consumers);
+
 }  // namespace assize::scenarios::file

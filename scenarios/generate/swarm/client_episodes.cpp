@@ -1,6 +1,7 @@
 #include <string>
 #include <utility>
 
+#include "scenarios/generate/random_kinds.h"
 #include "scenarios/generate/swarm/episode.h"
 
 namespace assize::scenarios::episodes {
@@ -43,6 +44,10 @@ void member_is_late(Episode& episode, Draws& draws) {
     fault::Message late = delayed_requests(
         draws.one_of({"OffsetCommit", "OffsetCommit", "Heartbeat", "JoinGroup"}), silence);
     late.from = {member};
+    if (late.api != "OffsetCommit" &&
+        file::has_consumer_protocol(episode.scenario().consumers.back())) {
+        late.api = "ConsumerGroupHeartbeat";
+    }
     const fault::Message damaged{.api = "Heartbeat",
                                  .side = fault::Message::Side::kResponse,
                                  .to = {member},
@@ -53,6 +58,22 @@ void member_is_late(Episode& episode, Draws& draws) {
     // The group rebalances without the silent member.
     if (draws.percent(30)) episode.add(fault::Crash{members.back()}, 100_ms);
     episode.wait(silence + 1_s);
+}
+
+void commit_is_late(Episode& episode, Draws& draws) {
+    PipelinePlan& pipeline = episode.scenario().pipelines.front();
+    pipeline.workers = 2;
+    const auto worker = draws.one_of<Target>({"accounting-1", "accounting-2"});
+    const sim::Duration session = timeout_in(pipeline.consumer_config, "session.timeout.ms");
+    fault::Message late = delayed_requests(draws.one_of({"EndTxn", "EndTxn", "TxnOffsetCommit"}),
+                                           session + draws.duration(500_ms, 2500_ms));
+    late.from = {worker};
+    const sim::Duration until_sent = draws.duration(300_ms, 900_ms);
+    episode.add(late, until_sent);
+    episode.wait(until_sent);
+    // The other worker takes over the partitions while the transaction has offsets of them.
+    episode.add(draw_stop(worker, draws), late.by);
+    episode.wait(late.by + 1_s);
 }
 
 }  // namespace assize::scenarios::episodes

@@ -123,6 +123,7 @@ void end_faults(Scenario& scenario, sim::Duration end) {
 
 auto draw_episode_kind(const Features& features, Draws& draws) {
     using namespace episodes;
+    if (features.pipeline && draws.percent(30)) return &commit_is_late;
     if (features.transactions && draws.percent(70)) return &producer_is_late;
     if (features.groups && draws.percent(60)) return &member_is_late;
     if (draws.percent(35)) return &leadership_moves;

@@ -67,6 +67,8 @@ void absence_is_long(Episode& episode, Draws& draws);
 void producer_is_late(Episode& episode, Draws& draws);
 /// A member of a group is silent for about its session, and returns. Requires: Features::groups.
 void member_is_late(Episode& episode, Draws& draws);
+/// A worker of a pipeline stops while its commit is in flight. Requires: Features::pipeline.
+void commit_is_late(Episode& episode, Draws& draws);
 
 }  // namespace episodes
 

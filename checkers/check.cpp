@@ -36,6 +36,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
     white_box_.set_unclean_rule(
         [this](std::string_view partition) { return run_.may_elect_uncleanly(partition); });
     if (setup_.elr) white_box_.enable_elr();
+    white_box_.set_timeouts(setup_);
     const auto may_compact = [this](std::string_view partition) {
         return run_.may_compact(partition);
     };

@@ -49,6 +49,8 @@ constexpr auto kPropertyTable = std::to_array<PropertyRow>({
      "after healing each partition of a group has an owner"},
     {Property::kSendsEnd, "liveness.sends-end", PropertyCategory::kLiveness,
      "each send ends within delivery.timeout.ms"},
+    {Property::kTimeoutsEnforced, "liveness.timeouts-enforced", PropertyCategory::kLiveness,
+     "nodes act when a timeout of a follower, a broker, a member or a transaction expires"},
     {Property::kTransactionsClose, "liveness.transactions-close", PropertyCategory::kLiveness,
      "each transaction is committed or aborted before its timeout"},
     {Property::kLogIntegrity, "log.integrity", PropertyCategory::kLog,

@@ -27,7 +27,8 @@ struct TopicSetup {
     std::optional<std::int64_t> retention_bytes = std::nullopt;  // Unset: unlimited.
     bool deletes = true;                                         // cleanup.policy
     bool compacts = false;
-    std::int32_t max_message_bytes = 1'048'588;  // max.message.bytes
+    std::int32_t max_message_bytes = 1'048'588;                       // max.message.bytes
+    sim::Duration delete_retention = sim::Duration::seconds(86'400);  // delete.retention.ms
 
     bool operator==(const TopicSetup&) const = default;
 };
@@ -110,6 +111,17 @@ struct PipelineSetup {
     bool operator==(const PipelineSetup&) const = default;
 };
 
+/// The timeouts that a node has to enforce.
+struct NodeTimeouts {
+    sim::Duration replica_lag_time_max;
+    sim::Duration broker_session_timeout;
+    sim::Duration consumer_session_timeout;    // group.consumer.session.timeout.ms
+    sim::Duration transaction_check_interval;  // Between searches for transactions to abort.
+    std::int64_t slowest_drift_ppb = 0;        // Of its two clocks; at most 0.
+
+    bool operator==(const NodeTimeouts&) const = default;
+};
+
 /// A node of the cluster.
 struct NodeSetup {
     std::int32_t id;
@@ -122,6 +134,8 @@ struct NodeSetup {
     std::string rack = {};  // broker.rack
     /// The topics with the defaults of this node. Empty if it has no settings of its own.
     std::vector<TopicSetup> topics = {};
+    /// Unset if the speed of its disk or processor is configured: it may then be late by any time.
+    std::optional<NodeTimeouts> timeouts = std::nullopt;
 
     bool operator==(const NodeSetup&) const = default;
 };

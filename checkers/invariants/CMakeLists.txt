@@ -21,6 +21,8 @@ assize_sources(
   replication/loss_oracle.h
   replication/replication_checker.h
   replication/stale_min_isr.h
+  replication/unclean_shutdowns.h
+  timeouts/timeout_checker.h
   transaction/forgotten_records.h
   transaction/open_transaction_checker.h
   transaction/transaction_checker.h
@@ -49,6 +51,10 @@ assize_sources(
   replication/loss_oracle_leaders.cpp
   replication/replication_checker.cpp
   replication/stale_min_isr.cpp
+  replication/unclean_shutdowns.cpp
+  timeouts/timeout_checker.cpp
+  timeouts/timeout_checker_cluster.cpp
+  timeouts/timeout_checker_coordinators.cpp
   transaction/forgotten_records.cpp
   transaction/open_transaction_checker.cpp
   transaction/transaction_checker.cpp

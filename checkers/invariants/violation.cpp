@@ -60,6 +60,10 @@ constexpr auto kStatements = std::to_array<InvariantText>({
     {Invariant::kR17, "R17", "a follower serves only records below its high watermark"},
     {Invariant::kR18, "R18", "a reassignment ends when its new replicas are in sync"},
     {Invariant::kR19, "R19", "a replica whose log directory failed neither leads nor follows"},
+    {Invariant::kR20, "R20",
+     "a leader asks to remove a follower from the ISR that lags for replica.lag.time.max.ms"},
+    {Invariant::kR21, "R21",
+     "a replica stays in the ELR until the ISR is large enough, or it had an unclean shutdown"},
     {Invariant::kK1, "K1", "an epoch of the quorum has one leader"},
     {Invariant::kK2, "K2",
      "the epoch of a node never decreases, and is stored before the node acts on it"},
@@ -86,6 +90,8 @@ constexpr auto kStatements = std::to_array<InvariantText>({
      "the epochs of a broker increase, and each is the offset of its registration"},
     {Invariant::kK18, "K18",
      "a fenced broker leads nothing, and a broker shuts down when it leads nothing"},
+    {Invariant::kK19, "K19",
+     "the active controller fences a broker that is silent for broker.session.timeout.ms"},
     {Invariant::kG1, "G1",
      "a group changes its state as the protocol says, and its generations increase"},
     {Invariant::kG2, "G2", "a partition is assigned to one member of a group at a time"},
@@ -118,9 +124,12 @@ constexpr auto kStatements = std::to_array<InvariantText>({
      "own"},
     {Invariant::kG10, "G10",
      "a coordinator loads the offsets that its partition of __consumer_offsets has"},
+    {Invariant::kG11, "G11",
+     "a coordinator removes a member that is silent for its session timeout"},
+    {Invariant::kT13, "T13", "a coordinator aborts a transaction after transaction.timeout.ms"},
 });
 
-static_assert(kStatements.size() == static_cast<std::size_t>(Invariant::kT11) + 1);
+static_assert(kStatements.size() == static_cast<std::size_t>(Invariant::kT13) + 1);
 
 const InvariantText& text_of(Invariant invariant) {
     return *std::ranges::find(kStatements, invariant, &InvariantText::invariant);

@@ -16,12 +16,12 @@ namespace assize::checkers {
 enum class Invariant {
     kL1, kL2, kL3, kL4, kL5, kL6, kL7, kL8, kL10,
     kR1, kR2, kR3, kR4, kR5, kR6, kR7, kR8, kR9, kR10,
-    kR11, kR12, kR13, kR14, kR15, kR16, kR17, kR18, kR19,
+    kR11, kR12, kR13, kR14, kR15, kR16, kR17, kR18, kR19, kR20, kR21,
     kK1, kK2, kK3, kK4, kK5, kK6, kK7, kK8, kK9, kK10,
-    kK11, kK12, kK13, kK14, kK15, kK16, kK17, kK18,
-    kG1, kG2, kG3, kG4, kG7, kG8, kG9, kG10,
+    kK11, kK12, kK13, kK14, kK15, kK16, kK17, kK18, kK19,
+    kG1, kG2, kG3, kG4, kG7, kG8, kG9, kG10, kG11,
     kP5, kP9,
-    kT1, kT2, kT3, kT4, kT5, kT8, kT9, kT10, kT11,
+    kT1, kT2, kT3, kT4, kT5, kT8, kT9, kT10, kT11, kT13,
 };
 // clang-format on
 

@@ -11,7 +11,7 @@ WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
       shadows_(trace),
       differences_(shadows_),
       damage_(trace, shadows_, node_tracker_, indexes_, differences_),
-      losses_(shadows_, node_tracker_, damage_, differences_),
+      losses_(shadows_, shutdowns_, damage_, differences_),
       quorum_(violations_),
       producers_(shadows_, node_tracker_, violations_),
       indexes_(shadows_, node_tracker_, violations_),
@@ -22,9 +22,15 @@ WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
       groups_(violations_),
       offsets_(shadows_, violations_),
       transactions_(trace, shadows_, violations_),
-      open_transactions_(shadows_, damage_, transactions_, differences_, violations_),
+      open_transactions_(shadows_, damage_, transactions_, retention_, differences_, violations_),
       sessions_(violations_),
-      directories_(shadows_, node_tracker_, damage_, violations_) {
+      directories_(shadows_, node_tracker_, damage_, violations_),
+      timeouts_(trace, shadows_, node_tracker_, controllers_, violations_) {
+    differences_.set_loss_rule([this](const PartitionShadow& partition) {
+        return std::ranges::any_of(losses_.losses(), [&](const Loss& loss) {
+            return loss.is_legal() && loss.partition == partition.label;
+        });
+    });
     add_checkers();
     trace_.subscribe(*this);
 }
@@ -36,6 +42,7 @@ WhiteBox::~WhiteBox() {
 void WhiteBox::add_checkers() {
     router_.add<&WhiteBox::track_nodes>(*this);
     router_.add(node_tracker_);
+    router_.add(shutdowns_);
     router_.add(differences_);
     router_.add(damage_);
     router_.add<&WhiteBox::note_losses_of_quorum>(*this);
@@ -54,6 +61,10 @@ void WhiteBox::add_checkers() {
     router_.add(transactions_);
     router_.add(sessions_);
     router_.add(directories_);
+    router_.add<&TimeoutChecker::on_world>(timeouts_);
+    router_.add<&TimeoutChecker::on_message>(timeouts_);
+    router_.add<&TimeoutChecker::on_cluster>(timeouts_);
+    router_.add<&TimeoutChecker::on_coordinator>(timeouts_);
 }
 
 void WhiteBox::on_event(const sim::Event& event) {

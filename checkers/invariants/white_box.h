@@ -20,6 +20,8 @@
 #include "checkers/invariants/replication/directory_checker.h"
 #include "checkers/invariants/replication/loss_oracle.h"
 #include "checkers/invariants/replication/replication_checker.h"
+#include "checkers/invariants/replication/unclean_shutdowns.h"
+#include "checkers/invariants/timeouts/timeout_checker.h"
 #include "checkers/invariants/transaction/open_transaction_checker.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "checkers/invariants/violation.h"
@@ -60,6 +62,8 @@ public:
     }
     /// Calls LossOracle::enable_elr().
     void enable_elr() { losses_.enable_elr(); }
+    /// Calls TimeoutChecker::set_config().
+    void set_timeouts(const RunConfig& setup) { timeouts_.set_config(setup); }
     /// Sets the rule for topics that may be compacted. Without one, all may.
     void set_compaction_rule(LogChecker::CompactionRule rule) {
         logs_.set_compaction_rule(std::move(rule));
@@ -90,6 +94,7 @@ private:
     sim::Trace& trace_;
     Violations violations_;
     NodeTracker node_tracker_;
+    UncleanShutdowns shutdowns_;
     Shadows shadows_;
     UndetectedDivergences differences_;
     LogDamage damage_;
@@ -107,6 +112,7 @@ private:
     OpenTransactionChecker open_transactions_;
     SessionChecker sessions_;
     DirectoryChecker directories_;
+    TimeoutChecker timeouts_;
     Router router_;
 };
 

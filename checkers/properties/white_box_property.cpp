@@ -18,7 +18,7 @@ constexpr auto kWhiteBoxProperties = std::to_array<Property>(
     {Property::kLogIntegrity, Property::kLogMatching, Property::kHighWatermark,
      Property::kLeaderCompleteness, Property::kInSyncReplicas, Property::kOneLeaderPerEpoch,
      Property::kMetadataDurable, Property::kQuorumProtocol, Property::kBrokerLifecycle,
-     Property::kGroupProtocol, Property::kTransactionProtocol});
+     Property::kGroupProtocol, Property::kTransactionProtocol, Property::kTimeoutsEnforced});
 
 struct Counted {
     Property property;
@@ -58,7 +58,22 @@ constexpr auto kCounted = std::to_array<Counted>({
     count_of<model::TransactionMarkersSent>(Property::kTransactionProtocol,
                                             "requests_to_write_markers"),
     count_of<model::TxnMarkerAppended>(Property::kTransactionProtocol, "markers_appended"),
+    count_of<model::IsrChangeProposed>(Property::kTimeoutsEnforced, "lagging_followers"),
+    count_of<model::BrokerFencingChanged>(Property::kTimeoutsEnforced, "silent_brokers"),
+    count_of<model::GroupMemberRemoved>(Property::kTimeoutsEnforced, "silent_members"),
+    count_of<model::TransactionStateChanged>(Property::kTimeoutsEnforced, "open_transactions"),
 });
+
+bool is_expiry(const WhiteBoxExposure::Events& event) {
+    if (const auto* proposed = event.as<model::IsrChangeProposed>()) return !proposed->joining;
+    if (const auto* fencing = event.as<model::BrokerFencingChanged>()) {
+        return fencing->reason == "session_expired";
+    }
+    if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
+        return removed->reason == model::MemberRemoval::kSessionExpired;
+    }
+    return event.as<model::TransactionStateChanged>()->reason == model::kTransactionTimeoutReason;
+}
 
 /// Returns false for what neither a copy nor a later leader can break.
 bool is_test(Property property, const WhiteBoxExposure::Events& event) {
@@ -70,14 +85,14 @@ bool is_test(Property property, const WhiteBoxExposure::Events& event) {
         const auto* leader = event.as<model::BecameLeader>();
         return leader && leader->leader_epoch.value() > 0;
     }
-    return true;
+    return property != Property::kTimeoutsEnforced || is_expiry(event);
 }
 
 Anomaly anomaly_of(Invariant invariant) {
     using enum Invariant;
     constexpr auto kLocal = std::to_array({kL4, kL5, kL8});
-    constexpr auto kAboutRoles =
-        std::to_array({kR1, kR2, kR4, kR14, kR16, kR19, kK1, kK2, kK10, kK12, kK14});
+    constexpr auto kAboutRoles = std::to_array({kR1, kR2, kR4, kR14, kR16, kR19, kR20, kR21, kK1,
+                                                kK2, kK10, kK12, kK14, kK19, kG11, kT13});
     if (std::ranges::count(kLocal, invariant) > 0) return Anomaly::kLocalInvariant;
     if (std::ranges::count(kAboutRoles, invariant) > 0) return Anomaly::kRoleInvariant;
     if (invariant == kT10) return Anomaly::kUnverifiedWrite;
@@ -124,13 +139,14 @@ Property property_of_invariant(Invariant invariant) {
         case kL6: case kP9: return Property::kProducerSequence;
         case kL10: case kR6: return Property::kLogMatching;
         case kR1: case kR2: case kK1: case kK2: case kK3: return Property::kOneLeaderPerEpoch;
-        case kR3: case kR4: case kR5: case kR15: case kR18: case kR19:
+        case kR3: case kR4: case kR5: case kR15: case kR18: case kR19: case kR21:
             return Property::kInSyncReplicas;
         case kR7: case kR8: case kR9: case kR11: case kR12: return Property::kLeaderCompleteness;
         case kR16: case kK4: case kK5: case kK6: case kK7: case kK8: case kK9: case kK11:
         case kK15: case kK16:
             return Property::kMetadataDurable;
         case kK10: case kK12: case kK13: case kK14: return Property::kQuorumProtocol;
+        case kR20: case kK19: case kG11: case kT13: return Property::kTimeoutsEnforced;
         case kK17: case kK18: return Property::kBrokerLifecycle;
         case kG1: case kG4: case kG7: return Property::kGroupProtocol;
         case kG2: return Property::kSingleOwner;

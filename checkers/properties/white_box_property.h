@@ -37,7 +37,7 @@ public:
                 model::KraftStateChanged, model::BrokerRegistrationAccepted,
                 model::BrokerFencingChanged, model::GroupStateChanged, model::MemberAssigned,
                 model::TransactionStateChanged, model::TransactionMarkersSent,
-                model::TxnMarkerAppended>;
+                model::TxnMarkerAppended, model::IsrChangeProposed, model::GroupMemberRemoved>;
 
     WhiteBoxExposure();
 

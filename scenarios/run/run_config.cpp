@@ -49,7 +49,8 @@ checkers::TopicSetup topic_setup(const TopicPlan& plan, const model::config::Bro
                                .retention_bytes = config.retention_bytes,
                                .deletes = model::config::deletes(config.cleanup_policy),
                                .compacts = model::config::compacts(config.cleanup_policy),
-                               .max_message_bytes = config.max_message_bytes};
+                               .max_message_bytes = config.max_message_bytes,
+                               .delete_retention = config.delete_retention};
     if (!plan.assignment.empty()) {
         setup.replication_factor = static_cast<std::int32_t>(plan.assignment.front().size());
     }
@@ -227,6 +228,24 @@ checkers::ConsumerSetup committed_reader(const Plan& plan) {
     return reader;
 }
 
+std::optional<checkers::NodeTimeouts> timeouts_of(const model::NodeConfig& node,
+                                                  const model::config::BrokerConfig& broker) {
+    const model::NodeConfig usual{.id = node.id};
+    if (node.cpu != usual.cpu || node.disk.read_latency != usual.disk.read_latency ||
+        node.disk.sync_latency != usual.disk.sync_latency ||
+        node.disk.bytes_per_second < usual.disk.bytes_per_second) {
+        return std::nullopt;
+    }
+    const sim::Drift slowest =
+        std::min({node.clock.wall_drift, node.clock.monotonic_drift, sim::Drift::none()});
+    return checkers::NodeTimeouts{
+        .replica_lag_time_max = broker.replica_lag_time_max,
+        .broker_session_timeout = broker.broker_session_timeout,
+        .consumer_session_timeout = broker.group_consumer_session_timeout,
+        .transaction_check_interval = broker.transaction_abort_timed_out_interval,
+        .slowest_drift_ppb = slowest.parts_per_billion()};
+}
+
 checkers::NodeSetup node_setup(const model::NodeConfig& node) {
     const bool is_broker = node.roles != ProcessRoles::kController;
     return {.id = node.id.value(),
@@ -265,8 +284,9 @@ checkers::RunConfig run_config(const Plan& plan) {
     if (has_transactions(plan)) setup.consumers.push_back(committed_reader(plan));
     for (const model::NodeConfig& node : plan.cluster.nodes) {
         setup.nodes.push_back(node_setup(node));
-        if (node.settings.empty()) continue;
-        setup.nodes.back().topics = topic_setups(plan, broker_config(plan, node.settings));
+        const auto own = node.settings.empty() ? broker : broker_config(plan, node.settings);
+        setup.nodes.back().timeouts = timeouts_of(node, own);
+        if (!node.settings.empty()) setup.nodes.back().topics = topic_setups(plan, own);
     }
     return setup;
 }

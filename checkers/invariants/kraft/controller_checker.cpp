@@ -267,6 +267,14 @@ void ControllerChecker::check_brokers(const PartitionChanged* before, const Part
 
 // --- Brokers -------------------------------------------------------------------------------
 
+std::vector<std::int32_t> ControllerChecker::unfenced_brokers() const {
+    std::vector<std::int32_t> unfenced;
+    for (const auto& [id, broker] : brokers_) {
+        if (!broker.fenced) unfenced.push_back(id);
+    }
+    return unfenced;
+}
+
 void ControllerChecker::take(std::int64_t offset, const Pending& pending,
                              const BrokerRegistrationAccepted& fact) {
     Broker& broker = brokers_[fact.broker];

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/kraft/kraft_checker.h"
@@ -34,6 +35,9 @@ public:
         : shadows_(shadows), quorum_(quorum), replication_(replication), violations_(violations) {}
 
     void on_event(const Events& event);
+
+    /// Returns the brokers that are unfenced in the committed metadata.
+    std::vector<std::int32_t> unfenced_brokers() const;
 
 private:
     struct PartitionDecision {

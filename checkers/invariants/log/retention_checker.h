@@ -24,6 +24,9 @@ struct RetentionTerms {
     std::optional<std::int64_t> bytes = std::nullopt;  // retention.bytes; unset: no limit.
     std::int64_t clock_ahead_ms = 0;  // Of the broker's wall clock; negative if it is behind.
     sim::Duration date_shift = sim::Duration::zero();  // As in RunConfig.
+    /// The least age of a marker that compaction removes: delete.retention.ms. Zero if that was
+    /// changed, or if a clock was ever wrong.
+    sim::Duration marker_age = sim::Duration::zero();
 };
 
 /// Records that retention or a DeleteRecords request removed from the log of a replica.
@@ -64,6 +67,10 @@ public:
                                                              std::int32_t broker, sim::Instant at)>;
     /// Sets the rule. Without one, each deletion is due.
     void set_rule(Rule rule) { rule_ = std::move(rule); }
+    std::optional<RetentionTerms> terms(std::string_view partition, std::int32_t broker,
+                                        sim::Instant at) const {
+        return rule_ ? rule_(partition, broker, at) : std::nullopt;
+    }
 
     /// Returns the deletions in the logs of a partition by time. Empty for a deleted topic.
     const std::vector<Deletion>& of(std::string_view partition) const;

@@ -39,6 +39,7 @@ void RetentionSettings::on_event(const Events& event) {
     Clock& clock = clocks_[number_in(event, "host").value_or(-1)];
     clock.ahead = clock.ahead_at(event.at);
     clock.since = event.at;
+    clock.was_wrong = true;
     if (jumped) {
         clock.ahead =
             clock.ahead + sim::Duration::nanoseconds(number_in(event, "by_ns").value_or(0));
@@ -56,8 +57,10 @@ void RetentionSettings::note_host(const sim::Event& event) {
     if (node == setup_.nodes.end()) return;
     const std::int64_t host = number_in(event, "host").value_or(-1);
     host_of_[node->id] = host;
-    clocks_.try_emplace(host,
-                        Clock{.ahead = node->clock_ahead, .drift_ppb = node->clock_drift_ppb});
+    const bool is_wrong = node->clock_ahead != sim::Duration::zero() || node->clock_drift_ppb != 0;
+    clocks_.try_emplace(host, Clock{.ahead = node->clock_ahead,
+                                    .drift_ppb = node->clock_drift_ppb,
+                                    .was_wrong = is_wrong});
 }
 
 sim::Duration RetentionSettings::Clock::ahead_at(sim::Instant at) const {
@@ -142,6 +145,11 @@ std::optional<RetentionTerms> RetentionSettings::terms(std::string_view partitio
     Limits limits{setup->retention_ms, setup->retention_bytes, setup->deletes};
     RetentionTerms in_force{.clock_ahead_ms = clock_ahead_ms(broker, at),
                             .date_shift = setup_.date_shift};
+    const bool is_certain =
+        std::ranges::none_of(clocks_, [](const auto& each) { return each.second.was_wrong; }) &&
+        std::ranges::none_of(
+            changes_, [](const Change& each) { return each.key.ends_with("delete.retention.ms"); });
+    if (is_certain) in_force.marker_age = setup->delete_retention;
     const auto allow = [&] {
         if (!limits.deletes) return;
         in_force.ms = lower_of(in_force.ms, limits.ms);

@@ -58,6 +58,7 @@ private:
         sim::Duration ahead = sim::Duration::zero();
         std::int64_t drift_ppb = 0;
         sim::Instant since = sim::Instant::origin();
+        bool was_wrong = false;
 
         sim::Duration ahead_at(sim::Instant at) const;
     };

@@ -123,6 +123,7 @@ void UndetectedDivergences::add_first_conflict(ReplicaKey replica, const EpochRu
 void UndetectedDivergences::add(const PartitionShadow& partition, std::int32_t broker,
                                 UndetectedDivergence::Cause cause, std::int64_t from,
                                 sim::EventId now) {
+    if (cause == UndetectedDivergence::Cause::kEmptyEnd && !has_allowed_loss_(partition)) return;
     UndetectedDivergence difference{.cause = cause, .from = from, .end = from, .since = now};
     for (const auto& [id, replica] : partition.replicas) {
         difference.end = std::max(difference.end, replica.end);

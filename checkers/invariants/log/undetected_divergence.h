@@ -1,9 +1,11 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "checkers/core/event_of.h"
 #include "checkers/state/cluster/replica_logs.h"
@@ -41,6 +43,11 @@ public:
     /// Requires: `shadows` outlives this object.
     explicit UndetectedDivergences(Shadows& shadows) : shadows_(shadows) {}
 
+    /// Returns true if committed records of the partition were lost where that is allowed.
+    using LossRule = std::function<bool(const PartitionShadow& partition)>;
+    /// Compacted offsets are committed, so only such a loss allows the truncation of kEmptyEnd.
+    void set_loss_rule(LossRule rule) { has_allowed_loss_ = std::move(rule); }
+
     /// Adds the differences among deleted records, and removes all that a replica has truncated.
     /// Requires: the shadows do not show the event yet.
     void on_event(const Events& event);
@@ -64,6 +71,7 @@ private:
                             UndetectedDivergence difference);
 
     Shadows& shadows_;
+    LossRule has_allowed_loss_;
     std::map<ReplicaKey, UndetectedDivergence> of_replicas_;
     std::map<std::string, UndetectedDivergence, std::less<>> first_;  // By partition.
 };

@@ -21,12 +21,12 @@ void EligibleReplicas::on_change(const Change& change) {
     });
 }
 
-EligibleReplicas::Brokers EligibleReplicas::find(const NodeTracker& node_tracker,
+EligibleReplicas::Brokers EligibleReplicas::find(const UncleanShutdowns& shutdowns,
                                                  sim::EventId valid_since) const {
     Brokers eligible;
     for (const auto& [broker, member] : left_) {
-        const bool has_died = node_tracker.node(broker).died_at > member.joined_at;
-        if (!has_died && member.left_at > valid_since.value()) eligible.insert(broker);
+        const bool is_unclean = shutdowns.registered_at(broker) > member.joined_at;
+        if (!is_unclean && member.left_at > valid_since.value()) eligible.insert(broker);
     }
     return eligible;
 }

@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "checkers/state/cluster/node_tracker.h"
+#include "checkers/invariants/replication/unclean_shutdowns.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -14,8 +14,7 @@ namespace assize::checkers {
 /// replicas have all committed records.
 ///
 /// This follows from the ISRs and from the faults. It does not use the ELR of the controller, which
-/// may be wrong. Replicas whose process died since they joined the ISR are left out: after an
-/// unclean shutdown they are no longer eligible.
+/// may be wrong. A replica is left out once it has registered after an unclean shutdown.
 /// Source: docs/kafka/rules.md#loss-of-records
 class EligibleReplicas {
 public:
@@ -33,7 +32,7 @@ public:
 
     /// Returns the eligible replicas outside of the ISR. `valid_since`: the event of the last
     /// change of min.insync.replicas, which makes earlier members ineligible.
-    Brokers find(const NodeTracker& node_tracker, sim::EventId valid_since) const;
+    Brokers find(const UncleanShutdowns& shutdowns, sim::EventId valid_since) const;
 
 private:
     struct Member {

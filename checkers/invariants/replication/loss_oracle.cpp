@@ -68,6 +68,10 @@ void LossOracle::on_event(const Events& event) {
         if (config->key != "min.insync.replicas") return;
         min_isr_changed_at_ = event.id;
         min_isr_offset_ = config->offset;
+    } else if (const auto* feature = event.as<model::FeatureLevelChanged>()) {
+        if (feature->feature == "eligible.leader.replicas.version" && feature->level == 0) {
+            has_elr_ = false;
+        }
     } else if (const auto* applied = event.as<model::MetadataApplied>()) {
         metadata_begins_[applied->node] = applied->from;
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {

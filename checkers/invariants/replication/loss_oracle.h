@@ -15,7 +15,7 @@
 #include "checkers/invariants/replication/eligible_replicas.h"
 #include "checkers/invariants/replication/loss.h"
 #include "checkers/invariants/replication/stale_min_isr.h"
-#include "checkers/state/cluster/node_tracker.h"
+#include "checkers/invariants/replication/unclean_shutdowns.h"
 #include "checkers/state/cluster/replica_logs.h"
 #include "model/facts.h"
 #include "sim/trace.h"
@@ -39,19 +39,16 @@ namespace assize::checkers {
 /// Source: docs/kafka/rules.md#loss-of-records.
 class LossOracle {
 public:
-    using Events =
-        EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved, model::TopicDeleted,
-                model::BecameLeader, model::MinIsrChanged, model::MetadataApplied>;
+    using Events = EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved,
+                           model::TopicDeleted, model::BecameLeader, model::MinIsrChanged,
+                           model::MetadataApplied, model::FeatureLevelChanged>;
 
     using Brokers = std::set<std::int32_t>;
 
     /// Requires: all outlive this.
-    LossOracle(Shadows& shadows, const NodeTracker& node_tracker, const LogDamage& damage,
+    LossOracle(Shadows& shadows, const UncleanShutdowns& shutdowns, const LogDamage& damage,
                const UndetectedDivergences& differences)
-        : shadows_(shadows),
-          node_tracker_(node_tracker),
-          damage_(damage),
-          differences_(differences) {}
+        : shadows_(shadows), shutdowns_(shutdowns), damage_(damage), differences_(differences) {}
 
     /// The state of a partition in the committed metadata.
     struct PartitionState {
@@ -120,6 +117,8 @@ public:
     const PartitionShadow* logs_of(std::string_view partition) const;
     /// Returns the members of ISR and ELR.
     Brokers eligible(const PartitionShadow& partition);
+    /// Returns the replicas that must be in the ELR, whatever the controller says.
+    Brokers required_elr(const PartitionShadow& partition);
     /// Returns true if a fault may have taken records from the broker's log, and it has not got all
     /// committed ones again.
     bool is_tainted(const PartitionShadow& partition, std::int32_t broker);
@@ -161,6 +160,7 @@ private:
         std::map<std::int32_t, Brokers> proposed;  // ISRs that the leader asked for, by the
                                                    // partition epoch that they build on.
         std::optional<std::int32_t> latest_leader;
+        std::optional<std::int32_t> last_elected;  // It may not have begun to lead.
         std::optional<Unclean> unclean;
         std::int32_t last_unclean_epoch = -1;
         bool is_led_from_outside = false;  // A broker outside of E was elected, and does not lead
@@ -183,6 +183,7 @@ private:
     /// Returns also those that should be in the ELR.
     Brokers all_eligible_in(const Ghost& ghost) const;
     static bool is_from_outside(const Ghost& ghost, const PartitionState& state);
+    bool may_elect_last_leader(const PartitionShadow& partition, const PartitionState& state);
     bool is_permitted(const Ghost& ghost, const PartitionState& state) const;
     void note_election(const PartitionShadow& partition, const PartitionState& state);
     void update_stale_min_isr(Ghost& ghost) const;
@@ -195,7 +196,7 @@ private:
                                            const std::optional<Taints>& all_lost);
 
     Shadows& shadows_;
-    const NodeTracker& node_tracker_;
+    const UncleanShutdowns& shutdowns_;
     const LogDamage& damage_;
     const UndetectedDivergences& differences_;
     UncleanRule may_elect_uncleanly_;

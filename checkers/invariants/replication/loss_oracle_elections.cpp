@@ -20,8 +20,12 @@ LossOracle::Brokers LossOracle::eligible_in(const Ghost& ghost) {
 
 LossOracle::Brokers LossOracle::all_eligible_in(const Ghost& ghost) const {
     Brokers all = eligible_in(ghost);
-    if (has_elr_) all.merge(ghost.elr.find(node_tracker_, min_isr_changed_at_));
+    if (has_elr_) all.merge(ghost.elr.find(shutdowns_, min_isr_changed_at_));
     return all;
+}
+
+LossOracle::Brokers LossOracle::required_elr(const PartitionShadow& partition) {
+    return has_elr_ ? ghost_of(partition).elr.find(shutdowns_, min_isr_changed_at_) : Brokers();
 }
 
 LossOracle::Brokers LossOracle::eligible(const PartitionShadow& partition) {
@@ -51,17 +55,18 @@ bool LossOracle::is_from_outside(const Ghost& ghost, const PartitionState& state
     return proposed == ghost.proposed.end() || !proposed->second.contains(*state.leader);
 }
 
-namespace {
-
 /// KIP-966: when ISR and ELR are empty, but for a broker that leaves just now, the last known
-/// leader is elected. It has all committed records, but for those that faults took.
-bool elects_last_known_leader(const LossOracle::PartitionState& before,
-                              const LossOracle::PartitionState& now) {
-    return now.leader && before.isr.empty() && before.elr.size() <= 1 &&
-           before.last_known_elr == LossOracle::Brokers{*now.leader};
+/// leader is elected. It has all committed records, but for those that faults took. The controller
+/// may be wrong about both, so an intact replica that must be in the ELR rules this out.
+bool LossOracle::may_elect_last_leader(const PartitionShadow& partition,
+                                       const PartitionState& state) {
+    const Ghost& ghost = ghost_of(partition);
+    const PartitionState& before = *ghost.in_force;
+    return state.leader && state.leader == ghost.last_elected && before.isr.empty() &&
+           before.elr.size() <= 1 && before.last_known_elr == Brokers{*state.leader} &&
+           std::ranges::all_of(required_elr(partition),
+                               [&](std::int32_t broker) { return is_tainted(partition, broker); });
 }
-
-}  // namespace
 
 /// Returns true if an unclean election was allowed, or asked for.
 bool LossOracle::is_permitted(const Ghost& ghost, const PartitionState& state) const {
@@ -93,7 +98,7 @@ void LossOracle::note_election(const PartitionShadow& partition, const Partition
     }
     if (!is_from_outside(ghost, state)) return;
     ghost.is_led_from_outside = true;
-    if (!elects_last_known_leader(*ghost.in_force, state)) {
+    if (!may_elect_last_leader(partition, state)) {
         if (is_permitted(ghost, state)) note_unclean(Loss::Cause::kUncleanElection, 0);
     } else if (is_tainted(partition, *state.leader)) {
         if (!ghost.all_lost) ghost.all_lost.emplace();
@@ -114,6 +119,7 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
                          .unclean = ghost.is_led_from_outside,
                          .decided_at = state.decided_at});
     ghost.proposed.erase(ghost.proposed.begin(), ghost.proposed.lower_bound(state.partition_epoch));
+    if (state.leader) ghost.last_elected = state.leader;
     ghost.in_force = std::move(state);
     update_stale_min_isr(ghost);
     Brokers now = all_eligible_in(ghost);

@@ -62,10 +62,29 @@ void ReplicationChecker::violate(Invariant invariant, const ReplicaRef& replica_
 }
 
 void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::PartitionState state) {
+    const LossOracle::PartitionState* old = losses_.in_force(partition);
+    const auto with_elr = old && !old->elr.empty() ? std::optional(*old) : std::nullopt;
     losses_.on_in_force(partition, std::move(state));
+    if (with_elr) check_elr(partition, *with_elr);
     Ghost& ghost = ghost_of(partition);
     for (auto& [broker, replica] : ghost.replicas) {
         check_maximal({partition, ghost, broker}, replica);
+    }
+}
+
+/// Checks R21. A replica that never enters the ELR is noticed by the loss oracle.
+void ReplicationChecker::check_elr(const PartitionShadow& partition,
+                                   const LossOracle::PartitionState& before) {
+    const LossOracle::PartitionState& now = *losses_.in_force(partition);
+    for (const std::int32_t broker : losses_.required_elr(partition)) {
+        if (!before.elr.contains(broker) || now.elr.contains(broker)) continue;
+        violations_.add(Invariant::kR21,
+                        {.about = partition.label,
+                         .expected = fmt::format("broker {} to stay in the ELR", broker),
+                         .observed = fmt::format("ISR [{}] and ELR [{}]", fmt::join(now.isr, ", "),
+                                                 fmt::join(now.elr, ", ")),
+                         .causes = {{before.decided_at, "the replica is in the ELR"},
+                                    {now.decided_at, "the controller drops it"}}});
     }
 }
 

@@ -16,7 +16,8 @@
 
 namespace assize::checkers {
 
-/// Checks R1, R2 (for brokers), R4, R5, and R7 to R17: leaders, followers, and committed records.
+/// Checks R1, R2 (for brokers), R4, R5, R7 to R17, and R21: leaders, followers, and committed
+/// records.
 ///
 /// The loss oracle determines which records are committed, and which losses are allowed.
 class ReplicationChecker {
@@ -119,6 +120,7 @@ private:
     bool is_sent_after(const model::FollowerStateUpdated& fact, std::uint64_t event) const;
     static std::vector<WitnessStep> append_by_leader(const ReplicaRef& replica_ref,
                                                      std::int64_t offset);
+    void check_elr(const PartitionShadow& partition, const LossOracle::PartitionState& before);
     void check_maximal(const ReplicaRef& replica_ref, const Replica& leader);
     void check_dropped(const ReplicaRef& replica_ref, std::int64_t from, std::int64_t to);
     void check_joined(const ReplicaRef& replica_ref, const Replica& leader, const Brokers& isr);

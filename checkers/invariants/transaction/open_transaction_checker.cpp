@@ -24,7 +24,11 @@ bool is_of_replaced_leader(const BatchAppended& fact, const PartitionShadow& par
 }  // namespace
 
 void OpenTransactionChecker::on_event(const Events& event) {
-    if (event.as<LogCleaned>()) has_cleaned_ = true;
+    now_ = event.at;
+    with_partition<LogCleaned>(shadows_, event, [&](const auto& fact, const auto& partition) {
+        has_cleaned_ = true;
+        note_removable_markers(fact, partition);
+    });
     if (const auto* appended = event.as<BatchAppended>()) {
         const bool may_miss_marker = has_cleaned_ && !markers_.empty();
         if (!writes_in_transaction(*appended) && before_cut_.empty() && !may_miss_marker) return;
@@ -91,6 +95,22 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
                      .producer_id = *fact.producer_id});
 }
 
+void OpenTransactionChecker::note_removable_markers(const LogCleaned& fact,
+                                                    const PartitionShadow& partition) {
+    if (markers_.empty()) return;
+    const auto terms = retention_.terms(partition.label, fact.broker, now_);
+    // The cleaner rounds its times to milliseconds.
+    const sim::Duration least_age =
+        terms.value_or(RetentionTerms()).marker_age - sim::Duration::milliseconds(1);
+    for (auto& [key, markers] : markers_) {
+        if (key.first != partition.number) continue;
+        const auto end = markers.lower_bound({fact.end, 0});
+        for (auto each = markers.lower_bound({fact.base, 0}); each != end; ++each) {
+            each->second.may_be_removed |= now_ - each->second.written_at >= least_age;
+        }
+    }
+}
+
 /// A marker is removed delete.retention.ms after the records of its transaction. A replica that
 /// copies the log later may still have these records.
 void OpenTransactionChecker::note_missed_markers(const BatchAppended& fact,
@@ -102,9 +122,9 @@ void OpenTransactionChecker::note_missed_markers(const BatchAppended& fact,
         const auto markers = markers_.find({replica_ref.partition.number, each.producer_id});
         if (each.marker != kNoMarker || markers == markers_.end()) continue;
         const auto was_compacted = [&](const Markers::value_type& marker) {
-            const auto& [offset, epoch] = marker;
+            const auto& [offset, epoch] = marker.first;
             const EpochRuns* runs = replica_ref.partition.runs_before_cleaning(offset, offset + 1);
-            return runs && runs->epoch_at(offset) == epoch;
+            return marker.second.may_be_removed && runs && runs->epoch_at(offset) == epoch;
         };
         const auto first = markers->second.lower_bound({each.first, 0});
         const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
@@ -118,7 +138,8 @@ void OpenTransactionChecker::note_missed_markers(const BatchAppended& fact,
 void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaLocation& replica_ref) {
     if (const auto epoch =
             replica_ref.replica ? replica_ref.replica->runs.epoch_at(fact.base) : std::nullopt) {
-        markers_[{replica_ref.partition.number, fact.producer_id}].emplace(fact.base, *epoch);
+        markers_[{replica_ref.partition.number, fact.producer_id}].try_emplace(
+            {fact.base, *epoch}, Marker{.written_at = now_});
     }
     const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;

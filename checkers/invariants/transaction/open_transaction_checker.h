@@ -2,12 +2,12 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
 #include <utility>
 #include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/log/log_damage.h"
+#include "checkers/invariants/log/retention_checker.h"
 #include "checkers/invariants/log/undetected_divergence.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "checkers/invariants/violation.h"
@@ -19,8 +19,8 @@ namespace assize::checkers {
 
 /// Checks T8, T10 and T11: the transactions in each log, from their first record to their marker.
 ///
-/// Transactions are kept until their markers are committed. A replica that misses a marker has a
-/// UndetectedDivergence.
+/// Transactions are kept until their markers are committed. A replica that misses a marker has an
+/// UndetectedDivergence, if compaction was allowed to remove the marker.
 class OpenTransactionChecker {
 public:
     using Events =
@@ -31,10 +31,12 @@ public:
     /// Requires: the arguments outlive this object.
     OpenTransactionChecker(Shadows& shadows, const LogDamage& damage,
                            const TransactionChecker& coordinators,
-                           UndetectedDivergences& differences, Violations& violations)
+                           const RetentionChecker& retention, UndetectedDivergences& differences,
+                           Violations& violations)
         : shadows_(shadows),
           damage_(damage),
           coordinators_(coordinators),
+          retention_(retention),
           differences_(differences),
           violations_(violations) {}
 
@@ -66,6 +68,7 @@ private:
     void on(const model::LogRestarted& fact, const ReplicaLocation& replica_ref);
 
     void note_missed_markers(const model::BatchAppended& fact, const ReplicaLocation& replica_ref);
+    void note_removable_markers(const model::LogCleaned& fact, const PartitionShadow& partition);
     static void forget_committed(Transactions& transactions, const ReplicaLocation& replica_ref);
     void cut(const ReplicaLocation& replica_ref, std::int64_t end);
     static InLog* find_open(Transactions& transactions, std::int64_t producer_id);
@@ -73,9 +76,16 @@ private:
     Shadows& shadows_;
     const LogDamage& damage_;
     const TransactionChecker& coordinators_;
+    const RetentionChecker& retention_;
     UndetectedDivergences& differences_;
     Violations& violations_;
-    using Markers = std::set<std::pair<std::int64_t, std::int32_t>>;  // Offsets and leader epochs.
+    struct Marker {
+        sim::Instant written_at;
+        bool may_be_removed = false;  // A cleaner has passed it after delete.retention.ms.
+    };
+    using Markers =
+        std::map<std::pair<std::int64_t, std::int32_t>, Marker>;  // By offset and epoch.
+    sim::Instant now_ = sim::Instant::origin();
     /// The markers of each producer, by the number of the partition and its id.
     std::map<std::pair<std::size_t, std::int64_t>, Markers> markers_;
     bool has_cleaned_ = false;                 // True after the first compaction of any log.

@@ -166,8 +166,21 @@ void partitions_fail_in_turn(Episode& episode, Draws& draws) {
     topic.assignment = {{brokers[0], brokers[1]}, {brokers[0], brokers[2]}};
     topic.config["min.insync.replicas"] = "2";
     // Then most requests have records for both partitions.
-    episode.scenario().producers.front().config["linger.ms"] = "300";
+    ProducerScenario& producer = episode.scenario().producers.front();
+    producer.config["linger.ms"] = "300";
     episode.wait(500_ms);
+    if (draws.percent(60)) {
+        // A request waits for one partition, while the other one, which has committed its batch,
+        // loses its follower. The response, NOT_ENOUGH_REPLICAS_AFTER_APPEND, comes in time.
+        producer.keys = 20;
+        producer.rate = 10;
+        producer.config["request.timeout.ms"] = "1500";
+        producer.config["delivery.timeout.ms"] = "7500";
+        episode.add(fault::Pause{broker_target(brokers[1])}, draws.duration(700_ms, 1200_ms));
+        episode.wait(draws.duration(400_ms, 600_ms));
+        episode.add(fault::ShutDown{broker_target(brokers[2])}, 1_s);
+        return episode.wait(2_s);
+    }
     episode.add(draw_stop(broker_target(brokers[1]), draws));
     episode.wait(draws.duration(300_ms, 700_ms));
     episode.add(fault::ShutDown{broker_target(brokers[2])});

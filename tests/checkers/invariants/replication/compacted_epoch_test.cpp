@@ -34,6 +34,13 @@ protected:
     bool may_lose(std::int64_t offset) {
         return trial.judge().contract().excuse_for_loss("orders-0", offset, 1).has_value();
     }
+    /// Broker 3 is truncated where it has no record, and ends earlier after a restart.
+    bool differs_after_empty_end() {
+        trial.copy(3, 4, 1);
+        trial.truncate(3, 4);
+        trial.load(3, 3);
+        return trial.judge().white_box().differences().first_in("orders-0") != nullptr;
+    }
 
     ToldTrial trial;
 };
@@ -41,6 +48,16 @@ protected:
 TEST_F(CompactedEpoch, hides_a_divergence_from_a_leader_that_never_got_its_begin) {
     EXPECT_TRUE(may_lose_after_copies());
     EXPECT_FALSE(may_lose(4));
+}
+
+TEST_F(CompactedEpoch, a_truncation_of_compacted_offsets_allows_no_difference) {
+    EXPECT_FALSE(differs_after_empty_end());
+}
+
+TEST_F(CompactedEpoch, a_truncation_of_compacted_offsets_may_follow_an_allowed_loss) {
+    trial.lose_from(1, 4);
+    trial.elect(1, 2, {1});
+    EXPECT_TRUE(differs_after_empty_end());
 }
 
 TEST_F(CompactedEpoch, hides_nothing_from_a_leader_that_got_it) {

@@ -3,8 +3,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "checkers/caveats/stuck_partitions.h"
 #include "sim/disk/facts.h"
+#include "sim/facts.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {
@@ -254,6 +257,16 @@ TEST_F(LossOracleTest, the_last_known_leader_is_elected_legally_when_nobody_is_l
     EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
 }
 
+TEST_F(LossOracleTest, a_last_known_leader_that_did_not_lead_last_allows_no_loss) {
+    trial.decide({.isr = {1, 3}});
+    trial.decide(
+        {.leader = std::nullopt, .leader_epoch = 1, .isr = {}, .elr = {3}, .last_known_elr = {2}});
+    trial.lose_from(2, 1);
+    trial.decide({.leader = 2, .leader_epoch = 2, .isr = {2}, .unclean = true});
+    trial.lead(2, 2, {2});
+    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+}
+
 TEST_F(LossOracleTest, the_last_known_leader_has_all_that_no_fault_took) {
     trial.crash("broker-1");
     trial.start("broker-1");
@@ -307,8 +320,63 @@ protected:
         const auto& losses = trial.judge().white_box().losses().losses();
         return losses.empty() ? Cause::kMetadataLost : losses[0].cause;
     }
+    /// Stops broker-2 in that way, and registers its next process.
+    void restart_second(sim::Death death) {
+        trial.tell("broker-2", model::BrokerStateChanged{.broker = 2,
+                                                         .from = model::BrokerState::kRecovery,
+                                                         .to = model::BrokerState::kRunning});
+        trial.tell("broker-2", sim::ProcessDied{death});
+        trial.start("broker-2");
+        trial.tell("broker-3", model::BrokerRegistrationAccepted{.controller = 3,
+                                                                 .epoch = 1,
+                                                                 .offset = 99,
+                                                                 .broker = 2,
+                                                                 .broker_epoch = 99,
+                                                                 .incarnation = "second",
+                                                                 .previous_epoch = 0,
+                                                                 .fenced = true});
+    }
+    bool violates_r21() {
+        const auto& all = trial.judge().white_box().violations();
+        return std::ranges::count(all, Invariant::kR21, &InvariantViolation::invariant) > 0;
+    }
+    /// broker-2 is in the ELR and restarts. broker-1 loses its records, and is elected as the last
+    /// known leader by a controller that has dropped broker-2.
+    Cause elect_last_known_leader(sim::Death death_of_second) {
+        trial.decide({.isr = {1, 2}});
+        trial.decide({.isr = {1}, .elr = {2}});
+        restart_second(death_of_second);
+        trial.lose_from(1, 0);
+        trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {}, .last_known_elr = {1}});
+        trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}, .unclean = true});
+        trial.lead(1, 2, {1});
+        return trial.judge().white_box().losses().losses().at(0).cause;
+    }
     ToldTrial trial{setup()};
 };
+
+TEST_F(EligibleLossTest, a_replica_that_stopped_in_order_rules_out_the_last_known_leader) {
+    EXPECT_EQ(elect_last_known_leader(sim::Death::kReturned), Cause::kNone);
+    EXPECT_TRUE(violates_r21());
+}
+
+TEST_F(EligibleLossTest, a_replica_leaves_the_elr_when_it_registers_after_a_crash) {
+    EXPECT_EQ(elect_last_known_leader(sim::Death::kCrash), Cause::kAllLost);
+    EXPECT_FALSE(violates_r21());
+}
+
+TEST_F(EligibleLossTest, a_replica_that_crashed_stays_in_the_elr_until_it_registers) {
+    trial.decide({.isr = {1}, .elr = {2, 3}});
+    trial.crash("broker-2");
+    trial.decide({.isr = {1}, .elr = {3}});
+    EXPECT_TRUE(violates_r21());
+}
+
+TEST_F(EligibleLossTest, the_elr_is_cleared_when_the_isr_is_large_enough) {
+    trial.decide({.isr = {1}, .elr = {2, 3}});
+    trial.decide({.isr = {1, 2}});
+    EXPECT_FALSE(violates_r21());
+}
 
 TEST_F(EligibleLossTest, replicas_that_left_a_small_isr_must_save_the_records_of_the_last_member) {
     trial.decide({.isr = {1, 2}});
@@ -318,7 +386,7 @@ TEST_F(EligibleLossTest, replicas_that_left_a_small_isr_must_save_the_records_of
 
 TEST_F(EligibleLossTest, a_replica_that_left_a_large_enough_isr_need_not_save_the_records) {
     trial.decide({.isr = {1, 2}});
-    trial.crash("broker-2");
+    restart_second(sim::Death::kCrash);
     trial.decide({.isr = {1}});
     EXPECT_EQ(elect_after_loss(), Cause::kAllLost);
 }

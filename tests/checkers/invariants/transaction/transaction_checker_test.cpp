@@ -506,6 +506,14 @@ TEST_F(CompactedMarker, makes_a_replica_differ_that_has_the_records_before_it) {
     EXPECT_TRUE(differs_after_copy(false));
 }
 
+TEST_F(CompactedMarker, may_be_removed_only_after_the_delete_retention) {
+    told.box().set_retention_rule([](std::string_view, std::int32_t, sim::Instant) {
+        return RetentionTerms{.marker_age = sim::Duration::seconds(1)};
+    });
+    told.wait(sim::Duration::milliseconds(900));
+    EXPECT_FALSE(differs_after_copy(false));
+}
+
 TEST_F(CompactedMarker, does_not_make_a_replica_differ_that_has_copied_it) {
     EXPECT_FALSE(differs_after_copy(true));
 }

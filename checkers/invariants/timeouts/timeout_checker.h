@@ -1,0 +1,161 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/core/offsets_topic.h"
+#include "checkers/core/run_config.h"
+#include "checkers/invariants/kraft/controller_checker.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/node_tracker.h"
+#include "checkers/state/cluster/replica_logs.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// Checks R20, K19, G11 and T13: a node acts when one of its timeouts has expired.
+///
+/// The node has to decide, or to try. The result may need a quorum or a network, which a fault can
+/// take away. A node is checked when it receives a message, which shows that it runs.
+/// Source: docs/kafka/invariants.md#timeouts.
+class TimeoutChecker {
+public:
+    using ClusterFacts =
+        EventOf<model::BatchAppended, model::FollowerStateUpdated, model::BecameLeader,
+                model::BecameFollower, model::ReplicaStopped, model::IsrChangeProposed,
+                model::IsrCommitted, model::IsrChangeReverted, model::ControllerActivated,
+                model::ControllerResigned, model::KraftStateChanged, model::BrokerFencingChanged,
+                model::BrokerRegistrationAccepted, model::BrokerUnregistered>;
+    using CoordinatorFacts =
+        EventOf<model::ProduceCommitted, model::ProduceFailed, model::TransactionStateChanged,
+                model::TransactionCoordinatorUnloaded, model::GroupStateChanged,
+                model::GroupMemberAdded, model::MemberAssigned, model::GroupMemberRemoved,
+                model::OffsetPending, model::CoordinatorUnloaded, model::ConsumerRebalanceEnded,
+                model::PartitionChanged, model::ConfigChanged>;
+
+    /// The time that a node may need beyond a timeout and the interval of its checks.
+    static constexpr sim::Duration kTolerance = sim::Duration::milliseconds(250);
+
+    /// Requires: the arguments outlive this object.
+    TimeoutChecker(const sim::Trace& trace, Shadows& shadows, const NodeTracker& node_tracker,
+                   const ControllerChecker& controllers, Violations& violations)
+        : trace_(trace),
+          shadows_(shadows),
+          node_tracker_(node_tracker),
+          controllers_(controllers),
+          violations_(violations) {}
+
+    /// Sets the timeouts; without them nothing is checked. Requires: `setup` outlives this object.
+    void set_config(const RunConfig& setup) { setup_ = &setup; }
+
+    void on_world(const EventOf<WorldFacts>& event);
+    void on_message(const EventOf<model::MessageReceived>& event);
+    void on_cluster(const ClusterFacts& event);
+    void on_coordinator(const CoordinatorFacts& event);
+
+private:
+    /// The event from which a timeout runs.
+    struct Start {
+        sim::Instant at = sim::Instant::origin();
+        sim::EventId event{0};
+    };
+    struct Follower {
+        bool is_in_isr = false;
+        std::optional<Start> behind = std::nullopt;
+        std::int64_t needs = 0;  // The leader's log end when it fell behind.
+    };
+    struct Leadership {
+        const PartitionShadow* partition;
+        std::int64_t log_end;
+        std::map<std::int32_t, Follower> followers = {};
+        std::optional<sim::Instant> isr_since = std::nullopt;  // None while a change is pending.
+    };
+    struct Group {
+        std::string partition;
+        bool is_classic = true;
+        bool is_stable = false;
+        std::map<std::string, Start, std::less<>> members = {};  // With their last requests.
+    };
+    struct Transaction {
+        std::string partition;
+        sim::Duration timeout = sim::Duration::zero();
+        std::optional<Start> began = std::nullopt;           // Set once that is committed.
+        std::optional<std::int64_t> pending = std::nullopt;  // The offset of a change in flight.
+        sim::Instant written_at = sim::Instant::origin();
+    };
+    /// The state of a node that ends with its process.
+    struct Duties {
+        std::map<std::size_t, Leadership> leaderships;  // By the partition's number.
+        bool is_controller = false;
+        std::map<std::int32_t, Start> unfenced;  // With their last heartbeats.
+        sim::Instant fenced_at = sim::Instant::origin();
+        std::map<std::string, Group, std::less<>> groups;
+        std::map<std::string, Transaction, std::less<>> transactions;
+        std::map<std::string, sim::Instant, std::less<>> write_failed_at;  // By partition.
+        bool has_disk_fault = false;
+    };
+    struct Process {
+        const NodeTimeouts* timeouts = nullptr;  // Null for a client.
+        std::int64_t host = -1;
+        sim::Instant resumed_at = sim::Instant::origin();
+        sim::Instant next_check = sim::Instant::origin();
+        Duties duties = {};
+    };
+    /// The worst errors of the wall clock of a host so far.
+    struct Clock {
+        sim::Duration set_back = sim::Duration::zero();
+        std::int64_t drift_ppb = 0;
+    };
+    struct Member {
+        std::int64_t host;
+        sim::Duration session_timeout;
+    };
+    /// A timeout, and the conditions under which the node notices its expiry.
+    struct Timer {
+        Start start;
+        sim::Duration timeout;
+        sim::Duration check_interval = sim::Duration::zero();
+        sim::Instant blocked_until = sim::Instant::origin();
+        bool uses_wall_clock = false;
+    };
+
+    Process& process_of(const sim::Event& event);
+    /// Returns null if the emitter of the event is not checked.
+    Duties* duties_of(const sim::Event& event);
+    bool is_overdue(const Process& node, const Timer& timer) const;
+    void violate(Invariant invariant, std::string about, std::string_view action,
+                 const Timer& timer, std::string_view start);
+
+    void on_leader(const ClusterFacts& event, Duties& duties);
+    void on_controller(const ClusterFacts& event, Duties& duties);
+    void on_group(const CoordinatorFacts& event, Duties& duties);
+    void on_transaction(const CoordinatorFacts& event, Duties& duties);
+    void on_request(std::string_view api, std::int64_t peer, Duties& duties, Start now);
+    void check_followers(Process& node);
+    void check_brokers(Process& node);
+    void check_members(Process& node);
+    void check_transactions(Process& node);
+
+    const sim::Trace& trace_;
+    Shadows& shadows_;
+    const NodeTracker& node_tracker_;
+    const ControllerChecker& controllers_;
+    Violations& violations_;
+    const RunConfig* setup_ = nullptr;
+    sim::Instant now_ = sim::Instant::origin();           // Of the last message.
+    std::vector<Process> processes_;                      // By id.
+    std::map<std::int64_t, Clock> clocks_;                // By host.
+    std::map<std::string, Member, std::less<>> members_;  // By the id that a consumer has learnt.
+    bool has_session_of_group_ = false;  // A group has overridden consumer.session.timeout.ms.
+    std::int32_t controller_epoch_ = -1;
+    OffsetsTopic offsets_topic_;
+    OffsetsTopic transactions_topic_{"__transaction_state"};
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,332 @@
+#include "checkers/invariants/timeouts/timeout_checker.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "tests/checkers/invariants/told.h"
+
+namespace assize::checkers {
+namespace {
+
+using namespace model;
+using namespace sim::literals;
+
+/// Process 1 is the node under test, and all its timeouts are 2 s. Process 4 is a consumer.
+class TimeoutTest : public testing::Test {
+protected:
+    TimeoutTest() {
+        told.box().set_timeouts(setup);
+        for (const std::int32_t process : {1, 4}) told.start(process);
+    }
+    void receive(std::string_view api, std::int32_t from) {
+        told.tell(1, MessageReceived{.api = api,
+                                     .side = MessageSide::kRequest,
+                                     .peer = Told::host(from),
+                                     .correlation_id = 0,
+                                     .bytes = 1});
+    }
+    /// Lets time pass. Returns the violated invariants, among those about timeouts.
+    std::string after(sim::Duration duration) {
+        told.wait(duration);
+        receive("Metadata", 3);
+        std::string ids;
+        for (const std::string id : {"R20", "K19", "G11", "T13"}) {
+            if (told.violated().find(id) != std::string::npos) ids += id;
+        }
+        return ids;
+    }
+    void fail_write(const char* partition, std::optional<Offset> offset = std::nullopt) {
+        told.tell(1,
+                  ProduceFailed{.broker = BrokerId(1),
+                                .topic_id = "",
+                                .leader_epoch = LeaderEpoch(0),
+                                .first_offset = offset,
+                                .last_offset = offset,
+                                .error = offset ? "REQUEST_TIMED_OUT" : "NOT_ENOUGH_REPLICAS",
+                                .isr = 1,
+                                .min_isr = 2},
+                  partition);
+    }
+    void create_topic(const char* name) {
+        PartitionChanged created{};
+        created.topic = name;
+        told.tell(3, created);
+    }
+
+    const RunConfig setup{
+        .consumers = {{.name = "b4",
+                       .membership = MembershipSetup{.group = "billing", .session_timeout = 2_s}}},
+        .nodes = {{.id = 1, .name = "b1", .timeouts = NodeTimeouts{2_s, 2_s, 2_s, 1_s}}}};
+    Told told;
+};
+
+// --- R20, and the time that every node has.
+
+class LaggingFollower : public TimeoutTest {
+protected:
+    LaggingFollower() {
+        told.create(1);
+        told.tell(1, BecameLeader{.broker = BrokerId(1),
+                                  .topic_id = Told::kTopicId,
+                                  .leader_epoch = LeaderEpoch(0),
+                                  .partition_epoch = PartitionEpoch(0),
+                                  .start_offset = Offset(0),
+                                  .replicas = both,
+                                  .isr = both,
+                                  .min_isr = 1});
+        fetch(0);
+        told.append(1, {.base = 0, .end = 2, .epoch = 0});
+    }
+    void fetch(std::int64_t offset) {
+        told.tell(1, FollowerStateUpdated{.broker = BrokerId(1),
+                                          .topic_id = Told::kTopicId,
+                                          .leader_epoch = LeaderEpoch(0),
+                                          .follower = BrokerId(2),
+                                          .broker_epoch = std::nullopt,
+                                          .end_offset = Offset(offset)});
+    }
+    const std::vector<BrokerId> both{BrokerId(1), BrokerId(2)};
+};
+
+TEST_F(LaggingFollower, has_to_leave_after_one_and_a_half_timeouts) {
+    EXPECT_EQ(after(3200_ms), "");
+    EXPECT_EQ(after(100_ms), "R20");
+}
+
+TEST_F(LaggingFollower, stays_if_it_has_all_records) {
+    fetch(2);
+    EXPECT_EQ(after(60_s), "");
+}
+
+TEST_F(LaggingFollower, has_to_leave_if_it_fetches_but_never_catches_up) {
+    told.wait(2_s);
+    fetch(1);
+    EXPECT_EQ(after(2_s), "R20");
+}
+
+TEST_F(LaggingFollower, stays_if_it_reaches_earlier_log_ends_in_time) {
+    told.append(1, {.base = 2, .end = 3, .epoch = 0});
+    told.wait(2_s);
+    fetch(2);
+    EXPECT_EQ(after(2_s), "");
+}
+
+TEST_F(LaggingFollower, stays_while_the_controller_does_not_answer) {
+    told.tell(1, IsrChangeProposed{.broker = BrokerId(1),
+                                   .topic_id = Told::kTopicId,
+                                   .leader_epoch = LeaderEpoch(0),
+                                   .partition_epoch = PartitionEpoch(0),
+                                   .isr = both,
+                                   .proposed = {BrokerId(1)},
+                                   .maximal = both,
+                                   .joining = std::nullopt,
+                                   .joining_end = std::nullopt,
+                                   .joining_broker_epoch = std::nullopt,
+                                   .high_watermark = Offset(0),
+                                   .leader_epoch_start = Offset(0)});
+    EXPECT_EQ(after(60_s), "");
+}
+
+TEST_F(LaggingFollower, a_pause_gives_the_leader_one_more_interval) {
+    told.wait(10_s);
+    told.tell(1, sim::ProcessResumed{});
+    EXPECT_EQ(after(1200_ms), "");
+    EXPECT_EQ(after(100_ms), "R20");
+}
+
+TEST_F(LaggingFollower, a_clock_that_is_set_back_lengthens_the_timeout) {
+    told.world(sim::WallClockJumped{.host = Told::host(1), .by = 0_s - 5_s});
+    told.world(sim::WallClockJumped{.host = Told::host(2), .by = 0_s - 50_s});
+    EXPECT_EQ(after(8_s), "");
+    EXPECT_EQ(after(1_s), "R20");
+}
+
+TEST_F(LaggingFollower, a_slow_clock_lengthens_the_timeout) {
+    told.world(sim::WallDriftChanged{.host = Told::host(1), .parts_per_billion = -500'000'000});
+    EXPECT_EQ(after(6_s), "");
+    EXPECT_EQ(after(1_s), "R20");
+}
+
+TEST_F(LaggingFollower, a_leader_with_a_slow_disk_may_be_late) {
+    told.world(sim::DiskFaultStruck{.host = Told::host(1),
+                                    .fault = sim::DiskFaultId(1),
+                                    .path = "orders-0",
+                                    .operation = sim::DiskOperation::kWrite,
+                                    .effect = "slow"});
+    EXPECT_EQ(after(60_s), "");
+}
+
+TEST_F(LaggingFollower, a_restart_ends_the_leadership) {
+    told.crash(1);
+    told.start(1);
+    EXPECT_EQ(after(60_s), "");
+}
+
+// --- K19.
+
+class SilentBroker : public TimeoutTest {
+protected:
+    SilentBroker() {
+        told.create(2);
+        told.tell(1, ControllerActivated{.controller = 1, .epoch = 1, .end = 0, .digest = 0});
+        set_fenced(false);
+    }
+    void set_fenced(bool fenced) {
+        BrokerFencingChanged changed{};
+        changed.broker = 2;
+        changed.fenced = fenced;
+        told.tell(1, changed);
+    }
+};
+
+TEST_F(SilentBroker, has_to_be_fenced_whatever_other_brokers_send) {
+    EXPECT_EQ(after(2400_ms), "");
+    receive("BrokerHeartbeat", 3);
+    EXPECT_EQ(after(200_ms), "K19");
+}
+
+TEST_F(SilentBroker, a_heartbeat_renews_its_session) {
+    told.wait(2_s);
+    receive("BrokerHeartbeat", 2);
+    EXPECT_EQ(after(2_s), "");
+}
+
+TEST_F(SilentBroker, the_decision_need_not_be_committed) {
+    set_fenced(true);
+    EXPECT_EQ(after(60_s), "");
+}
+
+TEST_F(SilentBroker, a_controller_that_resigned_fences_nobody) {
+    told.tell(
+        1, ControllerResigned{.controller = 1, .epoch = 1, .committed_end = 0, .decided_end = 0});
+    EXPECT_EQ(after(60_s), "");
+}
+
+// --- G11.
+
+class SilentMember : public TimeoutTest {
+protected:
+    SilentMember() {
+        create_topic("__consumer_offsets");
+        told.tell(1, GroupMemberAdded{
+                         .group = "billing", .member = "a", .instance = "", .generation = 1});
+        told.tell(4, ConsumerRebalanceEnded{
+                         .group = "billing", .member = "a", .generation = 1, .partitions = 1});
+    }
+    void enter(std::string_view protocol, std::string_view state) {
+        GroupStateChanged changed{};
+        changed.group = "billing";
+        changed.protocol = protocol;
+        changed.to = state;
+        told.tell(1, changed);
+    }
+};
+
+TEST_F(SilentMember, has_to_be_removed_whatever_other_members_send) {
+    enter("classic", "Stable");
+    EXPECT_EQ(after(2200_ms), "");
+    receive("Heartbeat", 3);
+    EXPECT_EQ(after(100_ms), "G11");
+}
+
+TEST_F(SilentMember, a_commit_renews_its_session) {
+    enter("classic", "Stable");
+    told.wait(2_s);
+    receive("OffsetCommit", 4);
+    EXPECT_EQ(after(2_s), "");
+}
+
+TEST_F(SilentMember, may_wait_for_a_classic_rebalance) {
+    enter("classic", "PreparingRebalance");
+    EXPECT_EQ(after(60_s), "");
+    enter("classic", "Stable");
+    EXPECT_EQ(after(2_s), "");
+}
+
+TEST_F(SilentMember, is_checked_until_it_is_removed) {
+    enter("consumer", "Stable");
+    told.tell(1, GroupMemberRemoved{.group = "billing",
+                                    .member = "a",
+                                    .generation = 1,
+                                    .reason = MemberRemoval::kSessionExpired});
+    EXPECT_EQ(after(60_s), "");
+}
+
+TEST_F(SilentMember, stays_while_the_coordinator_cannot_write) {
+    enter("consumer", "Reconciling");
+    told.wait(2_s);
+    fail_write("__consumer_offsets-0");
+    EXPECT_EQ(after(700_ms), "");
+    EXPECT_EQ(after(100_ms), "G11");
+}
+
+// --- T13.
+
+class OpenTransaction : public TimeoutTest {
+protected:
+    static constexpr const char* kPartition = "__transaction_state-0";
+
+    OpenTransaction() {
+        create_topic("__transaction_state");
+        change("Empty", "Ongoing", 0);
+    }
+    void change(std::string_view from, std::string_view to, std::int64_t offset) {
+        TransactionStateChanged changed{};
+        changed.transactional_id = "payments";
+        changed.from = from;
+        changed.to = to;
+        changed.timeout_ms = 2000;
+        changed.written_at = offset;
+        told.tell(1, changed);
+    }
+    void commit_write(std::int64_t offset) {
+        told.tell(1,
+                  ProduceCommitted{.broker = BrokerId(1),
+                                   .topic_id = "",
+                                   .leader_epoch = LeaderEpoch(0),
+                                   .first_offset = Offset(offset),
+                                   .last_offset = Offset(offset),
+                                   .high_watermark = Offset(offset + 1),
+                                   .maximal_isr = 2,
+                                   .min_isr = 2},
+                  kPartition);
+    }
+};
+
+TEST_F(OpenTransaction, has_to_be_aborted_although_it_grows) {
+    commit_write(0);
+    told.wait(1_s);
+    change("Ongoing", "Ongoing", 1);
+    commit_write(1);
+    EXPECT_EQ(after(2200_ms), "");
+    EXPECT_EQ(after(100_ms), "T13");
+}
+
+TEST_F(OpenTransaction, the_abort_need_not_be_committed) {
+    commit_write(0);
+    change("Ongoing", "PrepareAbort", 1);
+    EXPECT_EQ(after(60_s), "");
+}
+
+TEST_F(OpenTransaction, has_not_begun_if_its_write_failed) {
+    fail_write(kPartition, Offset(0));
+    EXPECT_EQ(after(60_s), "");
+}
+
+TEST_F(OpenTransaction, stays_while_the_coordinator_cannot_write) {
+    commit_write(0);
+    told.wait(3_s);
+    fail_write(kPartition);
+    EXPECT_EQ(after(1200_ms), "");
+    EXPECT_EQ(after(100_ms), "T13");
+}
+
+TEST_F(OpenTransaction, is_left_to_the_next_coordinator) {
+    commit_write(0);
+    told.tell(1, TransactionCoordinatorUnloaded{.partition = kPartition, .coordinator_epoch = 0});
+    EXPECT_EQ(after(60_s), "");
+}
+
+}  // namespace
+}  // namespace assize::checkers

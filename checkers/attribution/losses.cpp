@@ -167,8 +167,6 @@ private:
             if (seen_.run().offsets_partition_of(group) != loss_.partition) continue;
             add_assignments(ledger_.find_group(group));
             add_commits(ledger_.find_group(group));
-            // Offsets stay pending if their marker is lost.
-            if (seen_.setup().pipeline(group)) add_stuck_group(seen_, group, cause_);
         }
     }
 
@@ -200,6 +198,9 @@ private:
                 if (each.transaction == kNoNumber || each.began > last_event_) continue;
                 const sim::EventId settled = settled_by(each.transaction, seen_.run());
                 if (settled < first_write_) continue;
+                // An offset stays pending if its marker is lost, and no later one follows.
+                if (settled == seen_.run().last_event())
+                    add_stuck_group(seen_, ledger_.group_name(group), cause_);
                 highest = std::max(highest, each.offset);
                 Scope scope = scope_of_transaction(ledger_, each.transaction);
                 scope.group = ledger_.group_name(group);
@@ -289,7 +290,8 @@ void add_divergence(Observation& seen, UndetectedDivergence::Cause cause) {
         const UndetectedDivergence* first =
             seen.run().white_box().differences().first_in(partition);
         if (!first || first->cause != cause) continue;
-        seen.add(kTransactionInvariants | Anomalies{Anomaly::kReplicaInvariant},
+        seen.add(kTransactionInvariants |
+                     Anomalies{Anomaly::kLocalInvariant, Anomaly::kReplicaInvariant},
                  {.partition = partition},
                  {first->since, fmt::format("a replica of {} may differ from the others: {}",
                                             partition, to_string(cause))});

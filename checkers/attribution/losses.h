@@ -12,7 +12,8 @@ inline constexpr Anomalies kOfLosses =
     Anomalies{Anomaly::kLostWrite,           Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite,
               Anomaly::kInconsistentOffsets, Anomaly::kPollSkip,       Anomaly::kCommitRegression,
               Anomaly::kStaleOffsetFetch,    Anomaly::kTwoOwners};
-inline constexpr Anomalies kOfDivergence = kOfLosses | Anomalies{Anomaly::kReplicaInvariant};
+inline constexpr Anomalies kOfDivergence =
+    kOfLosses | Anomalies{Anomaly::kLocalInvariant, Anomaly::kReplicaInvariant};
 
 /// The records are gone. That affects their producers, readers and transactions, or, in an internal
 /// topic, the groups and transactional ids of that partition.

@@ -147,14 +147,15 @@ std::vector<WrittenBatch> batches_like(const Ledger& ledger, const WrittenBatch&
     return own;
 }
 
-std::ptrdiff_t count_unanswered(const Ledger& ledger, const WrittenBatch& like,
-                                sim::EventId before) {
-    return std::ranges::count_if(ledger.logs().written(), [&](const WrittenBatch& each) {
-        if (!each.shares_sequence_with(like) || before < each.written) return false;
+std::vector<WrittenBatch> unanswered_like(const Ledger& ledger, const WrittenBatch& like,
+                                          sim::EventId before) {
+    std::vector<WrittenBatch> own = batches_like(ledger, like);
+    std::erase_if(own, [&](const WrittenBatch& each) {
         const sim::EventId ended =
             each.sent == kNoNumber ? kNoEvent : ledger.sends().batches()[each.sent].ended;
-        return ended == kNoEvent || before < ended;
+        return before < each.written || (ended != kNoEvent && ended < before);
     });
+    return own;
 }
 
 bool is_id_shared(const Ledger& ledger, std::int64_t producer_id) {

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -39,9 +38,10 @@ std::vector<ledger::OutOfOrder> refusals_of(const ledger::Ledger& ledger,
 /// Returns the batches with the same partition and producer id.
 std::vector<ledger::WrittenBatch> batches_like(const ledger::Ledger& ledger,
                                                const ledger::WrittenBatch& like);
-/// Returns how many of these were written, but not acknowledged before the event.
-std::ptrdiff_t count_unanswered(const ledger::Ledger& ledger, const ledger::WrittenBatch& like,
-                                sim::EventId before);
+/// Returns those that were written, but not acknowledged before the event.
+std::vector<ledger::WrittenBatch> unanswered_like(const ledger::Ledger& ledger,
+                                                  const ledger::WrittenBatch& like,
+                                                  sim::EventId before);
 /// Returns true if two producers have used the id.
 bool is_id_shared(const ledger::Ledger& ledger, std::int64_t producer_id);
 

@@ -8,14 +8,14 @@ namespace {
 void observe_compacted_log_keeps_one_batch(Observation& seen) {
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const auto& log = seen.ledger().logs().partitions()[each.first.partition];
-        const auto cleaning = log.cleanings.upper_bound(each.first.base);
         // The same broker has another log after a reassignment, or with a new disk.
         const bool is_copy = each.first.broker != each.again.broker ||
                              each.first.written < log.replicas.at(each.first.broker).created;
-        const sim::EventId before(each.again.written.value() - 1);
-        if (cleaning == log.cleanings.end() || !is_copy ||
-            count_unanswered(seen.ledger(), each.first, before) < 2)
-            continue;
+        const auto unanswered = unanswered_like(seen.ledger(), each.first,
+                                                sim::EventId(each.again.written.value() - 1));
+        if (!is_copy || unanswered.size() < 2) continue;
+        const auto cleaning = log.cleanings.upper_bound(unanswered.front().base);
+        if (cleaning == log.cleanings.end()) continue;
         add_epoch_bump(seen, each,
                        {cleaning->second,
                         "the new leader had copied a compacted log with only the last of several "

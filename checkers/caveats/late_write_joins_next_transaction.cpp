@@ -1,5 +1,8 @@
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <optional>
+
 #include "checkers/attribution/transactions.h"
 #include "checkers/caveats/catalogue.h"
 
@@ -7,42 +10,54 @@ namespace assize::checkers {
 
 namespace {
 
-void add_if_late(Observation& seen, std::uint32_t transaction, sim::EventId written,
-                 std::string_view what) {
-    if (transaction == ledger::kNoNumber) return;
+/// Returns the cause, if something of a transaction was written after its end.
+std::optional<Cause> late_write(const Observation& seen, std::uint32_t transaction,
+                                sim::EventId written, std::string_view what) {
+    if (transaction == ledger::kNoNumber) return std::nullopt;
     const ledger::Transaction& known = seen.ledger().transactions().all()[transaction];
-    if (known.ended == ledger::kNoEvent || written < known.ended) return;
-    add_broken_transaction(
-        seen, transaction,
-        {written,
-         fmt::format("with transaction.version={} {} of {} arrived after the end of its "
-                     "transaction, and became part of the next one",
-                     seen.setup().transaction_version, what, seen.ledger().word(known.id)),
-         {{written, "it is written late"}}});
+    if (known.ended == ledger::kNoEvent || written < known.ended) return std::nullopt;
+    return Cause{written,
+                 fmt::format("with transaction.version={} {} of {} arrived after the end of its "
+                             "transaction, and became part of the next one",
+                             seen.setup().transaction_version, what, seen.ledger().word(known.id)),
+                 {{written, "it is written late"}}};
+}
+
+void add_late_offset(Observation& seen, const TransactionRequests::PendingOffset& pending) {
+    const ledger::Ledger& ledger = seen.ledger();
+    const auto& requests =
+        ledger.commits()
+            .find(ledger.find_group(pending.group), ledger.find_partition(pending.partition))
+            .requests;
+    std::uint32_t transaction = ledger::kNoNumber;  // The last one that had asked for the offset.
+    std::int64_t highest = pending.offset;
+    for (const ledger::CommitRequest& each : requests) {
+        if (each.transaction == ledger::kNoNumber || pending.event < each.began) continue;
+        highest = std::max(highest, each.offset);
+        const bool is_own =
+            ledger.transactions().all()[each.transaction].producer_id == pending.producer_id;
+        if (is_own && each.offset == pending.offset) transaction = each.transaction;
+    }
+    const auto cause = late_write(seen, transaction, pending.event, "an offset");
+    if (!cause) return;
+    add_broken_transaction(seen, transaction, *cause);
+    // It replaces the offsets that were sent since.
+    seen.add({Anomaly::kRepeatedProcessing, Anomaly::kCommitRegression},
+             {.partition = pending.partition,
+              .offsets = {pending.offset, highest},
+              .group = pending.group},
+             *cause);
 }
 
 void observe_late_write_joins_next_transaction(Observation& seen) {
     if (seen.setup().transaction_version >= 2) return;
-    const ledger::Ledger& ledger = seen.ledger();
-    for (const ledger::WrittenBatch& batch : ledger.logs().written()) {
-        add_if_late(seen, transaction_of(ledger, batch), batch.written, "a batch");
+    for (const ledger::WrittenBatch& batch : seen.ledger().logs().written()) {
+        const std::uint32_t transaction = transaction_of(seen.ledger(), batch);
+        const auto cause = late_write(seen, transaction, batch.written, "a batch");
+        if (cause) add_broken_transaction(seen, transaction, *cause);
     }
-    for (const TransactionRequests::PendingOffset& each :
-         seen.trackers().transaction_requests.offsets) {
-        std::uint32_t transaction =
-            ledger::kNoNumber;  // The last one that had asked for the offset.
-        for (const ledger::CommitRequest& request :
-             ledger.commits()
-                 .find(ledger.find_group(each.group), ledger.find_partition(each.partition))
-                 .requests) {
-            if (request.transaction == ledger::kNoNumber || request.offset != each.offset ||
-                each.event < request.began)
-                continue;
-            if (ledger.transactions().all()[request.transaction].producer_id == each.producer_id)
-                transaction = request.transaction;
-        }
-        add_if_late(seen, transaction, each.event, "an offset");
-    }
+    for (const auto& each : seen.trackers().transaction_requests.offsets)
+        add_late_offset(seen, each);
 }
 
 }  // namespace
@@ -57,7 +72,7 @@ const Caveat kLateWriteJoinsNextTransaction{
              .versions = "all with transaction.version below 2",
              .workaround = "transaction.version=2, with clients of 4.0 or later",
              .scenario = "late_write_joins_next_transaction"},
-    .explains = kOfBrokenTransactions,
+    .explains = kOfBrokenTransactions | Anomalies{Anomaly::kCommitRegression},
     .observe = observe_late_write_joins_next_transaction};
 
 }  // namespace assize::checkers

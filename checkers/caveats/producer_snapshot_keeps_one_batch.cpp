@@ -21,7 +21,7 @@ void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
                                        ? load.broker == each.again.broker
                                        : std::ranges::any_of(refusals, is_after_load);
             if (load.event < each.first.written || !was_asked ||
-                count_unanswered(seen.ledger(), each.first, load.event) < 2)
+                unanswered_like(seen.ledger(), each.first, load.event).size() < 2)
                 continue;
             add_epoch_bump(seen, each,
                            {load.event, seen.setup().node_name(load.broker) +

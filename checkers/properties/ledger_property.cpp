@@ -94,7 +94,23 @@ sim::EventId removal_of(const Ledger& ledger, const ledger::RecordLocation& loca
     // A leader that was replaced without knowing it writes after the election.
     if (election) return std::max(election->event, batch.written);
     const auto* deletion = log.deletion_of(location.offset);
-    return deletion ? deletion->event : ledger::kNoEvent;
+    return deletion && batch.survives ? deletion->event : ledger::kNoEvent;
+}
+
+sim::EventId last_change_of(SendRef send, const RunState& run) {
+    sim::EventId last = ledger::kNoEvent;
+    if (!send.known()) return last;
+    const auto& written = run.ledger().logs().written();
+    run.ledger().record_index().for_each_location(send, [&](const ledger::RecordLocation& each) {
+        if (each.written == ledger::kNoNumber) return;
+        const ledger::WrittenBatch& batch = written[each.written];
+        if (batch.closed_by != ledger::kNoNumber)
+            last = std::max(last, written[batch.closed_by].written);
+        if (each.survives || each.deleted) return;
+        const sim::EventId removed = removal_of(run.ledger(), each);
+        last = std::max(last, removed == ledger::kNoEvent ? run.last_event() : removed);
+    });
+    return last;
 }
 
 std::optional<std::int32_t> epoch_of(const Ledger& ledger, std::uint32_t written) {

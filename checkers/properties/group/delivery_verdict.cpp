@@ -14,7 +14,8 @@ namespace {
 
 /// Returns the event with which a group repeated the records, or went on behind them.
 sim::EventId time_of(const Incident& incident, const RunState& run) {
-    sim::EventId at = std::max(incident.again, incident.began);
+    sim::EventId at =
+        std::max({incident.again, incident.began, last_change_of(incident.result, run)});
     if (incident.transaction != ledger::kNoNumber)
         at = std::max(at, settled_by(incident.transaction, run));
     if (at == ledger::kNoEvent && incident.kind == CauseKind::kNotDelivered) {

@@ -65,7 +65,8 @@ struct Incident {
     sim::EventId began = ledger::kNoEvent;             // When `other` got its position ...
     std::int64_t began_at = 0;                         // ... and which.
     std::optional<model::PositionReason> position_by = std::nullopt;  // What set that position.
-    std::uint32_t transaction = ledger::kNoNumber;  // Of a pipeline: that has the result.
+    ledger::SendRef result = {};  // Of a pipeline: the last result of the first input ...
+    std::uint32_t transaction = ledger::kNoNumber;  // ... and its transaction.
 };
 
 }  // namespace assize::checkers

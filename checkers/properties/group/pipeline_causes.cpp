@@ -53,6 +53,7 @@ TransactionFate fate_of_offset(const PartitionHistory& history, std::uint32_t tr
 void explain_repeat(Incident& incident, const PartitionHistory& history, const Ledger& ledger) {
     const SendRef result = last_result(history, ledger, incident.first, incident.processed);
     if (!result.known()) return;
+    incident.result = result;
     incident.transaction = ledger.sends().at(result).transaction;
     if (incident.processed == incident.again) {
         incident.kind = CauseKind::kResultTwice;
@@ -64,6 +65,7 @@ void explain_repeat(Incident& incident, const PartitionHistory& history, const L
 void explain_skip(Incident& incident, const PartitionHistory& history, const Ledger& ledger) {
     const SendRef result = last_result(history, ledger, incident.first, ledger::kNoEvent);
     if (!result.known()) return;
+    incident.result = result;
     incident.transaction = ledger.sends().at(result).transaction;
     const std::optional<TransactionFate> fate = fate_of_send(ledger, result);
     const TransactionFate of_offset = fate_of_offset(history, incident.transaction);

@@ -167,7 +167,9 @@ Findings NoSkip::finish(const RunState& run) {
         findings.violations.push_back(
             {.anomaly = Anomaly::kPollSkip,
              .scope = std::move(scope),
-             .at = each.after.event,
+             .at = reads_committed(run, ledger_, *each.read_span)
+                       ? std::max(each.after.event, last_change_of(each.send, run))
+                       : each.after.event,
              .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); }});
     }
     return findings;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -178,12 +179,15 @@ Findings Atomicity::finish(const RunState& run) {
         const auto breach = breach_of(ledger_.transactions().all()[number], tally);
         if (!breach) continue;
         const BrokenTransaction broken{number, tally, *breach};
-        findings.violations.push_back({.anomaly = Anomaly::kTornTransaction,
-                                       .scope = scope_of_broken(broken, ledger_),
-                                       .at = settled_by(number, run),
-                                       .describe = [this, broken](PropertyVerdict& verdict) {
-                                           AtomicityWitness(verdict, ledger_, broken).tell();
-                                       }});
+        findings.violations.push_back(
+            {.anomaly = Anomaly::kTornTransaction,
+             .scope = scope_of_broken(broken, ledger_),
+             .at = std::max({settled_by(number, run), last_change_of(tally.first_committed, run),
+                             last_change_of(tally.first_aborted, run),
+                             last_change_of(tally.first_missing, run)}),
+             .describe = [this, broken](PropertyVerdict& verdict) {
+                 AtomicityWitness(verdict, ledger_, broken).tell();
+             }});
     }
     return findings;
 }

@@ -102,7 +102,7 @@ const Caveat kClockJump{
                           "TransactionStateManager.timedOutTransactions",
              .versions = "trunk of October 2024",
              .workaround = "synchronise clocks gradually, without steps",
-             .scenario = "clock_jump"},
+             .scenario = "clock_jump_deletes_records"},
     .explains = kStuckClients | kProcessing |
                 Anomalies{Anomaly::kLostWrite, Anomaly::kPollSkip, Anomaly::kWrongResult},
     .observe = observe_clock_jump};

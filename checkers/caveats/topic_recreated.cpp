@@ -33,7 +33,7 @@ const Caveat kTopicRecreated{
              .reference = "ProducerAppendInfo.checkSequence",
              .versions = "trunk of October 2024",
              .workaround = "stop the producers before a topic is deleted",
-             .scenario = "topic_recreated"},
+             .scenario = "topic_recreated_duplicates"},
     .explains = {Anomaly::kDuplicateWrite},
     .observe = observe_topic_recreated};
 

@@ -6,7 +6,7 @@ assize_test(
   state/cluster/coordinator_records_test.cpp
   invariants/replication/directory_checker_test.cpp
   state/cluster/epoch_runs_test.cpp
-  caveats/forgotten_records_test.cpp
+  invariants/transaction/forgotten_records_test.cpp
   invariants/group/group_checker_test.cpp
   invariants/log/index_checker_test.cpp
   invariants/kraft/kraft_checker_test.cpp
@@ -26,7 +26,9 @@ assize_test(
   checkers_properties_test
   LABEL checkers
   SOURCES
-  contract/contract_faults_test.cpp
+  attribution/losses_test.cpp
+  attribution/trackers_test.cpp
+  caveats/damaged_messages_test.cpp
   explain/impact/outages_test.cpp
   explain/causes/causes_test.cpp
   contract/contract_test.cpp
@@ -102,9 +104,9 @@ assize_test(
   LABEL checkers
   SOURCES
   state/script.cpp
+  caveats/corrupt_record_test.cpp
   caveats/reused_sequences_test.cpp
   properties/transaction/atomicity_test.cpp
-  properties/transaction/damaged_marker_test.cpp
   properties/transaction/pipeline_script.cpp
   properties/transaction/pipeline_test.cpp
   properties/transaction/read_committed_test.cpp

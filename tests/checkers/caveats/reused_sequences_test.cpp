@@ -1,4 +1,4 @@
-#include "checkers/caveats/reused_sequences.h"
+// Sends of a transactional producer that are acknowledged as the duplicates of other ones.
 
 #include <gtest/gtest.h>
 
@@ -46,11 +46,12 @@ std::string survival_after(const TwoBatches& batches) {
 }
 
 TEST(ReusedSequences, a_batch_after_a_failed_one_may_be_taken_for_its_duplicate) {
-    EXPECT_EQ(survival_after({.transaction_version = 2, .is_same_transaction = true}), "violated");
+    EXPECT_EQ(survival_after({.transaction_version = 2, .is_same_transaction = true}),
+              "violated* failed-batch-sequence-reused");
 }
 
 TEST(ReusedSequences, the_next_transaction_reuses_sequences_only_if_the_epoch_stays) {
-    EXPECT_EQ(survival_after({}), "violated");
+    EXPECT_EQ(survival_after({}), "violated* failed-batch-sequence-reused");
     EXPECT_EQ(survival_after({.transaction_version = 2}), "violated*");
     EXPECT_EQ(survival_after({.second_epoch = 2}), "violated*");
     EXPECT_EQ(survival_after({.fails_during_commit = false}), "violated*");
@@ -98,7 +99,7 @@ std::string survival_after_gap(std::int64_t third_sequence) {
 }
 
 TEST(ReusedSequences, a_batch_that_was_written_after_a_refused_one_may_share_its_numbers) {
-    EXPECT_EQ(survival_after_gap(1), "violated");
+    EXPECT_EQ(survival_after_gap(1), "violated* failed-batch-sequence-reused");
     EXPECT_EQ(survival_after_gap(2), "violated*");
 }
 

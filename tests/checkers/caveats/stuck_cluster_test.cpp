@@ -4,9 +4,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "checkers/caveats/stuck_partitions.h"
-#include "checkers/properties/property.h"
-#include "sim/disk/facts.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {
@@ -17,7 +14,8 @@ using testing::HasSubstr;
 
 class RecoveryAfterFaults : public testing::Test {
 protected:
-    RecoveryAfterFaults() {
+    explicit RecoveryAfterFaults(const char* partition = ToldTrial::kPartition) {
+        trial.use_partition(partition);
         trial.begin();
         trial.write(0);
         trial.fault();
@@ -28,9 +26,25 @@ protected:
         trial.healed(false, std::move(lacks));
         return trial.about(Property::kClusterRecovers);
     }
+    std::string caveats_of_partition() {
+        return trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0"});
+    }
+    std::string caveats_of_group() {
+        return trial.caveats(Anomaly::kConsumerBehind, {.group = "sums"});
+    }
+
+    /// The pipeline "sums" writes to orders.
+    static RunConfig setup() {
+        RunConfig setup = ToldTrial::usual();
+        setup.consumers[0].membership = {.group = "sums"};
+        setup.pipelines = {
+            {.group = "sums", .workers = {"consumer-1"}, .inputs = {}, .output = "orders"}};
+        return setup;
+    }
+
     /// Nobody leads, and broker 1 alone is in the ISR.
     void lose_leader() { trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1}}); }
-    ToldTrial trial;
+    ToldTrial trial{setup()};
 };
 
 TEST_F(RecoveryAfterFaults, a_leader_with_an_empty_disk_is_elected_by_the_next_check) {
@@ -39,7 +53,7 @@ TEST_F(RecoveryAfterFaults, a_leader_with_an_empty_disk_is_elected_by_the_next_c
     trial.start("broker-1");
     lose_leader();
     const auto verdict = heal(sim::Duration::seconds(60), "orders-0 has no leader");
-    EXPECT_EQ(verdict.promise, Promise::kNone);
+    EXPECT_EQ(in_short(verdict), "violated* wiped-replica-not-elected");
     EXPECT_THAT(verdict.reason, HasSubstr("broker-1 came back with an empty disk"));
 }
 
@@ -52,7 +66,7 @@ TEST_F(RecoveryAfterFaults,
     trial.phase(Phase::kHealing);
     trial.healed(false, "orders-0 has no leader");
     trial.elect(1, 2, {1});
-    EXPECT_EQ(trial.about(Property::kClusterRecovers).promise, Promise::kNone);
+    EXPECT_EQ(trial.status(Property::kClusterRecovers), "violated* wiped-replica-not-elected");
 }
 
 TEST_F(RecoveryAfterFaults, a_partition_must_have_a_leader_after_the_election_check) {
@@ -61,14 +75,13 @@ TEST_F(RecoveryAfterFaults, a_partition_must_have_a_leader_after_the_election_ch
     trial.start("broker-1");
     lose_leader();
     const auto verdict = heal(sim::Duration::seconds(301), "orders-0 has no leader");
-    EXPECT_EQ(verdict.status, Status::kViolated);
-    EXPECT_EQ(verdict.promise, Promise::kPromised);
+    EXPECT_EQ(in_short(verdict), "violated*");
 }
 
 TEST_F(RecoveryAfterFaults, a_replica_that_has_its_disk_is_elected_at_once) {
     lose_leader();
     const auto verdict = heal(sim::Duration::seconds(60), "orders-0 has no leader");
-    EXPECT_EQ(verdict.status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict), "violated*");
 }
 
 TEST_F(RecoveryAfterFaults, a_partition_of_a_deleted_topic_needs_no_leader) {
@@ -84,7 +97,7 @@ TEST_F(RecoveryAfterFaults, a_partition_of_a_deleted_topic_needs_no_leader) {
 }
 
 TEST(RecoveryWithRareHeartbeats, is_promised_only_if_a_session_lasts_until_the_next_one) {
-    const auto promise_with = [](sim::Duration session) {
+    const auto status_with = [](sim::Duration session) {
         RunConfig setup = ToldTrial::usual();
         setup.cluster.heartbeat_interval = sim::Duration::seconds(2);
         setup.cluster.session_timeout = session;
@@ -93,17 +106,18 @@ TEST(RecoveryWithRareHeartbeats, is_promised_only_if_a_session_lasts_until_the_n
         trial.fault();
         trial.phase(Phase::kHealing);
         trial.healed(false, "broker-1 is fenced");
-        return trial.about(Property::kClusterRecovers).promise;
+        return trial.status(Property::kClusterRecovers);
     };
-    EXPECT_EQ(promise_with(sim::Duration::seconds(2)), Promise::kNone);
-    EXPECT_EQ(promise_with(sim::Duration::seconds(3)), Promise::kPromised);
+    EXPECT_EQ(status_with(sim::Duration::seconds(2)),
+              "violated heartbeat-interval-above-session-timeout");
+    EXPECT_EQ(status_with(sim::Duration::seconds(3)), "violated*");
 }
 
 TEST_F(RecoveryAfterFaults, followers_cannot_copy_a_damaged_record) {
     trial.decide({.isr = {1, 2}});
     trial.rot("broker-1");
     const auto verdict = heal(sim::Duration::seconds(60), "the ISR of orders-0 is {1 2}");
-    EXPECT_EQ(verdict.promise, Promise::kNone);
+    EXPECT_EQ(in_short(verdict), "violated corrupt-record");
     EXPECT_THAT(verdict.reason, HasSubstr("orders-0@0 is damaged on the disk of its leader"));
 }
 
@@ -111,7 +125,7 @@ TEST_F(RecoveryAfterFaults, a_damaged_record_on_the_disk_of_a_follower_does_not_
     trial.decide({.isr = {1, 2}});
     trial.rot("broker-2");
     const auto verdict = heal(sim::Duration::seconds(60), "the ISR of orders-0 is {1 2}");
-    EXPECT_EQ(verdict.status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict), "violated*");
 }
 
 TEST_F(RecoveryAfterFaults, a_later_election_does_not_change_the_reason) {
@@ -120,117 +134,101 @@ TEST_F(RecoveryAfterFaults, a_later_election_does_not_change_the_reason) {
     trial.phase(Phase::kHealing);
     trial.healed(false, "the ISR of orders-0 is {1 2}");
     trial.elect(2, 1, {1, 2});
-    EXPECT_EQ(trial.about(Property::kClusterRecovers).promise, Promise::kNone);
+    EXPECT_EQ(trial.status(Property::kClusterRecovers), "violated corrupt-record");
 }
 
 TEST_F(RecoveryAfterFaults, a_follower_may_refuse_a_batch_only_after_delete_records) {
-    const Contract& contract = trial.judge().contract();
     trial.tell("broker-3", model::FetcherStopped{.broker = model::BrokerId(3),
                                                  .topic_id = ToldTrial::kTopicId,
                                                  .leader = model::BrokerId(1),
                                                  .leader_epoch = model::LeaderEpoch(0),
                                                  .reason = "OFFSET_OUT_OF_RANGE"});
-    EXPECT_FALSE(contract.stuck_partitions().excuse_for_lagging_replicas("orders-0"));
+    EXPECT_EQ(caveats_of_partition(), "");
     trial.delete_below(1, model::LogStartReason::kDeleteRecords);
-    EXPECT_TRUE(contract.stuck_partitions().excuse_for_lagging_replicas("orders-0"));
+    EXPECT_EQ(caveats_of_partition(), "log-start-inside-batch");
     trial.elect(2, 1, {1, 2});
-    EXPECT_FALSE(contract.stuck_partitions().excuse_for_lagging_replicas("orders-0"));
+    EXPECT_EQ(caveats_of_partition(), "");
 }
 
 TEST_F(RecoveryAfterFaults,
        a_leader_that_lost_its_last_records_holds_followers_back_until_a_write) {
-    const Contract& contract = trial.judge().contract();
-    const auto is_excused = [&] {
-        return contract.stuck_partitions().excuse_for_lagging_replicas("orders-0").has_value();
-    };
     trial.decide({.isr = {1, 2}});
     trial.write(1, 1, 0, {1, 2});
-    EXPECT_FALSE(is_excused());
-    const auto host = static_cast<std::uint32_t>(contract.processes().find("broker-1").host);
-    trial.tell("broker-1", sim::DiskFaultStruck{.host = sim::HostId(host),
-                                                .fault = sim::DiskFaultId(1),
-                                                .path = "orders-0/00000000000000000000.log",
-                                                .operation = sim::DiskOperation::kSync,
-                                                .effect = "lies"});
+    EXPECT_EQ(caveats_of_partition(), "");
+    trial.strike_sync("broker-1");
     trial.flush(1, 2);
     trial.lose_from(1, 2);
-    EXPECT_TRUE(is_excused());
+    EXPECT_EQ(caveats_of_partition(), "ignored-sync");
     trial.append(1, 2, 0);
-    EXPECT_FALSE(is_excused());
+    EXPECT_EQ(caveats_of_partition(), "");
 }
 
 TEST_F(RecoveryAfterFaults, a_replica_in_a_failed_directory_does_not_count_for_the_minimum) {
-    const Contract& contract = trial.judge().contract();
     trial.crash("broker-3");
     trial.decide({.isr = {1}});
-    EXPECT_FALSE(contract.stuck_partitions().excuse_for_refused_writes("orders"));
+    EXPECT_EQ(caveats_of_group(), "");
     trial.tell("broker-2", model::LogDirectoryFailed{
                                .broker = 2, .path = "/data", .operation = "read", .error = "io"});
-    EXPECT_TRUE(contract.stuck_partitions().excuse_for_refused_writes("orders"));
+    EXPECT_EQ(caveats_of_group(), "failed-log-directory too-few-replicas");
 }
 
-TEST_F(RecoveryAfterFaults, only_a_stopped_follower_outside_of_the_isr_holds_the_high_watermark) {
-    const auto is_held = [&] {
-        return trial.judge()
-            .contract()
-            .stuck_partitions()
-            .excuse_for_low_high_watermark("orders-0")
-            .has_value();
-    };
+class CoordinatorAfterFaults : public RecoveryAfterFaults {
+protected:
+    CoordinatorAfterFaults() : RecoveryAfterFaults("__consumer_offsets-0") {}
+};
+
+TEST_F(CoordinatorAfterFaults,
+       only_a_stopped_follower_outside_of_the_isr_holds_the_high_watermark) {
     trial.crash("broker-3");
     trial.decide({.isr = {1, 2}});
-    EXPECT_FALSE(is_held()) << "all is committed";
+    EXPECT_EQ(caveats_of_group(), "") << "all is committed";
     trial.append(1, 1, 0);
-    EXPECT_FALSE(is_held()) << "a member of the ISR lacks the record";
+    EXPECT_EQ(caveats_of_group(), "") << "a member of the ISR lacks the record";
     trial.copy(2, 1, 0);
-    EXPECT_TRUE(is_held());
+    EXPECT_EQ(caveats_of_group(), "high-watermark-waits-for-follower");
     trial.start("broker-3");
-    EXPECT_FALSE(is_held()) << "it can fetch";
+    EXPECT_EQ(caveats_of_group(), "") << "it can fetch";
 }
 
-TEST_F(RecoveryAfterFaults,
+TEST_F(CoordinatorAfterFaults,
        a_follower_behind_the_high_watermark_holds_it_only_if_the_clock_went_back) {
-    const Contract& contract = trial.judge().contract();
     trial.crash("broker-3");
     trial.decide({.isr = {1, 2}});
     trial.write(1, 1, 0, {1, 2});
     trial.append(1, 2, 0);
     trial.copy(2, 2, 0);
-    EXPECT_FALSE(contract.stuck_partitions().excuse_for_low_high_watermark("orders-0"));
-    const auto host = static_cast<std::uint32_t>(contract.processes().find("broker-1").host);
-    for (const std::int64_t seconds : {50, -50}) {
-        trial.tell("broker-1", sim::WallClockJumped{.host = sim::HostId(host),
-                                                    .by = sim::Duration::seconds(seconds)});
-        EXPECT_EQ(contract.stuck_partitions().excuse_for_low_high_watermark("orders-0").has_value(),
-                  seconds < 0);
-    }
+    EXPECT_EQ(caveats_of_group(), "");
+    trial.jump_clock("broker-1", sim::Duration::seconds(50));
+    EXPECT_EQ(caveats_of_group(), "");
+    trial.jump_clock("broker-1", sim::Duration::seconds(-50));
+    EXPECT_EQ(caveats_of_group(), "high-watermark-waits-for-follower");
 }
 
 class LogInTwoDirectories : public RecoveryAfterFaults {
 protected:
-    Promise promise_after_restart() {
+    std::string status_after_restart() {
         trial.crash("broker-2");
         trial.start("broker-2");
         trial.tell("broker-2", model::NodeFailed{2, "any text", true});
         trial.crash("broker-2");
-        return heal(sim::Duration::seconds(60), "broker-2 is down").promise;
+        return in_short(heal(sim::Duration::seconds(60), "broker-2 is down"));
     }
 };
 
 TEST_F(LogInTwoDirectories, needs_an_operator_after_a_directory_had_failed) {
     trial.tell("broker-2", model::LogDirectoryFailed{
                                .broker = 2, .path = "/data", .operation = "read", .error = "io"});
-    EXPECT_EQ(promise_after_restart(), Promise::kNone);
+    EXPECT_EQ(status_after_restart(), "violated* log-in-two-directories");
 }
 
 TEST_F(LogInTwoDirectories, is_a_violation_if_no_directory_had_failed) {
-    EXPECT_EQ(promise_after_restart(), Promise::kPromised);
+    EXPECT_EQ(status_after_restart(), "violated*");
 }
 
 class LateRegistration : public RecoveryAfterFaults {
 protected:
-    /// Broker 2 has epoch 14. Returns the promise if a controller accepts one more registration.
-    Promise promise_after(std::string incarnation) {
+    /// Broker 2 has epoch 14. Returns the status if a controller accepts one more registration.
+    std::string status_after(std::string incarnation) {
         trial.tell("broker-2", model::BrokerRegistered{2, "running", std::nullopt, 14});
         trial.tell("broker-1",
                    model::BrokerRegistrationAccepted{.controller = 1,
@@ -241,16 +239,16 @@ protected:
                                                      .incarnation = std::move(incarnation),
                                                      .previous_epoch = std::nullopt,
                                                      .fenced = true});
-        return heal(sim::Duration::seconds(60), "broker-2 is starting").promise;
+        return in_short(heal(sim::Duration::seconds(60), "broker-2 is starting"));
     }
 };
 
 TEST_F(LateRegistration, of_an_earlier_process_locks_the_broker_out) {
-    EXPECT_EQ(promise_after("ended"), Promise::kNone);
+    EXPECT_EQ(status_after("ended"), "violated* late-broker-registration");
 }
 
 TEST_F(LateRegistration, of_the_running_process_does_not_lock_the_broker_out) {
-    EXPECT_EQ(promise_after("running"), Promise::kPromised);
+    EXPECT_EQ(status_after("running"), "violated*");
 }
 
 TEST_F(RecoveryAfterFaults, a_node_can_read_its_files_after_a_power_loss_if_its_syncs_worked) {
@@ -259,7 +257,7 @@ TEST_F(RecoveryAfterFaults, a_node_can_read_its_files_after_a_power_loss_if_its_
     trial.tell("broker-2", model::LogDirectoryFailed{
                                .broker = 2, .path = "/data", .operation = "parse", .error = "io"});
     trial.crash("broker-2");
-    EXPECT_EQ(heal(sim::Duration::seconds(60), "broker-2 is down").promise, Promise::kPromised);
+    EXPECT_EQ(in_short(heal(sim::Duration::seconds(60), "broker-2 is down")), "violated*");
 }
 
 }  // namespace

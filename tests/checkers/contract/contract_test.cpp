@@ -3,13 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "checkers/properties/property.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {
 namespace {
-
-using testing::HasSubstr;
 
 struct Row {
     const char* what;
@@ -80,12 +77,15 @@ TEST(Contract, unconditional_guarantees_are_promised_under_any_configuration) {
 TEST(Contract, what_is_promised_to_one_producer_is_promised_in_the_run) {
     RunConfig setup = ToldTrial::usual();
     setup.producers = {producer(1, 9, 5, false), producer(-1, 9, 5, false)};
+    setup.producers[1].name = "producer-2";
     ToldTrial trial(setup);
     const Contract& contract = trial.judge().contract();
     EXPECT_TRUE(is_promised(contract, Property::kAckedSurvives));
-    EXPECT_EQ(contract.of(Property::kAckedSurvives, setup.producers[0]).promise, Promise::kNone);
-    EXPECT_EQ(contract.of(Property::kAckedSurvives, setup.producers[1]).promise,
-              Promise::kPromised);
+    Violation lost{Anomaly::kLostWrite, {}, sim::EventId(1), nullptr};
+    for (const ProducerSetup& each : setup.producers) {
+        lost.producer = each.name;
+        EXPECT_EQ(contract.of(Property::kAckedSurvives, lost).is_promised(), each.acks == -1);
+    }
 }
 
 TEST(Contract, recovery_is_promised_once_the_faults_are_healed) {
@@ -100,94 +100,20 @@ TEST(Contract, recovery_is_promised_once_the_faults_are_healed) {
 
 // --- Faults.
 
-TEST(Contract, metadata_outlive_any_loss_of_power_but_of_the_only_voter) {
-    ToldTrial trial;
-    for (const char* name : {"broker-1", "broker-2", "broker-3"}) trial.lose_power(name);
-    EXPECT_TRUE(is_promised(trial.judge().contract(), Property::kMetadataDurable));
-
+TEST(Contract, faults_change_no_promise) {
     RunConfig setup = ToldTrial::usual();
+    setup.producers = {{.name = "producer-1", .retries = 0}};
     setup.nodes[1].is_voter = setup.nodes[2].is_voter = false;
-    ToldTrial alone(setup);
-    alone.lose_power("broker-2");
-    alone.crash("broker-1");
-    EXPECT_TRUE(is_promised(alone.judge().contract(), Property::kMetadataDurable));
-    alone.start("broker-1");
-    alone.lose_power("broker-1");
-    EXPECT_FALSE(is_promised(alone.judge().contract(), Property::kMetadataDurable));
-}
-
-class ContractOnLosses : public testing::Test {
-protected:
-    static RunConfig setup(bool unclean) {
-        RunConfig setup = ToldTrial::usual();
-        setup.topics[0].unclean_leader_election = unclean;
-        return setup;
+    ToldTrial faulty(setup), quiet(setup);
+    for (const char* name : {"broker-1", "broker-2", "broker-3"}) faulty.lose_power(name);
+    faulty.damage_message("broker-1", "broker-2");
+    faulty.tell("producer-1",
+                model::ProducerBatchSplit{.partition = "orders-0", .batch = 1, .records = 2});
+    for (const auto& each : quiet.finish().properties) {
+        const Property property = find_property(each.name)->property;
+        EXPECT_EQ(faulty.judge().contract().of(property).promise, each.promise) << each.name;
     }
-    /// Broker 2 leads in epoch 1 though it lacks record 1.
-    static void elect_uncleanly(ToldTrial& trial) {
-        trial.begin();
-        trial.write(0);
-        trial.decide({.isr = {1}});
-        trial.lead(1, 1, {1});
-        trial.write(1, 1, 1, {1});
-        trial.decide({.leader = 2, .leader_epoch = 2, .isr = {2}, .unclean = true});
-        trial.lead(2, 2, {2});
-    }
-};
-
-TEST_F(ContractOnLosses, an_unclean_election_exempts_what_the_new_leader_lacks) {
-    ToldTrial trial(setup(true));
-    elect_uncleanly(trial);
-    const Contract& contract = trial.judge().contract();
-    EXPECT_THAT(contract.excuse_for_loss("orders-0", 1).value_or(""), HasSubstr("broker 2"));
-    EXPECT_TRUE(contract.excuse_for_loss("orders-0", 1, 1));
-    EXPECT_FALSE(contract.excuse_for_loss("orders-0", 0)) << "what it has";
-    EXPECT_FALSE(contract.excuse_for_loss("orders-0", 1, 2)) << "what it wrote itself";
-    EXPECT_FALSE(contract.excuse_for_loss("orders-1", 1)) << "of another partition";
-}
-
-TEST_F(ContractOnLosses, an_election_exempts_no_loss_if_unclean_elections_are_disabled) {
-    ToldTrial trial(setup(false));
-    elect_uncleanly(trial);
-    EXPECT_FALSE(trial.judge().contract().excuse_for_loss("orders-0", 1));
-    EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kViolated);
-}
-
-TEST_F(ContractOnLosses, unclean_elections_may_be_switched_on_later) {
-    ToldTrial trial(setup(false));
-    trial.tell("broker-3", model::ConfigChanged{.controller = 3,
-                                                .epoch = 1,
-                                                .offset = 100,
-                                                .resource_type = "topic",
-                                                .resource = "orders",
-                                                .key = "unclean.leader.election.enable",
-                                                .value = "true"});
-    elect_uncleanly(trial);
-    EXPECT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 1));
-}
-
-TEST_F(ContractOnLosses, unclean_elections_of_another_topic_do_not_count) {
-    ToldTrial trial(setup(false));
-    trial.tell("broker-3", model::ConfigChanged{.controller = 3,
-                                                .epoch = 1,
-                                                .offset = 100,
-                                                .resource_type = "topic",
-                                                .resource = "payments",
-                                                .key = "unclean.leader.election.enable",
-                                                .value = "true"});
-    elect_uncleanly(trial);
-    EXPECT_FALSE(trial.judge().contract().excuse_for_loss("orders-0", 1));
-}
-
-TEST(Contract, retention_and_deletions_are_remembered_per_partition) {
-    ToldTrial trial;
-    const Contract& contract = trial.judge().contract();
-    EXPECT_EQ(contract.deleted_below("orders-0"), 0);
-    trial.delete_below(5, model::LogStartReason::kRetention);
-    trial.delete_below(3, model::LogStartReason::kDeleteRecords);
-    trial.delete_below(9, model::LogStartReason::kLeader);
-    EXPECT_EQ(contract.deleted_below("orders-0"), 5);
-    EXPECT_EQ(contract.deleted_below("orders-1"), 0);
+    EXPECT_TRUE(is_promised(faulty.judge().contract(), Property::kMetadataDurable));
 }
 
 }  // namespace

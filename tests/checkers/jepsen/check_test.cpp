@@ -354,7 +354,7 @@ TEST(Cycles, two_transactions_do_not_see_one_another) {
     };
     EXPECT_EQ(anomalies(seeing("[[0 1]]")), "G1c");
     EXPECT_EQ(anomalies(seeing("[]")), "");
-    // Its edges are reads alone, so the order of the log is no excuse.
+    // Its edges are reads alone, so the order of the log does not matter.
     EXPECT_EQ(anomalies(seeing("[[0 1]]"), {.ww_deps = WwDeps::kYes}), "G1c");
     EXPECT_EQ(observed(seeing("[[0 1]]"), AnomalyKind::kG1c),
               "#2 sent 1 of key x, which #3 polled; #3 sent 2 of key y, which #2 polled");

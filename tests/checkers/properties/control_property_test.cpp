@@ -183,6 +183,7 @@ void expect_of_quorum(Property property, Status status, const std::vector<ToldQu
         const PropertyVerdict verdict = quorum.trial.about(property);
         EXPECT_EQ(verdict.status, status)
             << to_string(property) << ": " << told.what << verdict.summary;
+        EXPECT_EQ(verdict.caveat, nullptr) << told.what;
         EXPECT_EQ(verdict.witness.empty(), status != Status::kViolated) << told.what;
     }
 }
@@ -235,8 +236,7 @@ TEST(MetadataDurable, is_promised_as_long_as_no_voter_without_its_disk_decides_a
     quorum.trial.wipe("broker-3");
     quorum.commit(1, 1);  // It goes down.
     const auto verdict = quorum.trial.about(Property::kMetadataDurable);
-    EXPECT_EQ(verdict.status, Status::kViolated);
-    EXPECT_EQ(verdict.promise, Promise::kPromised);
+    EXPECT_EQ(in_short(verdict), "violated*");
 }
 
 TEST(OneLeaderPerEpoch, is_promised_to_quorum_and_partitions_though_a_voter_lost_its_disk) {

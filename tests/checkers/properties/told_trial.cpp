@@ -78,6 +78,18 @@ void ToldTrial::wipe(std::string_view process) {
 void ToldTrial::rot(std::string_view process) {
     world(sim::BytesCorrupted{.host = host(process), .offset = 0, .mask = 1});
 }
+void ToldTrial::strike_sync(std::string_view process, std::string_view effect) {
+    tell(process, sim::DiskFaultStruck{.host = host(process),
+                                       .fault = sim::DiskFaultId(1),
+                                       .path = "orders-0/00000000000000000000.log",
+                                       .operation = sim::DiskOperation::kSync,
+                                       .effect = effect});
+}
+
+void ToldTrial::jump_clock(std::string_view process, sim::Duration by) {
+    tell(process, sim::WallClockJumped{.host = host(process), .by = by});
+}
+
 void ToldTrial::pause(std::string_view process) {
     tell(process, sim::ProcessPaused{});
 }
@@ -91,13 +103,13 @@ void ToldTrial::begin() {
     for (std::int32_t broker = 1; broker <= 3; ++broker) {
         tell(
             broker_name(broker),
-            LogCreated{.broker = broker, .topic_id = kTopicId, .log_start = 0, .path = kPartition});
+            LogCreated{.broker = broker, .topic_id = kTopicId, .log_start = 0, .path = partition_});
     }
     elect(1, 0);
 }
 
 sim::EventId ToldTrial::decide(State state, const char* partition) {
-    const std::string label = partition;
+    const std::string label = partition ? partition : partition_;
     partition_epoch_ += 1;
     const auto decided =
         tell("broker-3",
@@ -223,7 +235,7 @@ sim::EventId ToldTrial::load(std::int32_t broker, std::int64_t end) {
     high_watermarks_[broker] = 0;
     return tell(broker_name(broker), LogLoaded{.broker = broker,
                                                .topic_id = kTopicId,
-                                               .path = kPartition,
+                                               .path = partition_,
                                                .log_start = 0,
                                                .log_end = end,
                                                .high_watermark = 0,
@@ -284,6 +296,19 @@ void ToldTrial::damage_message(std::string_view sender, std::string_view receive
                                 .correlation_id = 1,
                                 .bytes = 100},
                 {.changed = sim::Changed::kNo, .message = message});
+}
+
+void ToldTrial::open_transaction() {
+    tell("broker-1", TransactionStateChanged{.transactional_id = "pay",
+                                             .producer_id = 7,
+                                             .producer_epoch = 0,
+                                             .coordinator_epoch = 0,
+                                             .from = "Empty",
+                                             .to = "Ongoing",
+                                             .partitions = kPartition,
+                                             .timeout_ms = 60'000,
+                                             .reason = "test",
+                                             .written_at = 0});
 }
 
 // --- Clients.
@@ -356,7 +381,12 @@ void ToldTrial::phase(Phase phase) {
     world(PhaseBegan{.phase = phase});
 }
 void ToldTrial::healed(bool whole, std::string lacks) {
-    world(HealingEnded{.whole = whole, .lacks = std::move(lacks)});
+    HealingEnded ended{.whole = whole, .lacks = std::move(lacks)};
+    for (const std::int32_t broker : {1, 2, 3}) {
+        if (ended.lacks.starts_with(broker_name(broker))) ended.brokers = broker_name(broker);
+    }
+    if (ended.lacks.find(partition_) != std::string::npos) ended.partitions = partition_;
+    world(ended);
 }
 void ToldTrial::awaited(bool caught_up) {
     world(ConsumersAwaited{.caught_up = caught_up});

@@ -12,6 +12,7 @@
 #include "model/facts.h"
 #include "sim/facts.h"
 #include "sim/trace.h"
+#include "tests/checkers/outcomes.h"
 
 namespace assize::checkers {
 
@@ -39,11 +40,16 @@ public:
     void wipe(std::string_view process);
     /// A bit flips in all files on the disk.
     void rot(std::string_view process);
+    /// The disk has that fault during a sync of orders-0.
+    void strike_sync(std::string_view process, std::string_view effect = "lies");
+    void jump_clock(std::string_view process, sim::Duration by);
     void pause(std::string_view process);
     void resume(std::string_view process);
 
     // --- The cluster.
 
+    /// The next facts are about that partition. Requires: no record was written yet.
+    void use_partition(const char* partition) { partition_ = partition; }
     /// Three empty logs; broker 1 leads in epoch 0 with all in sync.
     void begin();
     struct State {
@@ -56,7 +62,7 @@ public:
         Brokers replicas = {1, 2, 3};
     };
     /// A controller decides it, and a broker applies it.
-    sim::EventId decide(State state, const char* partition = kPartition);
+    sim::EventId decide(State state, const char* partition = nullptr);
     /// The leader asks the controller for that ISR.
     void propose(std::int32_t leader, std::int32_t epoch, const Brokers& isr);
     sim::EventId lead(std::int32_t broker, std::int32_t epoch, Brokers isr = {1, 2, 3});
@@ -78,6 +84,9 @@ public:
 
     /// Bits flip in a Fetch response between two processes, and it is accepted.
     void damage_message(std::string_view sender, std::string_view receiver);
+
+    /// Broker 1 coordinates a transaction of the id "pay" that has orders-0.
+    void open_transaction();
 
     // --- Clients.
 
@@ -101,6 +110,7 @@ public:
 
     void fault(std::string action = "crash", std::string targets = "broker-1");
     void phase(model::Phase phase);
+    /// The brokers and the partition that `lacks` names have not recovered.
     void healed(bool whole, std::string lacks = "");
     void awaited(bool caught_up);
     /// The reader gets record n at offset n, for each n of `records`, and ends.
@@ -112,29 +122,41 @@ public:
     const Verdict& finish(const std::vector<Expectation>& expectations = {});
     /// The answer about one property; ends the trial.
     PropertyVerdict about(Property property);
+    std::string status(Property property) { return in_short(about(property)); }
+    /// Returns the caveats that would explain a violation now. The trial goes on.
+    std::string caveats(Anomaly anomaly, Scope scope, sim::EventId at = kEndOfRun) const {
+        return caveats_for(judge_, anomaly, std::move(scope), at);
+    }
+    /// The same for the loss of a record that was written in that epoch; -1 if that is unknown.
+    std::string caveats_of_loss(std::int64_t offset, std::int32_t epoch = -1,
+                                const char* partition = kPartition) const {
+        return caveats(Anomaly::kLostWrite, {partition, Range::of(offset), Range::of(epoch)});
+    }
 
     static std::string value_of(std::int64_t n) { return "producer-1/" + std::to_string(n); }
 
     template <class F>
-    sim::EventId tell(std::string_view process, const F& fact, const char* partition = kPartition,
+    sim::EventId tell(std::string_view process, const F& fact, const char* partition = nullptr,
                       std::int64_t begin = 0, std::int64_t end = 1) {
-        const sim::NameId name = trace_.intern(partition);
+        const sim::NameId name = trace_.intern(partition ? partition : partition_);
         return trace_.emit(
             now_, emitter(process), fact,
             {.changed = sim::Changed::kYes,
              .subjects = {{"records", name, begin, end}, {"leader_epoch", name, 0, 1}}});
     }
+    sim::HostId host(std::string_view process);
     CheckerSet& judge() { return judge_; }
     sim::Trace& trace() { return trace_; }
 
 private:
     sim::Emitter emitter(std::string_view process);
-    sim::HostId host(std::string_view process);
+
     template <class F>
     void world(const F& fact) {
         trace_.emit(now_, std::nullopt, fact, {.changed = sim::Changed::kYes});
     }
 
+    const char* partition_ = kPartition;
     std::map<std::string, std::uint32_t, std::less<>> processes_;
     std::map<std::int32_t, std::int64_t> log_ends_;
     std::map<std::int32_t, std::int64_t> high_watermarks_;
@@ -146,6 +168,23 @@ private:
     sim::Instant now_ = sim::Instant::origin();
     CheckerSet judge_;
     std::optional<Verdict> verdict_;
+};
+
+/// Gives the facts of a trial to a collector that is no part of its checkers.
+class Tap final : public sim::TraceSubscriber {
+public:
+    template <class Collector>
+    Tap(ToldTrial& trial, Collector& collector) : trace_(trial.trace()) {
+        router_.add(collector);
+        trace_.subscribe(*this);
+    }
+    ~Tap() override { trace_.unsubscribe(*this); }
+
+    void on_event(const sim::Event& event) override { router_.on_event(event); }
+
+private:
+    sim::Trace& trace_;
+    Router router_;
 };
 
 }  // namespace assize::checkers

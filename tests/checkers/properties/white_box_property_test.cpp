@@ -27,6 +27,7 @@ void expect(Property property, Status status, const std::vector<Told>& histories
         EXPECT_EQ(verdict.status, status) << to_string(property) << ": " << told.what;
         EXPECT_EQ(verdict.promise, Promise::kPromised) << told.what;
         if (status != Status::kViolated) continue;
+        EXPECT_EQ(verdict.caveat, nullptr) << told.what;
         EXPECT_FALSE(verdict.summary.empty()) << told.what;
         EXPECT_FALSE(verdict.expected.empty()) << told.what;
         EXPECT_FALSE(verdict.observed.empty()) << told.what;

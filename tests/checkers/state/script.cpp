@@ -366,6 +366,9 @@ void Script::whole(std::int64_t number, std::int64_t offset, const Sending& send
 void Script::elect_uncleanly_in(std::string partition) {
     const std::string own_partition = std::exchange(partition_, std::move(partition));
     const std::string own_id = std::exchange(topic_id_, partition_);
+    create_partition(partition_.back() - '0');
+    lead(1, 0, 0);
+    control(1, 0);
     lead(2, 1, 0);
     partition_ = own_partition;
     topic_id_ = own_id;
@@ -435,11 +438,6 @@ const PropertyVerdict& Script::verdict(Property property) {
         return kNothing;
     }
     return *found;
-}
-
-std::string Script::status(Property property) {
-    const PropertyVerdict& found = verdict(property);
-    return std::string(to_string(found.status)) + (found.promise == Promise::kPromised ? "*" : "");
 }
 
 const std::vector<GroupSummary>& Script::groups() {

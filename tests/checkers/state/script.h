@@ -13,6 +13,7 @@
 #include "model/facts.h"
 #include "sim/facts.h"
 #include "sim/trace.h"
+#include "tests/checkers/outcomes.h"
 
 namespace assize::checkers {
 
@@ -106,7 +107,7 @@ public:
     void whole(std::int64_t number, std::int64_t offset, const Sending& sending);
     void whole(std::int64_t number, std::int64_t offset) { whole(number, offset, Sending{}); }
 
-    /// An unclean election in another partition, which loses whatever it had.
+    /// An unclean election in a partition of an internal topic, which loses its only record.
     void elect_uncleanly_in(std::string partition);
 
     // --- Readers.
@@ -127,8 +128,11 @@ public:
 
     /// The answer about one property. Nothing may be told afterwards.
     const PropertyVerdict& verdict(Property property);
-    /// "held", "violated" ..., with a star when it is promised.
-    std::string status(Property property);
+    std::string status(Property property) { return in_short(verdict(property)); }
+    /// Returns the caveats that would explain a violation now.
+    std::string caveats(Anomaly anomaly, Scope scope) const {
+        return caveats_for(judge_, anomaly, std::move(scope));
+    }
     const ledger::Ledger& ledger() const { return ledger_; }
     ledger::SendFate fate(std::int64_t number) const;
 
@@ -137,16 +141,6 @@ public:
 
     /// The answer about the run. Nothing may be told afterwards.
     const Verdict& finish();
-
-protected:
-    /// The transaction that sends and batches are in from now on.
-    struct InTransaction {
-        std::int64_t number;
-        std::int64_t producer_id;
-        std::int64_t producer_epoch;
-    };
-    void set_transaction(std::optional<InTransaction> transaction) { transaction_ = transaction; }
-    const std::string& producer_name() const { return producer_; }
 
     /// A fact of a process, a millisecond after the last one.
     template <class F>
@@ -162,6 +156,17 @@ protected:
                             .causes = {},
                             .message = message});
     }
+
+protected:
+    /// The transaction that sends and batches are in from now on.
+    struct InTransaction {
+        std::int64_t number;
+        std::int64_t producer_id;
+        std::int64_t producer_epoch;
+    };
+    void set_transaction(std::optional<InTransaction> transaction) { transaction_ = transaction; }
+    const std::string& producer_name() const { return producer_; }
+
     void pass(sim::Duration time) { now_ = now_ + time; }
     sim::Trace& trace() { return trace_; }
     const std::string& partition_name() const { return partition_; }

@@ -80,23 +80,6 @@ TEST(Causes, a_smaller_isr_is_a_cause_only_until_its_answer) {
     EXPECT_THAT(commit_without_broker_2(true), testing::ElementsAre("violated here"));
 }
 
-/// Gives the facts of a trial to a collector of causes.
-class Tap final : public sim::TraceSubscriber {
-public:
-    template <class Collector>
-    Tap(ToldTrial& trial, Collector& collector) : trace_(trial.trace()) {
-        router_.add(collector);
-        trace_.subscribe(*this);
-    }
-    ~Tap() override { trace_.unsubscribe(*this); }
-
-    void on_event(const sim::Event& event) override { router_.on_event(event); }
-
-private:
-    sim::Trace& trace_;
-    Router router_;
-};
-
 /// Returns the causes of a restart that loses the only record of the metadata log.
 std::vector<CausalEvent> lose_committed_metadata(bool is_synced) {
     ToldTrial trial;

@@ -22,17 +22,14 @@ protected:
         trial.compact(1, 5);
     }
     /// Broker 3 copies the rest and leads. Broker 2 follows it without a truncation, and leads.
-    bool may_lose_after_copies() {
+    std::string caveats_after_copies() {
         trial.copy(3, 4, 1);
         trial.decide({.leader = 1, .leader_epoch = 1, .isr = {1, 3}});
         trial.elect(3, 2, {3});
         trial.copy(2, 4, 1);
         trial.decide({.leader = 3, .leader_epoch = 2, .isr = {3, 2}});
         trial.elect(2, 3, {2});
-        return may_lose(3);
-    }
-    bool may_lose(std::int64_t offset) {
-        return trial.judge().contract().excuse_for_loss("orders-0", offset, 1).has_value();
+        return trial.caveats_of_loss(3, 1);
     }
     /// Broker 3 is truncated where it has no record, and ends earlier after a restart.
     bool differs_after_empty_end() {
@@ -46,8 +43,8 @@ protected:
 };
 
 TEST_F(CompactedEpoch, hides_a_divergence_from_a_leader_that_never_got_its_begin) {
-    EXPECT_TRUE(may_lose_after_copies());
-    EXPECT_FALSE(may_lose(4));
+    EXPECT_EQ(caveats_after_copies(), "deleted-epochs-hide-divergence");
+    EXPECT_EQ(trial.caveats_of_loss(4, 1), "");
 }
 
 TEST_F(CompactedEpoch, a_truncation_of_compacted_offsets_allows_no_difference) {
@@ -62,7 +59,7 @@ TEST_F(CompactedEpoch, a_truncation_of_compacted_offsets_may_follow_an_allowed_l
 
 TEST_F(CompactedEpoch, hides_nothing_from_a_leader_that_got_it) {
     trial.copy(3, 3, 1);
-    EXPECT_FALSE(may_lose_after_copies());
+    EXPECT_EQ(caveats_after_copies(), "");
 }
 
 RunConfig with_unclean_elections() {

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "checkers/caveats/stuck_partitions.h"
 #include "sim/disk/facts.h"
 #include "sim/facts.h"
 #include "tests/checkers/properties/told_trial.h"
@@ -19,7 +18,7 @@ using Cause = Loss::Cause;
 /// Records 0 to 2 are committed in epoch 0, and on all three brokers.
 class LossOracleTest : public testing::Test {
 protected:
-    LossOracleTest() {
+    explicit LossOracleTest(RunConfig setup = ToldTrial::usual()) : trial(std::move(setup)) {
         trial.begin();
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     }
@@ -178,9 +177,10 @@ TEST_F(LossOracleTest, when_all_lost_their_disks_records_are_gone_though_nobody_
     const LossOracle& oracle = trial.judge().white_box().losses();
     trial.decide({.isr = {1}});
     EXPECT_EQ(oracle.may_be_gone_from("orders-0"), std::nullopt);
+    EXPECT_EQ(trial.caveats_of_loss(1), "");
     trial.wipe("broker-1");
     EXPECT_EQ(oracle.may_be_gone_from("orders-0"), 0);
-    EXPECT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 1));
+    EXPECT_EQ(trial.caveats_of_loss(1), "all-replicas-lose-data");
     EXPECT_TRUE(losses().empty());
 }
 
@@ -431,10 +431,12 @@ protected:
 TEST_F(StaleMinIsrTest, a_member_of_the_elr_may_lack_what_the_leader_committed_by_the_old_minimum) {
     raise_min_isr();
     EXPECT_EQ(elect_after_commit_with({1}, {2}), Cause::kStaleMinIsr);
+    EXPECT_EQ(trial.caveats_of_loss(3, 0), "stale-min-isr");
 }
 
 TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_min_isr_never_changed) {
     EXPECT_EQ(elect_after_commit_with({1}, {2}), Cause::kNone);
+    EXPECT_EQ(trial.caveats_of_loss(3, 0), "");
 }
 
 TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_the_leader_knows_the_new_min_isr) {
@@ -558,15 +560,17 @@ TEST_F(LossOracleTest, a_damaged_record_still_counts_after_its_replica_has_rejoi
 
 class FalseSync : public LossOracleTest {
 protected:
+    FalseSync() : LossOracleTest(with_committed_reader()) {}
+
+    static RunConfig with_committed_reader() {
+        RunConfig setup = ToldTrial::usual();
+        setup.consumers[0].reads_committed = true;
+        return setup;
+    }
+
     /// Broker 2 syncs all records, while its disk has that fault. Then it loses power.
     void sync_and_restart(std::string_view effect, std::int64_t log_end) {
-        const auto host = trial.judge().contract().processes().find("broker-2").host;
-        trial.tell("broker-2",
-                   sim::DiskFaultStruck{.host = sim::HostId(static_cast<std::uint32_t>(host)),
-                                        .fault = sim::DiskFaultId(1),
-                                        .path = "orders-0/00000000000000000000.log",
-                                        .operation = sim::DiskOperation::kSync,
-                                        .effect = effect});
+        trial.strike_sync("broker-2", effect);
         trial.flush(2, 3);
         trial.lose_from(2, log_end);
     }
@@ -576,8 +580,8 @@ TEST_F(FalseSync, may_leave_a_gap_in_the_log_of_a_later_leader) {
     sync_and_restart("lies", 3);
     trial.elect(2, 1);
     EXPECT_THAT(causes(), ElementsAre(Cause::kUndetectedDivergence));
-    EXPECT_TRUE(trial.judge().contract().excuse_for_loss("orders-0", 0, 0));
-    EXPECT_FALSE(trial.judge().contract().excuse_for_loss("orders-0", 3, 0)) << "written later";
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "ignored-sync");
+    EXPECT_EQ(trial.caveats_of_loss(3, 0), "") << "written later";
 }
 
 TEST_F(FalseSync, allows_no_loss_under_another_leader) {
@@ -595,13 +599,19 @@ TEST_F(FalseSync, allows_no_loss_if_the_replica_has_copied_the_records_again) {
 }
 
 TEST_F(FalseSync, may_stop_committed_readers_only_up_to_the_records_that_it_hit) {
-    const StuckPartitions& partitions = trial.judge().contract().stuck_partitions();
+    const Scope reader{.partition = "orders-0", .client = "consumer-1"};
+    trial.open_transaction();
+    trial.assign("consumer-1", 0);
+    trial.deliver("consumer-1", 1, ToldTrial::value_of(1));
     sync_and_restart("lies", 3);
-    EXPECT_FALSE(partitions.excuse_for_low_stable_offset("orders-0", 2)) << "it does not lead";
+    EXPECT_EQ(trial.caveats(Anomaly::kConsumerBehind, reader), "") << "it does not lead";
     trial.elect(2, 1);
-    EXPECT_TRUE(partitions.excuse_for_low_stable_offset("orders-0", 2));
-    EXPECT_FALSE(partitions.excuse_for_low_stable_offset("orders-0", 4));
-    EXPECT_FALSE(partitions.excuse_for_refused_marker("orders-0")) << "it has missed no marker";
+    EXPECT_EQ(trial.caveats(Anomaly::kConsumerBehind, reader), "ignored-sync");
+    trial.write(3, 2, 1);
+    trial.deliver("consumer-1", 3, ToldTrial::value_of(3));
+    EXPECT_EQ(trial.caveats(Anomaly::kConsumerBehind, reader), "");
+    EXPECT_EQ(trial.caveats(Anomaly::kOpenTransaction, {.transactional_id = "pay"}), "")
+        << "it has missed no marker";
 }
 
 TEST_F(FalseSync, a_slow_sync_is_not_a_false_sync) {

@@ -40,7 +40,7 @@ TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost
 /// All brokers have record 0. Broker 2 alone has record 1, which it has committed in epoch 1.
 class EpochGivenTwice : public testing::Test {
 protected:
-    EpochGivenTwice() {
+    explicit EpochGivenTwice(std::size_t voters = 1) : trial(with_voters(voters)) {
         trial.begin();
         trial.write(0);
         trial.elect(2, 1);
@@ -72,8 +72,10 @@ protected:
         tell(empty);
         ASSERT_TRUE(trial.judge().white_box().quorum().metadata_lost());
     }
-    bool may_lose(std::int64_t offset) {
-        return trial.judge().contract().excuse_for_loss("orders-0", offset, 1).has_value();
+    static RunConfig with_voters(std::size_t count) {
+        RunConfig setup = ToldTrial::usual();
+        for (std::size_t i = 0; i < 3 - count; ++i) setup.nodes[i].is_voter = false;
+        return setup;
     }
 
     ToldTrial trial;
@@ -91,20 +93,47 @@ private:
 TEST_F(EpochGivenTwice, takes_only_the_records_that_its_second_leader_lacks) {
     lose_metadata();
     trial.lead(1, 1, {1});
-    EXPECT_TRUE(may_lose(1));
-    EXPECT_FALSE(may_lose(0));
+    EXPECT_EQ(trial.caveats_of_loss(1, 1), "single-controller-loses-metadata");
+    EXPECT_EQ(trial.caveats_of_loss(0, 1), "");
 }
 
 TEST_F(EpochGivenTwice, takes_nothing_if_its_second_leader_has_all) {
     trial.copy(1, 1, 1);
     lose_metadata();
     trial.lead(1, 1, {1});
-    EXPECT_FALSE(may_lose(1));
+    EXPECT_EQ(trial.caveats_of_loss(1, 1), "");
 }
 
 TEST_F(EpochGivenTwice, is_no_exemption_if_no_metadata_was_lost) {
     trial.lead(1, 1, {1});
-    EXPECT_FALSE(may_lose(1));
+    EXPECT_EQ(trial.caveats_of_loss(1, 1), "");
+}
+
+TEST_F(EpochGivenTwice, follows_from_a_loss_that_is_itself_a_violation) {
+    lose_metadata();
+    EXPECT_EQ(trial.status(Property::kMetadataDurable),
+              "violated single-controller-loses-metadata");
+    EXPECT_TRUE(trial.finish().has_unscoped_caveat);
+}
+
+TEST_F(EpochGivenTwice, is_unexplained_if_the_only_controller_lost_power_but_no_metadata) {
+    trial.lose_power("broker-3");
+    trial.start("broker-3");
+    trial.lead(1, 1, {1});
+    EXPECT_EQ(trial.status(Property::kOneLeaderPerEpoch), "violated*");
+}
+
+class EpochGivenTwiceByAQuorum : public EpochGivenTwice {
+protected:
+    EpochGivenTwiceByAQuorum() : EpochGivenTwice(3) {}
+};
+
+TEST_F(EpochGivenTwiceByAQuorum, is_explained_only_after_metadata_was_lost) {
+    trial.wipe("broker-2");
+    EXPECT_EQ(trial.caveats(Anomaly::kRoleInvariant, {.partition = "orders-0"}), "");
+    lose_metadata();
+    EXPECT_EQ(trial.caveats(Anomaly::kRoleInvariant, {.partition = "orders-0"}),
+              "wiped-voter-votes");
 }
 
 }  // namespace

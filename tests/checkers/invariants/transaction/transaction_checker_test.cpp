@@ -106,6 +106,10 @@ protected:
                                              .last_stable_offset = offset,
                                              .high_watermark = end_});
     }
+    bool is_forgotten(std::string_view id = "pay") {
+        return std::ranges::count(told.box().transactions().forgotten().all(), id,
+                                  &UncommittedRecord::id) > 0;
+    }
     void begin() {
         told.tell(1, PartitionChanged{.controller = 1,
                                       .epoch = 1,
@@ -428,7 +432,6 @@ protected:
         loaded.end = end;
         told.tell(epoch + 1, loaded);
     }
-    bool is_forgotten() { return told.box().transactions().forgotten().find({.id = "pay"}); }
 };
 
 TEST_F(DecisionOfEarlierCoordinator, is_forgotten_if_the_next_one_lacks_it_after_its_markers) {
@@ -527,7 +530,7 @@ protected:
         told.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 2, 1});
         told.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", error_of_second});
         told.tell(3, TransactionCoordinatorLoaded{"__transaction_state-0", 2, 1, 1});
-        return told.box().transactions().forgotten().find({.id = id}) != nullptr;
+        return is_forgotten(id);
     }
 };
 
@@ -563,7 +566,7 @@ protected:
         write({"Ongoing", "Ongoing", 0, partitions_of_next});
         told.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 3, 1});
         told.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", ""});
-        return told.box().transactions().forgotten().find({.id = "pay"}) != nullptr;
+        return is_forgotten();
     }
 };
 

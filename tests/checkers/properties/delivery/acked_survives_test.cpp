@@ -11,11 +11,8 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-/// Status and promise in words: "held, promised".
 std::string answer(ToldTrial& trial) {
-    const PropertyVerdict verdict = trial.about(Property::kAckedSurvives);
-    return std::string(to_string(verdict.status)) +
-           (verdict.promise == Promise::kPromised ? ", promised" : ", not promised");
+    return trial.status(Property::kAckedSurvives);
 }
 
 std::vector<std::uint64_t> events_of(const PropertyVerdict& verdict) {
@@ -38,7 +35,7 @@ protected:
 
 TEST_F(AckedSurvivesTest, all_that_was_acknowledged_is_read) {
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "held, promised");
+    EXPECT_EQ(answer(trial), "held*");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_EQ(verdict.exposure.at("acknowledged"), 3);
     EXPECT_EQ(verdict.exposure.at("survived"), 3);
@@ -50,7 +47,7 @@ TEST_F(AckedSurvivesTest, more_than_was_acknowledged_may_be_read) {
     trial.append(1, 3, 0);
     trial.end_send(3, std::nullopt, model::SendOutcome::kInfo, "REQUEST_TIMED_OUT");
     trial.read({0, 1, 2, 3}, 4);
-    EXPECT_EQ(answer(trial), "held, promised");
+    EXPECT_EQ(answer(trial), "held*");
 }
 
 TEST_F(AckedSurvivesTest, what_failed_or_is_open_may_be_lost) {
@@ -58,20 +55,30 @@ TEST_F(AckedSurvivesTest, what_failed_or_is_open_may_be_lost) {
     trial.end_send(3, std::nullopt, model::SendOutcome::kFail, "NOT_ENOUGH_REPLICAS");
     trial.invoke(4);
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "held, promised");
+    EXPECT_EQ(answer(trial), "held*");
 }
 
 TEST_F(AckedSurvivesTest, retention_may_take_the_first_ones) {
     trial.delete_below(2, model::LogStartReason::kRetention);
     trial.read({2}, 3, 2);
-    EXPECT_EQ(answer(trial), "held, promised");
+    EXPECT_EQ(answer(trial), "held*");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).exposure.at("deleted"), 2);
 }
 
 TEST_F(AckedSurvivesTest, delete_records_may_remove_acknowledged_records) {
     trial.delete_below(3, model::LogStartReason::kDeleteRecords);
     trial.read({}, 3, 3);
-    EXPECT_EQ(answer(trial), "held, promised");
+    EXPECT_EQ(answer(trial), "held*");
+}
+
+TEST_F(AckedSurvivesTest, the_highest_deletion_that_was_due_counts_and_only_in_its_partition) {
+    for (std::int64_t n = 3; n < 10; ++n) trial.write(n);
+    trial.invoke(10);
+    trial.end_send(10, 0, model::SendOutcome::kOk, "", "producer-1", "orders-1");
+    trial.delete_below(5, model::LogStartReason::kRetention);
+    trial.delete_below(3, model::LogStartReason::kDeleteRecords);
+    trial.delete_below(9, model::LogStartReason::kLeader);
+    EXPECT_EQ(trial.about(Property::kAckedSurvives).exposure.at("deleted"), 5);
 }
 
 TEST_F(AckedSurvivesTest, deleting_a_topic_may_remove_acknowledged_records) {
@@ -81,28 +88,28 @@ TEST_F(AckedSurvivesTest, deleting_a_topic_may_remove_acknowledged_records) {
                                                .topic = "orders",
                                                .topic_id = ToldTrial::kTopicId});
     trial.read({}, 0);
-    EXPECT_EQ(answer(trial), "vacuous, promised");
+    EXPECT_EQ(answer(trial), "vacuous*");
 }
 
 TEST_F(AckedSurvivesTest, acknowledged_records_may_outlive_their_leader) {
     trial.crash("broker-1");
     trial.elect(2, 1, {2, 3});
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "held, promised");
+    EXPECT_EQ(answer(trial), "held*");
 }
 
 TEST_F(AckedSurvivesTest, without_acknowledgement_there_is_nothing_to_keep) {
     ToldTrial silent;
     silent.begin();
     silent.read({}, 0);
-    EXPECT_EQ(answer(silent), "vacuous, promised");
+    EXPECT_EQ(answer(silent), "vacuous*");
 }
 
 // --- What it rejects.
 
 TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_at_the_end) {
     const sim::EventId missed = trial.read({0, 1}, 2);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_EQ(verdict.summary, "record producer-1/2 of orders-0 was acknowledged and then lost");
     EXPECT_EQ(verdict.expected,
@@ -117,14 +124,14 @@ TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_at_the_end) {
 
 TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_in_the_middle) {
     trial.read({0, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).cases, 1);
 }
 
 TEST_F(AckedSurvivesTest, rejects_a_record_that_is_replaced_by_another) {
     trial.deliver("reader-1", 1, "producer-2/7");
     trial.read({0, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).observed,
               "reader-1 read producer-2/7 at orders-0@1");
 }
@@ -138,7 +145,7 @@ TEST_F(AckedSurvivesTest, rejects_a_record_that_is_at_another_offset) {
 
 TEST_F(AckedSurvivesTest, rejects_a_log_start_that_nobody_moved) {
     trial.read({2}, 3, 2);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).observed,
               "reader-1 read orders-0 from 2 up to 3: nothing at 0");
 }
@@ -146,13 +153,13 @@ TEST_F(AckedSurvivesTest, rejects_a_log_start_that_nobody_moved) {
 TEST_F(AckedSurvivesTest, rejects_a_loss_of_more_than_retention_deleted) {
     trial.delete_below(1, model::LogStartReason::kRetention);
     trial.read({2}, 3, 2);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
 }
 
 TEST_F(AckedSurvivesTest, a_log_start_that_a_follower_adopts_is_no_exemption) {
     trial.delete_below(3, model::LogStartReason::kLeader);
     trial.read({}, 3, 3);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
 }
 
 /// A clean election of one in sync who lacks a record is nobody's right.
@@ -166,7 +173,7 @@ TEST_F(AckedSurvivesTest, rejects_an_election_that_drops_a_record) {
     const auto elected = trial.elect(2, 1, {2, 3});
     const auto dropped = trial.truncate(3, 3);
     const auto missed = trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_THAT(events_of(verdict),
                 ElementsAre(written.value(), told.value() - 1, told.value(), told.value() + 1,
@@ -189,7 +196,7 @@ TEST_F(AckedSurvivesTest, acks_one_promises_nothing) {
     loose.crash("broker-1");
     loose.elect(2, 1, {2, 3});
     loose.read({}, 0);
-    EXPECT_EQ(answer(loose), "violated, not promised");
+    EXPECT_EQ(answer(loose), "violated");
     EXPECT_THAT(loose.about(Property::kAckedSurvives).reason, HasSubstr("acks=1"));
     EXPECT_EQ(loose.finish().result, Result::kHeld);
 }
@@ -197,11 +204,10 @@ TEST_F(AckedSurvivesTest, acks_one_promises_nothing) {
 TEST_F(AckedSurvivesTest, the_loss_of_a_promised_record_comes_first) {
     trial.write_one(3);
     trial.read({0, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_THAT(verdict.summary, HasSubstr("producer-1/1 "));
     EXPECT_EQ(verdict.exposure.at("lost"), 2);
-    EXPECT_EQ(verdict.exposure.at("lost_promised"), 1);
 }
 
 TEST_F(AckedSurvivesTest, an_unclean_election_that_nobody_allowed_is_no_exemption) {
@@ -212,7 +218,7 @@ TEST_F(AckedSurvivesTest, an_unclean_election_that_nobody_allowed_is_no_exemptio
     trial.decide({.leader = 2, .leader_epoch = 1, .isr = {2}, .unclean = true});
     trial.lead(2, 1, {2});
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
 }
 
 /// The same topic, with unclean elections.
@@ -238,7 +244,7 @@ TEST_F(UncleanTest, an_unclean_election_voids_the_promise) {
     trial.decide({.leader = 2, .leader_epoch = 2, .isr = {2}, .unclean = true});
     const auto elected = trial.lead(2, 2, {2});
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated, not promised");
+    EXPECT_EQ(answer(trial), "violated unclean-leader-election");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_EQ(verdict.reason,
               "broker 2 was elected in epoch 2 of orders-0, "
@@ -256,7 +262,7 @@ TEST_F(UncleanTest, an_unclean_election_does_not_exempt_what_came_after_it) {
     trial.lead(2, 2);
     trial.write(3, 2, 2);
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
 }
 
 TEST_F(AckedSurvivesTest, the_last_isr_member_may_lose_records_in_a_power_loss) {
@@ -268,7 +274,7 @@ TEST_F(AckedSurvivesTest, the_last_isr_member_may_lose_records_in_a_power_loss) 
     trial.truncate(2, 1);
     trial.truncate(3, 1);
     trial.read({0}, 1);
-    EXPECT_EQ(answer(trial), "violated, not promised");
+    EXPECT_EQ(answer(trial), "violated all-replicas-lose-data");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).reason,
               "broker 1 was elected in epoch 1 of orders-0 after faults had taken records from all "
               "members of ISR and ELR");
@@ -281,7 +287,7 @@ TEST_F(AckedSurvivesTest, a_power_loss_of_one_of_two_isr_members_allows_no_loss)
     trial.load(1, 1);
     trial.elect(1, 1, {1, 2});
     trial.read({0}, 1);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
 }
 
 TEST_F(AckedSurvivesTest, an_eligible_leader_replica_counts_as_in_sync) {
@@ -292,13 +298,13 @@ TEST_F(AckedSurvivesTest, an_eligible_leader_replica_counts_as_in_sync) {
     trial.decide({.leader = 1, .leader_epoch = 1, .isr = {1}, .elr = {2}});
     trial.lead(1, 1, {1});
     trial.read({0}, 1);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
 }
 
 // --- What cannot be told.
 
 TEST_F(AckedSurvivesTest, without_a_final_read_the_result_is_undecided) {
-    EXPECT_EQ(answer(trial), "undecided, promised");
+    EXPECT_EQ(answer(trial), "undecided*");
     EXPECT_THAT(trial.about(Property::kAckedSurvives).summary,
                 HasSubstr("3 acknowledged records could not be checked: orders-0"));
 }
@@ -307,7 +313,7 @@ TEST_F(AckedSurvivesTest, a_partition_that_was_not_read_leaves_the_result_undeci
     trial.invoke(3);
     trial.end_send(3, 0, model::SendOutcome::kOk, "", "producer-1", "orders-1");
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "undecided, promised");
+    EXPECT_EQ(answer(trial), "undecided*");
     EXPECT_THAT(trial.about(Property::kAckedSurvives).summary, HasSubstr("orders-1"));
 }
 
@@ -315,7 +321,7 @@ TEST_F(AckedSurvivesTest, a_loss_is_certain_whatever_was_not_read) {
     trial.invoke(3);
     trial.end_send(3, 0, model::SendOutcome::kOk, "", "producer-1", "orders-1");
     trial.read({0, 1}, 3);
-    EXPECT_EQ(answer(trial), "violated, promised");
+    EXPECT_EQ(answer(trial), "violated*");
 }
 
 }  // namespace

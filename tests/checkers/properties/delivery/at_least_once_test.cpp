@@ -129,7 +129,7 @@ TEST(AtLeastOnce, a_reset_of_the_position_to_the_latest_record_skips_those_befor
     script.move_to("consumer-1", 3);
     script.read("consumer-1", {{3, 3}});
     script.final_read(0, 4, {{0, 0}, {1, 1}, {2, 2}, {3, 3}});
-    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated reset-to-latest");
     const PropertyVerdict& verdict = script.verdict(Property::kAtLeastOnce);
     EXPECT_EQ(verdict.cases, 2);
     EXPECT_EQ(verdict.summary,
@@ -163,8 +163,8 @@ TEST(AtLeastOnce, a_record_that_a_new_leader_lacks_is_missing_and_the_witness_te
     script.lead(2, 1, 1);
     script.truncate(1, 2, 1);
     script.final_read(0, 1, {{0, 0}});
-    // Nobody decided that broker 2 is to lead: that is unclean, and an excuse.
-    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated");
+    // Nobody decided that broker 2 is to lead: that is an unclean election.
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated unclean-leader-election");
     const PropertyVerdict& verdict = script.verdict(Property::kAtLeastOnce);
     EXPECT_EQ(verdict.reason,
               "broker 2 was elected in epoch 1 of orders-0, "

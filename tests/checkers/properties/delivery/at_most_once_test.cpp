@@ -76,7 +76,7 @@ TEST(AtMostOnce, a_copy_at_another_offset_that_was_cut_does_not_count_either) {
     EXPECT_EQ(script.status(Property::kAtMostOnce), "held*");
 }
 
-// --- Histories with a duplicate that is not promised away.
+// --- Histories with a duplicate that has a known cause.
 
 /// The answer to send 0 is lost, and the topic is created anew before it is sent again.
 void write_to_old_and_new_topic(Script& script) {
@@ -94,7 +94,7 @@ TEST(AtMostOnce, the_log_of_a_topic_that_was_created_again_does_not_know_the_old
     write_to_old_and_new_topic(script);
     script.ack(1, 0);
     script.final_read(0, 1, {{0, 0}});
-    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated topic-recreated");
 }
 
 /// Send 0 is written in one epoch of its producer, and again in the next one.
@@ -111,12 +111,13 @@ void write_in_two_epochs(Script& script) {
 
 TEST(AtMostOnce, a_producer_that_has_lost_a_record_may_write_the_next_one_again) {
     Script script(Script::idempotent());
+    script.identity(7, 0).set_sequence(2, 0);
     script.send(1);
     script.batch(2, {1});
     script.give_up(2);
     write_in_two_epochs(script);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
-    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated* epoch-bump-after-failed-send");
 }
 
 void write_two_batches(Script& script) {
@@ -166,7 +167,7 @@ std::string status_after(bool is_deleted, std::int64_t sequence) {
 }
 
 TEST(AtMostOnce, a_log_may_take_any_sequence_number_only_after_a_deletion) {
-    EXPECT_EQ(status_after(true, 2), "violated");
+    EXPECT_EQ(status_after(true, 2), "violated producer-state-deleted");
     EXPECT_EQ(status_after(false, 2), "violated*");
     EXPECT_EQ(status_after(true, 1), "violated*") << "no batch was overtaken";
 }
@@ -174,7 +175,7 @@ TEST(AtMostOnce, a_log_may_take_any_sequence_number_only_after_a_deletion) {
 TEST(AtMostOnce, a_log_that_was_loaded_knows_only_the_last_batch_of_a_producer) {
     Script script(Script::idempotent());
     write_around_a_load(script, false);
-    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated* producer-snapshot-keeps-one-batch");
 }
 
 /// Sends 0 and 1 are written and not answered, a follower compacts them, and their leader writes
@@ -193,7 +194,7 @@ void write_around_a_compaction(Script& script, bool anew) {
 TEST(AtMostOnce, a_leader_that_copied_a_compacted_log_anew_knows_only_the_last_batch) {
     Script script(Script::idempotent());
     write_around_a_compaction(script, true);
-    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "violated* compacted-log-keeps-one-batch");
 }
 
 /// Broker 1 was replaced without knowing it, and refuses a batch. Broker 2 writes send 0 in two
@@ -225,7 +226,8 @@ std::string status_after_refusal_by_old_leader(bool is_under_way) {
 }
 
 TEST(AtMostOnce, a_refusal_by_a_replaced_leader_explains_only_a_batch_that_was_in_flight) {
-    EXPECT_EQ(status_after_refusal_by_old_leader(true), "violated");
+    EXPECT_EQ(status_after_refusal_by_old_leader(true),
+              "violated* rebootstrap-reaches-stale-leader");
     EXPECT_EQ(status_after_refusal_by_old_leader(false), "violated*");
 }
 
@@ -258,18 +260,18 @@ std::string status_after_leader_with_log_end(std::int64_t log_end) {
 }
 
 TEST(AtMostOnce, a_leader_that_lacks_the_first_batch_takes_the_second_although_the_first_survives) {
-    EXPECT_EQ(status_after_leader_with_log_end(0), "violated");
+    EXPECT_EQ(status_after_leader_with_log_end(0), "violated* first-batch-overtaken");
     EXPECT_EQ(status_after_leader_with_log_end(1), "violated*");
 }
 
 /// That producer writes a record to orders-1, which an unclean election takes. Then producer-1
 /// writes a record to orders-0 in two epochs.
-std::string status_after_loss_of_record_of(std::string producer) {
+std::string status_after_loss_of_record_of(const std::string& producer) {
     RunConfig setup = Script::idempotent();
     setup.producers.push_back({.name = "producer-2"});
     setup.topics[0].unclean_leader_election = true;
     Script script(setup);
-    script.partition("orders-1").producer(std::move(producer));
+    script.partition("orders-1").producer(producer).identity(producer == "producer-1" ? 7 : 8, 0);
     script.lead(1, 0, 0);
     script.whole(5, 0);
     script.lead(2, 1, 0);
@@ -280,7 +282,7 @@ std::string status_after_loss_of_record_of(std::string producer) {
 }
 
 TEST(AtMostOnce, an_allowed_loss_makes_only_the_producers_of_its_partition_raise_their_epoch) {
-    EXPECT_EQ(status_after_loss_of_record_of("producer-1"), "violated");
+    EXPECT_EQ(status_after_loss_of_record_of("producer-1"), "violated unclean-leader-election");
     EXPECT_EQ(status_after_loss_of_record_of("producer-2"), "violated*");
 }
 

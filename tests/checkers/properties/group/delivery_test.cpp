@@ -117,7 +117,7 @@ TEST(GroupDelivery, a_late_commit_is_the_cause_also_if_its_offset_is_out_of_rang
     GroupScript script(CommitTime::kBeforeProcessing);
     go_back_out_of_range(script, true);
     EXPECT_THAT(cause_of(script.groups().at(0)), testing::StartsWith("2 offset_went_back"));
-    EXPECT_EQ(script.status(kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(kAtMostOnce), "violated late-offset-commit");
 }
 
 TEST(GroupDelivery, a_zombie_may_repeat_committed_records_only_after_a_late_commit) {
@@ -135,7 +135,7 @@ TEST(GroupDelivery, a_zombie_may_repeat_committed_records_only_after_a_late_comm
         script.work("consumer-2", 1, 6);
         script.process("consumer-1", 1, 6);
         EXPECT_THAT(cause_of(script.end(6)), testing::StartsWith("5 zombie"));
-        EXPECT_EQ(script.status(kAtMostOnce), late ? "violated" : "violated*");
+        EXPECT_EQ(script.status(kAtMostOnce), late ? "violated late-offset-commit" : "violated*");
     }
 }
 
@@ -163,8 +163,9 @@ std::string at_most_once_after(LowerCommit lower) {
 }
 
 TEST(GroupDelivery, the_commit_that_set_the_offset_back_decides_for_later_owners_too) {
-    EXPECT_EQ(at_most_once_after(LowerCommit::kLate), "violated");
-    EXPECT_EQ(at_most_once_after(LowerCommit::kFromOutside), "violated");
+    EXPECT_EQ(at_most_once_after(LowerCommit::kLate), "violated late-offset-commit");
+    EXPECT_EQ(at_most_once_after(LowerCommit::kFromOutside),
+              "violated position-set-by-application");
     EXPECT_EQ(at_most_once_after(LowerCommit::kWithoutReason), "violated*");
 }
 
@@ -289,7 +290,7 @@ TEST(GroupDelivery, an_expired_offset_repeats_records) {
     script.take("consumer-2", 0, PositionReason::kReset);
     script.work("consumer-2", 0, 3);
     EXPECT_THAT(cause_of(script.end(3)), testing::StartsWith("3 offset_expired: "));
-    EXPECT_EQ(script.status(kAtMostOnce), "violated");
+    EXPECT_EQ(script.status(kAtMostOnce), "violated offsets-removed");
     EXPECT_EQ(script.verdict(kAtMostOnce).reason, "the committed offset 3 had expired");
 }
 
@@ -354,9 +355,9 @@ TEST(GroupDelivery, a_group_without_committed_offset_skips_records_with_reset_to
     script.work("consumer-2", 5, 6);
     EXPECT_EQ(cause_of(script.end(6)),
               "3 no_offset: consumer-2 found no committed offset, and began at 5");
-    EXPECT_EQ(script.status(kAtLeastOnce), "violated");
+    EXPECT_EQ(script.status(kAtLeastOnce), "violated reset-to-latest");
     EXPECT_EQ(script.verdict(kAtLeastOnce).reason,
-              "the group had committed no offset, and "
+              "the group had no committed offset, and "
               "auto.offset.reset=latest begins at the end");
 }
 

@@ -126,7 +126,7 @@ TEST_F(GroupPropertiesTest, a_static_member_that_has_left_may_still_believe_to_h
                                .partitions = ""},
          {});
     own("consumer-2", 2);
-    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated static-member-leaves-while-processing");
 }
 
 class WithdrawnPartitionTest : public GroupPropertiesTest {
@@ -145,7 +145,7 @@ TEST_F(WithdrawnPartitionTest, may_still_be_taken_by_a_slow_member) {
     store(2, "");
     own("consumer-2", 2);
     own("consumer-1", 2);
-    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated* assignment-taken-late");
 }
 
 TEST_F(WithdrawnPartitionTest, has_to_be_revoked_first_if_the_member_had_taken_it) {
@@ -169,7 +169,7 @@ TEST_F(WithdrawnPartitionTest, is_not_waited_for_after_a_downgrade_that_the_memb
     enter("", "Stable", 3, "consumer");
     store(2, "");
     own("consumer-2", 3);
-    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated* downgrade-stores-target-assignment");
 }
 
 TEST_F(WithdrawnPartitionTest, is_waited_for_after_a_downgrade_in_the_generation_of_the_member) {
@@ -201,7 +201,7 @@ TEST_F(LateHeartbeatTest, may_release_the_partitions_of_its_member) {
     receive_late_heartbeat();
     store(2, "");
     own("consumer-2", 2);
-    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated* late-join-heartbeat");
 }
 
 TEST_F(LateHeartbeatTest, does_not_release_those_that_the_next_assignment_has) {
@@ -278,7 +278,7 @@ TEST_F(GroupPropertiesTest, a_delayed_commit_of_the_same_member_is_accepted) {
     commit("consumer-1", 5);
     write_offset(3, 1);
     end_commit("consumer-1", late, 3, CommitOutcome::kOk);
-    EXPECT_EQ(status(Property::kCommitMonotonic), "violated");
+    EXPECT_EQ(status(Property::kCommitMonotonic), "violated late-offset-commit");
     EXPECT_THAT(verdict(Property::kCommitMonotonic).reason, HasSubstr("one was delayed"));
 }
 
@@ -340,7 +340,7 @@ TEST_F(GroupPropertiesTest, a_new_coordinator_may_lag_behind_for_a_moment) {
     commit("consumer-1", 5);
     offsets_high_watermark("broker-2", 1);
     fetch_offset(3, {.epoch = 1, .coordinator = "broker-2"});
-    EXPECT_EQ(status(Property::kOffsetsSurvive), "violated");
+    EXPECT_EQ(status(Property::kOffsetsSurvive), "violated* offset-fetch-below-high-watermark");
     EXPECT_THAT(verdict(Property::kOffsetsSurvive).reason, HasSubstr("without requireStable"));
     EXPECT_EQ(verdict(Property::kOffsetsSurvive).observed, "broker-2 returned offset 3");
 }
@@ -441,10 +441,7 @@ TEST_F(ReplacedCoordinatorTest, does_not_regain_the_group_if_it_leads_another_pa
 TEST_F(GroupPropertiesTest, a_partition_that_an_operator_did_not_get_needs_no_reader) {
     RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing);
     setup.topics[0].partitions = 2;
-    struct OpenScript : GroupScript {
-        using GroupScript::GroupScript;
-        using GroupScript::tell;
-    } script(std::move(setup));
+    GroupScript script(std::move(setup));
     script.create_partition(0);
     script.tell("broker-1",
                 model::GroupStateChanged{.group = "billing",

@@ -79,8 +79,8 @@ TEST(ClusterRecovers, nothing_is_promised_while_faults_go_on) {
 
 TEST_F(ClusterRecoversTest, rejects_a_replica_that_does_not_come_back) {
     trial.healed(false, "the ISR of orders-0 is {1 2} of {1 2 3}");
-    EXPECT_EQ(verdict().status, Status::kViolated);
-    EXPECT_EQ(verdict().promise, Promise::kPromised);
+    EXPECT_EQ(in_short(verdict()), "violated*");
+
     EXPECT_EQ(verdict().summary,
               "the cluster did not recover: the ISR of orders-0 is {1 2} of {1 2 3}");
     EXPECT_EQ(verdict().witness.back().role, "violated here");
@@ -89,27 +89,27 @@ TEST_F(ClusterRecoversTest, rejects_a_replica_that_does_not_come_back) {
 TEST_F(ClusterRecoversTest, rejects_a_leaderless_partition_with_a_running_isr_member) {
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {2}});
     trial.healed(false, "orders-0 has no leader: its ISR is {2}");
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
 TEST_F(ClusterRecoversTest, rejects_a_leaderless_partition_with_a_running_elr_member) {
     trial.crash("broker-1");
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1}, .elr = {2}});
     trial.healed(false, "orders-0 has no leader");
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
 TEST_F(ClusterRecoversTest, rejects_a_crashed_leader_though_the_metadata_looks_healthy) {
     trial.crash("broker-1");
     trial.healed(true);
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
     EXPECT_THAT(verdict().observed, HasSubstr("there is no leader of orders-0"));
 }
 
 TEST_F(ClusterRecoversTest, rejects_a_missing_active_controller_though_a_majority_runs) {
     trial.crash("broker-3");
     trial.healed(false, "there is no controller");
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
 TEST_F(ClusterRecoversTest, rejects_a_directory_that_failed_in_an_earlier_incarnation) {
@@ -118,17 +118,16 @@ TEST_F(ClusterRecoversTest, rejects_a_directory_that_failed_in_an_earlier_incarn
     trial.crash("broker-1");
     trial.start("broker-1");
     trial.healed(false, "broker-1 is starting");
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
-// --- What is excused.
+// --- Known causes.
 
 TEST_F(ClusterRecoversTest, nothing_is_promised_if_all_members_of_isr_and_elr_are_down) {
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1}, .elr = {}});
     trial.crash("broker-1");
     trial.healed(false, "orders-0 has no leader");
-    EXPECT_EQ(verdict().status, Status::kUndecided);
-    EXPECT_EQ(verdict().promise, Promise::kNone);
+    EXPECT_EQ(in_short(verdict()), "violated eligible-replicas-stay-down");
     EXPECT_EQ(verdict().reason,
               "orders-0 has no leader: the only member of ISR and ELR is down (broker-1)");
     EXPECT_EQ(trial.finish().result, Result::kHeld);
@@ -150,19 +149,19 @@ TEST_F(ClusterRecoversTest, the_reason_names_both_members_of_isr_and_elr_that_ar
               "orders-0 has no leader: both members of ISR and ELR are down (broker-1 broker-2)");
 }
 
-TEST_F(ClusterRecoversTest, is_undecided_if_most_controllers_are_down) {
+TEST_F(ClusterRecoversTest, is_not_promised_if_most_controllers_are_down) {
     trial.crash("broker-2");
     trial.crash("broker-3");
     trial.healed(false, "there is no controller: most of them are down");
-    EXPECT_EQ(verdict().status, Status::kUndecided);
+    EXPECT_EQ(in_short(verdict()), "violated quorum-stays-down");
     EXPECT_EQ(verdict().reason, "no majority of controllers: 2 of 3 are down");
 }
 
-TEST_F(ClusterRecoversTest, is_undecided_if_a_broker_runs_without_a_failed_directory) {
+TEST_F(ClusterRecoversTest, is_not_promised_if_a_broker_runs_without_a_failed_directory) {
     trial.tell("broker-1", model::LogDirectoryFailed{
                                .broker = 1, .path = "/a", .operation = "sync", .error = "EIO"});
     trial.healed(false, "the ISR of orders-0 is {2 3} of {1 2 3}");
-    EXPECT_EQ(verdict().status, Status::kUndecided);
+    EXPECT_EQ(in_short(verdict()), "violated failed-log-directory");
     EXPECT_EQ(verdict().reason, "broker-1 goes on without its log directory /a, which failed");
 }
 

@@ -111,14 +111,14 @@ TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_got_nothing_of_a_recreated_
     for (std::int64_t n = 0; n < 9; ++n) deliver(n);
     delete_topic();
     end();
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
 TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_got_all_but_the_last) {
     deliver(0);
     deliver(1);
     end();
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
     EXPECT_EQ(verdict().summary, "consumer-1 did not catch up with orders-0");
     EXPECT_EQ(verdict().observed, "its last record was at 1");
     EXPECT_EQ(verdict().witness.back().role, "violated here");
@@ -126,7 +126,7 @@ TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_got_all_but_the_last) {
 
 TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_got_nothing) {
     end();
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
     EXPECT_EQ(verdict().observed, "it got nothing");
 }
 
@@ -134,14 +134,14 @@ TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_went_back) {
     deliver(2);
     deliver(0);
     end();
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
 TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_began_anew_and_got_nothing_since) {
     deliver(2);
     trial.assign("consumer-1");
     end();
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
 TEST_F(ConsumersCatchUpTest, rejects_one_lagging_consumer_of_two) {
@@ -149,7 +149,7 @@ TEST_F(ConsumersCatchUpTest, rejects_one_lagging_consumer_of_two) {
     for (std::int64_t n = 0; n < 3; ++n) deliver(n);
     deliver(0, "consumer-2");
     end();
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
     EXPECT_EQ(verdict().cases, 1);
     EXPECT_THAT(verdict().summary, HasSubstr("consumer-2"));
 }
@@ -161,7 +161,7 @@ TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_died_and_was_restarted) {
     trial.assign("consumer-1");
     deliver(0);
     end();
-    EXPECT_EQ(verdict().status, Status::kViolated);
+    EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
 /// Faults take the records from 1 on from all replicas, which write other ones there.
@@ -182,16 +182,14 @@ TEST_F(CatchUpAfterLoss,
     deliver(1);
     lose_and_write_again();
     end();
-    EXPECT_EQ(verdict().status, Status::kViolated);
-    EXPECT_EQ(verdict().promise, Promise::kNone);
+    EXPECT_EQ(in_short(verdict()), "violated all-replicas-lose-data");
 }
 
 TEST_F(CatchUpAfterLoss, a_consumer_that_stopped_after_the_loss_had_to_go_on) {
     lose_and_write_again();
     deliver(1);
     end();
-    EXPECT_EQ(verdict().status, Status::kViolated);
-    EXPECT_EQ(verdict().promise, Promise::kPromised);
+    EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
 // --- What cannot be told.

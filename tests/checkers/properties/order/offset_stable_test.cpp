@@ -85,7 +85,7 @@ TEST(OffsetStable, an_offset_may_be_given_anew_after_a_legal_loss) {
         script.read("consumer-1", {{0, 0}});
         write_the_second(script, altered);
         script.final_read(0, 1, {{0, 1}});
-        EXPECT_EQ(script.status(Property::kOffsetStable), "violated");
+        EXPECT_EQ(script.status(Property::kOffsetStable), "violated unclean-leader-election");
         EXPECT_EQ(script.verdict(Property::kOffsetStable).reason,
                   "broker 2 was elected in epoch 1 of orders-0, although it was neither in the ISR "
                   "nor in the ELR");
@@ -105,7 +105,7 @@ TEST(OffsetStable, a_legal_loss_exempts_none_of_the_records_written_after_it) {
         script.batch(3, {2});
         script.append(2, 3, 0, 1, altered);
         script.read("consumer-3", {{0, 2}});
-        // That the first record is not there has an excuse; that the readers differ has none.
+        // The election explains that the first record is gone, but not that the readers differ.
         EXPECT_EQ(script.status(Property::kOffsetStable), "violated*");
     }
 }
@@ -155,8 +155,8 @@ TEST(OffsetStable, is_a_violation_if_the_final_read_finds_another_record) {
     script.lead(2, 1, 0);
     script.append(2, 2, 0, 1);
     script.final_read(0, 1, {{0, 1}});
-    // Nobody decided that broker 2 is to lead: that is unclean, and an excuse.
-    EXPECT_EQ(script.status(Property::kOffsetStable), "violated");
+    // Nobody decided that broker 2 is to lead: that is an unclean election.
+    EXPECT_EQ(script.status(Property::kOffsetStable), "violated unclean-leader-election");
     EXPECT_EQ(script.verdict(Property::kOffsetStable).reason,
               "broker 2 was elected in epoch 1 of orders-0, "
               "although it was neither in the ISR nor in the ELR");

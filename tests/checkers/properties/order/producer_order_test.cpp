@@ -16,6 +16,8 @@ const ProducerSetup kOneInFlight{.name = "producer-1", .max_in_flight = 1};
 void overtake(Script& script, std::int64_t first = 0) {
     script.send(first);
     script.send(first + 1);
+    script.set_sequence(11, first);
+    script.set_sequence(12, first + 1);
     script.batch(11, {first});
     script.batch(12, {first + 1});
     script.write(12, first);
@@ -115,17 +117,17 @@ TEST(ProducerOrder, with_one_request_in_flight_a_reordering_breaks_a_promise) {
 
 TEST(ProducerOrder, with_idempotence_a_reordering_breaks_a_promise) {
     Script script(Script::idempotent());
-    script.whole(0, 0);
+    script.identity(7, 0).whole(0, 0);
     overtake(script, 1);
     script.final_read(0, 3, {{0, 0}, {1, 2}, {2, 1}});
     EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
-TEST(ProducerOrder, a_log_that_does_not_know_an_idempotent_producer_yet_promises_no_order) {
+TEST(ProducerOrder, a_log_that_does_not_know_an_idempotent_producer_yet_takes_any_batch_first) {
     Script script(Script::idempotent());
-    overtake(script);
+    overtake(script.identity(7, 0));
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(Property::kOrderProducer), "violated");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated* first-batch-overtaken");
 }
 
 TEST(ProducerOrder, with_retries_0_a_reordering_breaks_a_promise) {
@@ -161,7 +163,7 @@ TEST(ProducerOrder, a_send_that_was_given_up_before_may_come_late_without_breaki
     script.whole(1, 0);
     script.write(1, 1);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(Property::kOrderProducer), "violated");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated failed-send-written-late");
 }
 
 TEST(ProducerOrder, an_abandoned_send_may_be_overtaken_by_one_queued_before_but_sent_afterwards) {
@@ -175,7 +177,7 @@ TEST(ProducerOrder, an_abandoned_send_may_be_overtaken_by_one_queued_before_but_
     script.write(1, 1);
     script.ack(2, 0);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
-    EXPECT_EQ(script.status(Property::kOrderProducer), "violated");
+    EXPECT_EQ(script.status(Property::kOrderProducer), "violated failed-send-written-late");
 }
 
 TEST(ProducerOrder, a_late_attempt_breaks_a_promise_if_the_first_copy_had_to_survive) {
@@ -234,7 +236,7 @@ std::string order_after(bool is_compacted, bool is_truncated) {
 }
 
 TEST(ProducerOrder, a_log_forgets_a_producer_only_by_both_compaction_and_a_truncation) {
-    EXPECT_EQ(order_after(true, true), "violated");
+    EXPECT_EQ(order_after(true, true), "violated* compacted-producer-truncated");
     EXPECT_EQ(order_after(true, false), "violated*");
     EXPECT_EQ(order_after(false, true), "violated*");
 }
@@ -253,9 +255,34 @@ std::string status_after_overtaking_at(std::int32_t broker, ProducerSetup produc
 }
 
 TEST(ProducerOrder, without_retries_only_a_batch_for_another_leader_may_overtake) {
-    EXPECT_EQ(status_after_overtaking_at(2, {.name = "", .retries = 0}), "violated");
+    EXPECT_EQ(status_after_overtaking_at(2, {.name = "", .retries = 0}),
+              "violated* leadership-returns-in-flight");
     EXPECT_EQ(status_after_overtaking_at(1, {.name = "", .retries = 0}), "violated*");
     EXPECT_EQ(status_after_overtaking_at(2, {.name = "", .retries = 0, .max_in_flight = 1}),
+              "violated*");
+}
+
+/// A batch with send 0 goes out, and is sent again after send 1. `is_split`: as a new batch.
+std::string status_after_split(bool is_split, ProducerSetup producer) {
+    Script script(Script::with(std::move(producer)));
+    script.whole(5, 0);
+    script.send(6);
+    script.batch(1, {6});
+    script.whole(7, 1);
+    if (is_split) script.tell("producer-1", model::ProducerBatchSplit{"orders-0", 1, 1}, {});
+    script.batch(2, {6});
+    script.write(2, 2);
+    script.ack(2, 2);
+    script.final_read(0, 3, {{0, 5}, {1, 7}, {2, 6}});
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "held*");
+    return script.status(Property::kOrderProducer);
+}
+
+TEST(ProducerOrder, only_without_idempotence_a_split_batch_may_come_after_later_ones) {
+    const ProducerSetup plain{.name = "producer-1", .retries = 0};
+    EXPECT_EQ(status_after_split(true, plain), "violated* split-batch-overtaken");
+    EXPECT_EQ(status_after_split(false, plain), "violated*");
+    EXPECT_EQ(status_after_split(true, {.name = "producer-1", .enable_idempotence = true}),
               "violated*");
 }
 

@@ -92,17 +92,19 @@ TEST(Atomicity, reports_a_late_request_that_ends_the_next_transaction) {
     script.receive_end_request(2);
     script.end(true);
     script.marker(1, true);
-    script.begin(2);
+    script.begin(2, 1);
+    script.state({"Empty", "Ongoing"});
     script.put(1, 2);
     const sim::EventId arrived = script.receive_end_request(1);
+    script.state(
+        {.from = "Ongoing", .to = "PrepareCommit", .reason = model::kEndedByProducerReason});
     script.marker(3, true);
     script.put(2, 4);
     script.end(false);
     script.marker(5, false);
-    EXPECT_EQ(script.status(Property::kAtomicity), "violated");
+    EXPECT_EQ(script.status(Property::kAtomicity), "violated* late-end-txn");
     const PropertyVerdict& verdict = script.verdict(Property::kAtomicity);
-    EXPECT_THAT(verdict.reason, HasSubstr("KAFKA-17754"));
-    EXPECT_THAT(verdict.observed, HasSubstr("after a late EndTxn of an earlier transaction"));
+    EXPECT_THAT(verdict.reason, HasSubstr("a late EndTxn of id of producer-1"));
     std::vector<sim::EventId> witness;
     for (const WitnessStep& step : verdict.witness) witness.push_back(step.event);
     EXPECT_THAT(witness, testing::IsSupersetOf({late, arrived}));
@@ -147,13 +149,14 @@ TEST(Atomicity, a_loss_of_offsets_does_not_abort_records_as_one_of_transaction_s
     const auto status_after_loss_in = [](const char* partition) {
         TransactionScript script;
         script.begin(1);
+        script.state({"Empty", "Ongoing"});
         script.put(0, 0);
         script.end(true);
         script.elect_uncleanly_in(partition);
         script.marker(1, false);
         return script.status(Property::kAtomicity);
     };
-    EXPECT_EQ(status_after_loss_in("__transaction_state-0"), "violated");
+    EXPECT_EQ(status_after_loss_in("__transaction_state-0"), "violated unclean-leader-election");
     EXPECT_EQ(status_after_loss_in("__consumer_offsets-0"), "violated*");
 }
 
@@ -216,9 +219,11 @@ std::string survival_after_failure(std::string_view error,
 }
 
 TEST(AcknowledgementsInTransactions, may_be_wrong_only_after_batches_were_renumbered) {
-    EXPECT_EQ(survival_after_failure("OUT_OF_ORDER_SEQUENCE_NUMBER"), "violated");
+    EXPECT_EQ(survival_after_failure("OUT_OF_ORDER_SEQUENCE_NUMBER"),
+              "violated* failed-batch-sequence-reused");
     EXPECT_EQ(survival_after_failure("REQUEST_TIMED_OUT"), "violated*") << "it expired";
-    EXPECT_EQ(survival_after_failure("REQUEST_TIMED_OUT", sim::Duration::seconds(30)), "violated");
+    EXPECT_EQ(survival_after_failure("REQUEST_TIMED_OUT", sim::Duration::seconds(30)),
+              "violated* failed-batch-sequence-reused");
 }
 
 }  // namespace

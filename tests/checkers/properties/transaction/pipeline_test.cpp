@@ -113,16 +113,20 @@ TEST(PipelineDelivery, a_torn_transaction_repeats_inputs) {
     EXPECT_EQ(script.status(Property::kAtomicity), "violated*");
 }
 
-TEST(PipelineDelivery, an_allowed_loss_of_offsets_may_tear_them_from_the_results) {
-    PipelineScript script;
-    script.write_inputs(2);
-    script.take("sums-1", 0);
-    script.work("sums-1", 0, 2);
-    script.send_offset(2);
-    script.elect_uncleanly_in("__consumer_offsets-1");
-    script.decide(true, false);
-    script.end(2);
-    EXPECT_EQ(script.status(Property::kAtomicity), "violated");
+TEST(PipelineDelivery, a_loss_in_the_log_of_its_group_may_tear_offsets_from_the_results) {
+    const auto status_after_loss_in = [](const char* partition) {
+        PipelineScript script;
+        script.write_inputs(2);
+        script.take("sums-1", 0);
+        script.work("sums-1", 0, 2);
+        script.send_offset(2);
+        script.elect_uncleanly_in(partition);
+        script.decide(true, false);
+        script.end(2);
+        return script.status(Property::kAtomicity);
+    };
+    EXPECT_EQ(status_after_loss_in("__consumer_offsets-0"), "violated unclean-leader-election");
+    EXPECT_EQ(status_after_loss_in("__consumer_offsets-1"), "violated*");
 }
 
 TEST(PipelineDelivery, a_torn_transaction_loses_inputs) {
@@ -200,7 +204,7 @@ TEST(PipelineDelivery, rejects_a_result_whose_fold_does_not_follow_from_its_inpu
 
 // --- The promise.
 
-TEST(PipelineDelivery, exactly_once_is_promised_only_with_transactions_of_version_2) {
+TEST(PipelineDelivery, exactly_once_is_promised_with_transactions_of_version_1_too) {
     RunConfig setup = PipelineScript::pipeline();
     setup.transaction_version = 1;
     PipelineScript script(setup);
@@ -210,8 +214,7 @@ TEST(PipelineDelivery, exactly_once_is_promised_only_with_transactions_of_versio
     script.send_offset(1);
     script.decide(true);
     script.end(1);
-    EXPECT_EQ(script.status(kExactly), "held");
-    EXPECT_THAT(script.verdict(kExactly).reason, testing::HasSubstr("KAFKA-17754"));
+    EXPECT_EQ(script.status(kExactly), "held*");
 }
 
 TEST(PipelineDelivery, inputs_that_are_still_to_come_leave_it_undecided) {

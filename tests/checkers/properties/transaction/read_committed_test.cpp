@@ -90,12 +90,13 @@ TEST(ReadCommittedTest, is_a_violation_if_an_aborted_record_is_delivered) {
 TEST(ReadCommittedTest, a_loss_of_offsets_shows_no_aborted_record_as_one_of_states_may) {
     const auto status_after_loss_in = [](const char* partition) {
         TransactionScript script;
-        write_all(script);
+        script.state({"Empty", "Ongoing"});
         script.elect_uncleanly_in(partition);
+        write_all(script);
         script.read("consumer-1", {{0, 0}, {2, 1}, {4, 2}});
         return script.status(kIsolation);
     };
-    EXPECT_EQ(status_after_loss_in("__transaction_state-0"), "violated");
+    EXPECT_EQ(status_after_loss_in("__transaction_state-0"), "violated unclean-leader-election");
     EXPECT_EQ(status_after_loss_in("__consumer_offsets-0"), "violated*");
 }
 

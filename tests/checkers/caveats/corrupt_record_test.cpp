@@ -14,7 +14,14 @@ namespace assize::checkers {
 namespace {
 
 /// The time at which the leader reads its log with a damaged record.
-enum class Damage : std::uint8_t { kNever, kBeforeMarker, kAfterMarker };
+enum class Damage : std::uint8_t {
+    kNever,
+    kBeforeMarker,
+    kAfterMarker,
+    kOfFollower,
+    kNotRead,
+    kBeforeLaterElection
+};
 
 struct Circumstances {
     Damage damage;
@@ -32,8 +39,11 @@ public:
         create_log(1);
         lead(1, 0, 0);
     }
-    void read_damaged_log(std::int64_t log_end) {
+    void damage() {
         tell("broker-1", sim::BytesCorrupted{.host = kHost, .offset = 0, .mask = 1}, {});
+    }
+    void read_damaged_log(std::int64_t log_end) {
+        damage();
         load(1, log_end);
     }
     void leave_transaction() { set_transaction(std::nullopt); }
@@ -52,11 +62,15 @@ public:
         if (given.damage == Damage::kBeforeMarker) read_damaged_log(1);
         end(true);
         marker(1, true);
-        if (given.damage == Damage::kAfterMarker) read_damaged_log(2);
+        if (given.damage == Damage::kNotRead) damage();
+        if (given.damage >= Damage::kAfterMarker && given.damage != Damage::kNotRead)
+            read_damaged_log(2);
         write_transaction(1, false);
         write_transaction(2, true);
-        lead(1, 1, 6);
+        if (given.damage != Damage::kBeforeLaterElection)
+            lead(given.damage == Damage::kOfFollower ? 2 : 1, 1, 6);
         given.is_in_group ? process_last() : read_last();
+        if (given.damage == Damage::kBeforeLaterElection) lead(1, 1, 6);
         final_read(0, 6, {{0, 0}, {2, 1}, {4, 2}});
     }
 
@@ -101,21 +115,29 @@ private:
 /// Returns the status of both properties about skipped records.
 std::string status_of(const Circumstances& given) {
     HiddenTransaction script(given);
-    return script.status(Property::kNoSkip) + " " + script.status(Property::kAtLeastOnce);
+    return script.status(Property::kNoSkip) + ", " + script.status(Property::kAtLeastOnce);
 }
 
 TEST(DamagedMarker, may_hide_its_transaction) {
-    EXPECT_EQ(status_of({.damage = Damage::kAfterMarker}), "violated violated");
+    EXPECT_EQ(status_of({.damage = Damage::kAfterMarker}),
+              "violated corrupt-record, violated corrupt-record");
     EXPECT_EQ(status_of({.damage = Damage::kAfterMarker, .is_in_group = true}),
-              "violated violated");
+              "violated corrupt-record, violated corrupt-record");
 }
 
 TEST(DamagedMarker, an_undamaged_marker_may_not_hide_its_transaction) {
     for (const bool is_in_group : {false, true}) {
         EXPECT_EQ(status_of({.damage = Damage::kNever, .is_in_group = is_in_group}),
-                  "violated* violated*");
+                  "violated*, violated*");
         EXPECT_EQ(status_of({.damage = Damage::kBeforeMarker, .is_in_group = is_in_group}),
-                  "violated* violated*");
+                  "violated*, violated*");
+    }
+}
+
+TEST(DamagedMarker, hides_nothing_unless_the_leader_of_that_time_had_read_the_damaged_log) {
+    for (const Damage damage :
+         {Damage::kOfFollower, Damage::kNotRead, Damage::kBeforeLaterElection}) {
+        EXPECT_EQ(HiddenTransaction({.damage = damage}).status(Property::kNoSkip), "violated*");
     }
 }
 
@@ -153,7 +175,7 @@ std::string status_of_early_read(Damage damage, bool commit) {
 
 TEST(DamagedMarker, no_longer_holds_back_the_records_of_other_producers) {
     for (const bool commit : {true, false}) {
-        EXPECT_EQ(status_of_early_read(Damage::kAfterMarker, commit), "violated");
+        EXPECT_EQ(status_of_early_read(Damage::kAfterMarker, commit), "violated corrupt-record");
         EXPECT_EQ(status_of_early_read(Damage::kBeforeMarker, commit), "violated*");
         EXPECT_EQ(status_of_early_read(Damage::kNever, commit), "violated*");
     }

@@ -35,31 +35,25 @@ protected:
 
 TEST_F(ForgottenRecordsTest, APartitionIsConfirmedAndThenForgotten) {
     confirm(Latest::kHasIt);
-    EXPECT_FALSE(forgotten.find({.id = "payments"}));
+    EXPECT_TRUE(forgotten.all().empty());
     forget();
-    EXPECT_TRUE(forgotten.find({.id = "payments"}));
-    EXPECT_FALSE(forgotten.find({.id = "refunds"}));
+    ASSERT_EQ(forgotten.all().size(), 1u);
+    EXPECT_EQ(forgotten.all()[0].id, "payments");
+    EXPECT_EQ(forgotten.all()[0].written, kWritten);
+    EXPECT_EQ(forgotten.all()[0].kind, UncommittedRecord::Kind::kAddition);
 }
 
 TEST_F(ForgottenRecordsTest, AReplacedCoordinatorConfirmsWhatItsSuccessorLacks) {
     forget();
     confirm(Latest::kLacksIt);
-    EXPECT_TRUE(forgotten.find({.id = "payments"}));
+    EXPECT_EQ(forgotten.all().size(), 1u);
 }
 
 TEST_F(ForgottenRecordsTest, APartitionThatIsAddedAgainExemptsNothing) {
     forget();
     confirm(Latest::kHasIt);
     confirm(Latest::kLacksIt);  // A late answer, after the transaction has ended.
-    EXPECT_FALSE(forgotten.find({.id = "payments"}));
-}
-
-TEST_F(ForgottenRecordsTest, ARecordExplainsNothingBeforeItWasWrittenAndNoOtherBug) {
-    confirm(Latest::kHasIt);
-    forget();
-    EXPECT_TRUE(forgotten.find({.written_before = sim::EventId(2)}));
-    EXPECT_FALSE(forgotten.find({.written_before = kWritten}));
-    EXPECT_FALSE(forgotten.find({.kind = UncommittedRecord::Kind::kDecision}));
+    EXPECT_TRUE(forgotten.all().empty());
 }
 
 }  // namespace

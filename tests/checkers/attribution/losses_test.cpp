@@ -1,0 +1,87 @@
+// The records and clients that a loss with a known cause touches.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/checkers/properties/told_trial.h"
+
+namespace assize::checkers {
+namespace {
+
+class UncleanElections : public testing::Test {
+protected:
+    static RunConfig setup(bool unclean) {
+        RunConfig setup = ToldTrial::usual();
+        setup.topics[0].unclean_leader_election = unclean;
+        return setup;
+    }
+    /// Broker 2 leads in epoch 1 though it lacks record 1.
+    static void elect_uncleanly(ToldTrial& trial) {
+        trial.begin();
+        trial.write(0);
+        trial.decide({.isr = {1}});
+        trial.lead(1, 1, {1});
+        trial.write(1, 1, 1, {1});
+        trial.decide({.leader = 2, .leader_epoch = 2, .isr = {2}, .unclean = true});
+        trial.lead(2, 2, {2});
+    }
+};
+
+TEST_F(UncleanElections, an_unclean_election_explains_what_the_new_leader_lacks) {
+    ToldTrial trial(setup(true));
+    elect_uncleanly(trial);
+    EXPECT_EQ(trial.caveats_of_loss(1), "unclean-leader-election");
+    EXPECT_EQ(trial.caveats_of_loss(1, 1), "unclean-leader-election");
+    EXPECT_EQ(trial.caveats_of_loss(0), "") << "what it has";
+    EXPECT_EQ(trial.caveats_of_loss(1, 2), "") << "what it wrote itself";
+    EXPECT_EQ(trial.caveats_of_loss(1, 1, "orders-1"), "") << "of another partition";
+}
+
+TEST_F(UncleanElections, an_election_explains_no_loss_if_unclean_elections_are_disabled) {
+    ToldTrial trial(setup(false));
+    elect_uncleanly(trial);
+    EXPECT_EQ(trial.caveats_of_loss(1), "");
+    EXPECT_EQ(trial.status(Property::kLeaderCompleteness), "violated*");
+}
+
+TEST_F(UncleanElections, unclean_elections_may_be_switched_on_later) {
+    ToldTrial trial(setup(false));
+    trial.tell("broker-3", model::ConfigChanged{.controller = 3,
+                                                .epoch = 1,
+                                                .offset = 100,
+                                                .resource_type = "topic",
+                                                .resource = "orders",
+                                                .key = "unclean.leader.election.enable",
+                                                .value = "true"});
+    elect_uncleanly(trial);
+    EXPECT_EQ(trial.caveats_of_loss(1), "unclean-leader-election");
+}
+
+TEST_F(UncleanElections, unclean_elections_of_another_topic_do_not_count) {
+    ToldTrial trial(setup(false));
+    trial.tell("broker-3", model::ConfigChanged{.controller = 3,
+                                                .epoch = 1,
+                                                .offset = 100,
+                                                .resource_type = "topic",
+                                                .resource = "payments",
+                                                .key = "unclean.leader.election.enable",
+                                                .value = "true"});
+    elect_uncleanly(trial);
+    EXPECT_EQ(trial.caveats_of_loss(1), "");
+}
+
+TEST(Losses, an_allowed_loss_of_records_does_not_let_a_reader_step_back) {
+    ToldTrial trial;
+    trial.begin();
+    trial.assign("consumer-1", 0);
+    trial.write(0);
+    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    for (const std::int32_t broker : {1, 2, 3}) trial.lose_from(broker, 0);
+    trial.elect(2, 1);
+    ASSERT_EQ(trial.caveats_of_loss(0), "all-replicas-lose-data");
+    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    EXPECT_EQ(trial.status(Property::kOrderPartition), "violated*");
+}
+
+}  // namespace
+}  // namespace assize::checkers

@@ -1,0 +1,48 @@
+// Bits that flip on the network.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/checkers/properties/told_trial.h"
+
+namespace assize::checkers {
+namespace {
+
+TEST(DamagedMessage, between_brokers_can_break_all_but_the_records_themselves) {
+    ToldTrial trial;
+    trial.begin();
+    trial.damage_message("broker-1", "broker-2");
+    EXPECT_EQ(trial.caveats_of_loss(0), "damaged-node-message");
+    EXPECT_EQ(trial.caveats(Anomaly::kLocalInvariant, {.partition = "orders-0"}), "");
+    EXPECT_EQ(trial.caveats(Anomaly::kUnexpectedRead, {.partition = "orders-0"}), "");
+    trial.write(0, 1, 0, {1});
+    EXPECT_EQ(trial.status(Property::kHighWatermark), "violated damaged-node-message");
+    EXPECT_EQ(trial.about(Property::kHighWatermark).reason,
+              "bits flipped in a Fetch response from broker-1 to broker-2");
+}
+
+TEST(DamagedMessage, to_a_client_breaks_only_what_that_client_sees_from_then_on) {
+    ToldTrial trial;
+    const sim::EventId before = trial.decide({});
+    trial.damage_message("broker-1", "consumer-1");
+    EXPECT_EQ(trial.caveats(Anomaly::kPollSkip, {.client = "consumer-1"}),
+              "damaged-client-message");
+    EXPECT_EQ(trial.caveats(Anomaly::kPollSkip, {.client = "consumer-1"}, before), "");
+    EXPECT_EQ(trial.caveats(Anomaly::kPollSkip, {.client = "consumer-2"}), "");
+    EXPECT_EQ(trial.caveats(Anomaly::kDuplicateWrite, {.client = "producer-1"}), "");
+    EXPECT_EQ(trial.caveats(Anomaly::kReplicaInvariant, {.partition = "orders-0"}), "");
+    EXPECT_FALSE(trial.finish().has_unscoped_caveat);
+}
+
+TEST(DamagedMessage, explains_nothing_that_broke_before) {
+    ToldTrial trial;
+    trial.begin();
+    trial.write(0);
+    trial.truncate(2, 0);
+    trial.elect(2, 1, {2, 3});
+    trial.damage_message("broker-1", "broker-2");
+    EXPECT_EQ(trial.status(Property::kLeaderCompleteness), "violated*");
+}
+
+}  // namespace
+}  // namespace assize::checkers

@@ -26,14 +26,9 @@ assize_test(
   checkers_properties_test
   LABEL checkers
   SOURCES
-  attribution/losses_test.cpp
-  attribution/trackers_test.cpp
-  caveats/damaged_messages_test.cpp
   explain/impact/outages_test.cpp
   explain/causes/causes_test.cpp
   contract/contract_test.cpp
-  caveats/stuck_clients_test.cpp
-  caveats/stuck_cluster_test.cpp
   check_test.cpp
   invariants/replication/compacted_epoch_test.cpp
   invariants/replication/loss_oracle_test.cpp
@@ -79,6 +74,7 @@ assize_test(
   explain/impact/impact_collector_test.cpp
   properties/group/delivery_test.cpp
   properties/group/group_script.cpp
+  properties/group/orderly_handover_test.cpp
   properties/group/properties_test.cpp
   state/clients/commits_test.cpp
   state/ledger_test.cpp
@@ -104,8 +100,6 @@ assize_test(
   LABEL checkers
   SOURCES
   state/script.cpp
-  caveats/corrupt_record_test.cpp
-  caveats/reused_sequences_test.cpp
   properties/transaction/atomicity_test.cpp
   properties/transaction/pipeline_script.cpp
   properties/transaction/pipeline_test.cpp
@@ -113,6 +107,32 @@ assize_test(
   properties/transaction/transaction_script.cpp
   DEPENDS
   assize_legal_run
+  GTest::gmock)
+
+# The known causes of violations, and the verdict that follows from them.
+assize_test(
+  checkers_caveats_test
+  LABEL checkers
+  SOURCES
+  attribution/losses_test.cpp
+  attribution/occurrence_test.cpp
+  attribution/trackers_test.cpp
+  caveats/corrupt_record_test.cpp
+  caveats/damaged_messages_test.cpp
+  caveats/groups_test.cpp
+  caveats/producers_test.cpp
+  caveats/reused_sequences_test.cpp
+  caveats/stuck_clients_test.cpp
+  caveats/stuck_cluster_test.cpp
+  caveats/transactions_test.cpp
+  decision_test.cpp
+  properties/group/group_script.cpp
+  properties/told_trial.cpp
+  properties/transaction/pipeline_script.cpp
+  properties/transaction/transaction_script.cpp
+  state/script.cpp
+  DEPENDS
+  assize::checkers
   GTest::gmock)
 
 add_subdirectory(history)

@@ -172,6 +172,36 @@ TEST_F(RecoveryAfterFaults, a_replica_in_a_failed_directory_does_not_count_for_t
     EXPECT_EQ(caveats_of_group(), "failed-log-directory too-few-replicas");
 }
 
+TEST_F(RecoveryAfterFaults, writes_are_refused_only_if_fewer_replicas_run_than_the_minimum) {
+    trial.crash("broker-3");
+    trial.decide({.isr = {1}});
+    EXPECT_EQ(caveats_of_group(), "") << "broker 2 can join";
+    trial.crash("broker-2");
+    EXPECT_EQ(caveats_of_group(), "too-few-replicas");
+}
+
+TEST_F(RecoveryAfterFaults, a_reassignment_is_endless_only_if_it_removes_a_replica_that_it_adds) {
+    trial.decide({.adding = {3}, .removing = {2}});
+    EXPECT_EQ(caveats_of_partition(), "");
+    trial.decide({.isr = {1, 3}, .adding = {3}, .removing = {3}});
+    EXPECT_EQ(caveats_of_partition(), "") << "a running replica is not in sync";
+    trial.decide({.adding = {3}, .removing = {3}});
+    EXPECT_EQ(caveats_of_partition(), "endless-reassignment");
+}
+
+TEST_F(RecoveryAfterFaults, followers_fall_short_only_of_a_log_that_ends_in_a_compacted_gap) {
+    trial.decide({.isr = {1}});
+    for (const std::int64_t n : {1, 2, 3}) trial.write(n, 1, 0, {1});
+    trial.compact(1, 4);
+    trial.copy(2, 3, 0);
+    trial.truncate(2, 2);
+    trial.truncate(1, 1);
+    trial.elect(2, 1, {2});
+    EXPECT_EQ(caveats_of_partition(), "truncation-into-compacted-gap");
+    trial.append(2, 2, 1);
+    EXPECT_EQ(caveats_of_partition(), "");
+}
+
 class CoordinatorAfterFaults : public RecoveryAfterFaults {
 protected:
     CoordinatorAfterFaults() : RecoveryAfterFaults("__consumer_offsets-0") {}

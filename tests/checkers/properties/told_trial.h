@@ -60,6 +60,8 @@ public:
         bool unclean = false;
         Brokers last_known_elr = {};
         Brokers replicas = {1, 2, 3};
+        Brokers adding = {};
+        Brokers removing = {};
     };
     /// A controller decides it, and a broker applies it.
     sim::EventId decide(State state, const char* partition = nullptr);

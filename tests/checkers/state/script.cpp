@@ -85,7 +85,7 @@ sim::EventId Script::send(std::int64_t number, const Sending& sending) {
                             .partition = std::nullopt,
                             .key = sending.key,
                             .value = value,
-                            .acks = -1};
+                            .acks = sending.acks};
     if (sending.partition_asked) fact.partition = std::atoi(partition_.c_str() + dash + 1);
     if (transaction_) fact.transaction = transaction_->number;
     keys_[{producer_, number}] = sending.key;
@@ -450,13 +450,6 @@ ledger::SendFate Script::fate(std::int64_t number) const {
 }
 
 // --- The trace.
-
-template <class F>
-sim::EventId Script::tell_log(std::int32_t broker, const F& fact) {
-    const sim::NameId name = trace_.intern(partition_);
-    return tell("broker-" + std::to_string(broker), fact,
-                {{"records", name, 0, 1}, {"leader_epoch", name, 0, 1}});
-}
 
 std::vector<sim::Subject> Script::sends_in(std::uint64_t batch) {
     std::vector<sim::Subject> subjects;

@@ -54,6 +54,7 @@ public:
     struct Sending {
         std::optional<std::string> key = std::nullopt;
         bool partition_asked = true;
+        std::int8_t acks = -1;
     };
     sim::EventId send(std::int64_t number);
     sim::EventId send(std::int64_t number, const Sending& sending);
@@ -157,6 +158,14 @@ public:
                             .message = message});
     }
 
+    /// A fact of a broker about its log of the partition.
+    template <class F>
+    sim::EventId tell_log(std::int32_t broker, const F& fact) {
+        const sim::NameId name = trace_.intern(partition_);
+        return tell("broker-" + std::to_string(broker), fact,
+                    {{"records", name, 0, 1}, {"leader_epoch", name, 0, 1}});
+    }
+
 protected:
     /// The transaction that sends and batches are in from now on.
     struct InTransaction {
@@ -182,8 +191,6 @@ private:
         std::optional<std::int64_t> sequence = std::nullopt;
     };
 
-    template <class F>
-    sim::EventId tell_log(std::int32_t broker, const F& fact);
     Batch& batch_at(std::uint64_t batch) { return batches_[{producer_, life_[producer_], batch}]; }
     std::vector<sim::Subject> sends_in(std::uint64_t batch);
     std::uint32_t crc_of(std::uint64_t batch);

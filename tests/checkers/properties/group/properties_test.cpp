@@ -361,6 +361,27 @@ TEST_F(GroupPropertiesTest, a_stable_answer_must_not_be_older_either) {
     EXPECT_EQ(status(Property::kOffsetsSurvive), "violated*");
 }
 
+class CommitOfNewCoordinator : public GroupPropertiesTest {
+protected:
+    /// Broker 2 commits an offset in epoch 1, and broker 1 does not return it.
+    std::string survival_after_answer_in(std::int32_t epoch) {
+        take("consumer-1", 0);
+        const std::int64_t number = begin_commit("consumer-1", 5);
+        write_offset(5, 1, 1, "broker-2");
+        end_commit("consumer-1", number, 5, CommitOutcome::kOk);
+        fetch_offset(std::nullopt, {.epoch = epoch, .require_stable = true});
+        return status(Property::kOffsetsSurvive);
+    }
+};
+
+TEST_F(CommitOfNewCoordinator, is_unknown_to_a_replaced_one) {
+    EXPECT_EQ(survival_after_answer_in(0), "violated replaced-coordinator-answers");
+}
+
+TEST_F(CommitOfNewCoordinator, must_be_known_to_the_next_one) {
+    EXPECT_EQ(survival_after_answer_in(2), "violated*");
+}
+
 // --- liveness.group-stabilises, liveness.consumers-catch-up
 
 TEST_F(GroupPropertiesTest, a_group_that_is_stable_and_complete_after_the_faults_has_recovered) {

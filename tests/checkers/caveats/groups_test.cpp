@@ -1,0 +1,111 @@
+// Causes of repeated and skipped records: for each a history that has it, and one that just misses
+// it. The tests of properties/group have more.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/checkers/properties/group/group_script.h"
+
+namespace assize::checkers {
+namespace {
+
+using model::PositionReason;
+
+/// consumer-1 commits the offset 3 in that generation and processes the records below, although
+/// consumer-2 has taken them over.
+std::string repeats_after_commit_in(std::int32_t generation) {
+    GroupScript script(CommitTime::kBeforeProcessing);
+    script.write(3);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.poll("consumer-1", 0, 3);
+    script.take("consumer-2", 0, PositionReason::kReset);
+    script.commit("consumer-2", 3);
+    script.work("consumer-2", 0, 3);
+    const std::int64_t number = script.begin_commit("consumer-1", 3);
+    script.write_offset(3, generation);
+    script.end_commit("consumer-1", number, 3, model::CommitOutcome::kOk);
+    script.process("consumer-1", 0, 3);
+    script.end(3);
+    return script.status(Property::kAtMostOnce);
+}
+
+TEST(GroupCaveats, a_former_member_can_commit_only_from_outside_of_the_group) {
+    EXPECT_EQ(repeats_after_commit_in(-1), "violated* commit-after-leaving");
+    EXPECT_EQ(repeats_after_commit_in(1), "violated*");
+}
+
+/// consumer-1 commits and processes three records. consumer-2 begins behind them, and its position
+/// is reset to 0 after `between`.
+std::string repeats_after_reset(bool commits_leader_epoch,
+                                const std::function<void(GroupScript&)>& between) {
+    RunConfig setup = GroupScript::members(CommitTime::kBeforeProcessing);
+    for (ConsumerSetup& each : setup.consumers)
+        each.membership->commits_leader_epoch = commits_leader_epoch;
+    GroupScript script(setup);
+    script.create_partition(0);
+    script.apply_metadata();
+    script.lead(1, 0, 0);
+    script.write(3);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.commit("consumer-1", 3);
+    script.work("consumer-1", 0, 3);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 3);
+    between(script);
+    script.move_to("consumer-2", 0);
+    script.work("consumer-2", 0, 3);
+    return script.status(Property::kAtMostOnce);
+}
+
+TEST(GroupCaveats, only_an_offset_without_its_epoch_is_out_of_range_at_a_replaced_leader) {
+    const auto refusal_by = [](const char* broker) {
+        return [broker](GroupScript& script) {
+            for (std::int64_t n = 0; n < 3; ++n)
+                script.copy(2, static_cast<std::uint64_t>(n + 1), n);
+            script.lead(2, 1, 3);
+            script.tell(broker,
+                        model::MessageSent{.api = "Fetch",
+                                           .side = model::MessageSide::kResponse,
+                                           .peer = sim::HostId(0),
+                                           .correlation_id = 1,
+                                           .bytes = 50,
+                                           .error = "OFFSET_OUT_OF_RANGE"},
+                        {});
+        };
+    };
+    EXPECT_EQ(repeats_after_reset(false, refusal_by("broker-1")),
+              "undecided* commit-without-leader-epoch");
+    EXPECT_EQ(repeats_after_reset(false, refusal_by("broker-2")), "violated*");
+    EXPECT_EQ(repeats_after_reset(true, refusal_by("broker-1")), "violated*");
+}
+
+TEST(GroupCaveats, a_lower_log_start_explains_only_records_that_a_leader_had_deleted) {
+    const auto deletion_below = [](std::int64_t offset) {
+        return [offset](GroupScript& script) { script.delete_below(offset); };
+    };
+    EXPECT_EQ(repeats_after_reset(true, deletion_below(3)), "undecided* log-start-moves-back");
+    EXPECT_EQ(repeats_after_reset(true, deletion_below(2)), "violated*");
+}
+
+/// consumer-1 processes two records and dies. The position of consumer-2 is reset to 5.
+std::string skips_after_reset(bool from_earliest, bool has_committed) {
+    GroupScript script(GroupScript::members(CommitTime::kAfterProcessing, true, from_earliest));
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    if (has_committed) script.commit("consumer-1", 2);
+    script.die("consumer-1");
+    script.take("consumer-2", 5, PositionReason::kReset);
+    script.work("consumer-2", 5, 6);
+    script.end(6);
+    return script.status(Property::kAtLeastOnce);
+}
+
+TEST(GroupCaveats, only_a_group_without_an_offset_may_begin_with_the_latest_record) {
+    EXPECT_EQ(skips_after_reset(false, false), "violated reset-to-latest");
+    EXPECT_EQ(skips_after_reset(false, true), "violated*");
+    EXPECT_EQ(skips_after_reset(true, false), "violated*");
+}
+
+}  // namespace
+}  // namespace assize::checkers

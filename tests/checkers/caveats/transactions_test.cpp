@@ -1,0 +1,185 @@
+// Causes of broken transactions and pipelines: for each a history that has it, and one that just
+// misses it.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/transaction/pipeline_script.h"
+
+namespace assize::checkers {
+namespace {
+
+RunConfig with_transaction_version(std::int32_t version) {
+    RunConfig setup = TransactionScript::transactional();
+    setup.transaction_version = version;
+    return setup;
+}
+
+/// The time at which a second EndTxn of the first transaction arrives.
+enum class Arrival : std::uint8_t { kNever, kBeforeNext, kDuringNext, kAfterDecision };
+
+/// The second transaction is committed after its first record, and aborted after its second.
+std::string atomicity_after_end_request(Arrival arrival, std::int64_t second_epoch = 1) {
+    TransactionScript script(with_transaction_version(1));
+    const auto arrive_if = [&](Arrival now) {
+        if (now == arrival) script.receive_end_request(1);
+    };
+    script.begin(1);
+    script.put(0, 0);
+    script.send_end_request(1);
+    script.end(true);
+    script.marker(1, true);
+    script.begin(2, second_epoch);
+    arrive_if(Arrival::kBeforeNext);
+    script.state({"CompleteCommit", "Ongoing"});
+    script.put(1, 2);
+    arrive_if(Arrival::kDuringNext);
+    script.state(
+        {.from = "Ongoing", .to = "PrepareCommit", .reason = model::kEndedByProducerReason});
+    arrive_if(Arrival::kAfterDecision);
+    script.marker(3, true);
+    script.put(2, 4);
+    script.end(false);
+    script.marker(5, false);
+    return script.status(Property::kAtomicity);
+}
+
+TEST(TransactionCaveats, only_a_late_end_txn_that_decided_it_explains_a_torn_transaction) {
+    EXPECT_EQ(atomicity_after_end_request(Arrival::kDuringNext), "violated* late-end-txn");
+    for (const Arrival arrival : {Arrival::kNever, Arrival::kBeforeNext, Arrival::kAfterDecision}) {
+        EXPECT_EQ(atomicity_after_end_request(arrival), "violated*");
+    }
+    EXPECT_EQ(atomicity_after_end_request(Arrival::kDuringNext, 2), "violated*")
+        << "the coordinator has to refuse an old epoch";
+}
+
+/// The record of an aborted transaction is committed with the next one.
+std::string atomicity_after_write(std::int32_t version, bool is_late) {
+    TransactionScript script(with_transaction_version(version));
+    script.begin(1);
+    script.send(0);
+    script.batch(1, {0});
+    if (!is_late) script.write(1, 0);
+    script.end(false);
+    script.begin(2, 1);
+    if (is_late) script.write(1, 0);
+    script.end(true);
+    script.marker(1, true);
+    return script.status(Property::kAtomicity);
+}
+
+TEST(TransactionCaveats, only_a_write_after_the_abort_joins_the_next_transaction_in_version_1) {
+    EXPECT_EQ(atomicity_after_write(1, true), "violated* late-write-joins-next-transaction");
+    EXPECT_EQ(atomicity_after_write(1, false), "violated*");
+    EXPECT_EQ(atomicity_after_write(2, true), "violated*");
+}
+
+/// A transaction is open from offset 2 on. consumer-1 gets a record of another one behind it.
+std::string isolation_after_deletion_below(std::int64_t offset) {
+    RunConfig setup = TransactionScript::transactional();
+    setup.producers.push_back({.name = "producer-2", .enable_idempotence = true});
+    TransactionScript script(setup);
+    script.begin(1);
+    script.put(0, 0);
+    script.marker(1, true);
+    script.begin(2);
+    script.put(1, 2);
+    script.producer("producer-2").begin(1);
+    script.put(0, 3);
+    script.end(true);
+    script.marker(4, true);
+    script.delete_below(offset, model::LogStartReason::kDeleteRecords);
+    script.assign("consumer-1", 3);
+    script.read("consumer-1", {{3, 0}});
+    return script.status(Property::kReadCommitted);
+}
+
+TEST(TransactionCaveats, a_replica_misses_an_open_transaction_only_if_its_start_is_deleted) {
+    EXPECT_EQ(isolation_after_deletion_below(3), "violated* open-transaction-start-deleted");
+    EXPECT_EQ(isolation_after_deletion_below(2), "violated*");
+}
+
+/// The first result is deleted. sums-2 takes over, and has a wrong fold.
+std::string exactly_once_after_deletion(bool is_before_restore) {
+    PipelineScript script;
+    const auto delete_result = [&] {
+        script.partition("totals-0").delete_below(1, model::LogStartReason::kDeleteRecords);
+    };
+    script.write_inputs(2);
+    script.take("sums-1", 0);
+    script.work("sums-1", 0, 1);
+    script.send_offset(1);
+    script.decide(true);
+    script.lose("sums-1");
+    if (is_before_restore) delete_result();
+    script.take("sums-2", 1);
+    script.break_fold();
+    script.work("sums-2", 1, 2);
+    script.send_offset(2);
+    script.decide(true);
+    if (!is_before_restore) delete_result();
+    EXPECT_EQ(script.end(2).wrong_folds, 1);
+    return script.status(Property::kExactlyOnce);
+}
+
+TEST(TransactionCaveats, a_worker_lacks_only_the_results_that_were_deleted_before_it_began) {
+    EXPECT_EQ(exactly_once_after_deletion(true), "violated pipeline-records-deleted");
+    EXPECT_EQ(exactly_once_after_deletion(false), "violated*");
+}
+
+TEST(TransactionCaveats, a_coordinator_forgets_only_an_uncommitted_record_that_was_acted_on) {
+    for (const std::string_view error : {"", "NOT_COORDINATOR"}) {
+        constexpr const char* kStates = "__transaction_state-0";
+        ToldTrial trial;
+        const sim::EventId before = trial.decide({}, kStates);
+        trial.open_transaction();
+        trial.tell("broker-2", model::TransactionCoordinatorLoaded{kStates, 1, 1, 1});
+        trial.tell("broker-2", model::TransactionVerified{"pay", 7, 0, "orders-0", error});
+        trial.tell("broker-3", model::TransactionCoordinatorLoaded{kStates, 2, 0, 0});
+        constexpr Anomaly kOpen = Anomaly::kOpenTransaction;
+        EXPECT_EQ(trial.caveats(kOpen, {.transactional_id = "pay"}),
+                  error.empty() ? "coordinator-loads-uncommitted-state" : "");
+        EXPECT_EQ(trial.caveats(kOpen, {.transactional_id = "pay"}, before), "");
+        EXPECT_EQ(trial.caveats(kOpen, {.transactional_id = "refunds"}), "");
+    }
+}
+
+/// Broker 1 has a record, its marker and a later record, and compacts the first two. Broker 2 had
+/// copied the first record, and copies the last one.
+std::string caveats_after_compacted_marker(bool has_copied_marker) {
+    ToldTrial trial;
+    const auto append = [&](std::int32_t broker, std::int64_t offset) {
+        model::BatchAppended batch{};
+        batch.broker = broker;
+        batch.topic_id = ToldTrial::kTopicId;
+        batch.base = offset;
+        batch.end = offset + 1;
+        batch.origin = broker == 1 ? model::AppendedBy::kClient : model::AppendedBy::kReplication;
+        batch.producer_id = 7;
+        batch.producer_epoch = 0;
+        batch.transactional = true;
+        batch.control = offset == 1;
+        const std::string name = "broker-" + std::to_string(broker);
+        trial.tell(name, batch);
+        if (batch.control)
+            trial.tell(
+                name, model::TxnMarkerAppended{broker, ToldTrial::kTopicId, offset, 7, 0, 0, true});
+    };
+    trial.begin();
+    for (const std::int64_t offset : {0, 1, 2}) append(1, offset);
+    append(2, 0);
+    if (has_copied_marker) append(2, 1);
+    trial.compact(1, 2);
+    append(2, 2);
+    EXPECT_EQ(trial.caveats(Anomaly::kTransactionInvariant, {.partition = "orders-1"}), "");
+    return trial.caveats(Anomaly::kTransactionInvariant, {.partition = "orders-0"});
+}
+
+TEST(TransactionCaveats, a_replica_differs_only_if_a_marker_was_compacted_before_its_copy) {
+    EXPECT_EQ(caveats_after_compacted_marker(false), "marker-compacted-before-copy");
+    EXPECT_EQ(caveats_after_compacted_marker(true), "");
+}
+
+}  // namespace
+}  // namespace assize::checkers

@@ -29,11 +29,24 @@ bool keeps_epoch(const Observation& seen, const ledger::Send& failed, std::uint3
            one.end_began != ledger::kNoEvent && one.end_began < failed.ended;
 }
 
+/// Returns true if an earlier send of the same transaction and partition failed, but was written.
+bool follows_written_failure(const ledger::Ledger& ledger, ledger::SendRef later) {
+    const ledger::Send& send = ledger.sends().at(later);
+    for (ledger::SendRef ref{later.producer, 0}; ref < later; ++ref.number) {
+        const ledger::Send& each = ledger.sends().at(ref);
+        if (each.transaction == send.transaction && each.partition == send.partition &&
+            each.error != ledger::kNoNumber && !ledger.record_index().locations_of(ref).empty())
+            return true;
+    }
+    return false;
+}
+
 void observe_failed_batch_sequence_reused(Observation& seen) {
     const ledger::Sends& sends = seen.ledger().sends();
     for (const FalseAcknowledgement& each : false_acknowledgements(seen)) {
         const ledger::Send& send = sends.at(each.send);
         if (send.transaction == ledger::kNoNumber || each.is_of_other_producer) continue;
+        if (!each.original.known() && !follows_written_failure(seen.ledger(), each.send)) continue;
         for (ledger::SendRef ref{each.send.producer, 0}; ref < each.send; ++ref.number) {
             const ledger::Send& failed = sends.at(ref);
             if (failed.partition != send.partition || failed.error == ledger::kNoNumber ||

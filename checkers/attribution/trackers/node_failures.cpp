@@ -12,6 +12,7 @@ void NodeFailures::on_event(const Events& event) {
         return nodes_[std::string(trace_.name(event.emitter->process))];
     };
     if (const auto* directory = event.as<model::LogDirectoryFailed>()) {
+        if (!node().failed_directory) node().has_failed_again = node().ever_had_failed_directory;
         node().failed_directory = directory->path;
         node().ever_had_failed_directory = true;
     } else if (const auto* failed = event.as<model::NodeFailed>()) {
@@ -31,7 +32,8 @@ void NodeFailures::on_event(const Events& event) {
         refusals_[std::string(trace_.name(*partition))] = stopped->leader_epoch.value();
     } else if (event.name() == "process_started") {
         node() = {.had_log_twice = node().has_log_twice,
-                  .last_failed_directory = node().failed_directory,
+                  .last_failed_directory =
+                      node().has_failed_again ? node().failed_directory : std::nullopt,
                   .ever_had_failed_directory = node().ever_had_failed_directory};
     }
 }

@@ -21,12 +21,13 @@ public:
     /// The state of a node since its last start.
     struct Node {
         std::optional<std::string> failed_directory = {};
+        bool has_failed_again = false;  // A directory had failed in an earlier incarnation, too.
         bool has_metadata_failed = false;
         bool has_log_twice = false;  // In two log directories.
         std::optional<model::BrokerRegistered> registered = {};
         /// The failures of the incarnations before, until the node is unfenced.
         bool had_log_twice = false;
-        std::optional<std::string> last_failed_directory = {};
+        std::optional<std::string> last_failed_directory = {};  // Only if it has failed again.
         bool ever_had_failed_directory = false;
     };
 

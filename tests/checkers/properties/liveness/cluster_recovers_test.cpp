@@ -165,6 +165,16 @@ TEST_F(ClusterRecoversTest, is_not_promised_if_a_broker_runs_without_a_failed_di
     EXPECT_EQ(verdict().reason, "broker-1 goes on without its log directory /a, which failed");
 }
 
+TEST_F(ClusterRecoversTest, is_not_promised_if_a_directory_fails_again_after_a_restart) {
+    for (int restarts = 0; restarts < 2; ++restarts) {
+        trial.tell("broker-1", model::LogDirectoryFailed{1, "/a", "sync", "EIO"});
+        trial.crash("broker-1");
+        trial.start("broker-1");
+    }
+    trial.healed(false, "broker-1 is starting");
+    EXPECT_EQ(in_short(verdict()), "violated failed-log-directory");
+}
+
 TEST_F(ClusterRecoversTest, is_undecided_if_the_run_ended_too_early) {
     EXPECT_EQ(verdict().status, Status::kUndecided);
     EXPECT_EQ(verdict().promise, Promise::kPromised);

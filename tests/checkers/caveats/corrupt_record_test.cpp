@@ -46,6 +46,13 @@ public:
         damage();
         load(1, log_end);
     }
+    void damage_follower() {
+        tell("broker-2", sim::ProcessStarted{sim::HostId(2)}, {});
+        create_log(2);
+        copy(2, 1, 0);
+        tell("broker-2", sim::BytesCorrupted{.host = sim::HostId(2), .offset = 0, .mask = 1}, {});
+        load(2, 1);
+    }
     void leave_transaction() { set_transaction(std::nullopt); }
 
 private:
@@ -63,12 +70,12 @@ public:
         end(true);
         marker(1, true);
         if (given.damage == Damage::kNotRead) damage();
-        if (given.damage >= Damage::kAfterMarker && given.damage != Damage::kNotRead)
+        if (given.damage == Damage::kOfFollower) damage_follower();
+        if (given.damage == Damage::kAfterMarker || given.damage == Damage::kBeforeLaterElection)
             read_damaged_log(2);
         write_transaction(1, false);
         write_transaction(2, true);
-        if (given.damage != Damage::kBeforeLaterElection)
-            lead(given.damage == Damage::kOfFollower ? 2 : 1, 1, 6);
+        if (given.damage != Damage::kBeforeLaterElection) lead(1, 1, 6);
         given.is_in_group ? process_last() : read_last();
         if (given.damage == Damage::kBeforeLaterElection) lead(1, 1, 6);
         final_read(0, 6, {{0, 0}, {2, 1}, {4, 2}});

@@ -147,7 +147,7 @@ TEST(TransactionCaveats, a_coordinator_forgets_only_an_uncommitted_record_that_w
 
 /// Broker 1 has a record, its marker and a later record, and compacts the first two. Broker 2 had
 /// copied the first record, and copies the last one.
-std::string caveats_after_compacted_marker(bool has_copied_marker) {
+std::string caveats_after_compacted_marker(bool has_copied_marker, sim::Duration age) {
     ToldTrial trial;
     const auto append = [&](std::int32_t broker, std::int64_t offset) {
         model::BatchAppended batch{};
@@ -170,6 +170,7 @@ std::string caveats_after_compacted_marker(bool has_copied_marker) {
     for (const std::int64_t offset : {0, 1, 2}) append(1, offset);
     append(2, 0);
     if (has_copied_marker) append(2, 1);
+    trial.wait(age);
     trial.compact(1, 2);
     append(2, 2);
     EXPECT_EQ(trial.caveats(Anomaly::kTransactionInvariant, {.partition = "orders-1"}), "");
@@ -177,8 +178,10 @@ std::string caveats_after_compacted_marker(bool has_copied_marker) {
 }
 
 TEST(TransactionCaveats, a_replica_differs_only_if_a_marker_was_compacted_before_its_copy) {
-    EXPECT_EQ(caveats_after_compacted_marker(false), "marker-compacted-before-copy");
-    EXPECT_EQ(caveats_after_compacted_marker(true), "");
+    const sim::Duration retention = TopicSetup().delete_retention;
+    EXPECT_EQ(caveats_after_compacted_marker(false, retention), "marker-compacted-before-copy");
+    EXPECT_EQ(caveats_after_compacted_marker(true, retention), "");
+    EXPECT_EQ(caveats_after_compacted_marker(false, retention - sim::Duration::seconds(1)), "");
 }
 
 }  // namespace

@@ -185,15 +185,15 @@ sim::EventId Script::create_partition(std::int32_t partition) {
                 {{"leader_epoch", trace_.intern(fmt::format("{}-{}", topic, partition)), 0, 1}});
 }
 
-void Script::apply_metadata() {
+void Script::apply_metadata(std::int64_t offset) {
     tell("broker-3",
          model::MetadataApplied{.node = 3,
-                                .from = 0,
-                                .end = 1,
+                                .from = offset,
+                                .end = offset + 1,
                                 .epoch = 0,
                                 .snapshot = false,
                                 .epochs = {0},
-                                .epoch_begins = {0},
+                                .epoch_begins = {offset},
                                 .digest = 7},
          {});
 }
@@ -366,12 +366,29 @@ void Script::whole(std::int64_t number, std::int64_t offset, const Sending& send
 void Script::elect_uncleanly_in(std::string partition) {
     const std::string own_partition = std::exchange(partition_, std::move(partition));
     const std::string own_id = std::exchange(topic_id_, partition_);
-    create_partition(partition_.back() - '0');
+    decide_alone(1, 0);
     lead(1, 0, 0);
     control(1, 0);
+    decide_alone(2, 1);
     lead(2, 1, 0);
     partition_ = own_partition;
     topic_id_ = own_id;
+}
+
+/// The controller makes a broker the leader and the only member of the ISR.
+void Script::decide_alone(std::int32_t broker, std::int32_t epoch) {
+    model::PartitionChanged fact{};
+    fact.offset = fact.leader_epoch = fact.partition_epoch = epoch;
+    fact.topic = topic_of(partition_);
+    fact.topic_id = topic_id_;
+    fact.partition = partition_.back() - '0';
+    fact.leader = broker;
+    fact.leader_elected = true;
+    fact.replicas = {1, 2};
+    fact.isr = {broker};
+    fact.min_isr = 1;
+    tell_log(3, fact);
+    apply_metadata(epoch);
 }
 
 // --- Readers.

@@ -78,8 +78,8 @@ public:
 
     /// A controller creates a partition of the topic.
     sim::EventId create_partition(std::int32_t partition);
-    /// A broker applies what the controller has decided so far, which is in force then.
-    void apply_metadata();
+    /// A broker applies the decisions at that offset of the metadata log, which are in force then.
+    void apply_metadata(std::int64_t offset = 0);
     /// The topic is deleted, one of that name is created, and broker 1 leads the partition.
     sim::EventId recreate_topic();
 
@@ -194,6 +194,7 @@ private:
     Batch& batch_at(std::uint64_t batch) { return batches_[{producer_, life_[producer_], batch}]; }
     std::vector<sim::Subject> sends_in(std::uint64_t batch);
     std::uint32_t crc_of(std::uint64_t batch);
+    void decide_alone(std::int32_t broker, std::int32_t epoch);
     sim::EventId state_sent(std::uint64_t batch);
     sim::ProcessId process(std::string_view name);
 

@@ -207,6 +207,8 @@ std::string survival_after_failure(std::string_view error,
     script.begin(1);
     script.send(0);
     script.send(1);
+    script.set_sequence(1, 0);
+    script.set_sequence(2, 1);
     script.batch(1, {0});
     script.batch(2, {1});
     script.write(1, 0);

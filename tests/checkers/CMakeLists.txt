@@ -6,7 +6,7 @@ assize_test(
   state/cluster/coordinator_records_test.cpp
   invariants/replication/directory_checker_test.cpp
   state/cluster/epoch_runs_test.cpp
-  caveats/forgotten_records_test.cpp
+  invariants/transaction/forgotten_records_test.cpp
   invariants/group/group_checker_test.cpp
   invariants/log/index_checker_test.cpp
   invariants/kraft/kraft_checker_test.cpp
@@ -26,12 +26,9 @@ assize_test(
   checkers_properties_test
   LABEL checkers
   SOURCES
-  contract/contract_faults_test.cpp
   explain/impact/outages_test.cpp
   explain/causes/causes_test.cpp
   contract/contract_test.cpp
-  caveats/stuck_clients_test.cpp
-  caveats/stuck_cluster_test.cpp
   check_test.cpp
   invariants/replication/compacted_epoch_test.cpp
   invariants/replication/loss_oracle_test.cpp
@@ -77,6 +74,7 @@ assize_test(
   explain/impact/impact_collector_test.cpp
   properties/group/delivery_test.cpp
   properties/group/group_script.cpp
+  properties/group/orderly_handover_test.cpp
   properties/group/properties_test.cpp
   state/clients/commits_test.cpp
   state/ledger_test.cpp
@@ -102,15 +100,39 @@ assize_test(
   LABEL checkers
   SOURCES
   state/script.cpp
-  caveats/reused_sequences_test.cpp
   properties/transaction/atomicity_test.cpp
-  properties/transaction/damaged_marker_test.cpp
   properties/transaction/pipeline_script.cpp
   properties/transaction/pipeline_test.cpp
   properties/transaction/read_committed_test.cpp
   properties/transaction/transaction_script.cpp
   DEPENDS
   assize_legal_run
+  GTest::gmock)
+
+# The known causes of violations, and the verdict that follows from them.
+assize_test(
+  checkers_caveats_test
+  LABEL checkers
+  SOURCES
+  attribution/losses_test.cpp
+  attribution/occurrence_test.cpp
+  attribution/trackers_test.cpp
+  caveats/corrupt_record_test.cpp
+  caveats/damaged_messages_test.cpp
+  caveats/groups_test.cpp
+  caveats/producers_test.cpp
+  caveats/reused_sequences_test.cpp
+  caveats/stuck_clients_test.cpp
+  caveats/stuck_cluster_test.cpp
+  caveats/transactions_test.cpp
+  decision_test.cpp
+  properties/group/group_script.cpp
+  properties/told_trial.cpp
+  properties/transaction/pipeline_script.cpp
+  properties/transaction/transaction_script.cpp
+  state/script.cpp
+  DEPENDS
+  assize::checkers
   GTest::gmock)
 
 add_subdirectory(history)

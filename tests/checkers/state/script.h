@@ -13,6 +13,7 @@
 #include "model/facts.h"
 #include "sim/facts.h"
 #include "sim/trace.h"
+#include "tests/checkers/outcomes.h"
 
 namespace assize::checkers {
 
@@ -53,6 +54,7 @@ public:
     struct Sending {
         std::optional<std::string> key = std::nullopt;
         bool partition_asked = true;
+        std::int8_t acks = -1;
     };
     sim::EventId send(std::int64_t number);
     sim::EventId send(std::int64_t number, const Sending& sending);
@@ -76,8 +78,8 @@ public:
 
     /// A controller creates a partition of the topic.
     sim::EventId create_partition(std::int32_t partition);
-    /// A broker applies what the controller has decided so far, which is in force then.
-    void apply_metadata();
+    /// A broker applies the decisions at that offset of the metadata log, which are in force then.
+    void apply_metadata(std::int64_t offset = 0);
     /// The topic is deleted, one of that name is created, and broker 1 leads the partition.
     sim::EventId recreate_topic();
 
@@ -106,7 +108,7 @@ public:
     void whole(std::int64_t number, std::int64_t offset, const Sending& sending);
     void whole(std::int64_t number, std::int64_t offset) { whole(number, offset, Sending{}); }
 
-    /// An unclean election in another partition, which loses whatever it had.
+    /// An unclean election in a partition of an internal topic, which loses its only record.
     void elect_uncleanly_in(std::string partition);
 
     // --- Readers.
@@ -127,8 +129,11 @@ public:
 
     /// The answer about one property. Nothing may be told afterwards.
     const PropertyVerdict& verdict(Property property);
-    /// "held", "violated" ..., with a star when it is promised.
-    std::string status(Property property);
+    std::string status(Property property) { return in_short(verdict(property)); }
+    /// Returns the caveats that would explain a violation now.
+    std::string caveats(Anomaly anomaly, Scope scope) const {
+        return caveats_for(judge_, anomaly, std::move(scope));
+    }
     const ledger::Ledger& ledger() const { return ledger_; }
     ledger::SendFate fate(std::int64_t number) const;
 
@@ -137,16 +142,6 @@ public:
 
     /// The answer about the run. Nothing may be told afterwards.
     const Verdict& finish();
-
-protected:
-    /// The transaction that sends and batches are in from now on.
-    struct InTransaction {
-        std::int64_t number;
-        std::int64_t producer_id;
-        std::int64_t producer_epoch;
-    };
-    void set_transaction(std::optional<InTransaction> transaction) { transaction_ = transaction; }
-    const std::string& producer_name() const { return producer_; }
 
     /// A fact of a process, a millisecond after the last one.
     template <class F>
@@ -162,6 +157,25 @@ protected:
                             .causes = {},
                             .message = message});
     }
+
+    /// A fact of a broker about its log of the partition.
+    template <class F>
+    sim::EventId tell_log(std::int32_t broker, const F& fact) {
+        const sim::NameId name = trace_.intern(partition_);
+        return tell("broker-" + std::to_string(broker), fact,
+                    {{"records", name, 0, 1}, {"leader_epoch", name, 0, 1}});
+    }
+
+protected:
+    /// The transaction that sends and batches are in from now on.
+    struct InTransaction {
+        std::int64_t number;
+        std::int64_t producer_id;
+        std::int64_t producer_epoch;
+    };
+    void set_transaction(std::optional<InTransaction> transaction) { transaction_ = transaction; }
+    const std::string& producer_name() const { return producer_; }
+
     void pass(sim::Duration time) { now_ = now_ + time; }
     sim::Trace& trace() { return trace_; }
     const std::string& partition_name() const { return partition_; }
@@ -177,11 +191,10 @@ private:
         std::optional<std::int64_t> sequence = std::nullopt;
     };
 
-    template <class F>
-    sim::EventId tell_log(std::int32_t broker, const F& fact);
     Batch& batch_at(std::uint64_t batch) { return batches_[{producer_, life_[producer_], batch}]; }
     std::vector<sim::Subject> sends_in(std::uint64_t batch);
     std::uint32_t crc_of(std::uint64_t batch);
+    void decide_alone(std::int32_t broker, std::int32_t epoch);
     sim::EventId state_sent(std::uint64_t batch);
     sim::ProcessId process(std::string_view name);
 

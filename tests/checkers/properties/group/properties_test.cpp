@@ -126,7 +126,7 @@ TEST_F(GroupPropertiesTest, a_static_member_that_has_left_may_still_believe_to_h
                                .partitions = ""},
          {});
     own("consumer-2", 2);
-    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated static-member-leaves-while-processing");
 }
 
 class WithdrawnPartitionTest : public GroupPropertiesTest {
@@ -145,7 +145,7 @@ TEST_F(WithdrawnPartitionTest, may_still_be_taken_by_a_slow_member) {
     store(2, "");
     own("consumer-2", 2);
     own("consumer-1", 2);
-    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated* assignment-taken-late");
 }
 
 TEST_F(WithdrawnPartitionTest, has_to_be_revoked_first_if_the_member_had_taken_it) {
@@ -169,7 +169,7 @@ TEST_F(WithdrawnPartitionTest, is_not_waited_for_after_a_downgrade_that_the_memb
     enter("", "Stable", 3, "consumer");
     store(2, "");
     own("consumer-2", 3);
-    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated* downgrade-stores-target-assignment");
 }
 
 TEST_F(WithdrawnPartitionTest, is_waited_for_after_a_downgrade_in_the_generation_of_the_member) {
@@ -201,7 +201,7 @@ TEST_F(LateHeartbeatTest, may_release_the_partitions_of_its_member) {
     receive_late_heartbeat();
     store(2, "");
     own("consumer-2", 2);
-    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+    EXPECT_EQ(status(Property::kSingleOwner), "violated* late-join-heartbeat");
 }
 
 TEST_F(LateHeartbeatTest, does_not_release_those_that_the_next_assignment_has) {
@@ -278,7 +278,7 @@ TEST_F(GroupPropertiesTest, a_delayed_commit_of_the_same_member_is_accepted) {
     commit("consumer-1", 5);
     write_offset(3, 1);
     end_commit("consumer-1", late, 3, CommitOutcome::kOk);
-    EXPECT_EQ(status(Property::kCommitMonotonic), "violated");
+    EXPECT_EQ(status(Property::kCommitMonotonic), "violated late-offset-commit");
     EXPECT_THAT(verdict(Property::kCommitMonotonic).reason, HasSubstr("one was delayed"));
 }
 
@@ -340,7 +340,7 @@ TEST_F(GroupPropertiesTest, a_new_coordinator_may_lag_behind_for_a_moment) {
     commit("consumer-1", 5);
     offsets_high_watermark("broker-2", 1);
     fetch_offset(3, {.epoch = 1, .coordinator = "broker-2"});
-    EXPECT_EQ(status(Property::kOffsetsSurvive), "violated");
+    EXPECT_EQ(status(Property::kOffsetsSurvive), "violated* offset-fetch-below-high-watermark");
     EXPECT_THAT(verdict(Property::kOffsetsSurvive).reason, HasSubstr("without requireStable"));
     EXPECT_EQ(verdict(Property::kOffsetsSurvive).observed, "broker-2 returned offset 3");
 }
@@ -359,6 +359,27 @@ TEST_F(GroupPropertiesTest, a_stable_answer_must_not_be_older_either) {
     commit("consumer-1", 5);
     fetch_offset(std::nullopt, {.epoch = 1, .coordinator = "broker-2", .require_stable = true});
     EXPECT_EQ(status(Property::kOffsetsSurvive), "violated*");
+}
+
+class CommitOfNewCoordinator : public GroupPropertiesTest {
+protected:
+    /// Broker 2 commits an offset in epoch 1, and broker 1 does not return it.
+    std::string survival_after_answer_in(std::int32_t epoch) {
+        take("consumer-1", 0);
+        const std::int64_t number = begin_commit("consumer-1", 5);
+        write_offset(5, 1, 1, "broker-2");
+        end_commit("consumer-1", number, 5, CommitOutcome::kOk);
+        fetch_offset(std::nullopt, {.epoch = epoch, .require_stable = true});
+        return status(Property::kOffsetsSurvive);
+    }
+};
+
+TEST_F(CommitOfNewCoordinator, is_unknown_to_a_replaced_one) {
+    EXPECT_EQ(survival_after_answer_in(0), "violated replaced-coordinator-answers");
+}
+
+TEST_F(CommitOfNewCoordinator, must_be_known_to_the_next_one) {
+    EXPECT_EQ(survival_after_answer_in(2), "violated*");
 }
 
 // --- liveness.group-stabilises, liveness.consumers-catch-up
@@ -441,10 +462,7 @@ TEST_F(ReplacedCoordinatorTest, does_not_regain_the_group_if_it_leads_another_pa
 TEST_F(GroupPropertiesTest, a_partition_that_an_operator_did_not_get_needs_no_reader) {
     RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing);
     setup.topics[0].partitions = 2;
-    struct OpenScript : GroupScript {
-        using GroupScript::GroupScript;
-        using GroupScript::tell;
-    } script(std::move(setup));
+    GroupScript script(std::move(setup));
     script.create_partition(0);
     script.tell("broker-1",
                 model::GroupStateChanged{.group = "billing",

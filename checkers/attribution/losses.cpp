@@ -49,6 +49,7 @@ public:
         add_producers();
         add_transactions();
         add_consumers();
+        add_results();
     }
 
 private:
@@ -157,6 +158,29 @@ private:
                       {.partition = loss_.partition,
                        .offsets = {loss_.begin, loss_.end},
                        .client = ledger_.read_spans().reader_name(each.reader)},
+                      cause_);
+        }
+    }
+
+    /// A worker does not go back to inputs whose results are lost.
+    void add_results() {
+        if (!seen_.wants({Anomaly::kConsumerBehind})) return;
+        for (const ledger::ReadSpan& each : ledger_.read_spans().all()) {
+            const std::string& worker = ledger_.read_spans().reader_name(each.reader);
+            const std::uint32_t producer = ledger_.sends().find_producer(worker);
+            std::int64_t end = 0;
+            for (const ledger::Transformation& made : each.transformed) {
+                if (producer == kNoNumber || made.output >= ledger_.sends().of(producer).size())
+                    continue;
+                const auto locations = ledger_.record_index().locations_of({producer, made.output});
+                if (std::ranges::any_of(locations, [&](const auto& at) { return takes(at); }))
+                    end = std::max(end, made.offset + 1);
+            }
+            if (end == 0) continue;
+            seen_.add({Anomaly::kConsumerBehind},
+                      {.partition = ledger_.partition_name(each.partition),
+                       .offsets = {0, end},
+                       .group = ledger_.group_name(each.group)},
                       cause_);
         }
     }
@@ -286,7 +310,9 @@ void add_divergence(Observation& seen, UndetectedDivergence::Cause cause) {
         if (loss.difference && loss.difference->cause == cause)
             add_loss(seen, loss, cause_of(loss));
     }
-    for (const std::string& partition : seen.run().partitions()) {
+    std::vector<std::string> logs = seen.run().partitions();
+    logs.emplace_back(kMetadataLabel);
+    for (const std::string& partition : logs) {
         const UndetectedDivergence* first =
             seen.run().white_box().differences().first_in(partition);
         if (!first || first->cause != cause) continue;

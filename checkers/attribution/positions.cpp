@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "checkers/core/witness.h"
+
 namespace assize::checkers {
 
 std::vector<Reset> resets_before(const Incident& incident, const ledger::Ledger& ledger) {
@@ -28,6 +30,14 @@ std::vector<Reset> resets_before(const Incident& incident, const ledger::Ledger&
         }
     }
     return resets;
+}
+
+std::optional<sim::EventId> stale_answer_before(const Observation& seen, const Reset& reset) {
+    const ledger::ReadSpan& read_span = *reset.read_span;
+    const std::int64_t host =
+        seen.processes().find(seen.ledger().read_spans().reader_name(read_span.reader)).host;
+    const std::string topic(topic_of(seen.ledger().partition_name(read_span.partition)));
+    return seen.trackers().stale_end_offsets.find(host, topic, read_span.assigned, reset.event);
 }
 
 const ledger::CommittedOffset* setback_of(const Incident& incident, const ledger::Ledger& ledger) {

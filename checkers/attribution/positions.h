@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,9 @@ struct Reset {
 /// Returns the resets that took a group back before repeated records: that of the consumer itself,
 /// or one of an earlier owner, which then committed a lower offset.
 std::vector<Reset> resets_before(const Incident& incident, const ledger::Ledger& ledger);
+
+/// Returns the answer of a replaced leader that led to a reset, if there is one.
+std::optional<sim::EventId> stale_answer_before(const Observation& seen, const Reset& reset);
 
 /// Returns the commit that set the offset back before repeated records, or null. The commits after
 /// it only go on from there, so each owner repeats records until the group is back where it was.

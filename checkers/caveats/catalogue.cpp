@@ -15,6 +15,7 @@ std::span<const Caveat* const> caveat_catalogue() {
                                       &kCommitWithoutLeaderEpoch,
                                       &kCompactedLogKeepsOneBatch,
                                       &kCompactedProducerTruncated,
+                                      &kCooperativeRevocationSkipsCommit,
                                       &kCoordinatorLoadsUncommittedState,
                                       &kCorruptRecord,
                                       &kDamagedClientMessage,

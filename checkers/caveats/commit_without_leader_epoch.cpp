@@ -2,7 +2,6 @@
 
 #include "checkers/attribution/positions.h"
 #include "checkers/caveats/catalogue.h"
-#include "checkers/core/witness.h"
 
 namespace assize::checkers {
 
@@ -43,13 +42,11 @@ void add_partial_restores(Observation& seen) {
 void observe_commit_without_leader_epoch(Observation& seen) {
     add_partial_restores(seen);
     for (const Incident* each : seen.incidents()) {
-        const std::string topic(topic_of(seen.ledger().partition_name(each->partition)));
         for (const Reset& reset : resets_before(*each, seen.ledger())) {
             const std::string& name =
                 seen.ledger().read_spans().reader_name(reset.read_span->reader);
             if (commits_leader_epoch(seen, name)) continue;
-            const auto answer = seen.trackers().stale_end_offsets.find(
-                seen.processes().find(name).host, topic, reset.read_span->assigned, reset.event);
+            const auto answer = stale_answer_before(seen, reset);
             if (answer)
                 seen.add(*each, {*answer, name + " asked a leader that had been replaced, for "
                                                  "which its offset was out of range"});

@@ -1,3 +1,6 @@
+#include <algorithm>
+#include <optional>
+
 #include "checkers/attribution/producer_state.h"
 #include "checkers/caveats/catalogue.h"
 
@@ -5,21 +8,34 @@ namespace assize::checkers {
 
 namespace {
 
+/// Returns the compaction that may have removed a refused batch before the refusing broker copied
+/// it.
+std::optional<sim::EventId> cleaning_before_copy(const ledger::Logs& logs,
+                                                 const ledger::OutOfOrder& refusal) {
+    const auto refused =
+        std::ranges::find(logs.written(), refusal.batch, &ledger::WrittenBatch::sent);
+    if (refused == logs.written().end()) return std::nullopt;
+    const ledger::Logs::Partition& log = logs.partitions()[refused->partition];
+    // The same broker has another log after a reassignment, or with a new disk.
+    const bool is_copy = refused->broker != refusal.broker ||
+                         refused->written < log.replicas.at(refused->broker).created;
+    const auto cleaning = log.cleanings.upper_bound(refused->base);
+    if (!is_copy || cleaning == log.cleanings.end() || refusal.event < cleaning->second)
+        return std::nullopt;
+    return cleaning->second;
+}
+
 void observe_compacted_log_keeps_one_batch(Observation& seen) {
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
-        const auto& log = seen.ledger().logs().partitions()[each.first.partition];
-        // The same broker has another log after a reassignment, or with a new disk.
-        const bool is_copy = each.first.broker != each.again.broker ||
-                             each.first.written < log.replicas.at(each.first.broker).created;
-        const auto unanswered = unanswered_like(seen.ledger(), each.first,
-                                                sim::EventId(each.again.written.value() - 1));
-        if (!is_copy || unanswered.size() < 2) continue;
-        const auto cleaning = log.cleanings.upper_bound(unanswered.front().base);
-        if (cleaning == log.cleanings.end()) continue;
-        add_epoch_bump(seen, each,
-                       {cleaning->second,
-                        "the new leader had copied a compacted log with only the last of several "
-                        "unacknowledged batches, and refused a retry"});
+        for (const ledger::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
+            const auto cleaning = cleaning_before_copy(seen.ledger().logs(), refusal);
+            if (!cleaning || unanswered_like(seen.ledger(), each.first, refusal.event).size() < 2)
+                continue;
+            add_epoch_bump(seen, each,
+                           {*cleaning,
+                            "the new leader had copied a compacted log without the first of "
+                            "several unacknowledged batches, and refused its retry"});
+        }
     }
 }
 

@@ -1,5 +1,6 @@
 #include <optional>
 
+#include "checkers/attribution/positions.h"
 #include "checkers/attribution/producer_state.h"
 #include "checkers/caveats/catalogue.h"
 
@@ -7,7 +8,27 @@ namespace assize::checkers {
 
 namespace {
 
+/// A consumer that knows the epoch of its position asks an older leader only after a rebootstrap.
+void add_resets_by_stale_leader(Observation& seen) {
+    for (const Incident* each : seen.incidents()) {
+        for (const Reset& reset : resets_before(*each, seen.ledger())) {
+            const std::string& name =
+                seen.ledger().read_spans().reader_name(reset.read_span->reader);
+            const ConsumerSetup* consumer = seen.setup().consumer(name);
+            const auto answer = stale_answer_before(seen, reset);
+            if (!answer || !consumer || !consumer->rebootstraps) continue;
+            // A rebootstrap opens new connections.
+            if (!seen.processes().find(name).has_connected_between(reset.read_span->assigned,
+                                                                   *answer))
+                continue;
+            seen.add(*each, {*answer, name + " bootstrapped again, and asked a replaced leader, "
+                                             "for which its position was out of range"});
+        }
+    }
+}
+
 void observe_rebootstrap_reaches_stale_leader(Observation& seen) {
+    add_resets_by_stale_leader(seen);
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         for (const ledger::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
             std::optional<std::int32_t> epoch;  // In which the broker believed to lead.
@@ -32,13 +53,14 @@ const Caveat kRebootstrapReachesStaleLeader{
     .info = {.id = "rebootstrap-reaches-stale-leader",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kSource,
-             .summary = "After a rebootstrap a producer accepts a replaced leader, which refuses a "
-                        "batch as out of order, so it writes the batch again in a new epoch",
+             .summary =
+                 "After a rebootstrap a client accepts a replaced leader, so a producer writes a "
+                 "batch again in a new epoch, or a consumer resets its position",
              .reference = "Metadata.updateLatestMetadata; KIP-899; we know of no report",
              .versions = "trunk of October 2024",
              .workaround = "metadata.recovery.strategy=none",
              .scenario = "rebootstrap_reaches_stale_leader"},
-    .explains = {Anomaly::kDuplicateWrite},
+    .explains = {Anomaly::kDuplicateWrite, Anomaly::kRepeatedProcessing},
     .observe = observe_rebootstrap_reaches_stale_leader};
 
 }  // namespace assize::checkers

@@ -104,6 +104,7 @@ sim::EventId last_change_of(SendRef send, const RunState& run) {
     run.ledger().record_index().for_each_location(send, [&](const ledger::RecordLocation& each) {
         if (each.written == ledger::kNoNumber) return;
         const ledger::WrittenBatch& batch = written[each.written];
+        last = std::max(last, batch.written);
         if (batch.closed_by != ledger::kNoNumber)
             last = std::max(last, written[batch.closed_by].written);
         if (each.survives || each.deleted) return;

@@ -55,8 +55,8 @@ ledger::RecordLocation location_of(const ledger::Ledger& ledger, ledger::SendRef
 /// a deletion. kNoEvent if that is unknown.
 sim::EventId removal_of(const ledger::Ledger& ledger, const ledger::RecordLocation& location);
 
-/// Returns the last event that changed what readers get of a send: its removal, or the marker of
-/// its transaction. kNoEvent if there was none.
+/// Returns the last event that changed what readers get of a send: its append, its removal, or the
+/// marker of its transaction. kNoEvent if there was none.
 sim::EventId last_change_of(ledger::SendRef send, const RunState& run);
 
 /// Returns the leader epoch of a written batch, or nothing for kNoNumber.

@@ -195,7 +195,11 @@ void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendR
     if (!whose.known() || batch.control) return;
     RecordLocation* at = location(whose, batch.partition, offset);
     if (!at) return;
-    if (send.known() || !at->was_read_before(batch)) at->written = number;
+    // A replaced leader may write the record at the same offset later.
+    const bool is_outdated = at->written != kNoNumber &&
+                             batch.leader_epoch < logs_.written()[at->written].leader_epoch &&
+                             !batch.survives;
+    if (!is_outdated && (send.known() || !at->was_read_before(batch))) at->written = number;
 }
 
 void RecordIndex::enter_told() {

@@ -19,6 +19,7 @@ void ClientFailures::on_event(const Events& event) {
             out_of_order_in[client()] = failed->partition;
         }
     } else if (const auto* began = event.as<model::ConsumerRebalanceBegan>()) {
+        rebalances[client()].push_back(event.id);
         if (healing.final_check_began && began->reason == model::kPollTimeoutReason)
             missed_poll_interval.insert(client());
     } else if (const auto* served = event.as<model::FollowerReadServed>()) {

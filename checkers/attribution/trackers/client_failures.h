@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/properties/run_state.h"
@@ -12,7 +13,7 @@
 
 namespace assize::checkers {
 
-/// Tracks the errors of clients that can outlast the faults, and batches that were split.
+/// Tracks the errors of clients that can outlast the faults, split batches and rebalances.
 class ClientFailures {
 public:
     using Events = EventOf<model::ProducerBatchSplit, model::ProducerBatchFailed,
@@ -30,6 +31,8 @@ public:
     std::map<std::string, std::string> out_of_order_in;
     /// The members that exceeded max.poll.interval.ms during the final check.
     std::set<std::string> missed_poll_interval;
+    /// The begins of rebalances, by member.
+    std::map<std::string, std::vector<sim::EventId>> rebalances;
     /// The ends of the records that followers served after healing, by partition and broker.
     std::map<std::pair<std::string, std::int32_t>, std::int64_t> served_by_followers;
 

@@ -16,11 +16,11 @@ void Trackers::add_to(Router& router) {
     router.add(stale_assignments);
     router.add(late_heartbeats);
     router.add(withdrawals);
+    router.add(stale_end_offsets);
     const auto omits_epoch = [](const ConsumerSetup& each) {
         return each.membership && !each.membership->commits_leader_epoch;
     };
     if (std::ranges::none_of(run.setup().consumers, omits_epoch)) return;
-    router.add(stale_end_offsets);
     router.add(stale_partition_counts);
 }
 

@@ -14,14 +14,17 @@ namespace {
 
 /// Returns the event with which a group repeated the records, or went on behind them.
 sim::EventId time_of(const Incident& incident, const RunState& run) {
-    sim::EventId at =
-        std::max({incident.again, incident.began, last_change_of(incident.result, run)});
+    sim::EventId at = std::max(incident.again, incident.began);
     if (incident.transaction != ledger::kNoNumber)
         at = std::max(at, settled_by(incident.transaction, run));
     if (at == ledger::kNoEvent && incident.kind == CauseKind::kNotDelivered) {
         at = incident.one->first_delivery_above(incident.last);
     }
-    return at == ledger::kNoEvent ? run.last_event() : at;
+    if (at == ledger::kNoEvent) return run.last_event();
+    // A record may be written at an offset that the group has passed, and a result may be lost.
+    const bool is_skipped = incident.anomaly == GroupAnomaly::kSkipped;
+    return std::max({at, last_change_of(is_skipped ? incident.send : ledger::SendRef(), run),
+                     last_change_of(incident.result, run)});
 }
 
 }  // namespace

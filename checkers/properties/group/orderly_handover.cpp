@@ -20,6 +20,9 @@ Findings OrderlyHandover::finish(const RunState& run) {
         for (const Incident& each : part.repeats.incidents) {
             // This kind means that the member never asked to commit the records.
             if (each.kind != CauseKind::kMovedBeforeCommit || !is_handed_over(*each.one)) continue;
+            // A member that its coordinator has removed may give the partition back unaware of
+            // that.
+            if (each.began < each.one->over) continue;
             findings.violations.push_back(violation_of(each, run));
         }
     }

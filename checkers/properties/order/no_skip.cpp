@@ -167,9 +167,8 @@ Findings NoSkip::finish(const RunState& run) {
         findings.violations.push_back(
             {.anomaly = Anomaly::kPollSkip,
              .scope = std::move(scope),
-             .at = reads_committed(run, ledger_, *each.read_span)
-                       ? std::max(each.after.event, last_change_of(each.send, run))
-                       : each.after.event,
+             .at = std::max({each.after.event, last_change_of(each.send, run),
+                             last_change_of(each.after.send, run)}),
              .describe = [this, each](PropertyVerdict& verdict) { tell(verdict, ledger_, each); }});
     }
     return findings;

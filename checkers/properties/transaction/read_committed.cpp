@@ -99,13 +99,15 @@ private:
             ledger_.record_index().offsets(read_span.partition).find(delivery.offset);
         // Another record is there now: the one that was read is lost.
         if (!row || row->written == kNoNumber || row->send != delivery.send) return;
+        if (delivery.event < ledger_.logs().written()[row->written].written) return;
         const TransactionFate fate = ledger_.fate_of(*row);
         DirtyRead found{
             .read_span = &read_span, .delivery = delivery, .written = row->written, .fate = fate};
         if (fate != TransactionFate::kAborted) {
             const auto* open = stable_[read_span.partition].open_at(ledger_.logs(), delivery.offset,
                                                                     delivery.event);
-            if (!open) return;
+            // A transaction that began after the read is in another log, which replaced that one.
+            if (!open || delivery.event < ledger_.logs().written()[open->opened_by].written) return;
             found.opened_by = open->opened_by;
         }
         aborted_ += fate == TransactionFate::kAborted ? 1 : 0;

@@ -1,0 +1,48 @@
+#include <algorithm>
+#include <iterator>
+
+#include "checkers/caveats/catalogue.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// A member commits automatically before it joins. With the cooperative protocol it goes on
+/// reading, and learns only at the end of the rebalance which partitions it has to revoke.
+void observe_cooperative_revocation_skips_commit(Observation& seen) {
+    for (const Incident* each : seen.incidents()) {
+        if (each->kind != CauseKind::kMovedBeforeCommit) continue;
+        const std::string& name = seen.ledger().read_spans().reader_name(each->one->reader);
+        const ConsumerSetup* consumer = seen.setup().consumer(name);
+        const auto rebalances = seen.trackers().client_failures.rebalances.find(name);
+        if (!consumer || !consumer->membership || !consumer->membership->is_cooperative ||
+            consumer->membership->commits != CommitTime::kAutomatic ||
+            rebalances == seen.trackers().client_failures.rebalances.end())
+            continue;
+        const auto next = std::ranges::lower_bound(rebalances->second, each->one->over);
+        if (next == rebalances->second.begin() || each->processed < *std::prev(next)) continue;
+        seen.add(*each, {*std::prev(next),
+                         name + " read records during a cooperative rebalance, and revoked their "
+                                "partition without another automatic commit"});
+    }
+}
+
+}  // namespace
+
+const Caveat kCooperativeRevocationSkipsCommit{
+    .info =
+        {.id = "cooperative-revocation-skips-commit",
+         .kind = CaveatKind::kKafkaBug,
+         .evidence = Evidence::kSource,
+         .summary =
+             "With enable.auto.commit, a member does not commit what it reads during a cooperative "
+             "rebalance before it revokes the partition, so the next owner repeats it",
+         .reference =
+             "ConsumerCoordinator.onJoinComplete; KAFKA-14196 mended only the eager protocol",
+         .versions = "trunk of October 2024",
+         .workaround = "call commitSync() in ConsumerRebalanceListener.onPartitionsRevoked",
+         .scenario = "cooperative_revocation_skips_commit"},
+    .explains = {Anomaly::kRepeatedProcessing},
+    .observe = observe_cooperative_revocation_skips_commit};
+
+}  // namespace assize::checkers

@@ -11,8 +11,11 @@ void observe_compacted_log_keeps_one_batch(Observation& seen) {
         // The same broker has another log after a reassignment, or with a new disk.
         const bool is_copy = each.first.broker != each.again.broker ||
                              each.first.written < log.replicas.at(each.first.broker).created;
-        const auto unanswered = unanswered_like(seen.ledger(), each.first,
-                                                sim::EventId(each.again.written.value() - 1));
+        // By the second write of the last batch, the earlier ones have been answered.
+        const auto refusals = refusals_of(seen.ledger(), each);
+        const sim::EventId refused = refusals.empty() ? sim::EventId(each.again.written.value() - 1)
+                                                      : refusals.front().event;
+        const auto unanswered = unanswered_like(seen.ledger(), each.first, refused);
         if (!is_copy || unanswered.size() < 2) continue;
         const auto cleaning = log.cleanings.upper_bound(unanswered.front().base);
         if (cleaning == log.cleanings.end()) continue;

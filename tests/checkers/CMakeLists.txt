@@ -34,6 +34,7 @@ assize_test(
   caveats/stuck_cluster_test.cpp
   check_test.cpp
   invariants/replication/compacted_epoch_test.cpp
+  invariants/replication/eligible_replicas_test.cpp
   invariants/replication/loss_oracle_test.cpp
   invariants/replication/lost_metadata_test.cpp
   properties/delivery/acked_survives_test.cpp

@@ -17,6 +17,7 @@
 #include <ostream>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checkers/core/property_table.h"
@@ -98,6 +99,52 @@ void topics_are_compacted(Plan& plan) {
 // Retention looks at the logs every second. Nothing is due: the limit is a week.
 void retention_runs_often(Plan& plan) {
     plan.cluster.settings["log.retention.check.interval.ms"] = "1000";
+}
+
+// A follower lags for much longer than replica.lag.time.max.ms, and is not fenced.
+void follower_lags(Plan& plan) {
+    follower_catches_up(plan);
+    plan.faults.front().lasts = 5_s;
+}
+
+void replace(Plan& plan, Plan other) {
+    other.cluster.bug = plan.cluster.bug;
+    plan = std::move(other);
+}
+
+// The last batches of a transaction expire, after its first ones were written.
+void sends_of_transaction_expire(Plan& plan) {
+    replace(plan, plan_with_transactions(plan.seed));
+    for (ProducerPlan& producer : plan.producers) producer.config["delivery.timeout.ms"] = "2100";
+    plan.faults = {fault_at(first_moment(plan), fault::Message{.api = "Produce"}, 2500_ms)};
+}
+
+// Another worker takes over the partitions of one whose EndTxn is still in flight.
+void worker_stops_during_commit(Plan& plan) {
+    replace(plan, plan_with_pipeline(plan.seed));
+    plan.phases.faults = 8_s;
+    const sim::Duration at = first_moment(plan);
+    const fault::Message late{
+        .api = "EndTxn", .from = {"accounting-1"}, .fate = fault::Message::Fate::kDelay, .by = 4_s};
+    plan.faults = {fault_at(at, late, 500_ms),
+                   fault_at(at + 500_ms, fault::Pause{"accounting-1"}, 5_s)};
+}
+
+// While a request waits for one partition, the other one loses its only follower: its batch is
+// committed, and refused with NOT_ENOUGH_REPLICAS_AFTER_APPEND.
+void isr_shrinks_after_append(Plan& plan) {
+    plan.topics.front().replication_factor = 2;
+    plan.topics.front().assignment = {{1, 2}, {1, 3}};
+    for (ProducerPlan& producer : plan.producers) producer.config["linger.ms"] = "200";
+    const sim::Duration at = first_moment(plan);
+    plan.faults = {fault_at(at, fault::Pause{"broker-2"}, 1_s),
+                   fault_at(at + 500_ms, fault::ShutDown{"broker-3"}, 1_s)};
+}
+
+// A second member joins a group between two automatic commits.
+void member_joins_late(Plan& plan) {
+    replace(plan, plan_with_group(Commits::kAuto, plan.seed));
+    plan.consumers.back().membership->joins = first_moment(plan);
 }
 
 struct Case {
@@ -228,7 +275,19 @@ INSTANTIATE_TEST_SUITE_P(
              "hanging_transaction_verified"},
         Case{PlantedBug::kEndTxnNotFenced, Property::kAtomicity, nothing_happens,
              "late_end_txn_v2"},
-        Case{PlantedBug::kMetadataNotFlushed, Property::kMetadataDurable, controllers_lose_power}),
+        Case{PlantedBug::kMetadataNotFlushed, Property::kMetadataDurable, controllers_lose_power},
+        Case{PlantedBug::kFailedSendIgnored, Property::kAtomicity, sends_of_transaction_expire},
+        Case{PlantedBug::kFetchUnstableOffsets, Property::kExactlyOnce, worker_stops_during_commit},
+        Case{PlantedBug::kElrForgetsMembers, Property::kInSyncReplicas, nothing_happens,
+             "elr_saves"},
+        Case{PlantedBug::kEpochBumpAfterAppend, Property::kAtMostOnce, isr_shrinks_after_append},
+        Case{PlantedBug::kNoCommitBeforeRevocation, Property::kOrderlyHandover, member_joins_late},
+        Case{PlantedBug::kLaggingFollowerStays, Property::kTimeoutsEnforced, follower_lags},
+        Case{PlantedBug::kSilentBrokerNotFenced, Property::kTimeoutsEnforced, leader_crashes},
+        Case{PlantedBug::kSessionExpiresLate, Property::kTimeoutsEnforced, nothing_happens,
+             "exactly_once_pipeline"},
+        Case{PlantedBug::kTransactionNeverTimesOut, Property::kTimeoutsEnforced, nothing_happens,
+             "transaction_timeout"}),
     [](const auto& one) { return std::string(to_string(one.param.bug)); });
 
 }  // namespace

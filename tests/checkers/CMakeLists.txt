@@ -31,6 +31,7 @@ assize_test(
   contract/contract_test.cpp
   check_test.cpp
   invariants/replication/compacted_epoch_test.cpp
+  invariants/replication/eligible_replicas_test.cpp
   invariants/replication/loss_oracle_test.cpp
   invariants/replication/lost_metadata_test.cpp
   properties/delivery/acked_survives_test.cpp

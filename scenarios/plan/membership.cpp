@@ -23,14 +23,15 @@ std::vector<sim::Duration> list_of(const std::optional<sim::Duration>& time) {
 std::optional<MembershipPlan> membership_of(const ConsumerScenario& consumers, std::size_t index) {
     if (!consumers.group) return std::nullopt;
     const MembershipPlan defaults;
-    return MembershipPlan{.group = *consumers.group,
-                          .pattern = consumers.pattern,
-                          .commits = consumers.commits.value_or(defaults.commits),
-                          .commit_leader_epoch = consumers.commit_leader_epoch,
-                          .processing = consumers.processing.value_or(defaults.processing),
-                          .concurrent = consumers.concurrent.value_or(defaults.concurrent),
-                          .joins = time_of(consumers.joins, index),
-                          .leaves = time_of(consumers.leaves, index)};
+    return MembershipPlan{
+        .group = *consumers.group,
+        .pattern = consumers.pattern,
+        .commits = consumers.commits.value_or(defaults.commits),
+        .commit_leader_epoch = consumers.commit_leader_epoch.value_or(defaults.commit_leader_epoch),
+        .processing = consumers.processing.value_or(defaults.processing),
+        .concurrent = consumers.concurrent.value_or(defaults.concurrent),
+        .joins = time_of(consumers.joins, index),
+        .leaves = time_of(consumers.leaves, index)};
 }
 
 model::config::Settings own_config(const ConsumerScenario& consumers, std::size_t index) {

@@ -94,7 +94,7 @@ struct ConsumerScenario {
     std::vector<std::string> topics = {};
     std::optional<std::string> pattern = std::nullopt;
     std::optional<Commits> commits = std::nullopt;
-    bool commit_leader_epoch = true;
+    std::optional<bool> commit_leader_epoch = std::nullopt;
     std::optional<sim::Duration> processing = std::nullopt;
     std::optional<bool> concurrent = std::nullopt;
     /// One time for all, or one for each.

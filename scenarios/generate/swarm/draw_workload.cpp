@@ -203,7 +203,9 @@ void draw_workload(const Features& features, const Draws& source, Scenario& scen
     if (features.groups) add_group(features, source.split("group"), scenario);
     if (features.pipeline) add_pipeline(source.split("pipeline"), scenario);
     if (!features.unsafe_clients || !source.split("commits").percent(30)) return;
-    for (ConsumerScenario& each : scenario.consumers) each.commit_leader_epoch = !each.group;
+    for (ConsumerScenario& each : scenario.consumers) {
+        if (each.group) each.commit_leader_epoch = false;
+    }
     for (PipelinePlan& each : scenario.pipelines) each.commit_leader_epoch = false;
 }
 

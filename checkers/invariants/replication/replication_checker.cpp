@@ -235,7 +235,7 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_r
 }
 
 /// Checks R10 and R7: all replicas that the leader waits for, and the ISR of the controller, have
-/// the leader's records in [from, to).
+/// the leader's records in [from, to), unless a reassignment has deleted them since.
 void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Replica& leader,
                                        std::int64_t from, std::int64_t to, const Brokers& except) {
     const EpochRuns& runs = replica_ref.partition.replicas[replica_ref.broker].runs;
@@ -248,6 +248,7 @@ void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Repl
         const auto missing = replica_ref.partition.removed.first_missing(
             runs, shadow->runs, std::max(from, shadow->log_start), to);
         if (!missing || was_struck_since_fetch(replica_ref, leader, broker)) return;
+        if (has_new_replica(replica_ref, leader, broker)) return;
         const bool is_short = shadow->end <= *missing;
         violate(is_short ? Invariant::kR10 : Invariant::kR7, replica_ref,
                 fmt::format("offset {} on {}, which is in the ISR", *missing, broker),
@@ -275,8 +276,8 @@ ReplicationChecker::Brokers ReplicationChecker::struck_since(const ReplicaRef& r
     return struck;
 }
 
-/// A leader that is cut off from the controller counts records that a follower has lost since: by a
-/// fault, or because a reassignment deleted its replica.
+/// A leader that is cut off from the controller counts records that a follower has lost since in a
+/// fault.
 bool ReplicationChecker::was_struck_since_fetch(const ReplicaRef& replica_ref,
                                                 const Replica& leader,
                                                 std::int32_t follower) const {
@@ -284,13 +285,17 @@ bool ReplicationChecker::was_struck_since_fetch(const ReplicaRef& replica_ref,
     if (fetch == leader.fetches.end()) return false;
     const std::uint64_t sent_after =
         fetch->second.is_of_earlier_life ? leader.since : fetch->second.event.value();
-    if (damage_.struck_at(replica_ref.partition, follower) > sent_after) return true;
-    const ReplicaShadow& shadow = replica_ref.partition.replicas.at(follower);
+    return damage_.struck_at(replica_ref.partition, follower) > sent_after;
+}
+
+/// Returns true if the broker has another replica than the one in the leader's ISR: a later epoch
+/// has it outside of the ISR, and its log is newer than the leadership. A reassignment that removes
+/// a broker and adds it again does that. The new replica cannot be elected before it has caught up.
+bool ReplicationChecker::has_new_replica(const ReplicaRef& replica_ref, const Replica& leader,
+                                         std::int32_t follower) const {
     const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
-    const bool was_removed =
-        in_force && in_force->leader_epoch > leader.epoch && !in_force->isr.contains(follower);
-    // A leader that was paused reads fetches from before the deletion.
-    return was_removed && shadow.loaded_at.value() > leader.since;
+    return in_force && in_force->leader_epoch > leader.epoch && !in_force->isr.contains(follower) &&
+           replica_ref.partition.replicas.at(follower).loaded_at.value() > leader.since;
 }
 
 std::vector<WitnessStep> ReplicationChecker::append_by_leader(const ReplicaRef& replica_ref,
@@ -428,6 +433,7 @@ void ReplicationChecker::check_joined(const ReplicaRef& replica_ref, const Repli
         if (damage_.struck_at(replica_ref.partition, broker) > leader.proposed_at) continue;
         // The same holds if a slow link delivers the fetch after the fault.
         if (was_struck_since_fetch(replica_ref, leader, broker)) continue;
+        if (has_new_replica(replica_ref, leader, broker)) continue;
         // An earlier fault may have left a damaged record, which a later restart has cut off.
         if (shadow->lost_at.value() > leader.proposed_at &&
             losses_.is_tainted(replica_ref.partition, broker))

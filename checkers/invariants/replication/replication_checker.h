@@ -116,6 +116,8 @@ private:
     Brokers struck_since(const ReplicaRef& replica_ref, std::uint64_t event) const;
     bool was_struck_since_fetch(const ReplicaRef& replica_ref, const Replica& leader,
                                 std::int32_t follower) const;
+    bool has_new_replica(const ReplicaRef& replica_ref, const Replica& leader,
+                         std::int32_t follower) const;
     bool is_sent_after(const model::FollowerStateUpdated& fact, std::uint64_t event) const;
     static std::vector<WitnessStep> append_by_leader(const ReplicaRef& replica_ref,
                                                      std::int64_t offset);

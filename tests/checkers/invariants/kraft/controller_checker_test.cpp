@@ -95,6 +95,51 @@ TEST_F(ControllerCheckerTest, R2EpochsGoUp) {
     EXPECT_EQ(told.violated(), "R2 R2");
 }
 
+/// Broker 1 leads in epoch 1 with the ISR {1, 2}, and only it has the records [0, 10).
+class LeaderOfAnEarlierEpoch : public ControllerCheckerTest {
+protected:
+    LeaderOfAnEarlierEpoch() {
+        commit(partition());
+        told.create(1);
+        told.create(2);
+        told.tell(1, BecameLeader{.broker = BrokerId(1),
+                                  .topic_id = Told::kTopicId,
+                                  .leader_epoch = LeaderEpoch(1),
+                                  .partition_epoch = PartitionEpoch(1),
+                                  .start_offset = Offset(0),
+                                  .replicas = {BrokerId(1), BrokerId(2), BrokerId(3)},
+                                  .isr = {BrokerId(1), BrokerId(2)},
+                                  .min_isr = 2});
+        told.append(1, {.base = 0, .end = 10, .epoch = 1});
+    }
+    void begin_next_epoch(std::vector<std::int32_t> isr) {
+        auto next = partition();
+        next.leader_epoch = next.partition_epoch = 2;
+        next.isr = std::move(isr);
+        commit(next);
+    }
+};
+
+TEST_F(LeaderOfAnEarlierEpoch, R10AsksNothingOfANewReplicaOnABrokerOfItsIsr) {
+    begin_next_epoch({1});
+    told.create(2);
+    told.high_watermark(1, 0, 10);
+    EXPECT_EQ(told.violated(), "");
+}
+
+TEST_F(LeaderOfAnEarlierEpoch, R10HoldsForAReplicaThatOnlyLeftTheIsr) {
+    begin_next_epoch({1});
+    told.high_watermark(1, 0, 10);
+    EXPECT_EQ(told.violated(), "R10");
+}
+
+TEST_F(LeaderOfAnEarlierEpoch, R10HoldsForANewReplicaThatCanBeElected) {
+    begin_next_epoch({1, 2});
+    told.create(2);
+    told.high_watermark(1, 0, 10);
+    EXPECT_EQ(told.violated(), "R10");
+}
+
 TEST_F(ControllerCheckerTest, ADecisionThatIsNotCommittedDoesNotCount) {
     commit(partition());
     auto lost = partition();

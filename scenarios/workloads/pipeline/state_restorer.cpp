@@ -1,5 +1,6 @@
 #include "scenarios/workloads/pipeline/state_restorer.h"
 
+#include <algorithm>
 #include <optional>
 #include <string_view>
 
@@ -73,14 +74,21 @@ StateRestorer::Ends StateRestorer::high_watermarks(sim::Fiber& fiber, OutputEpoc
     model::config::AdminConfig config;
     config.request_timeout = 5_s;
     config.default_api_timeout = 15_s;
-    model::client::Admin admin(fiber, bootstrap_, config);
+    std::vector<sim::Address> bootstrap = bootstrap_;
+    std::optional<model::client::Admin> admin;
     const sim::MonotonicInstant waits_until = fiber.now() + kWaitForEpochs;
     for (;;) {
+        if (!admin) admin.emplace(fiber, bootstrap, config);
         OutputEpochs answered;
-        const auto ends = ask_for_ends(fiber, admin, topic_, answered);
+        const auto ends = ask_for_ends(fiber, *admin, topic_, answered);
         if (ends && (answered.covers(epochs) || fiber.now() >= waits_until)) {
             epochs = std::move(answered);
             return *ends;
+        }
+        if (ends) {
+            // The client would go on asking the broker that it is connected to.
+            admin.reset();
+            std::rotate(bootstrap.begin(), bootstrap.begin() + 1, bootstrap.end());
         }
         fiber.sleep(kPauseBeforeRetry);
     }

@@ -109,6 +109,20 @@ TEST(Consumer, a_seek_drops_what_was_fetched_and_goes_on_there) {
     EXPECT_EQ(values, (Texts{"2=c", "0=a"}));
 }
 
+TEST(Consumer, a_seek_with_a_leader_epoch_waits_for_a_leader_of_that_epoch) {
+    ConsumerWorld world;
+    world.cluster.append("orders", 0, "a");
+    world.run(10_s, [&](sim::Fiber& fiber, Consumer& consumer) {
+        consumer.assign({kOrders});
+        EXPECT_EQ(read(fiber, consumer), Texts{"0=a"});
+        consumer.seek(kOrders, {.offset = Offset(2), .leader_epoch = LeaderEpoch(1)});
+        EXPECT_EQ(read(fiber, consumer), Texts{}) << "no reset by the leader of epoch 0";
+        world.cluster.partition("orders").leader_epoch = 1;
+        for (const char* value : {"b", "c"}) world.cluster.append("orders", 0, value);
+        EXPECT_EQ(read(fiber, consumer), Texts{"2=c"});
+    });
+}
+
 TEST(Consumer, a_paused_partition_keeps_what_was_fetched) {
     ConsumerWorld world;
     world.cluster.append("orders", 0, "a");

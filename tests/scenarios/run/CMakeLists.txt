@@ -7,6 +7,7 @@ assize_test(
   folded_keys_test.cpp
   healing_test.cpp
   history_file_test.cpp
+  leader_epochs_test.cpp
   member_workload_test.cpp
   plans.cpp
   producer_workload_test.cpp

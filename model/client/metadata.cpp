@@ -29,7 +29,15 @@ PartitionLeader leader_in(const wire::MetadataResponse::Topic::Partition& partit
 void Metadata::run(sim::Fiber& fiber) {
     for (;;) {
         wait_until_due(fiber);
-        if (refresh(fiber)) {
+        if (backs_off_longer(fiber)) continue;
+        const Attempt attempt = refresh(fiber);
+        if (attempt == Attempt::kNotConnected && backs_off_longer(fiber)) {
+            may_ask_at_ = fiber.now();  // The next poll follows at once.
+            continue;
+        }
+        not_connected_at_.reset();
+        if (attempt == Attempt::kNotConnected) not_connected_at_ = fiber.now();
+        if (attempt == Attempt::kAnswered) {
             failures_ = 0;
             without_answer_since_.reset();
         } else {
@@ -39,6 +47,7 @@ void Metadata::run(sim::Fiber& fiber) {
         }
         may_ask_at_ =
             fiber.now() + backoff_.before_attempt(std::max({failures_, unchanged_, 1u}), random_);
+        if (not_connected_at_) may_ask_at_ = fiber.now();
     }
 }
 
@@ -51,19 +60,31 @@ void Metadata::wait_until_due(sim::Fiber& fiber) {
     }
 }
 
-bool Metadata::refresh(sim::Fiber& fiber) {
+// Kafka draws the jitter of the backoff anew in each poll, and counts a failed connection as a
+// failed update only if another draw is over, too. So some attempts follow each other closely, and
+// the reconnect backoffs of several brokers overlap, which a rebootstrap requires. Departs: drawn
+// anew only after a failed connection, and every retry.backoff.ms, as a consumer without a leader
+// polls. Source: Kafka, Metadata.timeToAllowUpdate; DefaultMetadataUpdater.handleServerDisconnect.
+bool Metadata::backs_off_longer(sim::Fiber& fiber) {
+    if (!not_connected_at_) return false;
+    const auto due = *not_connected_at_ + backoff_.before_attempt(failures_, redraws_);
+    may_ask_at_ = std::min(due, fiber.now() + options_.retry_backoff);
+    return fiber.now() < due;
+}
+
+Metadata::Attempt Metadata::refresh(sim::Fiber& fiber) {
     rebootstrap_if_timed_out(fiber);
     const std::uint32_t rebootstraps = connections_.rebootstraps();
     const auto connection = connections_.await_any(fiber);
     if (connections_.rebootstraps() != rebootstraps) forget_topics();
-    if (!connection) return false;
+    if (!connection) return Attempt::kNotConnected;
     topic_added_ = false;
     const auto answer = connection->call(fiber, request(), versions::kMetadata);
     // A broker that has just started may not know any brokers.
-    if (!answer || answer->brokers.empty()) return false;
+    if (!answer || answer->brokers.empty()) return Attempt::kNotAnswered;
     refreshed_at_ = fiber.now();
     learn(fiber, *answer);
-    return true;
+    return Attempt::kAnswered;
 }
 
 void Metadata::rebootstrap_if_timed_out(sim::Fiber& fiber) {
@@ -190,6 +211,7 @@ void Metadata::add_topic(std::string_view topic) {
     topic_added_ = true;
     unchanged_ = 0;
     may_ask_at_ = sim::MonotonicInstant::origin();
+    not_connected_at_.reset();
     wanted_.notify_all();
 }
 
@@ -199,6 +221,7 @@ void Metadata::add_all_topics() {
     needed_ = true;
     topic_added_ = true;
     may_ask_at_ = sim::MonotonicInstant::origin();
+    not_connected_at_.reset();
     wanted_.notify_all();
 }
 

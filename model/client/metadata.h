@@ -59,7 +59,8 @@ public:
         : connections_(connections),
           options_(options),
           backoff_(options.retry_backoff, options.retry_backoff_max),
-          random_(random) {}
+          random_(random),
+          redraws_(random.split("redraws")) {}
     Metadata(const Metadata&) = delete;
     Metadata& operator=(const Metadata&) = delete;
 
@@ -126,8 +127,11 @@ private:
         bool is_internal = false;
     };
 
+    enum class Attempt : std::uint8_t { kAnswered, kNotAnswered, kNotConnected };
+
     void wait_until_due(sim::Fiber& fiber);
-    bool refresh(sim::Fiber& fiber);
+    bool backs_off_longer(sim::Fiber& fiber);
+    Attempt refresh(sim::Fiber& fiber);
     void rebootstrap_if_timed_out(sim::Fiber& fiber);
     void forget_topics();
     wire::MetadataRequest request() const;
@@ -144,6 +148,7 @@ private:
     MetadataOptions options_;
     Backoff backoff_;
     sim::Random random_;
+    sim::Random redraws_;
 
     std::map<std::string, Topic, std::less<>> topics_;
     std::set<BrokerId> brokers_;
@@ -155,6 +160,7 @@ private:
     std::uint32_t unchanged_ = 0;  // Responses without a newer leader, in a row.
     sim::MonotonicInstant refreshed_at_ = sim::MonotonicInstant::origin();
     sim::MonotonicInstant may_ask_at_ = sim::MonotonicInstant::origin();
+    std::optional<sim::MonotonicInstant> not_connected_at_;  // Set if the last failure was that.
     std::optional<sim::MonotonicInstant> without_answer_since_;
     sim::Condition wanted_;
     sim::Condition changed_;

@@ -12,6 +12,7 @@ assize_test(
   fake_coordinator.cpp
   fake_transactions.cpp
   idempotence_test.cpp
+  metadata_test.cpp
   producer_test.cpp
   transactions_test.cpp
   DEPENDS

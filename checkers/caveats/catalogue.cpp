@@ -4,79 +4,39 @@
 
 namespace assize::checkers {
 
-std::span<const Caveat* const> caveat_catalogue() {
-    static constexpr auto kAll =
-        std::to_array<const Caveat*>({&kAcksZeroReconnects,
-                                      &kAllReplicasLoseData,
-                                      &kAssignmentSentOnce,
-                                      &kAssignmentTakenLate,
-                                      &kClockJump,
-                                      &kCommitAfterLeaving,
-                                      &kCommitWithoutLeaderEpoch,
-                                      &kCompactedLogKeepsOneBatch,
-                                      &kCompactedProducerTruncated,
-                                      &kCooperativeRevocationSkipsCommit,
-                                      &kCoordinatorLoadsUncommittedState,
-                                      &kCorruptRecord,
-                                      &kDamagedClientMessage,
-                                      &kDamagedNodeMessage,
-                                      &kDeletedEpochsHideDivergence,
-                                      &kDowngradeStoresTargetAssignment,
-                                      &kEligibleReplicasStayDown,
-                                      &kEndlessReassignment,
-                                      &kEpochBumpAfterFailedSend,
-                                      &kFailedBatchSequenceReused,
-                                      &kFailedLogDirectory,
-                                      &kFailedSendWrittenLate,
-                                      &kFirstBatchOvertaken,
-                                      &kHeartbeatIntervalAboveSessionTimeout,
-                                      &kHighWatermarkWaitsForFollower,
-                                      &kIgnoredSync,
-                                      &kInternalTopicNeedsMoreBrokers,
-                                      &kLateAttemptAfterLostWrite,
-                                      &kLateBrokerRegistration,
-                                      &kLateEndTxn,
-                                      &kLateJoinHeartbeat,
-                                      &kLateOffsetCommit,
-                                      &kLateWriteJoinsNextTransaction,
-                                      &kLeadershipReturnsInFlight,
-                                      &kLogInTwoDirectories,
-                                      &kLogStartInsideBatch,
-                                      &kLogStartMovesBack,
-                                      &kMarkerCompactedBeforeCopy,
-                                      &kMoreThanFiveBatches,
-                                      &kOffsetFetchBelowHighWatermark,
-                                      &kOffsetsRemoved,
-                                      &kOpenTransactionStartDeleted,
-                                      &kPipelineRecordsDeleted,
-                                      &kPositionSetByApplication,
-                                      &kProcessingExceedsPollInterval,
-                                      &kProducerIdExpired,
-                                      &kProducerSnapshotKeepsOneBatch,
-                                      &kProducerStateDeleted,
-                                      &kQuorumStaysDown,
-                                      &kRebootstrapDisabled,
-                                      &kRebootstrapReachesStaleLeader,
-                                      &kRebootstrapWaitsForTrigger,
-                                      &kRepeatedMarkerForgottenProducer,
-                                      &kReplacedCoordinatorAnswers,
-                                      &kResetToLatest,
+namespace {
 
-                                      &kSessionTimeoutOutOfRange,
-                                      &kSingleControllerLosesMetadata,
-                                      &kSplitBatchOvertaken,
-                                      &kStaleMinIsr,
-                                      &kStaticLeaderMissesPartitions,
-                                      &kStaticMemberLeavesWhileProcessing,
-                                      &kStaticMemberSkipsSecondRound,
-                                      &kTooFewReplicas,
-                                      &kTopicRecreated,
-                                      &kTransactionTimeoutAboveMaximum,
-                                      &kTruncationIntoCompactedGap,
-                                      &kUncleanLeaderElection,
-                                      &kWipedReplicaNotElected,
-                                      &kWipedVoterVotes});
-    return kAll;
+// clang-format off
+constexpr auto kCatalogue = std::to_array<const Caveat*>({
+    &kAcksZeroReconnects, &kAllReplicasLoseData, &kAssignmentSentOnce, &kAssignmentTakenLate,
+    &kClockJump, &kCommitAfterLeaving, &kCommitWithoutLeaderEpoch, &kCompactedLogKeepsOneBatch,
+    &kCompactedProducerTruncated, &kCooperativeRevocationSkipsCommit,
+    &kCoordinatorLoadsUncommittedState, &kCorruptRecord, &kDamagedClientMessage,
+    &kDamagedNodeMessage, &kDeletedEpochsHideDivergence, &kDowngradeStoresTargetAssignment,
+    &kEligibleReplicasStayDown, &kEndlessReassignment, &kEpochBumpAfterFailedSend,
+    &kFailedBatchSequenceReused, &kFailedLogDirectory, &kFailedSendWrittenLate,
+    &kFirstBatchOvertaken, &kHeartbeatIntervalAboveSessionTimeout, &kHighWatermarkWaitsForFollower,
+    &kIgnoredSync, &kInternalTopicNeedsMoreBrokers, &kLateAttemptAfterLostWrite,
+    &kLateBrokerRegistration, &kLateEndTxn, &kLateJoinHeartbeat, &kLateOffsetCommit,
+    &kLateWriteJoinsNextTransaction, &kLeadershipReturnsInFlight, &kLogInTwoDirectories,
+    &kLogStartInsideBatch, &kLogStartMovesBack, &kMarkerCompactedBeforeCopy, &kMoreThanFiveBatches,
+    &kOffsetFetchBelowHighWatermark, &kOffsetsRemoved, &kOpenTransactionStartDeleted,
+    &kPipelineRecordsDeleted, &kPositionSetByApplication, &kProcessingExceedsPollInterval,
+    &kProducerIdExpired, &kProducerSnapshotKeepsOneBatch, &kProducerStateDeleted, &kQuorumStaysDown,
+    &kRebootstrapDisabled, &kRebootstrapReachesStaleLeader, &kRebootstrapWaitsForTrigger,
+    &kRepeatedMarkerForgottenProducer, &kReplacedCoordinatorAnswers, &kResetToLatest,
+    &kSessionTimeoutOutOfRange, &kSingleControllerLosesMetadata, &kSplitBatchOvertaken,
+    &kStaleMinIsr, &kStaticLeaderMissesPartitions, &kStaticMemberLeavesWhileProcessing,
+    &kStaticMemberSkipsSecondRound, &kTooFewReplicas, &kTopicRecreated,
+    &kTransactionTimeoutAboveMaximum, &kTruncationIntoCompactedGap, &kUncleanLeaderElection,
+    &kWipedReplicaNotElected, &kWipedVoterVotes,
+});
+// clang-format on
+
+}  // namespace
+
+std::span<const Caveat* const> caveat_catalogue() {
+    return kCatalogue;
 }
 
 }  // namespace assize::checkers

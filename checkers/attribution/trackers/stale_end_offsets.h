@@ -2,11 +2,11 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
-#include <optional>
-#include <vector>
 #include <utility>
+#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "model/facts.h"
@@ -28,7 +28,8 @@ public:
     void on_event(const Events& event);
 
     /// Returns the last such answer about a topic that reached the host between two events.
-    std::optional<sim::EventId> find(std::int64_t host, const std::string& topic, sim::EventId from, sim::EventId to) const;
+    std::optional<sim::EventId> find(std::int64_t host, const std::string& topic, sim::EventId from,
+                                     sim::EventId to) const;
 
 private:
     using Incarnation = std::pair<std::uint32_t, std::uint32_t>;  // Process and incarnation.
@@ -41,7 +42,8 @@ private:
     std::map<Incarnation, std::map<sim::NameId, Leadership>> led_;  // By partition.
     /// By partition and topic id: a topic that is created again begins with epoch 0.
     std::map<std::pair<sim::NameId, std::string>, std::int32_t> latest_epochs_;
-    std::map<std::pair<std::int64_t, std::string>, std::vector<sim::EventId>> reached_;  // By host and topic.
+    std::map<std::pair<std::int64_t, std::string>, std::vector<sim::EventId>>
+        reached_;  // By host and topic.
 };
 
 }  // namespace assize::checkers

@@ -44,15 +44,5 @@ TEST(ClientMetadata, bootstraps_again_although_the_backoffs_are_at_their_maximum
     }
 }
 
-TEST(ClientMetadata, MEASURE) {
-    for (int n = 2; n <= 4; ++n) {
-        for (std::uint64_t seed = 1; seed <= 15; ++seed) {
-            auto t = time_to_rebootstrap(n, seed, {});
-            printf("%d ", t ? int(*t / 1_s) : 999);
-        }
-        puts("");
-    }
-}
-
 }  // namespace
 }  // namespace assize::model::client

@@ -83,7 +83,10 @@ topic = [
     { name = "orders", assignment = [[2, 3, 1]] },
     { name = "totals", assignment = [[1, 2, 3]] },
 ]
-fault = [{ at = "500ms", cut = { from = ["controller-101"], to = ["broker-1"] } }]
+fault = [
+    { at = "500ms", cut = { from = ["controller-101"], to = ["broker-1"] } },
+    { at = "5s", shut_down = "accounting-1" },
+]
 [cluster.nodes]
 broker-1.roles = "broker"
 broker-2.roles = "broker"
@@ -104,7 +107,6 @@ from = ["orders"]
 to = "totals"
 workers = 2
 joins = ["0s", "5s"]
-leaves = ["5s", "9900ms"]
 consumer_config = { "auto.offset.reset" = "earliest", "request.timeout.ms" = "500" }
 producer_config = { "request.timeout.ms" = "500" }
 )";

@@ -107,5 +107,31 @@ TEST(GroupCaveats, only_a_group_without_an_offset_may_begin_with_the_latest_reco
     EXPECT_EQ(skips_after_reset(true, false), "violated*");
 }
 
+/// consumer-1 processes two records, of which `before` come before a rebalance, and gives its
+/// partition back without a commit.
+std::string handover_after_rebalance(CommitTime commits, bool is_cooperative, std::int64_t before) {
+    RunConfig setup = GroupScript::members(commits);
+    for (ConsumerSetup& each : setup.consumers) each.membership->is_cooperative = is_cooperative;
+    GroupScript script(setup);
+    script.write(2);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, before);
+    script.tell("consumer-1", model::ConsumerRebalanceBegan{"billing", "", 1, "test"}, {});
+    script.work("consumer-1", before, 2);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 0, PositionReason::kReset);
+    script.work("consumer-2", 0, 2);
+    script.end(2);
+    return script.status(Property::kOrderlyHandover);
+}
+
+TEST(GroupCaveats, an_automatic_commit_misses_only_the_records_of_a_cooperative_rebalance) {
+    EXPECT_EQ(handover_after_rebalance(CommitTime::kAutomatic, true, 0),
+              "violated* cooperative-revocation-skips-commit");
+    EXPECT_EQ(handover_after_rebalance(CommitTime::kAutomatic, true, 1), "violated*");
+    EXPECT_EQ(handover_after_rebalance(CommitTime::kAutomatic, false, 0), "violated*");
+    EXPECT_EQ(handover_after_rebalance(CommitTime::kAfterProcessing, true, 0), "violated*");
+}
+
 }  // namespace
 }  // namespace assize::checkers

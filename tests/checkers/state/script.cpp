@@ -379,7 +379,7 @@ void Script::elect_uncleanly_in(std::string partition) {
 void Script::decide_alone(std::int32_t broker, std::int32_t epoch) {
     model::PartitionChanged fact{};
     fact.offset = fact.leader_epoch = fact.partition_epoch = epoch;
-    fact.topic = topic_of(partition_);
+    fact.topic = partition_.substr(0, partition_.rfind('-'));
     fact.topic_id = topic_id_;
     fact.partition = partition_.back() - '0';
     fact.leader = broker;

@@ -141,10 +141,12 @@ protected:
 TEST_F(StaleMinIsrTest, a_member_of_the_elr_may_lack_what_the_leader_committed_by_the_old_minimum) {
     raise_min_isr();
     EXPECT_EQ(elect_after_commit_with({1}, {2}), Loss::Cause::kStaleMinIsr);
+    EXPECT_EQ(trial.caveats_of_loss(3, 0), "stale-min-isr");
 }
 
 TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_min_isr_never_changed) {
     EXPECT_EQ(elect_after_commit_with({1}, {2}), Loss::Cause::kNone);
+    EXPECT_EQ(trial.caveats_of_loss(3, 0), "");
 }
 
 TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_the_leader_knows_the_new_min_isr) {

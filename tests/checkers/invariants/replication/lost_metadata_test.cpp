@@ -23,7 +23,8 @@ TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost
         const IndexChecker indexes(shadows, lives, violations);
         UndetectedDivergences differences(shadows);
         const LogDamage damage(trace, shadows, lives, indexes, differences);
-        LossOracle oracle(shadows, lives, damage, differences);
+        const UncleanShutdowns shutdowns{};
+        LossOracle oracle(shadows, shutdowns, damage, differences);
         PartitionShadow before{.number = 0, .topic_id = "a", .label = "orders-0"};
         PartitionShadow after{.number = 1, .topic_id = "b", .label = "orders-0"};
         oracle.on_in_force(before, {.leader_epoch = 3, .leader = 1, .isr = {1}});

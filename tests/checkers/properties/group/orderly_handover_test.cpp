@@ -57,6 +57,18 @@ TEST(Handover, a_member_that_crashes_or_loses_its_partition_hands_nothing_over) 
               "vacuous*");
 }
 
+TEST(Handover, a_member_that_was_removed_may_give_its_partition_back_too_late) {
+    GroupScript script;
+    script.write(2);
+    script.take("consumer-1", 0, model::PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    script.take("consumer-2", 0, model::PositionReason::kReset);
+    script.give_back("consumer-1");
+    script.work("consumer-2", 0, 2);
+    EXPECT_EQ(script.end(2).repeated, 2);
+    EXPECT_EQ(script.status(Property::kOrderlyHandover), "held*");
+}
+
 // --- Histories that it rejects.
 
 TEST(Handover, rejects_a_member_that_does_not_commit_all_that_it_has_processed) {

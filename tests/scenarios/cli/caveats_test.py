@@ -81,7 +81,9 @@ class Catalogue(WithProgram):
         for each in self.catalogue.values():
             self.assertEqual(list(each), ["id", "kind", "evidence", "summary", "reference",
                                           "versions", "workaround", "scenario"])
-            self.assertTrue(all(each.values()), each)
+            # Without evidence from Kafka there are no versions.
+            optional = {"versions"} if each["evidence"] == "model-only" else set()
+            self.assertLessEqual({key for key in each if not each[key]}, optional, each["id"])
         page = self.assize("list caveats", HELD)
         self.assertIn("kafka-bug", page.splitlines()[0])
         self.assertLessEqual(self.catalogue.keys(), set(page.split()))

@@ -53,7 +53,7 @@ def entry(caveat: dict, paths: dict) -> str:
     reference = re.sub(r"docs/([\w/-]+\.md)", r"[\1](\1)", caveat["reference"])
     text = (f"\n### {caveat['id']}\n\n{caveat['summary']}.\n\n"
             f"- Evidence: `{caveat['evidence']}`. {reference}\n"
-            f"- Versions: {caveat['versions']}\n"
+            f"- Versions: {caveat['versions'] or 'not known'}\n"
             f"- Workaround: {caveat['workaround']}\n"
             f"- Example: [`{caveat['scenario']}`](../{path})\n")
     return re.sub(r"(?<![\w`])__\w+", r"`\g<0>`", text)  # Markdown reads __ as emphasis.

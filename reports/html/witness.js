@@ -37,6 +37,15 @@ function propertyInWords(about) {
   rows.push([about.caveat ? "in this run" : promise, about.reason]);
   if (about.expected) rows.push(["expected", about.expected], ["observed", about.observed]);
   if (about.cases > 1) rows.push(["cases", `${grouped(about.cases)}; this is the first`]);
+  if (!about.caveat) return factList(rows);
+  // With all rows the timeline would begin below the first screen.
+  const isFirst = ([name]) =>
+    ["guarantee", "caveat", "cause", "versions", "workaround"].includes(name);
+  addToWitness(factList(rows.filter((row) => !isFirst(row))));
+  return factList(rows.filter(isFirst));
+}
+
+function factList(rows) {
   return element("dl", {class: "facts"}, rows.filter(([, text]) => text).flatMap(([name, text]) =>
     [element("dt", {}, name), element("dd", {}, text)]));
 }

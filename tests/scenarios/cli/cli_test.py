@@ -159,7 +159,10 @@ class List(unittest.TestCase):
         text = assize("list", what).stdout
         entries = json.loads(answer.stdout)[what]
         for entry in entries:
-            self.assertIn(entry["name"], text)
+            # The examples of caveats have a list of their own, and hunts name the open plans.
+            is_apart = Path(entry.get("path", "")).parent.name in ("caveats", "open")
+            if not is_apart:
+                self.assertIn(entry["name"], text)
         return entries
 
     def test_the_scenarios_that_come_with_it_are_listed_with_their_titles(self):

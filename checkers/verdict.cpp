@@ -71,7 +71,8 @@ public:
     explicit LeadSearch(const Verdict& verdict) : verdict_(verdict) {}
 
     Lead search() const {
-        if (const auto lead = broken()) return *lead;
+        if (const auto lead = broken(Caveats::kNone)) return *lead;
+        if (const auto lead = broken(Caveats::kAny)) return *lead;
         if (const auto lead = not_as_expected()) return *lead;
         const Lead impact = this->impact();
         if (impact.kind == Lead::Kind::kRecords) return impact;
@@ -80,6 +81,8 @@ public:
     }
 
 private:
+    enum class Caveats : bool { kNone, kAny };
+
     Lead about(Lead::Kind kind, const PropertyVerdict& property) const {
         const auto impact =
             std::ranges::find(verdict_.run_impact.impacts, property.name, &ImpactTotal::property);
@@ -93,19 +96,20 @@ private:
         return verdict_.is_accepted(property);
     }
 
-    bool is_broken(const PropertyVerdict& property) const {
+    bool is_broken(const PropertyVerdict& property, Caveats caveats) const {
         return property.status == Status::kViolated && property.promise == Promise::kPromised &&
-               !is_expected(property);
+               !is_expected(property) && (caveats == Caveats::kAny || !property.caveat);
     }
 
     /// Returns the broken promise that had the worst impact.
-    std::optional<Lead> broken() const {
+    std::optional<Lead> broken(Caveats caveats) const {
         for (const ImpactTotal& impact : verdict_.run_impact.impacts) {
             const PropertyVerdict* property = verdict_.find(impact.property);
-            if (property && is_broken(*property)) return about(Lead::Kind::kBroken, *property);
+            if (property && is_broken(*property, caveats))
+                return about(Lead::Kind::kBroken, *property);
         }
         for (const PropertyVerdict& each : verdict_.properties) {
-            if (is_broken(each)) return about(Lead::Kind::kBroken, each);
+            if (is_broken(each, caveats)) return about(Lead::Kind::kBroken, each);
         }
         return std::nullopt;
     }

@@ -36,17 +36,15 @@ void observe_rebootstrap_waits_for_trigger(Observation& seen) {
 }  // namespace
 
 const Caveat kRebootstrapWaitsForTrigger{
-    .info =
-        {.id = "rebootstrap-waits-for-trigger",
-         .kind = CaveatKind::kModelGap,
-         .evidence = Evidence::kReproduced,
-         .summary =
-             "A consumer tries several stopped brokers in turn and bootstraps again only after the "
-             "trigger time; the Java client often does so earlier, when their backoffs overlap",
-         .reference = "metadata.recovery.rebootstrap.trigger.ms; KIP-1102; docs/kafka/rules.md",
-         .versions = "4.4.0",
-         .workaround = "lower metadata.recovery.rebootstrap.trigger.ms",
-         .scenario = "rebootstrap_waits_for_trigger"},
+    .info = {.id = "rebootstrap-waits-for-trigger",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kReproduced,
+             .summary = "A consumer tries several stopped brokers in turn, and bootstraps again "
+                        "only when their backoffs overlap or after the trigger time",
+             .reference = "metadata.recovery.rebootstrap.trigger.ms; KIP-1102; docs/kafka/rules.md",
+             .versions = "4.4.0",
+             .workaround = "lower metadata.recovery.rebootstrap.trigger.ms",
+             .scenario = "rebootstrap_waits_for_trigger"},
     .explains = kStuckGroup,
     .observe = observe_rebootstrap_waits_for_trigger};
 

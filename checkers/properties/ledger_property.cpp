@@ -90,9 +90,15 @@ sim::EventId removal_of(const Ledger& ledger, const ledger::RecordLocation& loca
     if (location.written == ledger::kNoNumber) return ledger::kNoEvent;
     const ledger::WrittenBatch& batch = ledger.logs().written()[location.written];
     const ledger::Logs::Partition& log = ledger.logs().partitions()[location.partition];
-    const auto* election = log.election_without(location.offset, batch.leader_epoch);
+    // A record can return with a later leader, until it is committed.
+    sim::EventId elected = ledger::kNoEvent;
+    for (const ledger::Logs::Election& each : log.elections) {
+        if (each.leader_epoch <= batch.leader_epoch || each.log_end > location.offset) continue;
+        elected = each.event;
+        if (elected > batch.committed) break;
+    }
     // A leader that was replaced without knowing it writes after the election.
-    if (election) return std::max(election->event, batch.written);
+    if (elected != ledger::kNoEvent) return std::max(elected, batch.written);
     const auto* deletion = log.deletion_of(location.offset);
     return deletion && batch.survives ? deletion->event : ledger::kNoEvent;
 }

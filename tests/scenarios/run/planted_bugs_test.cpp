@@ -112,11 +112,19 @@ void replace(Plan& plan, Plan other) {
     plan = std::move(other);
 }
 
-// The last batches of a transaction expire, after its first ones were written.
-void sends_of_transaction_expire(Plan& plan) {
+// The second record of a transaction expires before it is sent: its partition has no leader.
+void send_of_transaction_fails(Plan& plan) {
     replace(plan, plan_with_transactions(plan.seed));
-    for (ProducerPlan& producer : plan.producers) producer.config["delivery.timeout.ms"] = "2100";
-    plan.faults = {fault_at(first_moment(plan), fault::Message{.api = "Produce"}, 2500_ms)};
+    plan.phases.faults = 6_s;
+    plan.topics = {{.name = "orders", .partitions = 2, .replication_factor = 1}};
+    plan.topics.front().assignment = {{1}, {2}};
+    plan.producers.pop_back();
+    ProducerPlan& producer = plan.producers.front();
+    producer.config["delivery.timeout.ms"] = "2100";
+    producer.transactions->records = 2;
+    producer.sends = {{.at = 500_ms, .topic = "orders", .partition = 0},
+                      {.at = 3500_ms, .topic = "orders", .partition = 1}};
+    plan.faults = {fault_at(first_moment(plan), fault::Crash{"broker-2"}, 4_s)};
 }
 
 // Another worker takes over the partitions of one whose EndTxn is still in flight.
@@ -276,7 +284,7 @@ INSTANTIATE_TEST_SUITE_P(
         Case{PlantedBug::kEndTxnNotFenced, Property::kAtomicity, nothing_happens,
              "late_end_txn_v2"},
         Case{PlantedBug::kMetadataNotFlushed, Property::kMetadataDurable, controllers_lose_power},
-        Case{PlantedBug::kFailedSendIgnored, Property::kAtomicity, sends_of_transaction_expire},
+        Case{PlantedBug::kFailedSendIgnored, Property::kAtomicity, send_of_transaction_fails},
         Case{PlantedBug::kFetchUnstableOffsets, Property::kExactlyOnce, worker_stops_during_commit},
         Case{PlantedBug::kElrForgetsMembers, Property::kInSyncReplicas, nothing_happens,
              "elr_saves"},

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "checkers/attribution/positions.h"
 #include "checkers/attribution/producer_state.h"
@@ -196,10 +197,17 @@ private:
 
     /// The coordinator does not know the owners of that time, until they give their partitions up.
     void add_assignments(std::uint32_t group) {
+        // A replaced coordinator has written its last assignment before the member gets it.
+        std::set<std::pair<std::uint32_t, std::uint32_t>> assigned_since;  // Reader and partition.
+        const auto may_be_lost = [&](const ledger::ReadSpan& each) {
+            return each.assigned < last_event_ ||
+                   (last_event_ > loss_.elected_at &&
+                    assigned_since.emplace(each.reader, each.partition).second);
+        };
         for (const ledger::ReadSpan& each : ledger_.read_spans().all()) {
             const sim::EventId over = each.over == kNoEvent ? kEndOfRun : each.over;
-            if (group == kNoNumber || each.group != group || each.assigned > last_event_ ||
-                over < cause_.event)
+            if (group == kNoNumber || each.group != group || over < cause_.event ||
+                !may_be_lost(each))
                 continue;
             seen_.add({Anomaly::kTwoOwners, Anomaly::kCommitRegression,
                        Anomaly::kRepeatedProcessing, Anomaly::kWrongResult},

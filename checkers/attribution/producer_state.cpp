@@ -26,7 +26,9 @@ std::optional<NoState> why_no_state(const Ledger& ledger, const std::vector<Writ
     for (const WrittenBatch& each : own) {
         const bool is_in_log = (each.survives && !logs.was_elected_without(batch, each)) ||
                                (!batch.survives && each.broker == batch.broker);
-        if (each.base < batch.base && is_in_log && (!last || last->base < each.base)) last = &each;
+        if (each.base < batch.base && each.written < batch.written && is_in_log &&
+            (!last || last->base < each.base))
+            last = &each;
     }
     if (!last) return NoState::kFirstBatch;
     const bool follows = last->producer_epoch == batch.producer_epoch &&

@@ -9,6 +9,7 @@ assize_sources(
   all_replicas_lose_data.cpp
   assignment_sent_once.cpp
   assignment_taken_late.cpp
+  auto_commit_skips_unvalidated_position.cpp
   clock_jump.cpp
   commit_after_leaving.cpp
   commit_without_leader_epoch.cpp

@@ -1,35 +1,50 @@
+#include <algorithm>
+#include <optional>
+
 #include "checkers/caveats/catalogue.h"
 
 namespace assize::checkers {
 
 namespace {
 
-/// After a change of the leader, a position is not valid until that leader has confirmed it
-/// (KIP-320). A consumer that has read a record of the new epoch has got that far.
-void observe_auto_commit_skips_unvalidated_position(Observation& seen) {
+/// Returns the event from which on the last position of a read span may have awaited its validation
+/// (KIP-320): the request, or else an election whose leader the consumer may not have reached.
+std::optional<sim::EventId> validation_at_end(const Observation& seen,
+                                              const ledger::ReadSpan& read_span) {
     const ledger::Ledger& ledger = seen.ledger();
+    const ledger::Delivery& last = read_span.deliveries.back();
+    const auto& validations = seen.trackers().client_failures.validations;
+    if (const auto own = validations.find(ledger.read_spans().reader_name(read_span.reader));
+        own != validations.end()) {
+        const auto next = std::ranges::upper_bound(own->second, last.event);
+        if (next != own->second.end() && *next < read_span.over) return *next;
+    }
+    const auto epoch =
+        epoch_of(ledger, location_of(ledger, last.send, read_span.partition, last.offset).written);
+    if (!epoch) return std::nullopt;
+    for (const ledger::Logs::Election& each :
+         ledger.logs().partitions()[read_span.partition].elections) {
+        if (each.leader_epoch > *epoch && read_span.assigned < each.event &&
+            each.event < read_span.over)
+            return each.event;
+    }
+    return std::nullopt;
+}
+
+void observe_auto_commit_skips_unvalidated_position(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         if (each->kind != CauseKind::kMovedBeforeCommit || each->one->deliveries.empty()) continue;
-        const ledger::ReadSpan& read_span = *each->one;
         const ConsumerSetup* consumer =
-            seen.setup().consumer(ledger.read_spans().reader_name(read_span.reader));
+            seen.setup().consumer(seen.ledger().read_spans().reader_name(each->one->reader));
         if (!consumer || !consumer->membership ||
             consumer->membership->commits != CommitTime::kAutomatic)
             continue;
-        const ledger::Delivery& last = read_span.deliveries.back();
-        const auto epoch =
-            epoch_of(ledger, location_of(ledger, last.send, each->partition, last.offset).written);
-        if (!epoch) continue;
-        for (const ledger::Logs::Election& election :
-             ledger.logs().partitions()[each->partition].elections) {
-            if (election.leader_epoch <= *epoch || election.event < read_span.assigned ||
-                read_span.over < election.event)
-                continue;
-            seen.add(*each, {election.event,
-                             consumer->name +
-                                 " gave the partition back before its new leader had confirmed the "
-                                 "position, which the automatic commit therefore left out"});
-        }
+        const auto since = validation_at_end(seen, *each->one);
+        if (!since) continue;
+        seen.add(*each,
+                 {*since,
+                  consumer->name + " gave the partition back before its new leader had confirmed "
+                                   "the position, which the automatic commit therefore left out"});
     }
 }
 

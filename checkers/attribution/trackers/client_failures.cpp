@@ -10,7 +10,9 @@ void ClientFailures::on_event(const Events& event) {
     if (!event.emitter) return;
     const Healing& healing = run_.healing();
     const auto client = [&] { return std::string(run_.trace().name(event.emitter->process)); };
-    if (const auto* split = event.as<model::ProducerBatchSplit>()) {
+    if (const auto* sent = event.as<model::MessageSent>()) {
+        if (sent->api == "OffsetForLeaderEpoch") validations[client()].push_back(event.id);
+    } else if (const auto* split = event.as<model::ProducerBatchSplit>()) {
         splits.try_emplace({client(), std::string(split->partition)}, event.id);
     } else if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
         if (healing.began && failed->error == "INVALID_TIMESTAMP")

@@ -13,11 +13,12 @@
 
 namespace assize::checkers {
 
-/// Tracks the errors of clients that can outlast the faults, split batches and rebalances.
+/// Tracks the errors of clients that can outlast the faults, and their ways to recover from others.
 class ClientFailures {
 public:
-    using Events = EventOf<model::ProducerBatchSplit, model::ProducerBatchFailed,
-                           model::ConsumerRebalanceBegan, model::FollowerReadServed>;
+    using Events =
+        EventOf<model::ProducerBatchSplit, model::ProducerBatchFailed,
+                model::ConsumerRebalanceBegan, model::FollowerReadServed, model::MessageSent>;
 
     /// Requires: `run` outlives this object.
     explicit ClientFailures(const RunState& run) : run_(run) {}
@@ -33,6 +34,8 @@ public:
     std::set<std::string> missed_poll_interval;
     /// The begins of rebalances, by member.
     std::map<std::string, std::vector<sim::EventId>> rebalances;
+    /// The requests with which consumers validate their positions (KIP-320), by consumer.
+    std::map<std::string, std::vector<sim::EventId>> validations;
     /// The ends of the records that followers served after healing, by partition and broker.
     std::map<std::pair<std::string, std::int32_t>, std::int64_t> served_by_followers;
 

@@ -12,7 +12,6 @@ namespace assize::checkers {
 namespace {
 
 using testing::ElementsAre;
-using Cause = Loss::Cause;
 
 /// Records 0 to 2 are committed in epoch 0, and on all three brokers.
 class LossOracleTest : public testing::Test {
@@ -22,8 +21,8 @@ protected:
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     }
     const std::vector<Loss>& losses() { return trial.judge().white_box().losses().losses(); }
-    std::vector<Cause> causes() {
-        std::vector<Cause> all;
+    std::vector<Loss::Cause> causes() {
+        std::vector<Loss::Cause> all;
         for (const Loss& loss : losses()) all.push_back(loss.cause);
         return all;
     }
@@ -52,7 +51,7 @@ TEST_F(LossOracleTest, a_loss_is_from_the_first_record_that_is_missing_to_what_w
     EXPECT_EQ(losses()[0].leader, 2);
     EXPECT_EQ(losses()[0].leader_epoch, 1);
     EXPECT_EQ(losses()[0].elected_at, elected);
-    EXPECT_EQ(losses()[0].cause, Cause::kNone);
+    EXPECT_EQ(losses()[0].cause, Loss::Cause::kNone);
 }
 
 TEST_F(LossOracleTest, what_is_gone_is_committed_no_more) {
@@ -69,14 +68,14 @@ TEST_F(LossOracleTest, what_is_gone_is_committed_no_more) {
 TEST_F(LossOracleTest, when_all_in_sync_lost_power_the_loss_is_legal) {
     for (const std::int32_t broker : {1, 2, 3}) trial.lose_from(broker, 1);
     trial.elect(2, 1);
-    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kAllLost));
     EXPECT_EQ(losses()[0].because.size(), 3u);
 }
 
 TEST_F(LossOracleTest, a_loss_is_illegal_if_one_isr_member_kept_its_power) {
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.elect(2, 1);
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
 }
 
 TEST_F(LossOracleTest, a_replica_that_only_crashed_lost_nothing) {
@@ -85,14 +84,14 @@ TEST_F(LossOracleTest, a_replica_that_only_crashed_lost_nothing) {
     trial.start("broker-3");
     trial.load(3, 3);
     trial.elect(2, 1);
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
 }
 
 TEST_F(LossOracleTest, a_replica_fenced_earlier_does_not_count_as_a_survivor) {
     trial.decide({.isr = {1, 2}});
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.elect(2, 1, {1, 2});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kAllLost));
 }
 
 TEST_F(LossOracleTest, an_eligible_leader_replica_counts_as_a_survivor) {
@@ -100,7 +99,7 @@ TEST_F(LossOracleTest, an_eligible_leader_replica_counts_as_a_survivor) {
     for (const std::int32_t broker : {1, 2}) trial.lose_from(broker, 1);
     trial.decide({.leader = 1, .leader_epoch = 1, .isr = {1}, .elr = {3}});
     trial.lead(1, 1, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
 }
 
 TEST_F(LossOracleTest, the_last_intact_replica_may_be_fenced) {
@@ -108,7 +107,7 @@ TEST_F(LossOracleTest, the_last_intact_replica_may_be_fenced) {
     trial.crash("broker-3");
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1, 2}});
     trial.elect(2, 2, {1, 2});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kAllLost));
 }
 
 TEST_F(LossOracleTest, a_disk_that_is_wiped_is_lost) {
@@ -120,7 +119,7 @@ TEST_F(LossOracleTest, a_disk_that_is_wiped_is_lost) {
         model::LogCreated{
             .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
     trial.elect(1, 1, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kAllLost));
 }
 
 TEST_F(LossOracleTest, a_log_that_is_shorter_without_a_fault_allows_nothing) {
@@ -129,7 +128,7 @@ TEST_F(LossOracleTest, a_log_that_is_shorter_without_a_fault_allows_nothing) {
     trial.start("broker-1");
     trial.load(1, 1);
     trial.elect(1, 1, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
     EXPECT_EQ(losses()[0].begin, 1);
 }
 
@@ -142,7 +141,7 @@ TEST_F(LossOracleTest, a_log_that_is_recreated_without_a_fault_allows_nothing) {
         model::LogCreated{
             .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
     trial.elect(1, 1, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
 }
 
 TEST_F(LossOracleTest, a_power_failure_takes_only_what_was_not_synced) {
@@ -150,7 +149,7 @@ TEST_F(LossOracleTest, a_power_failure_takes_only_what_was_not_synced) {
     trial.flush(1, 2);
     trial.lose_from(1, 1);
     trial.elect(1, 1, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost, Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kAllLost, Loss::Cause::kNone));
     EXPECT_EQ(losses()[0].begin, 2);
     EXPECT_EQ(losses()[0].end, 3);
     EXPECT_EQ(losses()[1].begin, 1);
@@ -168,7 +167,7 @@ TEST_F(LossOracleTest, a_later_fault_takes_more_from_the_same_log) {
         model::LogCreated{
             .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
     trial.elect(1, 1, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kAllLost));
     EXPECT_EQ(losses()[0].begin, 0);
 }
 
@@ -195,7 +194,7 @@ TEST_F(LossOracleTest, records_after_the_deleted_ones_stay_committed) {
     trial.delete_below(2, model::LogStartReason::kDeleteRecords);
     trial.truncate(2, 2);
     trial.elect(2, 1, {2, 3});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
     EXPECT_EQ(losses()[0].begin, 2);
 }
 
@@ -206,7 +205,7 @@ TEST_F(LossOracleTest, a_replica_that_copied_the_records_again_counts_as_intact)
     trial.decide({.isr = {1}});
     trial.truncate(1, 2);
     trial.elect(1, 1, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
 }
 
 TEST_F(LossOracleTest, what_was_durable_does_not_count_as_lost) {
@@ -217,7 +216,7 @@ TEST_F(LossOracleTest, what_was_durable_does_not_count_as_lost) {
     trial.load(1, 3);
     trial.truncate(1, 1);
     trial.elect(1, 1, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
 }
 
 // --- Unclean elections. Told trials do not allow them.
@@ -233,7 +232,7 @@ TEST_F(LossOracleTest, an_election_from_outside_the_isr_allows_no_loss_whatever_
         other.lead(3, 1, {3});
         const auto& found = other.judge().white_box().losses().losses();
         ASSERT_EQ(found.size(), 1u);
-        EXPECT_EQ(found[0].cause, Cause::kNone);
+        EXPECT_EQ(found[0].cause, Loss::Cause::kNone);
     }
 }
 
@@ -242,7 +241,7 @@ TEST_F(LossOracleTest, an_election_from_outside_the_isr_allows_no_loss_even_afte
     trial.lose_from(1, 1);
     trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}});
     trial.lead(1, 2, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
 }
 
 /// KIP-966: when the last member of the ELR comes back from a crash, it counts as having lost data,
@@ -253,7 +252,7 @@ TEST_F(LossOracleTest, the_last_known_leader_is_elected_legally_when_nobody_is_l
         {.leader = std::nullopt, .leader_epoch = 1, .isr = {}, .elr = {3}, .last_known_elr = {1}});
     trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}, .unclean = true});
     trial.lead(1, 2, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kAllLost));
 }
 
 TEST_F(LossOracleTest, a_last_known_leader_that_did_not_lead_last_allows_no_loss) {
@@ -263,7 +262,7 @@ TEST_F(LossOracleTest, a_last_known_leader_that_did_not_lead_last_allows_no_loss
     trial.lose_from(2, 1);
     trial.decide({.leader = 2, .leader_epoch = 2, .isr = {2}, .unclean = true});
     trial.lead(2, 2, {2});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
 }
 
 TEST_F(LossOracleTest, the_last_known_leader_has_all_that_no_fault_took) {
@@ -274,7 +273,7 @@ TEST_F(LossOracleTest, the_last_known_leader_has_all_that_no_fault_took) {
         {.leader = std::nullopt, .leader_epoch = 1, .isr = {}, .elr = {3}, .last_known_elr = {1}});
     trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}, .unclean = true});
     trial.lead(1, 2, {1});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kNone));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
 }
 
 TEST_F(LossOracleTest, no_outside_election_is_legal_while_two_replicas_are_left) {
@@ -296,7 +295,7 @@ TEST_F(LossOracleTest, no_outside_election_is_legal_while_two_replicas_are_left)
         other.lead(1, 2, {1});
         const auto& found = other.judge().white_box().losses().losses();
         ASSERT_EQ(found.size(), 1u);
-        EXPECT_EQ(found[0].cause, Cause::kNone);
+        EXPECT_EQ(found[0].cause, Loss::Cause::kNone);
     }
 }
 
@@ -322,7 +321,7 @@ TEST_F(UncleanLossTest, a_loss_is_legal_where_unclean_elections_are_allowed) {
         trial.decide({.leader = 3, .leader_epoch = 1, .isr = {3}, .unclean = true});
     trial.lead(3, 1, {3});
     ASSERT_EQ(losses().size(), 1u);
-    EXPECT_EQ(losses()[0].cause, Cause::kUncleanElection);
+    EXPECT_EQ(losses()[0].cause, Loss::Cause::kUncleanElection);
     EXPECT_THAT(losses()[0].because, ElementsAre(decided));
 }
 
@@ -363,7 +362,8 @@ TEST_F(UncleanLossTest, a_replica_elected_by_the_change_that_lets_it_join_is_ele
         other.lead(3, 1, {3});
         const auto& found = other.judge().white_box().losses().losses();
         ASSERT_EQ(found.size(), 1u);
-        EXPECT_EQ(found[0].cause, was_proposed ? Cause::kNone : Cause::kUncleanElection);
+        EXPECT_EQ(found[0].cause,
+                  was_proposed ? Loss::Cause::kNone : Loss::Cause::kUncleanElection);
     }
 }
 
@@ -374,7 +374,7 @@ TEST_F(UncleanLossTest, a_later_clean_election_allows_no_loss) {
     trial.truncate(2, 0);
     trial.elect(2, 2, {2, 3});
     ASSERT_EQ(losses().size(), 2u);
-    EXPECT_EQ(losses()[1].cause, Cause::kNone);
+    EXPECT_EQ(losses()[1].cause, Loss::Cause::kNone);
     EXPECT_EQ(losses()[1].begin, 0);
 }
 
@@ -389,7 +389,7 @@ TEST_F(LossOracleTest, a_damaged_record_still_counts_after_its_replica_has_rejoi
     trial.start("broker-2");
     trial.load(2, 0);
     trial.elect(2, 1, {2});
-    EXPECT_THAT(causes(), ElementsAre(Cause::kAllLost));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kAllLost));
 }
 
 class FalseSync : public LossOracleTest {
@@ -413,7 +413,7 @@ protected:
 TEST_F(FalseSync, may_leave_a_gap_in_the_log_of_a_later_leader) {
     sync_and_restart("lies", 3);
     trial.elect(2, 1);
-    EXPECT_THAT(causes(), ElementsAre(Cause::kUndetectedDivergence));
+    EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kUndetectedDivergence));
     EXPECT_EQ(trial.caveats_of_loss(0, 0), "ignored-sync");
     EXPECT_EQ(trial.caveats_of_loss(3, 0), "") << "written later";
 }

@@ -12,7 +12,6 @@ namespace assize::checkers {
 namespace {
 
 using namespace model;
-using Cause = Loss::Cause;
 
 TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost_one) {
     for (const bool is_lost : {true, false}) {
@@ -33,7 +32,7 @@ TEST(LossOfMetadata, a_topic_that_is_created_again_lacks_the_records_of_the_lost
         const std::vector<Loss>& losses = oracle.losses();
         ASSERT_EQ(losses.size(), is_lost ? 1u : 0u);
         if (!is_lost) continue;
-        EXPECT_EQ(losses[0].cause, Cause::kMetadataLost);
+        EXPECT_EQ(losses[0].cause, Loss::Cause::kMetadataLost);
         EXPECT_TRUE(losses[0].takes("orders-0", 5, 3));
     }
 }

@@ -133,5 +133,35 @@ TEST(GroupCaveats, an_automatic_commit_misses_only_the_records_of_a_cooperative_
     EXPECT_EQ(handover_after_rebalance(CommitTime::kAfterProcessing, true, 0), "violated*");
 }
 
+/// consumer-1 processes two records and gives its partition back without a commit. It asks for the
+/// validation of its position after `before` of them.
+std::string handover_after_validation(CommitTime commits, std::int64_t before) {
+    GroupScript script(commits);
+    script.write(2);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, before);
+    script.tell("consumer-1",
+                model::MessageSent{.api = "OffsetForLeaderEpoch",
+                                   .side = model::MessageSide::kRequest,
+                                   .peer = sim::HostId(1),
+                                   .correlation_id = 1,
+                                   .bytes = 50,
+                                   .error = std::nullopt},
+                {});
+    script.work("consumer-1", before, 2);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 0, PositionReason::kReset);
+    script.work("consumer-2", 0, 2);
+    script.end(2);
+    return script.status(Property::kOrderlyHandover);
+}
+
+TEST(GroupCaveats, an_automatic_commit_leaves_out_only_a_position_that_awaits_its_validation) {
+    EXPECT_EQ(handover_after_validation(CommitTime::kAutomatic, 2),
+              "violated* auto-commit-skips-unvalidated-position");
+    EXPECT_EQ(handover_after_validation(CommitTime::kAutomatic, 1), "violated*");
+    EXPECT_EQ(handover_after_validation(CommitTime::kAfterProcessing, 2), "violated*");
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -1,7 +1,7 @@
 #include "checkers/attribution/trackers/stale_end_offsets.h"
 
-#include <iterator>
 #include <algorithm>
+#include <iterator>
 
 #include "checkers/core/witness.h"
 
@@ -33,7 +33,8 @@ void StaleEndOffsets::on_event(const Events& event) {
     }
 }
 
-std::optional<sim::EventId> StaleEndOffsets::find(std::int64_t host, const std::string& topic, sim::EventId from, sim::EventId to) const {
+std::optional<sim::EventId> StaleEndOffsets::find(std::int64_t host, const std::string& topic,
+                                                  sim::EventId from, sim::EventId to) const {
     const auto all = reached_.find({host, topic});
     if (all == reached_.end()) return std::nullopt;
     const auto next = std::ranges::lower_bound(all->second, to);

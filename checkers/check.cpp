@@ -46,6 +46,10 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
             return retention_.terms(partition, broker, at);
         });
     ledger_.set_compaction_rule(may_compact);
+    ledger_.set_tombstone_rule([this](std::string_view partition, sim::Instant sent) {
+        return clock_.now() - sent >= run_.delete_retention(partition);
+    });
+    if (!setup_.sees_nodes) ledger_.decide_from_clients();
     ledger_.set_epoch_lookup(
         [this](std::string_view partition, std::int32_t epoch, std::int64_t offset) {
             return white_box_.shadows().log_of_leader(partition, epoch).epoch_at(offset);

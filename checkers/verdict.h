@@ -90,6 +90,14 @@ struct GroupCause {
     Promise promise = Promise::kNone;  // Whether this was promised not to happen.
 };
 
+/// The pace of a group or pipeline that is behind only because its application is slow. All zero
+/// for any other.
+struct Backlog {
+    sim::Duration needs = sim::Duration::zero();  // For the rest, by the member that needs longest.
+    double written_per_second = 0;                // To its topics, while they were written.
+    double processed_per_second = 0;              // By its slow members, at the end of the run.
+};
+
 /// The records that a consumer group had to process, and the result.
 /// Invariant: the causes of an anomaly account for all of its records.
 struct GroupSummary {
@@ -100,6 +108,8 @@ struct GroupSummary {
     std::int64_t never_seen = 0;  // Deleted or lost from the log before the group read them.
     std::int64_t behind = 0;      // Still to be processed when the run ended.
     std::vector<GroupCause> causes = {};  // The one of most records first.
+    std::int64_t before_start = 0;        // Below the positions at which the group began.
+    Backlog backlog = {};
 };
 
 /// The inputs of a pipeline (PipelineSetup), and their results in the topic that it writes.
@@ -117,6 +127,7 @@ struct PipelineSummary {
     std::int64_t aborted = 0;    // The same.
     /// The one of most records first. A lost input is a skipped one (GroupAnomaly::kSkipped).
     std::vector<GroupCause> causes = {};
+    Backlog backlog = {};
 };
 
 /// The requests of clients that ended with one error, and whether they took effect. An outcome that

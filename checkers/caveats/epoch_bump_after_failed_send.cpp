@@ -9,6 +9,17 @@ void observe_epoch_bump_after_failed_send(Observation& seen) {
     const ledger::Sends& sends = seen.ledger().sends();
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const std::uint32_t producer = each.duplicate.send.producer;
+        const ProducerSetup* setup = seen.setup().producer(sends.producer_name(producer));
+        if (setup && setup->is_real) {
+            // Its requests do not show a send that timed out. Unless a leader refused a sequence,
+            // it has no other reason for a new epoch.
+            if (each.first.sent == ledger::kNoNumber || !refusals_of(seen.ledger(), each).empty())
+                continue;
+            add_epoch_bump(seen, each,
+                           {sends.batches()[each.first.sent].retried,
+                            "a request had failed, and the producer gave up one of its sends"});
+            continue;
+        }
         for (std::uint32_t number = 0; number < sends.of(producer).size(); ++number) {
             const ledger::Send& send = sends.of(producer)[number];
             const ledger::SentBatch* batch = sends.batch_of({producer, number});
@@ -33,7 +44,8 @@ const Caveat kEpochBumpAfterFailedSend{
              .summary = "After a failed send an idempotent producer retries its other batches in a "
                         "new epoch, so those that were already written are written twice",
              .reference = "TransactionManager.handleFailedBatch; "
-                          "TransactionManager.bumpIdempotentProducerEpoch; KIP-360",
+                          "TransactionManager.bumpIdempotentProducerEpoch; KIP-360; "
+                          "rd_kafka_idemp_drain_epoch_bump in librdkafka",
              .versions = "trunk of October 2024",
              .workaround = "max.in.flight.requests.per.connection=1, or transactions",
              .scenario = "epoch_bump_after_failed_send"},

@@ -15,6 +15,8 @@ namespace assize::checkers {
 
 /// The process of the final check.
 inline constexpr std::string_view kFinalReader = "reader-1";
+/// The process of the final check with isolation.level=read_committed, if there are transactions.
+inline constexpr std::string_view kCommittedReader = "reader-2";
 
 struct TopicSetup {
     std::string name;
@@ -70,6 +72,7 @@ struct MembershipSetup {
     bool processes_before_poll = true;
     sim::Duration session_timeout = sim::Duration::seconds(45);
     sim::Duration max_poll_interval = sim::Duration::seconds(300);
+    sim::Duration processing = sim::Duration::zero();  // Of one record, without faults.
     /// The time that the application needs for max.poll.records records, without faults.
     sim::Duration longest_processing = sim::Duration::zero();
     sim::Duration metadata_max_age = sim::Duration::seconds(300);  // metadata.max.age.ms
@@ -151,6 +154,7 @@ struct ClusterSetup {
     bool rebalances_leaders = true;                              // auto.leader.rebalance.enable
     sim::Duration imbalance_check_interval = sim::Duration::seconds(300);
     sim::Duration transaction_max_timeout = sim::Duration::seconds(900);
+    sim::Duration offsets_retention = sim::Duration::seconds(604'800);
 
     /// Returns true if the session of a broker expires between two of its heartbeats.
     bool has_too_rare_heartbeats() const { return heartbeat_interval >= session_timeout; }
@@ -171,6 +175,8 @@ struct RunConfig {
     std::string reader = std::string(kFinalReader);    // The consumer of the final check.
     sim::Duration date_shift = sim::Duration::zero();  // From 1 January 2026 to the start.
     bool has_real_clients = false;                     // They emit no facts about their groups.
+    /// False if brokers and controllers emit no facts. Then clients and the final read decide.
+    bool sees_nodes = true;
 
     /// Returns null if the name is unknown.
     const TopicSetup* topic(std::string_view name) const;

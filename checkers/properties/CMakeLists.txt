@@ -12,6 +12,7 @@ assize_sources(
   group/describe_incident.h
   group/duplicates.h
   group/incident.h
+  group/offsets_seen.h
   group/offsets_survive.h
   group/pipeline_causes.h
   group/pipeline_results.h
@@ -52,6 +53,7 @@ assize_sources(
   group/describe_incident.cpp
   group/duplicates.cpp
   group/incident.cpp
+  group/offsets_seen.cpp
   group/offsets_survive.cpp
   group/pipeline_causes.cpp
   group/pipeline_results.cpp

@@ -1,6 +1,7 @@
 #include "checkers/properties/run_state.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 
 #include "checkers/core/witness.h"
@@ -24,6 +25,7 @@ void RunState::on_event(const Events& event) {
     processes_.on_event(event);
     down_reasons_.on_event(event);
     refused_producers_.on_event(event);
+    paces_.on_event(event);
     offsets_topic_.on_event(event);
     transactions_topic_.on_event(event);
     on_phase(event);
@@ -35,6 +37,11 @@ void RunState::on_event(const Events& event) {
         const bool compacts = config->key.ends_with("cleanup.policy") &&
                               config->value.value_or("").find("compact") != std::string::npos;
         if (compacts) compacted_topics_.emplace(topic);
+        if (config->key.ends_with("delete.retention.ms") && config->value) {
+            // Longer times than the default are of no interest, and may overflow.
+            const std::int64_t ms = std::min(std::atoll(config->value->c_str()), 86'400'000LL);
+            delete_retentions_.emplace(topic, sim::Duration::milliseconds(ms));
+        }
     }
 }
 
@@ -98,7 +105,26 @@ bool RunState::may_compact(std::string_view partition) const {
            compacted_topics_.contains("");
 }
 
+sim::Duration RunState::delete_retention(std::string_view partition) const {
+    const std::string_view topic = topic_of(partition);
+    sim::Duration lowest = TopicSetup().delete_retention;
+    const auto note = [&](const TopicSetup* found) {
+        if (found) lowest = std::min(lowest, found->delete_retention);
+    };
+    note(setup_.topic(topic));
+    for (const NodeSetup& node : setup_.nodes) note(setup_.topic_at(node.id, topic));
+    for (const auto& [name, retention] : delete_retentions_) {
+        if (name.empty() || name == topic) lowest = std::min(lowest, retention);
+    }
+    return lowest;
+}
+
 std::int64_t RunState::deleted_below(std::string_view partition) const {
+    if (!ledger_.sees_nodes()) {
+        const ledger::ReadSpan* last =
+            ledger_.read_spans().final_of(ledger_.find_partition(partition));
+        return last ? last->final_start() : 0;
+    }
     std::int64_t below = 0;
     for (const Deletion& deletion : white_box_.retention().of(partition)) {
         if (deletion.is_due) below = std::max(below, deletion.end);

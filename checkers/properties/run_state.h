@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -13,6 +14,7 @@
 #include "checkers/core/run_clock.h"
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/white_box.h"
+#include "checkers/state/clients/paces.h"
 #include "checkers/state/clients/refused_producers.h"
 #include "checkers/state/cluster/down_reasons.h"
 #include "checkers/state/cluster/processes.h"
@@ -41,7 +43,7 @@ struct Healing {
 class RunState {
 public:
     using Events = EventOfAll<Processes::Events, DownReasons::Events, OffsetsTopic::Events,
-                              RefusedProducers::Events,
+                              RefusedProducers::Events, Paces::Events,
                               EventOf<model::PhaseBegan, model::HealingEnded,
                                       model::ConsumersAwaited, model::ConfigChanged>>;
 
@@ -60,6 +62,8 @@ public:
     const Processes& processes() const { return processes_; }
     const DownReasons& down_reasons() const { return down_reasons_; }
     const RefusedProducers& refused_producers() const { return refused_producers_; }
+    const Paces& paces() const { return paces_; }
+    sim::Instant now() const { return clock_.now(); }
     const Healing& healing() const { return healing_; }
     sim::EventId last_event() const { return clock_.last_event(); }
 
@@ -92,6 +96,8 @@ public:
     /// Whether cleanup.policy contained "compact" for the topic of "orders-0" at any time: then a
     /// record may go when a later one has its key.
     bool may_compact(std::string_view partition) const;
+    /// Returns the lowest delete.retention.ms that the topic of "orders-0" had at any time.
+    sim::Duration delete_retention(std::string_view partition) const;
     /// Returns the offset below which the records of a partition may be gone, since they were due
     /// for deletion by retention, or a client asked for it (DeleteRecords). 0 if there are none.
     std::int64_t deleted_below(std::string_view partition) const;
@@ -110,11 +116,13 @@ private:
     Processes processes_{trace_};
     DownReasons down_reasons_{trace_};
     RefusedProducers refused_producers_{trace_};
+    Paces paces_{trace_};
     OffsetsTopic offsets_topic_;
     OffsetsTopic transactions_topic_{"__transaction_state"};
     Healing healing_;
     std::set<std::string, std::less<>> unclean_topics_;    // By dynamic settings; "" for all.
     std::set<std::string, std::less<>> compacted_topics_;  // The same.
+    std::multimap<std::string, sim::Duration> delete_retentions_;  // The same.
 };
 
 }  // namespace assize::checkers

@@ -3,9 +3,11 @@ assize_sources(
   checkers
   HEADERS
   clients/commits.h
+  clients/committed_read.h
   clients/crc_index.h
   clients/entries.h
   clients/names.h
+  clients/paces.h
   clients/provenance.h
   clients/read_spans.h
   clients/refused_producers.h
@@ -30,6 +32,8 @@ assize_sources(
   transaction_outcomes.h
   SOURCES
   clients/commits.cpp
+  clients/committed_read.cpp
+  clients/paces.cpp
   clients/provenance.cpp
   clients/read_spans.cpp
   clients/sends.cpp

@@ -47,6 +47,10 @@ struct PartitionHistory {
     std::set<std::int64_t> undecided = {};
     /// True if its consumers do not get the records of aborted transactions.
     bool reads_committed = false;
+    /// The event from which on the group had to read the partition, although it got a position
+    /// there only later, by auto.offset.reset=latest. None if it had one from its first generation
+    /// on.
+    std::optional<sim::EventId> due_since = std::nullopt;
 
     /// Returns the latest stretch of a read span that has the offset and began before the event, or
     /// else its first. Null if it has none. `read_span` is an index in `read_spans`.

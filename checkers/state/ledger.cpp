@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -29,27 +30,40 @@ void Ledger::on_event(const Events& event) {
     if (hand_over(FactsOfCommits(event), commits_)) return;
     if (const auto* deleted = event.as<model::TopicDeleted>()) {
         logs_.on(*deleted, event);
+    } else if (const auto* awaited = event.as<model::ConsumersAwaited>()) {
+        have_readers_caught_up_ = awaited->caught_up;
     } else if (event.name() == "process_died") {
         read_spans_.on_process_died(event);
     }
 }
 
 const RecordIndex& Ledger::record_index() const {
-    if (!record_index_) {
-        logs_.close();
-        std::vector<bool> compacted(partitions_.size(), false);
-        for (std::uint32_t i = 0; may_compact_ && i < partitions_.size(); ++i) {
-            compacted[i] = may_compact_(partitions_[i]);
+    if (record_index_) return *record_index_;
+    logs_.close();
+    std::optional<CommittedRead> read;
+    if (!sees_nodes_) {
+        read.emplace(sends_, transactions_, read_spans_, partitions(), have_readers_caught_up_);
+        for (std::uint32_t partition = 0; partition < partitions(); ++partition) {
+            const ReadSpan* last = read_spans_.final_of(partition);
+            logs_.assume(partition, last ? last->final_start() : 0, read->stable_end(partition));
         }
-        record_index_ =
-            std::make_unique<RecordIndex>(std::move(compacted), sends_, logs_, read_spans_);
     }
+    record_index_ = std::make_unique<RecordIndex>(compaction(), sends_, logs_, read_spans_,
+                                                  read ? &*read : nullptr);
     return *record_index_;
 }
 
-TransactionFate Ledger::fate_of(const OffsetRow& row) const {
-    if (row.written == kNoNumber) return TransactionFate::kNone;
-    return logs_.fate_of(logs_.written()[row.written]);
+RecordIndex::Compaction Ledger::compaction() const {
+    RecordIndex::Compaction compaction{.partitions = std::vector<bool>(partitions())};
+    for (std::uint32_t i = 0; may_compact_ && i < partitions(); ++i) {
+        compaction.partitions[i] = may_compact_(partitions_[i]);
+    }
+    for (const auto& [send, at] : sends_.tombstones()) {
+        const std::uint32_t partition = sends_.at(send).partition;
+        if (partition == kNoNumber || !has_expired_) continue;
+        if (has_expired_(partitions_[partition], at)) compaction.expired_tombstones.insert(send);
+    }
+    return compaction;
 }
 
 bool Ledger::is_for_committed_readers(std::uint32_t partition, std::int64_t offset,

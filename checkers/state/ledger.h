@@ -57,8 +57,9 @@ public:
                 model::CommittedOffsetRemoved, model::TransactionOffsetSent,
                 model::TransactionEnded, model::OffsetPending, model::PendingOffsetsDecided,
                 model::CoordinatorLoaded, model::PartitionChanged>;
-    using Events = EventOfAll<FactsOfLogs, FactsOfSends, FactsOfReadSpans, FactsOfTransactions,
-                              FactsOfCommits, EventOf<WorldFacts, model::TopicDeleted>>;
+    using Events =
+        EventOfAll<FactsOfLogs, FactsOfSends, FactsOfReadSpans, FactsOfTransactions, FactsOfCommits,
+                   EventOf<WorldFacts, model::TopicDeleted, model::ConsumersAwaited>>;
 
     /// Requires: the trace outlives this.
     explicit Ledger(const sim::Trace& trace) : trace_(trace) {}
@@ -69,6 +70,15 @@ public:
     /// to later ones of the same key. Without a rule no topic may.
     using CompactionRule = std::function<bool(std::string_view partition)>;
     void set_compaction_rule(CompactionRule rule) { may_compact_ = std::move(rule); }
+
+    /// Returns true if delete.retention.ms has passed for a tombstone that was sent to a partition
+    /// at that time. Without a rule it never has.
+    using TombstoneRule = std::function<bool(std::string_view partition, sim::Instant sent)>;
+    void set_tombstone_rule(TombstoneRule rule) { has_expired_ = std::move(rule); }
+
+    /// Makes up for the facts of brokers, which will not come: see RunConfig::sees_nodes.
+    void decide_from_clients() { sees_nodes_ = false; }
+    bool sees_nodes() const { return sees_nodes_; }
 
     /// Calls Commits::set_epoch_lookup().
     void set_epoch_lookup(Commits::EpochLookup lookup) {
@@ -87,7 +97,10 @@ public:
     const RecordIndex& record_index() const;
 
     /// Returns the outcome of the transaction that a record was in. Requires: as record_index().
-    TransactionFate fate_of(const OffsetRow& row) const;
+    TransactionFate fate_of(const OffsetRow& row) const { return record_index().fate_of(row); }
+    TransactionFate fate_of(const RecordLocation& location) const {
+        return record_index().fate_of(location);
+    }
     /// Whether a consumer that reads only committed transactions gets the record of an offset, now
     /// or later. Requires: as record_index().
     bool is_for_committed_readers(std::uint32_t partition, std::int64_t offset,
@@ -106,6 +119,8 @@ public:
     std::string name_of(SendRef send) const;
 
 private:
+    RecordIndex::Compaction compaction() const;
+
     const sim::Trace& trace_;
     Names partitions_;
     Names words_;
@@ -117,6 +132,9 @@ private:
     ReadSpans read_spans_{trace_, partitions_, words_, sends_, groups_, readers_};
     Commits commits_{trace_, partitions_, words_, groups_, readers_, transactions_};
     CompactionRule may_compact_;
+    TombstoneRule has_expired_;
+    bool sees_nodes_ = true;
+    bool have_readers_caught_up_ = false;
     mutable std::unique_ptr<RecordIndex> record_index_;
 };
 

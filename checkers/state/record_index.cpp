@@ -40,15 +40,16 @@ std::string_view to_string(SendFate fate) {
     return "?";
 }
 
-RecordIndex::RecordIndex(std::vector<bool> compacted, const Sends& sends, const Logs& logs,
-                         const ReadSpans& read_spans)
-    : compacted_(std::move(compacted)),
+RecordIndex::RecordIndex(Compaction compaction, const Sends& sends, const Logs& logs,
+                         const ReadSpans& read_spans, const CommittedRead* read)
+    : compaction_(std::move(compaction)),
+      sees_nodes_(!read),
       sends_(sends),
       logs_(logs),
       read_spans_(read_spans),
-      offsets_(compacted_.size()),
-      final_(compacted_.size(), nullptr),
-      unattributed_(compacted_.size(), 0) {
+      offsets_(compaction_.partitions.size()),
+      final_(offsets_.size(), nullptr),
+      unattributed_(offsets_.size(), 0) {
     number_sends();
     for (const ReadSpan& read_span : read_spans_.all()) {
         if (read_span.is_final()) final_[read_span.partition] = &read_span;
@@ -57,9 +58,10 @@ RecordIndex::RecordIndex(std::vector<bool> compacted, const Sends& sends, const 
     enter_final_reads();
     enter_written();
     enter_told();
+    if (read) enter_seen_fates(*read);
     const LostMarkers lost = find_lost_markers(logs_.written());
     for (std::uint32_t partition = 0; partition < partitions(); ++partition) {
-        if (compacted_[partition]) {
+        if (compaction_.partitions[partition]) {
             settle_compacted(partition);
             settle_compacted_before_loss(partition, lost);
         }
@@ -217,25 +219,41 @@ void RecordIndex::enter_told() {
     }
 }
 
+void RecordIndex::enter_seen_fates(const CommittedRead& read) {
+    for (std::uint32_t producer = 0; producer < sends_.producers(); ++producer) {
+        for (SendRef send{producer, 0}; send.number < sends_.of(producer).size(); ++send.number) {
+            for (std::uint32_t at = first_location_[index_of(send)]; at != kNoNumber;
+                 at = locations_[at].next) {
+                RecordLocation& each = locations_[at];
+                const bool is_kept =
+                    each.final_read != kNoEvent && !compaction_.partitions[each.partition];
+                each.seen_fate = read.fate_of(send, each.partition, each.offset, is_kept);
+                OffsetRow& row = offsets_[each.partition].at(each.offset);
+                if (row.send == send) row.seen_fate = each.seen_fate;
+            }
+        }
+    }
+}
+
 /// Keeps the last committed record of each key: compaction may have deleted those before it, and
-/// those of aborted transactions.
+/// those of aborted transactions. It deletes an expired tombstone after the earlier values.
 void RecordIndex::settle_compacted(std::uint32_t partition) {
     OffsetMap<OffsetRow>& rows = offsets_[partition];
     const auto key_of = [&](const OffsetRow& row) {
         return row.send.known() ? sends_.at(row.send).key : kNoNumber;
     };
     const auto is_aborted = [&](const OffsetRow& row) {
-        return row.written != kNoNumber &&
-               logs_.fate_of(logs_.written()[row.written]) == TransactionFate::kAborted;
+        return fate_of(row) == TransactionFate::kAborted;
     };
     // Records behind the end of the log were cut off, and not compacted.
     const ReadSpan* log = final_[partition];
     const auto is_behind = [&](std::int64_t offset) { return log && offset >= log->final_end; };
     std::map<std::uint32_t, std::int64_t> last;
+    std::set<std::uint32_t> with_value;  // Keys of which the final read has found a value so far.
     rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
         if (is_aborted(row) || is_behind(offset)) return;
         const bool is_committed =
-            row.fate == OffsetFate::kRead ||
+            row.fate == OffsetFate::kRead || !sees_nodes_ ||
             (row.written != kNoNumber && logs_.written()[row.written].committed != kNoEvent);
         if (is_committed && key_of(row) != kNoNumber) last[key_of(row)] = offset;
     });
@@ -244,17 +262,20 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
         if (is_behind(offset)) return;
         const auto later = last.find(key_of(row));
         const bool is_replaced = later != last.end() && later->second > offset;
-        if (is_replaced || is_aborted(row)) replaced.push_back(offset);
+        const bool is_expired = compaction_.expired_tombstones.contains(row.send);
+        if (is_replaced || is_aborted(row) || (is_expired && !with_value.contains(key_of(row)))) {
+            replaced.push_back(offset);
+        }
+        const bool has_value = !sends_.tombstones().contains(row.send) && !is_aborted(row);
+        if (row.fate == OffsetFate::kRead && has_value) with_value.insert(key_of(row));
     });
     const auto& logs = logs_.partitions();
     const std::int64_t cleaned_end = partition < logs.size() ? logs[partition].cleaned_end : 0;
     for (const std::int64_t offset : replaced) {
         OffsetRow& row = rows.at(offset);
-        if (row.fate == OffsetFate::kRead) {
-            row.compacted_elsewhere = offset < cleaned_end;
-        } else {
-            row.fate = OffsetFate::kDeleted;
-        }
+        row.compacted_elsewhere = offset < cleaned_end;
+        row.is_expired_tombstone = compaction_.expired_tombstones.contains(row.send);
+        if (row.fate != OffsetFate::kRead) row.fate = OffsetFate::kDeleted;
     }
 }
 
@@ -384,6 +405,12 @@ SendRow RecordIndex::row_of(SendRef ref) const {
     }
     if (send.partition != kNoNumber && unattributed_[send.partition] > 0) {
         return {SendFate::kOpen, "its log has records that cannot be told apart"};
+    }
+    if (!sees_nodes_ && send.partition != kNoNumber) {
+        const bool has_gaps = compaction_.partitions[send.partition] ||
+                              logs_.partitions()[send.partition].deleted_below() > 0;
+        if (has_gaps) return {SendFate::kOpen, "it may have been deleted"};
+        return {SendFate::kNeverWritten, "no reader got it"};
     }
     return {SendFate::kNeverWritten, "no leader ever wrote its batch"};
 }

@@ -1,9 +1,11 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string_view>
 #include <vector>
 
+#include "checkers/state/clients/committed_read.h"
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/read_spans.h"
 #include "checkers/state/clients/sends.h"
@@ -23,6 +25,7 @@ struct RecordLocation {
     bool told = false;                   // The offset was reported to the application.
     bool survives = false;               // The final read has it, or else the last leader's log.
     bool deleted = false;  // By retention, compaction, DeleteRecords or deletion of the topic.
+    TransactionFate seen_fate = TransactionFate::kNone;  // By clients, if brokers gave no facts.
     std::uint32_t next = kNoNumber;  // The next location of the same send, in locations_.
 
     /// Returns true if the record that was read here came from an earlier batch, which was lost.
@@ -49,9 +52,11 @@ struct OffsetRow {
     std::uint32_t read_span = kNoNumber;
     std::uint32_t written = kNoNumber;
     OffsetFate fate = OffsetFate::kCut;
+    TransactionFate seen_fate = TransactionFate::kNone;  // As in RecordLocation.
+    bool is_expired_tombstone = false;  // Compaction may delete it, although no record replaces it.
     bool compacted_before_loss = false;  // Compaction deleted it for a batch that was lost later.
-    bool compacted_elsewhere = false;  // The final read got it, but a cleaner may have removed it.
-    bool aborted_before_loss = false;  // It had a committed abort marker, which was lost.
+    bool compacted_elsewhere = false;    // A cleaner of some replica may have removed it.
+    bool aborted_before_loss = false;    // It had a committed abort marker, which was lost.
 
     /// Returns true if a fetch may have left the record out, although the log has it at the end.
     bool may_be_left_out(bool reads_committed) const {
@@ -91,10 +96,22 @@ struct Disagreement {
 /// The ledger at the end of a run, added up: every offset of every partition and every send, once.
 class RecordIndex {
 public:
-    /// Requires: all outlive this, and see no more facts.
-    /// `compacted`: by partition, whether records give way to later ones of the same key.
-    RecordIndex(std::vector<bool> compacted, const Sends& sends, const Logs& logs,
-                const ReadSpans& read_spans);
+    struct Compaction {
+        std::vector<bool> partitions;  // True if records give way to later ones of the same key.
+        std::set<SendRef> expired_tombstones = {};
+    };
+
+    /// Requires: sends, logs and read spans outlive this, and see no more facts. `read` is null if
+    /// brokers gave facts.
+    RecordIndex(Compaction compaction, const Sends& sends, const Logs& logs,
+                const ReadSpans& read_spans, const CommittedRead* read);
+
+    /// Returns the outcome of the transaction of a RecordLocation or an OffsetRow.
+    template <class Place>
+    TransactionFate fate_of(const Place& place) const {
+        if (place.written == kNoNumber) return place.seen_fate;
+        return logs_.fate_of(logs_.written()[place.written]);
+    }
 
     SendRow row_of(SendRef send) const;
     template <class Visit>
@@ -139,13 +156,15 @@ private:
     void enter_written(std::uint32_t number);
     void enter_written(std::uint32_t number, std::int64_t offset, SendRef send);
     void enter_told();
+    void enter_seen_fates(const CommittedRead& read);
     void settle_compacted(std::uint32_t partition);
     void settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost);
     void settle_aborted_before_loss(const LostMarkers& lost);
     void settle_offsets(std::uint32_t partition);
     void settle_locations();
 
-    const std::vector<bool> compacted_;  // By partition.
+    const Compaction compaction_;
+    const bool sees_nodes_;
     const Sends& sends_;
     const Logs& logs_;
     const ReadSpans& read_spans_;

@@ -52,9 +52,7 @@ std::optional<TransactionFate> fate_of_send(const Ledger& ledger, SendRef send) 
     ledger.record_index().for_each_location(send, [&](const RecordLocation& location) {
         if (!location.survives && !location.deleted) return;
         if (found == TransactionFate::kCommitted) return;
-        found = location.written == kNoNumber
-                    ? TransactionFate::kNone
-                    : ledger.logs().fate_of(ledger.logs().written()[location.written]);
+        found = ledger.fate_of(location);
     });
     return found;
 }

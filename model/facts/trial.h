@@ -39,6 +39,8 @@ struct SendInvoked {
     std::int8_t acks;
     std::optional<std::int64_t> repeats = std::nullopt;
     std::optional<std::int64_t> transaction = std::nullopt;
+    /// True if a real client sent a null value, which `value` only names. Not in the trace.
+    bool is_tombstone = false;
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
         field("send", &SendInvoked::send, "number of the producer's send, from 0");

@@ -5,16 +5,16 @@ function showAccounts(run, goTo) {
   const causes = (accounts, thing, skipped) => causesOf(accounts, thing, skipped, goTo);
   fillSection("groups", run.groups,
     ["Group", "Processed once", "Duplicated", "Skipped", "Deleted before it read them",
-     "Not processed yet"],
+     "Not processed yet", "From before it began"],
     (each) => [each.group, each.processed_once, each.repeated, each.skipped, each.never_seen,
-               each.behind],
-    causes(run.groups, "Records", "skipped"));
+               each.behind, each.before_start ?? 0],
+    [...backlogsOf(run.groups), ...causes(run.groups, "Records", "skipped")]);
   fillSection("pipelines", run.pipelines,
     ["Group", "Writes", "Inputs that took effect once", "Duplicated", "Lost", "Not processed yet",
      "Wrong results", "Transactions committed", "Aborted"],
     (each) => [each.group, each.output, each.processed_once, each.repeated, each.lost, each.behind,
                each.wrong_folds, each.committed, each.aborted],
-    causes(run.pipelines, "Inputs", "lost"));
+    [...backlogsOf(run.pipelines), ...causes(run.pipelines, "Inputs", "lost")]);
   fillSection("errors", run.errors,
     ["Request", "Error", "Told the client", "Took effect", "Did not", "Not known"],
     (each) => [each.request.replaceAll("_", " "), each.error || "none", OUTCOMES[each.outcome],
@@ -35,6 +35,14 @@ function fillSection(id, accounts, heads, cellsOf, more) {
     element("thead", {}, element("tr", {}, heads.map((head, i) =>
       element("th", {class: isCount[i] ? "number" : ""}, head)))),
     element("tbody", {}, rows))), ...more);
+}
+
+function backlogsOf(accounts) {
+  const rate = (number) => number < 10 ? Number(number.toPrecision(2)) : grouped(Math.round(number));
+  return accounts.filter((each) => each.backlog).map(({group, backlog}) => element("p", {},
+    `${group} is slow, not stuck: it needs ${grouped(Math.ceil(backlog.needs_ms / 1000))} s more, ` +
+    `and processes ${rate(backlog.processed_per_second)} a second of ` +
+    `${rate(backlog.written_per_second)} written.`));
 }
 
 function causesOf(accounts, things, skipped, goTo) {

@@ -127,6 +127,17 @@ static void members(JsonMembers& json, checkers::GroupCause& cause) {
     witness_members(json, cause.witness);
 }
 
+static void members(JsonMembers& json, checkers::Backlog& backlog) {
+    json.required("needs_ms", backlog.needs);
+    json.required("written_per_second", backlog.written_per_second);
+    json.required("processed_per_second", backlog.processed_per_second);
+}
+
+static void backlog_member(JsonMembers& json, checkers::Backlog& backlog) {
+    if (json.is_reading() || backlog.needs > sim::Duration::zero())
+        json.optional("backlog", backlog);
+}
+
 static void members(JsonMembers& json, checkers::GroupSummary& summary) {
     json.required("group", summary.group);
     json.required("processed_once", summary.processed_once);
@@ -134,6 +145,8 @@ static void members(JsonMembers& json, checkers::GroupSummary& summary) {
     json.required("skipped", summary.skipped);
     json.required("never_seen", summary.never_seen);
     json.required("behind", summary.behind);
+    json.optional("before_start", summary.before_start);
+    backlog_member(json, summary.backlog);
     json.required("causes", summary.causes);
 }
 
@@ -144,6 +157,7 @@ static void members(JsonMembers& json, checkers::PipelineSummary& summary) {
     json.required("repeated", summary.repeated);
     json.required("lost", summary.lost);
     json.required("behind", summary.behind);
+    backlog_member(json, summary.backlog);
     json.required("wrong_folds", summary.wrong_folds);
     json.required("committed", summary.committed);
     json.required("aborted", summary.aborted);

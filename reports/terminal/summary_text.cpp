@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "reports/terminal/text_wrapper.h"
 #include "reports/trace/timeline.h"
@@ -33,6 +34,18 @@ std::vector<std::string> causes_in_words(const std::vector<checkers::GroupCause>
     return words;
 }
 
+/// "; slow, not stuck: ..."; empty unless the group is behind, and makes progress.
+std::string backlog_in_words(const checkers::Backlog& backlog) {
+    if (backlog.needs == sim::Duration::zero()) return "";
+    const auto rate = [](double number) {
+        return number < 10 ? fmt::format("{:.2g}", number) : grouped(std::llround(number));
+    };
+    const std::int64_t seconds = (backlog.needs.nanoseconds() + 999'999'999) / 1'000'000'000;
+    return fmt::format(
+        "; slow, not stuck: it needs {} s more, and processes {} a second of {} written",
+        grouped(seconds), rate(backlog.processed_per_second), rate(backlog.written_per_second));
+}
+
 std::string_view requests_in_words(std::string_view request) {
     if (request == "send") return "sends";
     if (request == "commit_transaction") return "commits of transactions";
@@ -44,11 +57,12 @@ std::string_view requests_in_words(std::string_view request) {
 
 SummaryText in_words(const checkers::GroupSummary& summary) {
     return {.of = "group",
-            .text = fmt::format("{}: {} processed once, {} duplicated, {} skipped{}{}",
-                                summary.group, count_of(summary.processed_once, "record"),
-                                grouped(summary.repeated), grouped(summary.skipped),
-                                and_some(summary.never_seen, "deleted before it read them"),
-                                and_some(summary.behind, "not processed yet")),
+            .text = fmt::format(
+                "{}: {} processed once, {} duplicated, {} skipped{}{}{}{}", summary.group,
+                count_of(summary.processed_once, "record"), grouped(summary.repeated),
+                grouped(summary.skipped), and_some(summary.before_start, "from before it began"),
+                and_some(summary.never_seen, "deleted before it read them"),
+                and_some(summary.behind, "not processed yet"), backlog_in_words(summary.backlog)),
             .causes = causes_in_words(summary.causes, "record", "skipped")};
 }
 
@@ -62,6 +76,7 @@ SummaryText in_words(const checkers::PipelineSummary& summary) {
         words += fmt::format("; {} committed, {} aborted",
                              count_of(summary.committed, "transaction"), grouped(summary.aborted));
     }
+    words += backlog_in_words(summary.backlog);
     return {.of = "pipeline",
             .text = std::move(words),
             .causes = causes_in_words(summary.causes, "input", "lost")};

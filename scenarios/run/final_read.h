@@ -2,7 +2,6 @@
 
 #include <map>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "checkers/core/run_config.h"
@@ -15,6 +14,7 @@
 
 namespace assize::scenarios {
 
+using checkers::kCommittedReader;
 using checkers::kFinalReader;
 
 /// The final check: a new consumer, "reader-1", reads each partition that has a leader from the log
@@ -45,9 +45,6 @@ private:
     std::map<model::TopicPartition, model::Offset> ends_;
     bool done_ = false;
 };
-
-/// The name of CommittedRead's process.
-inline constexpr std::string_view kCommittedReader = "reader-2";
 
 /// The final check of transactions: a new consumer with isolation.level=read_committed reads all
 /// partitions from their beginnings.

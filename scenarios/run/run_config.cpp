@@ -124,7 +124,8 @@ checkers::ClusterSetup cluster_setup(const model::config::BrokerConfig& broker) 
             .retention_bytes = broker.log_retention_bytes,
             .rebalances_leaders = broker.auto_leader_rebalance_enable,
             .imbalance_check_interval = broker.leader_imbalance_check_interval,
-            .transaction_max_timeout = broker.transaction_max_timeout};
+            .transaction_max_timeout = broker.transaction_max_timeout,
+            .offsets_retention = broker.offsets_retention};
 }
 
 checkers::CommitTime commit_time(Commits commits) {
@@ -175,6 +176,7 @@ checkers::MembershipSetup membership_setup(const std::string& group, sim::Durati
     return {.group = group,
             .session_timeout = session_timeout(config, broker),
             .max_poll_interval = config.max_poll_interval,
+            .processing = processing,
             .longest_processing = processing * config.max_poll_records,
             .metadata_max_age = config.metadata_max_age,
             .is_session_timeout_valid = is_session_timeout_valid(config, broker),

@@ -55,6 +55,7 @@ assize_test(
   LABEL checkers
   SOURCES
   ../scenarios/run/plans.cpp
+  runs/group_accounts_test.cpp
   runs/judged_run_test.cpp
   DEPENDS
   assize::checkers
@@ -76,6 +77,7 @@ assize_test(
   properties/group/delivery_test.cpp
   properties/group/group_script.cpp
   properties/group/orderly_handover_test.cpp
+  properties/group/offsets_seen_test.cpp
   properties/group/properties_test.cpp
   state/clients/commits_test.cpp
   state/ledger_test.cpp

@@ -33,9 +33,9 @@ def sized(data: bytes, form: str = ">i") -> bytes:
     return struct.pack(form, len(data)) + data
 
 
-def batch(*values: bytes, sequence: int | None = None) -> bytes:
+def batch(*values: bytes, sequence: int | None = None, epoch: int = 0) -> bytes:
     """Returns a batch, of an idempotent producer if it has a sequence. Its keys are not UTF-8."""
-    producer = (-1, -1, -1) if sequence is None else (7, 0, sequence)
+    producer = (-1, -1, -1) if sequence is None else (7, epoch, sequence)
     body = struct.pack(">hiqqqhii", 0, len(values) - 1, NOW_MS, NOW_MS, *producer, len(values))
     for index, value in enumerate(values):
         record = b"\0\0" + varint(index) + b"\2\xff" + varint(len(value)) + value + b"\0"

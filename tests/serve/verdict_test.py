@@ -95,6 +95,17 @@ class Verdict(ServeTest):
             self.assertEqual(property_of(verdict, "delivery.at-most-once")["status"], status)
             self.assertEqual(verdict["stats"]["records_acked"], 1)
 
+    def test_a_retry_in_a_new_epoch_is_a_duplicate_with_a_known_cause(self):
+        server = self.serve(self.scenario(NO_RESPONSE))
+        with self.assertRaises(ConnectionError), Client(server.ports[0]) as client:
+            while True:
+                client.write(batch(b"old", b"young", sequence=0))
+                time.sleep(0.02)
+        self.assertEqual(write_to_leader(server.ports, batch(b"young", sequence=0, epoch=1)), 2)
+        repeated = property_of(server.stop(exit_code=1), "delivery.at-most-once")
+        self.assertEqual((repeated["cases"], repeated["caveat"]),
+                         (1, "epoch-bump-after-failed-send"))
+
     def test_an_idempotent_producer_keeps_its_order_if_a_request_never_arrived(self):
         server = self.serve(self.scenario())
         write_to_leader(server.ports, batch(b"x", sequence=0))

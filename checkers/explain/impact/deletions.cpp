@@ -31,6 +31,7 @@ bool is_unread(const ledger::Ledger& ledger, const OffsetRow& row) {
     if (row.fate != OffsetFate::kDeleted || row.seen != kNoEvent || row.written == kNoNumber) {
         return false;
     }
+    if (row.compacted_elsewhere) return false;
     const ledger::WrittenBatch& batch = ledger.logs().written()[row.written];
     return batch.by_client && batch.committed != kNoEvent &&
            ledger.logs().fate_of(batch) != ledger::TransactionFate::kAborted;

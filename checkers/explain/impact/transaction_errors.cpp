@@ -30,9 +30,7 @@ using Applied = std::optional<bool>;
 Applied was_written(const Ledger& ledger, SendRef ref) {
     bool is_known = false, is_there = false;
     ledger.record_index().for_each_location(ref, [&](const RecordLocation& location) {
-        const bool is_aborted = location.written != kNoNumber &&
-                                ledger.logs().fate_of(ledger.logs().written()[location.written]) ==
-                                    ledger::TransactionFate::kAborted;
+        const bool is_aborted = ledger.fate_of(location) == ledger::TransactionFate::kAborted;
         const bool is_committed = location.written != kNoNumber &&
                                   ledger.logs().written()[location.written].committed != kNoEvent;
         is_known = true;

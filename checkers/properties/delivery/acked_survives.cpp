@@ -126,7 +126,8 @@ AckedSurvives::OffsetsByKey AckedSurvives::last_offsets(const std::string& name,
     };
     for (const auto& [offset, read] : partition.read) note(read.key, offset);
     for (const Acked& acked : partition.acked) {
-        if (acked.acks < 0) note(acked.key, acked.offset);
+        const ledger::OffsetRow* row = row_at(name, acked.offset);
+        if (acked.acks < 0 || (row && row->is_expired_tombstone)) note(acked.key, acked.offset);
     }
     return last;
 }
@@ -150,7 +151,8 @@ void AckedSurvives::judge(const std::string& name, const Partition& partition, c
     const auto is_replaced = [&](const Acked& acked) {
         if (!is_compacted) return false;
         const ledger::OffsetRow* row = row_at(name, acked.offset);
-        if (is_aborted(name, acked.offset) || (row && row->compacted_before_loss)) return true;
+        if (row && (row->compacted_before_loss || row->is_expired_tombstone)) return true;
+        if (is_aborted(name, acked.offset)) return true;
         const auto found = acked.key ? last.find(*acked.key) : last.end();
         return found != last.end() && found->second > acked.offset;
     };

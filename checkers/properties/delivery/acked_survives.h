@@ -18,7 +18,7 @@ namespace assize::checkers {
 
 /// durability.acked-survives: the final read finds each acknowledged record at its offset and with
 /// its value. Exceptions are records that were deleted (by retention, DeleteRecords, or with their
-/// topic), or compacted: then a later record has the key.
+/// topic), or compacted: then a later record has the key, or it is an expired tombstone.
 ///
 /// Undecided if a partition with acknowledged records was not read to its end.
 class AckedSurvives final : public PropertyChecker {

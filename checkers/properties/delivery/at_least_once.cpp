@@ -105,6 +105,7 @@ private:
             }
             return;
         }
+        if (row.fate == SendFate::kOpen && !ledger_.sees_nodes()) return;
         if (survives && run_.is_too_late_to_check(ledger_.sends().at(send).ended)) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty())
@@ -222,8 +223,8 @@ private:
         rows.for_each_in(begin, turn.position, [&](std::int64_t offset, const OffsetRow& row) {
             if (row.fate != OffsetFate::kDeleted || !row.send.known() || given.find(offset)) return;
             const ledger::Logs::Deletion* deletion = logs[read_span.partition].deletion_of(offset);
-            const bool is_expired =
-                deletion && deletion->is_by_retention() && deletion->event < turn.event;
+            const bool is_expired = !row.compacted_elsewhere && deletion &&
+                                    deletion->is_by_retention() && deletion->event < turn.event;
             found_.expired += is_expired ? 1 : 0;
         });
     }

@@ -27,10 +27,7 @@ struct FalseFailure {
 /// Returns true if the record was read or committed. Truncated records that nobody read have no
 /// impact, and neither do the records of aborted transactions.
 bool is_there(const Ledger& ledger, const RecordLocation& location) {
-    const bool is_aborted = location.written != kNoNumber &&
-                            ledger.logs().fate_of(ledger.logs().written()[location.written]) ==
-                                ledger::TransactionFate::kAborted;
-    if (is_aborted) return false;
+    if (ledger.fate_of(location) == ledger::TransactionFate::kAborted) return false;
     if (location.delivered != kNoEvent || location.final_read != kNoEvent) return true;
     if (location.written == kNoNumber) return false;
     return ledger.logs().written()[location.written].committed != kNoEvent;

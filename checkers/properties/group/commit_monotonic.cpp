@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checkers/core/witness.h"
+#include "checkers/properties/group/offsets_seen.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/white_box_property.h"
 
@@ -54,32 +55,17 @@ private:
         const bool from_outside = found.after->generation < 0;
         const bool may_be_lost = found.before->acknowledged == kNoEvent &&
                                  found.before->coordinator_epoch < found.after->coordinator_epoch;
-        if (from_outside || may_be_lost || was_set_back(found)) {
+        if (from_outside || may_be_lost || is_by_position(found)) {
             set_back_ += 1;
             return;
         }
         found_.push_back(found);
     }
 
-    static bool is_of(const ReadSpan& read_span, const CommitRequest& request,
-                      std::uint32_t partition) {
-        return read_span.reader == request.reader && read_span.incarnation == request.incarnation &&
-               read_span.partition == partition;
-    }
-
-    /// Returns true if the consumer read from a lower position before it committed.
-    bool was_set_back(const Regress& found) const {
+    bool is_by_position(const Regress& found) const {
         // The application of a real consumer may seek back at any time.
         if (!found.request) return run_.setup().has_real_clients;
-        const ReadSpan::Turn* last = nullptr;
-        for (const ReadSpan& read_span : ledger_.read_spans().all()) {
-            if (!is_of(read_span, *found.request, found.partition)) continue;
-            for (const ReadSpan::Turn& turn : read_span.turns) {
-                if (turn.event < found.request->began) last = &turn;
-            }
-        }
-        return last && last->reason != PositionReason::kCommitted &&
-               last->position <= found.after->offset;
+        return was_set_back(ledger_, *found.request, found.partition);
     }
 
     const Ledger& ledger_;
@@ -114,6 +100,19 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Regress& found) 
 
 }  // namespace
 
+bool was_set_back(const Ledger& ledger, const CommitRequest& request, std::uint32_t partition) {
+    const ReadSpan::Turn* last = nullptr;
+    for (const ReadSpan& read_span : ledger.read_spans().all()) {
+        const bool is_own =
+            read_span.reader == request.reader && read_span.incarnation == request.incarnation;
+        if (!is_own || read_span.partition != partition) continue;
+        for (const ReadSpan::Turn& turn : read_span.turns) {
+            if (turn.event < request.began) last = &turn;
+        }
+    }
+    return last && last->reason != PositionReason::kCommitted && last->position <= request.offset;
+}
+
 std::vector<Regress> find_regressions(const RunState& run) {
     return RegressSearch(run.ledger(), run).search();
 }
@@ -139,6 +138,7 @@ Findings CommitMonotonic::finish(const RunState& run) {
     findings.was_tested = search.committed() > 0;
     findings.exposure = {{"offsets_committed", search.committed()},
                          {"set_back_by_right", search.set_back()}};
+    if (!ledger_.sees_nodes()) add_offsets_seen_by_members(findings, run);
     return findings;
 }
 

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "checkers/core/witness.h"
 #include "checkers/properties/group/describe_incident.h"
 #include "checkers/properties/group/pipeline_causes.h"
 
@@ -73,6 +74,45 @@ bool has_seen_all(const GroupDelivery::Part& part, const PartitionHistory& histo
            std::ranges::none_of(part.pipeline->workers, begins_late);
 }
 
+/// Sets `due_since` for the partitions that a running group took up at their end.
+void note_late_partitions(std::vector<PartitionHistory>& histories, const RunState& run) {
+    std::map<std::uint32_t, const Stretch*> starts;  // By group.
+    for (const PartitionHistory& history : histories) {
+        if (history.stretches.empty()) continue;
+        const Stretch*& start = starts[history.group];
+        if (!start || history.stretches.front().began < start->began)
+            start = &history.stretches.front();
+    }
+    for (PartitionHistory& history : histories) {
+        if (history.stretches.empty()) continue;
+        const Stretch& first = history.stretches.front();
+        const Stretch& start = *starts[history.group];
+        const ConsumerSetup* consumer =
+            run.setup().consumer(run.ledger().read_spans().reader_name(first.read_span->reader));
+        const bool is_at_end =
+            consumer && !consumer->from_earliest && first.set_by() == model::PositionReason::kReset;
+        if (is_at_end && first.read_span->generation != start.read_span->generation)
+            history.due_since = start.began;
+    }
+}
+
+/// Returns the time that a member needs for a record, if it was busy with new ones up to the end.
+std::optional<sim::Duration> interval_if_busy(const std::string& member, const RunState& run) {
+    constexpr sim::Duration kForPollAndCommit = sim::Duration::seconds(1);
+    const ConsumerSetup* consumer = run.setup().consumer(member);
+    if (!consumer || !consumer->membership) return std::nullopt;
+    const sim::Duration processing = consumer->membership->processing;
+    const Paces::Pace pace = run.paces().of_member(member);
+    if (processing == sim::Duration::zero() || pace.last == sim::Instant::origin())
+        return std::nullopt;
+    if (run.now() - pace.last > processing * 2 + kForPollAndCommit) return std::nullopt;
+    return pace.interval().value_or(processing);
+}
+
+double per_second(sim::Duration interval) {
+    return 1e9 / static_cast<double>(interval.nanoseconds());
+}
+
 }  // namespace
 
 std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
@@ -107,6 +147,7 @@ const std::vector<GroupDelivery::Part>& GroupDelivery::parts(const RunState& run
 
 void GroupDelivery::analyse(const RunState& run) const {
     std::vector<PartitionHistory> histories = histories_of(ledger_);
+    note_late_partitions(histories, run);
     for (PartitionHistory& history : histories) parts_.push_back(analyse(history, run));
     add_unread(run);
 }
@@ -123,6 +164,7 @@ GroupDelivery::Part GroupDelivery::analyse(PartitionHistory& history, const RunS
         part.owned_since = owner->assigned;
     }
     part.skips = find_skips(ledger_, history, part.repeats.offsets);
+    if (part.skips.behind > 0) part.slow_interval = interval_if_busy(part.owner, run);
     part.repeats.offsets = {};  // It refers to the history.
     for (std::vector<Incident>* all : {&part.repeats.incidents, &part.skips.incidents}) {
         for (Incident& each : *all) {
@@ -144,7 +186,7 @@ void GroupDelivery::add_unread(const RunState& run) const {
     std::set<std::pair<std::string, std::string>> known;
     for (const Part& part : parts_) known.emplace(part.group, part.partition);
     for (const ConsumerSetup& consumer : run.setup().consumers) {
-        if (!consumer.membership || !consumer.from_earliest) continue;
+        if (!consumer.membership) continue;
         for (const std::string& topic : consumer.topics) {
             const TopicSetup* setup = run.setup().topic(topic);
             for (std::int32_t i = 0; setup && i < setup->partitions; ++i) {
@@ -154,14 +196,38 @@ void GroupDelivery::add_unread(const RunState& run) const {
                 const std::uint32_t number = ledger_.find_partition(part.partition);
                 if (number == kNoNumber || number >= ledger_.record_index().partitions()) continue;
                 if (!known.emplace(part.group, part.partition).second) continue;
+                std::int64_t& unread =
+                    consumer.from_earliest ? part.skips.behind : part.skips.before_start;
                 ledger_.record_index().offsets(number).for_each(
                     [&](std::int64_t, const OffsetRow& row) {
-                        part.skips.behind += row.fate == OffsetFate::kRead ? 1 : 0;
+                        unread += row.fate == OffsetFate::kRead ? 1 : 0;
                     });
                 parts_.push_back(std::move(part));
             }
         }
     }
+}
+
+Backlog GroupDelivery::backlog_of(std::string_view group, const RunState& run) const {
+    Backlog backlog;
+    std::map<std::string_view, sim::Duration> needs;  // By member.
+    std::set<std::string_view> topics;
+    for (const Part& part : parts(run)) {
+        if (part.group != group) continue;
+        if (part.is_stalled()) return {};
+        topics.insert(topic_of(part.partition));
+        if (!part.slow_interval) continue;
+        const auto [member, is_new] = needs.try_emplace(part.owner, sim::Duration::zero());
+        if (is_new) backlog.processed_per_second += per_second(*part.slow_interval);
+        member->second = member->second + *part.slow_interval * part.skips.behind;
+        backlog.needs = std::max(backlog.needs, member->second);
+    }
+    if (needs.empty()) return {};
+    for (const std::string_view topic : topics) {
+        const auto interval = run.paces().of_topic(topic).interval();
+        if (interval) backlog.written_per_second += per_second(*interval);
+    }
+    return backlog;
 }
 
 std::vector<GroupSummary> GroupDelivery::summaries(const RunState& run,
@@ -177,11 +243,13 @@ std::vector<GroupSummary> GroupDelivery::summaries(const RunState& run,
         summary.skipped += part.skips.skipped;
         summary.never_seen += part.skips.never_seen;
         summary.behind += part.skips.behind;
+        summary.before_start += part.skips.before_start;
         for (const Incident& each : part.repeats.incidents) incidents[part.group].push_back(&each);
         for (const Incident& each : part.skips.incidents) incidents[part.group].push_back(&each);
     }
     std::vector<GroupSummary> all;
     for (auto& [group, summary] : summaries) {
+        summary.backlog = backlog_of(group, run);
         summary.causes = causes_of(incidents[group], ledger_, promise_of);
         all.push_back(std::move(summary));
     }

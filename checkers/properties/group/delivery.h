@@ -45,6 +45,12 @@ public:
         /// The consumer that has the partition at the end, and since when. Empty if none does.
         std::string owner = {};
         sim::EventId owned_since = ledger::kNoEvent;
+        /// The time that the owner needs for a record, if the group is behind only because its
+        /// application is slow: the owner has processed new records up to the end of the run.
+        std::optional<sim::Duration> slow_interval = std::nullopt;
+
+        /// Returns true if records are left, and the group does not get on with them.
+        bool is_stalled() const { return skips.behind > 0 && !slow_interval; }
     };
     /// Returns a result for each partition that a group had to read, even if it never read it.
     /// Requires: no fact comes after the first call.
@@ -52,6 +58,9 @@ public:
     /// Returns the sums of each group, but for those of pipelines.
     std::vector<GroupSummary> summaries(const RunState& run,
                                         const PromiseOfIncident& promise_of) const;
+
+    /// Returns the pace of a group or pipeline; an empty one unless it is behind, and only slow.
+    Backlog backlog_of(std::string_view group, const RunState& run) const;
 
 private:
     void analyse(const RunState& run) const;

@@ -79,7 +79,7 @@ void check_groups(Findings& findings, GroupAnomaly anomaly, const GroupDelivery&
         for (const Incident& each : repeated ? part.repeats.incidents : part.skips.incidents) {
             findings.violations.push_back(violation_of(each, run));
         }
-        if (!repeated && part.skips.behind > 0 && run.has_running_member(part.group)) {
+        if (!repeated && part.is_stalled() && run.has_running_member(part.group)) {
             findings.doubts.push_back(doubt_about(part));
         }
     }

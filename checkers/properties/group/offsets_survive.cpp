@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "checkers/core/witness.h"
+#include "checkers/properties/group/offsets_seen.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/white_box_property.h"
 
@@ -114,13 +115,14 @@ Violation violation_of(const StaleFetch& stale) {
             }};
 }
 
-Findings OffsetsSurvive::finish(const RunState&) {
+Findings OffsetsSurvive::finish(const RunState& run) {
     Findings findings{
         .property = Property::kOffsetsSurvive,
         .was_tested = fetched_ > 0,
         .exposure = {{"offsets_fetched", fetched_}, {"coordinators_loaded", loaded_}}};
     for (const StaleFetch& each : stale_) findings.violations.push_back(violation_of(each));
     add_invariants(findings, box_);
+    if (!ledger_.sees_nodes()) add_offsets_seen_by_members(findings, run);
     return findings;
 }
 

@@ -67,10 +67,7 @@ std::int64_t committed_copies(const Ledger& ledger, SendRef result) {
     std::int64_t copies = 0;
     ledger.record_index().for_each_location(result, [&](const RecordLocation& location) {
         if (!location.survives && !location.deleted) return;
-        const TransactionFate fate =
-            location.written == ledger::kNoNumber
-                ? TransactionFate::kNone
-                : ledger.logs().fate_of(ledger.logs().written()[location.written]);
+        const TransactionFate fate = ledger.fate_of(location);
         const bool is_visible =
             fate == TransactionFate::kNone || fate == TransactionFate::kCommitted;
         copies += is_visible ? 1 : 0;

@@ -91,7 +91,7 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
         const bool has_incident = !part.repeats.incidents.empty() || !part.skips.incidents.empty();
         if (part.wrong_folds.first && !has_incident)
             wrong_results.push_back(wrong_result_of(part, ledger));
-        if (part.skips.behind > 0 && run.has_running_member(part.group)) {
+        if (part.is_stalled() && run.has_running_member(part.group)) {
             findings.doubts.push_back(doubt_about(part));
         }
     }
@@ -119,6 +119,7 @@ std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& deliver
             for (const Incident& each : part.repeats.incidents) incidents.push_back(&each);
             for (const Incident& each : part.skips.incidents) incidents.push_back(&each);
         }
+        summary.backlog = delivery.backlog_of(pipeline.group, run);
         summary.causes = causes_of(incidents, ledger, promise_of);
         for (std::size_t i = 0; i < tallies.size(); ++i) {
             const auto name = ledger.transactions().producer_name(ledger.transactions().all()[i]);

@@ -31,7 +31,6 @@ public:
         : ledger_(ledger), history_(history), processed_(processed) {}
 
     Skips search() {
-        if (history_.stretches.empty()) return {};
         note_last_stretches();
         note_deliveries();
         note_processed();
@@ -46,7 +45,7 @@ public:
             const auto last = std::ranges::find_if(last_, [&](std::size_t stretch) {
                 return history_.stretches[stretch].begin <= offset;
             });
-            if (last == last_.end()) return;  // The group began behind it.
+            if (last == last_.end()) return look_before_start(offset, row);
             if (row.fate != OffsetFate::kRead && row.fate != OffsetFate::kDeleted) return;
             const ledger::Logs::Deletion* deletion = deletion_of(offset);
             // Without a deletion it was compacted: a later record has its key.
@@ -136,10 +135,35 @@ private:
             found_.behind += 1;
             return;
         }
+        add(found, last);
+    }
+
+    /// The group began behind the record. It skipped it if it was running when that was sent.
+    void look_before_start(std::int64_t offset, const OffsetRow& row) {
+        const bool is_deleted = row.fate == OffsetFate::kDeleted && deletion_of(offset);
+        if (row.fate != OffsetFate::kRead && !is_deleted) return;
+        const bool is_due = history_.due_since && !is_deleted &&
+                            ledger_.sends().at(row.send).invoked > *history_.due_since;
+        if (!is_due) {
+            found_.before_start += 1;
+            return;
+        }
+        Incident found{.anomaly = GroupAnomaly::kSkipped,
+                       .kind = CauseKind::kNoCommittedOffset,
+                       .group = history_.group,
+                       .partition = history_.partition,
+                       .first = offset,
+                       .last = offset,
+                       .send = row.send};
+        explain(found, history_.stretches.front(), nullptr);
+        add(found, history_.stretches.size());
+    }
+
+    void add(const Incident& found, std::size_t last) {
         found_.skipped += 1;
         const Key key{last, static_cast<int>(found.kind)};
         Incident& incident = incidents_.try_emplace(key, found).first->second;
-        incident.last = offset;
+        incident.last = found.first;
         incident.records += 1;
     }
 

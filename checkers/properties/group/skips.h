@@ -9,13 +9,14 @@
 
 namespace assize::checkers {
 
-/// The records of a partition that a group has not processed though it began at or before them.
+/// The records of a partition that a group has not processed.
 struct Skips {
-    std::int64_t skipped = 0;      // The group has passed them.
-    std::int64_t never_seen = 0;   // They were deleted before the group read them.
-    std::int64_t expired = 0;      // Of these, the records that retention deleted.
-    std::int64_t behind = 0;       // The group has yet to come to them.
-    std::int64_t behind_from = 0;  // The first of these.
+    std::int64_t skipped = 0;       // The group has passed them.
+    std::int64_t never_seen = 0;    // They were deleted before the group read them.
+    std::int64_t expired = 0;       // Of these, the records that retention deleted.
+    std::int64_t before_start = 0;  // The group began behind them.
+    std::int64_t behind = 0;        // The group has yet to come to them.
+    std::int64_t behind_from = 0;   // The first of these.
     std::vector<Incident> incidents = {};
 };
 

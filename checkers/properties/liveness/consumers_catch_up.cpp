@@ -159,7 +159,7 @@ void ConsumersCatchUp::add_groups(Findings& findings, const RunState& run) const
     for (const GroupDelivery::Part& part : groups_.parts(run)) {
         if (!run.has_running_member(part.group)) continue;
         findings.exposure["positions"] += 1;
-        if (part.skips.behind == 0) continue;
+        if (!part.is_stalled()) continue;
         const std::int64_t from = part.skips.behind_from;
         findings.violations.push_back({.anomaly = Anomaly::kConsumerBehind,
                                        .scope = {.partition = part.partition,

@@ -22,7 +22,8 @@ namespace assize::checkers {
 /// transaction, which liveness.transactions-close checks.
 ///
 /// A consumer that starts at the end of a partition need not have read anything. A consumer group
-/// with a running member must have processed all records of its partitions, in any of its members.
+/// with a running member must have processed all records of its partitions, in any of its members,
+/// unless their owner is slow and still processes new records.
 /// Undecided if the cluster did not recover, without a final read, or if the run did not wait for
 /// the consumers.
 class ConsumersCatchUp final : public PropertyChecker {

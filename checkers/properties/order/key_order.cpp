@@ -93,6 +93,9 @@ bool has_keys(const Ledger& ledger) {
 void KeyOrder::on_event(const Events& event) {
     const auto* changed = event.as<model::PartitionChanged>();
     if (changed && changed->partition_epoch == 0) created_[changed->topic].insert(event.at);
+    const auto* fault = event.as<model::FaultBegan>();
+    if (fault && (fault->action == "add_partitions" || fault->action == "create_topic"))
+        changes_asked_ += 1;
 }
 
 Findings KeyOrder::finish(const RunState&) {
@@ -101,6 +104,7 @@ Findings KeyOrder::finish(const RunState&) {
         findings.violations.push_back(violation_of(each, ledger_));
     }
     const auto partitions_of_key = [&](const std::string& topic) {
+        if (!ledger_.sees_nodes()) return 1 + changes_asked_;
         const auto created = created_.find(topic);
         return created == created_.end() ? std::size_t{1} : created->second.size();
     };

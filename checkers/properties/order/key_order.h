@@ -18,7 +18,7 @@ namespace assize::checkers {
 /// Source: C13 and P10.
 class KeyOrder final : public LedgerProperty {
 public:
-    using Events = EventOf<model::PartitionChanged>;
+    using Events = EventOf<model::PartitionChanged, model::FaultBegan>;
 
     using LedgerProperty::LedgerProperty;
     void on_event(const Events& event);
@@ -27,6 +27,7 @@ public:
 private:
     /// The times at which partitions were created, by topic.
     std::map<std::string, std::set<sim::Instant>, std::less<>> created_;
+    std::size_t changes_asked_ = 0;  // By the operator, of any topic.
 };
 
 }  // namespace assize::checkers

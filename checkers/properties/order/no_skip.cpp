@@ -102,6 +102,9 @@ private:
         if (row.written != kNoNumber && event < ledger_.logs().written()[row.written].written) {
             return false;
         }
+        if (!ledger_.sees_nodes() && row.send.known() &&
+            event < ledger_.sends().at(row.send).invoked)
+            return false;
         if (row.fate == OffsetFate::kRead || row.fate == OffsetFate::kUnread) {
             return is_visible(row);
         }

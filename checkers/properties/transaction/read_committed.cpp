@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
 #include <limits>
 #include <string>
 #include <utility>
@@ -27,56 +26,95 @@ using ledger::WrittenBatch;
 
 constexpr sim::EventId kNever{std::numeric_limits<std::uint64_t>::max()};
 
+/// The part of a transaction in one partition.
+struct Opened {
+    std::int64_t first;
+    std::int64_t producer_id;
+    sim::EventId began;
+    sim::EventId ended;   // kNoEvent if that is unknown.
+    sim::EventId stable;  // Not before this may consumers pass it. kNever if it stays open.
+};
+
+Opened opened_by(const WrittenBatch& batch, std::uint32_t marker, const ledger::Logs& logs) {
+    Opened opened{batch.base, batch.producer_id, batch.written, kNoEvent, kNever};
+    if (marker == kNoNumber) return opened;
+    opened.ended = logs.written()[marker].written;
+    if (logs.written()[marker].committed != kNoEvent)
+        opened.stable = logs.written()[marker].committed;
+    return opened;
+}
+
+/// Returns the transaction of a record. Its producer shows that it was open until the commit began.
+/// Requires: the record is in a transaction.
+Opened opened_at(std::int64_t offset, const OffsetRow& row, const Ledger& ledger) {
+    if (row.written != kNoNumber) {
+        const WrittenBatch& batch = ledger.logs().written()[row.written];
+        return opened_by(batch, batch.closed_by, ledger.logs());
+    }
+    const ledger::Send& send = ledger.sends().at(row.send);
+    const Transaction& transaction = ledger.transactions().all()[send.transaction];
+    return {offset, transaction.producer_id, send.invoked, transaction.end_began,
+            transaction.end_began == kNoEvent ? kNever : transaction.end_began};
+}
+
 /// The events at which the offsets of a partition become stable.
 class StableOffsets {
 public:
-    StableOffsets(const ledger::Logs& logs, const ledger::Logs::Partition& partition)
-        : partition_(partition) {
-        sim::EventId stable = kNoEvent;
-        for (const ledger::Logs::OpenedTransaction& each : partition.transactions) {
-            sim::EventId closed = kNever;
-            if (each.marker != kNoNumber) closed = logs.written()[each.marker].committed;
-            stable = std::max(stable, closed == kNoEvent ? kNever : closed);
-            stable_from_.push_back(stable);
+    StableOffsets(const Ledger& ledger, std::uint32_t partition) {
+        const ledger::Logs& logs = ledger.logs();
+        for (const ledger::Logs::OpenedTransaction& each :
+             logs.partitions()[partition].transactions) {
+            add(opened_by(logs.written()[each.opened_by], each.marker, logs));
         }
+        if (ledger.sees_nodes()) return;
+        // Only a commit that its producer asked for has a time that a client knows.
+        ledger.record_index().offsets(partition).for_each(
+            [&](std::int64_t offset, const OffsetRow& row) {
+                if (row.seen_fate != TransactionFate::kCommitted ||
+                    row.fate != ledger::OffsetFate::kRead)
+                    return;
+                const Transaction& transaction =
+                    ledger.transactions().all()[ledger.sends().at(row.send).transaction];
+                if (transaction.asked == Transaction::End::kCommit)
+                    add(opened_at(offset, row, ledger));
+            });
     }
 
     /// Returns the open transaction that kept an offset from being stable at an event, or null.
-    const ledger::Logs::OpenedTransaction* open_at(const ledger::Logs& logs, std::int64_t offset,
-                                                   sim::EventId event) const {
-        const auto& all = partition_.transactions;
-        const auto next =
-            std::ranges::upper_bound(all, offset, {}, &ledger::Logs::OpenedTransaction::first);
-        auto index = std::distance(all.begin(), next) - 1;
-        if (index < 0 || stable_from_[static_cast<std::size_t>(index)] < event) return nullptr;
-        for (; index >= 0; --index) {
-            const ledger::Logs::OpenedTransaction& each = all[static_cast<std::size_t>(index)];
-            if (each.marker == kNoNumber) return &each;
-            const sim::EventId committed = logs.written()[each.marker].committed;
-            if (committed == kNoEvent || committed > event) return &each;
+    const Opened* open_at(std::int64_t offset, sim::EventId event) const {
+        auto index = static_cast<std::size_t>(
+            std::ranges::upper_bound(all_, offset, {}, &Opened::first) - all_.begin());
+        if (index == 0 || stable_from_[index - 1] < event) return nullptr;
+        while (index-- > 0) {
+            if (all_[index].stable > event) return &all_[index];
         }
         return nullptr;
     }
 
 private:
-    const ledger::Logs::Partition& partition_;
+    void add(const Opened& opened) {
+        stable_from_.push_back(all_.empty() ? opened.stable
+                                            : std::max(stable_from_.back(), opened.stable));
+        all_.push_back(opened);
+    }
+
+    std::vector<Opened> all_;
     std::vector<sim::EventId> stable_from_;  // For offsets from each transaction on.
 };
 
 struct DirtyRead {
     const ReadSpan* read_span;
     Delivery delivery;
-    std::uint32_t written;                // The batch of the record.
-    TransactionFate fate;                 // Of the record itself.
-    std::uint32_t opened_by = kNoNumber;  // The first batch of the open transaction, if any.
+    const OffsetRow* row;
+    Opened transaction;  // That was aborted, or that the reader did not wait for.
 };
 
 class DirtyReadSearch {
 public:
     DirtyReadSearch(const Ledger& ledger, const RunState& run) : ledger_(ledger), run_(run) {
         static_cast<void>(ledger.record_index());
-        for (const ledger::Logs::Partition& partition : ledger.logs().partitions()) {
-            stable_.emplace_back(ledger.logs(), partition);
+        for (std::uint32_t i = 0; i < ledger.logs().partitions().size(); ++i) {
+            stable_.emplace_back(ledger, i);
         }
     }
 
@@ -98,20 +136,21 @@ private:
         const OffsetRow* row =
             ledger_.record_index().offsets(read_span.partition).find(delivery.offset);
         // Another record is there now: the one that was read is lost.
-        if (!row || row->written == kNoNumber || row->send != delivery.send) return;
-        if (delivery.event < ledger_.logs().written()[row->written].written) return;
-        const TransactionFate fate = ledger_.fate_of(*row);
-        DirtyRead found{
-            .read_span = &read_span, .delivery = delivery, .written = row->written, .fate = fate};
-        if (fate != TransactionFate::kAborted) {
-            const auto* open = stable_[read_span.partition].open_at(ledger_.logs(), delivery.offset,
-                                                                    delivery.event);
-            // A transaction that began after the read is in another log, which replaced that one.
-            if (!open || delivery.event < ledger_.logs().written()[open->opened_by].written) return;
-            found.opened_by = open->opened_by;
+        if (!row || row->send != delivery.send) return;
+        if (ledger_.sees_nodes()) {
+            if (row->written == kNoNumber) return;
+            if (delivery.event < ledger_.logs().written()[row->written].written) return;
         }
-        aborted_ += fate == TransactionFate::kAborted ? 1 : 0;
-        found_.push_back(found);
+        if (ledger_.fate_of(*row) == TransactionFate::kAborted) {
+            aborted_ += 1;
+            found_.push_back(
+                {&read_span, delivery, row, opened_at(delivery.offset, *row, ledger_)});
+            return;
+        }
+        const Opened* open = stable_[read_span.partition].open_at(delivery.offset, delivery.event);
+        // A transaction that began after the read is in another log, which replaced that one.
+        if (open && open->began < delivery.event)
+            found_.push_back({&read_span, delivery, row, *open});
     }
 
     const Ledger& ledger_;
@@ -143,31 +182,27 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
     const std::string location = builder.location(read_span.partition, found.delivery.offset);
     const std::string record =
         found.delivery.send.known() ? builder.name(found.delivery.send) : std::string("a record");
-    const OffsetRow& row =
-        *ledger.record_index().offsets(read_span.partition).find(found.delivery.offset);
-    const auto& written = ledger.logs().written();
-    const WrittenBatch& batch = written[row.written];
-    builder.step(batch.written, record + " is written");
-    if (found.fate == TransactionFate::kAborted) {
+    const Opened& opened = found.transaction;
+    if (found.row->written != kNoNumber) {
+        builder.step(ledger.logs().written()[found.row->written].written, record + " is written");
+    }
+    if (ledger.fate_of(*found.row) == TransactionFate::kAborted) {
         const std::string name = about_transaction(verdict, ledger, found.delivery.send);
         verdict.summary = fmt::format("{} read record {} of {}, which is aborted", reader, record,
                                       builder.partition(read_span.partition));
         verdict.expected = fmt::format("no record of {}", name);
-        builder.step(written[batch.closed_by].written, "its transaction is aborted there");
+        builder.step(opened.ended, "its transaction is aborted there");
     } else {
-        const WrittenBatch& opened = written[found.opened_by];
         const OffsetRow* first =
-            ledger.record_index().offsets(read_span.partition).find(opened.base);
+            ledger.record_index().offsets(read_span.partition).find(opened.first);
         const std::string name =
             about_transaction(verdict, ledger, first ? first->send : ledger::SendRef{});
         verdict.summary = fmt::format("{} read {} before {} had ended", reader, location, name);
         verdict.expected = fmt::format("nothing from {} on, the last stable offset",
-                                       builder.location(read_span.partition, opened.base));
-        builder.step(opened.written, "the transaction begins there");
-        if (opened.closed_by != kNoNumber) {
-            builder.step(written[opened.closed_by].written, "it ends there");
-        }
-        builder.about(read_span.partition, opened.base);
+                                       builder.location(read_span.partition, opened.first));
+        builder.step(opened.began, "the transaction begins there");
+        builder.step(opened.ended, "it ends there");
+        builder.about(read_span.partition, opened.first);
     }
     verdict.observed = fmt::format("{} = {}", location, record);
     builder.step(found.delivery.event, fmt::format("{} reads it", reader));
@@ -179,25 +214,27 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
 /// The scope has the transaction that the reader did not wait for, or that was aborted.
 Violation violation_of(const DirtyRead& found, const RunState& run) {
     const Ledger& ledger = run.ledger();
-    const auto& written = ledger.logs().written();
-    const bool is_aborted = found.fate == TransactionFate::kAborted;
-    const WrittenBatch& batch = written[is_aborted ? found.written : found.opened_by];
-    const OffsetRow* first = ledger.record_index().offsets(batch.partition).find(batch.base);
+    const Opened& opened = found.transaction;
+    const std::uint32_t partition = found.read_span->partition;
+    const OffsetRow* first = ledger.record_index().offsets(partition).find(opened.first);
     Scope scope = scope_of(
         ledger, first ? first->send : ledger::SendRef{},
-        {.partition = batch.partition, .offset = found.delivery.offset, .written = found.written});
+        {.partition = partition, .offset = found.delivery.offset, .written = found.row->written});
     scope.peer =
         std::exchange(scope.client, ledger.read_spans().reader_name(found.read_span->reader));
-    const bool is_own = written[found.written].producer_id == batch.producer_id;
+    const TransactionFate fate = ledger.fate_of(*found.row);
+    const bool is_aborted = fate == TransactionFate::kAborted;
+    const bool is_own =
+        fate != TransactionFate::kNone &&
+        opened_at(found.delivery.offset, *found.row, ledger).producer_id == opened.producer_id;
     // Until the marker is committed, a loss can change the outcome that the reader relied on.
-    const sim::EventId closed =
-        batch.closed_by == kNoNumber ? kNoEvent : written[batch.closed_by].committed;
+    const sim::EventId closed = opened.stable == kNever ? run.last_event() : opened.stable;
     return {
         .anomaly = is_aborted ? Anomaly::kAbortedRead
                    : is_own   ? Anomaly::kUncommittedRead
                               : Anomaly::kUnstableRead,
         .scope = std::move(scope),
-        .at = std::max(found.delivery.event, closed == kNoEvent ? run.last_event() : closed),
+        .at = std::max(found.delivery.event, closed),
         .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); }};
 }
 

@@ -59,7 +59,8 @@ void Commits::on(const model::OffsetCommitBegan& fact, const sim::Event& event) 
                              .number = fact.commit,
                              .offset = fact.offset,
                              .generation = fact.generation,
-                             .began = event.id});
+                             .began = event.id,
+                             .began_at = event.at});
 }
 
 void Commits::on(const model::OffsetCommitEnded& fact, const sim::Event& event) {

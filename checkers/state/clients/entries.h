@@ -191,6 +191,7 @@ struct ReadSpan {
         sim::EventId event;
         std::int64_t position;
         model::PositionReason reason;
+        sim::Instant at = sim::Instant::origin();
     };
     std::vector<Turn> turns = {};
     sim::EventId over = kNoEvent;
@@ -202,6 +203,12 @@ struct ReadSpan {
     std::int64_t final_end = 0;
 
     bool is_final() const { return final_read != kNoEvent; }
+    /// Returns the last log start that the final check was told. Retention can move it meanwhile.
+    std::int64_t final_start() const {
+        const bool was_reset =
+            !turns.empty() && turns.back().reason == model::PositionReason::kReset;
+        return was_reset ? turns.back().position : final_from;
+    }
     bool is_of_group() const { return group != kNoNumber; }
     /// Returns the event with which the reader passed an offset, or kNoEvent.
     sim::EventId first_delivery_above(std::int64_t offset) const {
@@ -221,6 +228,7 @@ struct CommitRequest {
     std::int64_t offset;
     std::int32_t generation = -1;  // That its consumer knew; -1 in a transaction.
     sim::EventId began;
+    sim::Instant began_at = sim::Instant::origin();
     sim::EventId ended = kNoEvent;
     std::optional<model::CommitOutcome> outcome = std::nullopt;
     std::uint32_t error = kNoNumber;

@@ -48,7 +48,8 @@ void ReadSpans::on(const model::ConsumerPositionSet& fact, const sim::Event& eve
     read_span->turns.push_back({.index = read_span->deliveries.size(),
                                 .event = event.id,
                                 .position = fact.position_after.value(),
-                                .reason = fact.reason});
+                                .reason = fact.reason,
+                                .at = event.at});
 }
 
 void ReadSpans::on(const model::FinalReadEnded& fact, const sim::Event& event) {

@@ -41,6 +41,7 @@ void Sends::on(const model::SendInvoked& fact, const sim::Event& event) {
     }
     if (fact.key) send->key = words_.of(*fact.key);
     send->acks = fact.acks;
+    if (fact.is_tombstone) tombstones_.emplace(find(fact.value), event.at);
     if (fact.repeats) send->repeats = static_cast<std::uint32_t>(*fact.repeats);
     if (fact.transaction) send->transaction = transactions_.find(event, *fact.transaction);
     if (event.emitter) send->incarnation = event.emitter->incarnation.value();

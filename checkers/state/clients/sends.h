@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -43,6 +44,9 @@ public:
     const Send& at(SendRef send) const { return of(send.producer)[send.number]; }
     /// What was sent under that value by now. Unknown when nobody did.
     SendRef find(std::string_view value) const;
+
+    /// Returns the sends with a null value, and the times at which they began.
+    const std::map<SendRef, sim::Instant>& tombstones() const { return tombstones_; }
 
     const std::vector<SentBatch>& batches() const { return batches_; }
     /// Returns null for a record that was never sent.
@@ -91,6 +95,7 @@ private:
     std::vector<SentBatch> batches_;
     std::vector<SendRun> runs_;
     std::vector<OutOfOrder> out_of_order_;
+    std::map<SendRef, sim::Instant> tombstones_;
     CrcIndex by_crc_;
 };
 

@@ -218,6 +218,14 @@ void Logs::close() {
     }
 }
 
+void Logs::assume(std::uint32_t number, std::int64_t log_start, std::int64_t stable_end) {
+    Partition& log = partition(number);
+    if (log_start > 0) log.deletions.push_back({log_start, kNoEvent, DeletedBy::kRetentionMs});
+    log.cleaned_end = kEverything;
+    log.cleanings.emplace(kEverything, kNoEvent);
+    log.stable_end = stable_end;
+}
+
 /// A marker ends the transaction that its producer has open in the log.
 void Logs::close_transactions(Partition& partition, const Replica& replica) {
     struct Open {

@@ -36,6 +36,8 @@ const ObservedBatch& ObservedProducer::on_sent(const model::TopicPartition& part
     const auto view = model::wire::unchecked_batch(bytes);
     ObservedBatch seen{.producer = setup_.name, .partition = partition};
     for (const auto& record : records) seen.records.push_back(fingerprint_of(record));
+    if (const auto stamp = view.producer(); stamp && stamp->base_sequence)
+        seen.epoch = stamp->epoch;
     seen.sends = numbers_.of(seen, view.producer());
     ObservedBatch& batch = store(std::move(seen), bytes);
     for (std::size_t i = 0; i < records.size(); ++i) {
@@ -85,7 +87,8 @@ void ObservedProducer::invoke(std::int64_t number, const ObservedBatch& batch,
                             .partition = batch.partition.partition,
                             .key = send.key,
                             .value = value,
-                            .acks = acks()};
+                            .acks = acks(),
+                            .is_tombstone = !record.value};
     if (const auto stamp = view.producer(); stamp && view.is_transactional()) {
         fact.transaction = transactions_.join(*stamp);
     }
@@ -116,7 +119,7 @@ void ObservedProducer::on_failed(const ObservedBatch& batch, std::string_view er
                                      .attempt = batch.attempts},
          batch);
     for (const std::int64_t number : batch.sends) send_at(number).error = error;
-    if (!setup_.enable_idempotence) numbers_.expect_again(batch);
+    if (setup_.transactional_id.empty()) numbers_.expect_again(batch);
 }
 
 void ObservedProducer::on_abort() {

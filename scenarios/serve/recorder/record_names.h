@@ -31,7 +31,8 @@ struct ObservedBatch {
     model::TopicPartition partition;
     std::vector<std::int64_t> sends = {};  // The number of each record's send.
     std::vector<Fingerprint> records = {};
-    std::uint64_t number = 0;  // Among the batches of its producer.
+    std::optional<model::ProducerEpoch> epoch = std::nullopt;  // None: it has no sequence.
+    std::uint64_t number = 0;                                  // Among the batches of its producer.
     std::uint32_t attempts = 0;
 };
 

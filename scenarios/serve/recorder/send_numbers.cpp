@@ -11,17 +11,16 @@ std::vector<std::int64_t> SendNumbers::of(const ObservedBatch& batch,
     constexpr std::int64_t kReservableMax = 500'000;
     std::vector<std::int64_t> numbers;
     if (!stamp || !stamp->base_sequence) {
-        Failed& failed = failed_[batch.partition];
-        for (const Fingerprint& each : batch.records) numbers.push_back(by_content(failed, each));
+        for (const Fingerprint& each : batch.records)
+            numbers.push_back(by_content(batch, std::nullopt, each, -1));
         return numbers;
     }
     reservable_ = std::min<std::int64_t>(reservable_ + kBatchesInFlight * std::ssize(batch.records),
                                          kReservableMax);
     used_.emplace(batch.partition, stamp->epoch);
-    Sequences& known = sequences_[{batch.partition, stamp->epoch}];
     std::int64_t sequence = stamp->base_sequence->value();
     for (const Fingerprint& each : batch.records) {
-        numbers.push_back(by_sequence(known, sequence++, each.content));
+        numbers.push_back(by_sequence(batch, stamp->epoch, sequence++, each));
     }
     return numbers;
 }
@@ -29,7 +28,7 @@ std::vector<std::int64_t> SendNumbers::of(const ObservedBatch& batch,
 void SendNumbers::expect_again(const ObservedBatch& batch) {
     Failed& failed = failed_[batch.partition];
     for (std::size_t i = 0; i < batch.sends.size(); ++i) {
-        failed.emplace(batch.records[i], batch.sends[i]);
+        failed.insert_or_assign({batch.records[i], batch.sends[i]}, batch.epoch);
     }
 }
 
@@ -42,18 +41,27 @@ void SendNumbers::free_sequences(const std::function<bool(std::int64_t)>& is_giv
     }
 }
 
-std::int64_t SendNumbers::by_content(Failed& failed, const Fingerprint& record) {
-    const auto found = failed.lower_bound(record);
-    if (found == failed.end() || found->first != record) return next_++;
-    return failed.extract(found).mapped();
+std::int64_t SendNumbers::by_content(const ObservedBatch& batch,
+                                     std::optional<model::ProducerEpoch> epoch,
+                                     const Fingerprint& record, std::int64_t after) {
+    Failed& failed = failed_[batch.partition];
+    const auto found = failed.upper_bound({record, after});
+    if (found == failed.end() || found->first.first != record) return next_++;
+    // Within an epoch the sequence tells equal records apart.
+    if (epoch && found->second >= epoch) return next_++;
+    return failed.extract(found).key().second;
 }
 
-std::int64_t SendNumbers::by_sequence(Sequences& known, std::int64_t sequence,
-                                      std::uint64_t content) {
+std::int64_t SendNumbers::by_sequence(const ObservedBatch& batch, model::ProducerEpoch epoch,
+                                      std::int64_t sequence, const Fingerprint& record) {
+    Sequences& known = sequences_[{batch.partition, epoch}];
     if (const auto found = known.find(sequence); found != known.end()) {
         Slot& slot = found->second;
-        if (!slot.content) slot.content = content;
-        if (slot.content == content) return slot.number;
+        if (!slot.content) slot.content = record.content;
+        if (slot.content == record.content) {
+            failed_[batch.partition].erase({record, slot.number});
+            return slot.number;
+        }
         known.erase(found, known.end());  // The producer uses the sequences of failed sends again.
     }
     // Earlier records may have gone into a dead connection. They keep their place in the order.
@@ -61,8 +69,11 @@ std::int64_t SendNumbers::by_sequence(Sequences& known, std::int64_t sequence,
     if (sequence - missing <= reservable_) {
         for (; missing < sequence; ++missing, --reservable_) known.emplace(missing, Slot{next_++});
     }
-    known.emplace_hint(known.end(), sequence, Slot{next_, content});
-    return next_++;
+    // Numbers increase with sequences, so that a retry never looks like a reordering.
+    const std::int64_t number =
+        by_content(batch, epoch, record, known.empty() ? -1 : known.rbegin()->second.number);
+    known.emplace_hint(known.end(), sequence, Slot{number, record.content});
+    return number;
 }
 
 }  // namespace assize::scenarios::serve

@@ -16,14 +16,14 @@ namespace assize::scenarios::serve {
 /// Numbers the records in the batches of one real producer. A retry gets the number of its first
 /// attempt, even if the producer has put it into another batch.
 ///
-/// With a producer id, a retry has the same epoch, sequence and content. Without one, it has the
-/// content and timestamp of a record whose attempt failed. In doubt a record is new: this can hide
-/// a duplicate, but not a loss.
+/// With a producer id, a retry has the same epoch, sequence and content. Without one, or in a
+/// later epoch, it has the content and timestamp of a record whose attempt failed. In doubt a
+/// record is new: this can hide a duplicate, but not a loss.
 class SendNumbers {
 public:
     std::vector<std::int64_t> of(const ObservedBatch& batch,
                                  const std::optional<model::wire::ProducerStamp>& stamp);
-    /// Called when an attempt of a batch without a producer id has failed.
+    /// Called when an attempt of a batch outside of transactions has failed.
     void expect_again(const ObservedBatch& batch);
     /// Frees the last sequences of each partition, as far as `is_given_up` holds for their sends.
     void free_sequences(const std::function<bool(std::int64_t)>& is_given_up);
@@ -35,10 +35,15 @@ private:
     };
     using Stream = std::pair<model::TopicPartition, model::ProducerEpoch>;
     using Sequences = std::map<std::int64_t, Slot>;
-    using Failed = std::multimap<Fingerprint, std::int64_t>;
+    /// The epoch of the last attempt of each send that failed, by its record and number.
+    using Failed =
+        std::map<std::pair<Fingerprint, std::int64_t>, std::optional<model::ProducerEpoch>>;
 
-    std::int64_t by_content(Failed& failed, const Fingerprint& record);
-    std::int64_t by_sequence(Sequences& known, std::int64_t sequence, std::uint64_t content);
+    /// Returns the number of a failed send above `after` with this record, or else a new one.
+    std::int64_t by_content(const ObservedBatch& batch, std::optional<model::ProducerEpoch> epoch,
+                            const Fingerprint& record, std::int64_t after);
+    std::int64_t by_sequence(const ObservedBatch& batch, model::ProducerEpoch epoch,
+                             std::int64_t sequence, const Fingerprint& record);
 
     std::map<Stream, Sequences> sequences_;
     std::map<model::TopicPartition, Failed> failed_;

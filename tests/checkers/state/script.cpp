@@ -85,7 +85,8 @@ sim::EventId Script::send(std::int64_t number, const Sending& sending) {
                             .partition = std::nullopt,
                             .key = sending.key,
                             .value = value,
-                            .acks = sending.acks};
+                            .acks = sending.acks,
+                            .is_tombstone = sending.is_tombstone};
     if (sending.partition_asked) fact.partition = std::atoi(partition_.c_str() + dash + 1);
     if (transaction_) fact.transaction = transaction_->number;
     keys_[{producer_, number}] = sending.key;

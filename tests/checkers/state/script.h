@@ -55,6 +55,7 @@ public:
         std::optional<std::string> key = std::nullopt;
         bool partition_asked = true;
         std::int8_t acks = -1;
+        bool is_tombstone = false;
     };
     sim::EventId send(std::int64_t number);
     sim::EventId send(std::int64_t number, const Sending& sending);

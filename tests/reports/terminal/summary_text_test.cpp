@@ -42,6 +42,20 @@ TEST(Accounts, SayWhatBecameOfTheRecordsOfAGroup) {
               "read them, 3 not processed yet");
 }
 
+TEST(Accounts, ASlowGroupHasTheTimeThatItNeedsAndBothRates) {
+    const checkers::GroupSummary slow{.group = "g",
+                                      .processed_once = 85,
+                                      .behind = 75,
+                                      .before_start = 2,
+                                      .backlog = {.needs = sim::Duration::seconds(75),
+                                                  .written_per_second = 10.2,
+                                                  .processed_per_second = 0.5}};
+    EXPECT_EQ(in_words(slow).text,
+              "g: 85 records processed once, 0 duplicated, 0 skipped, 2 from before it began, 75 "
+              "not processed yet; slow, not stuck: it needs 75 s "
+              "more, and processes 0.5 a second of 10 written");
+}
+
 TEST(Accounts, EachCauseIsALineWithItsRecords) {
     EXPECT_EQ(text_of({group_summary("billing", 2)}, 8),
               R"(group  billing: 1 812 records processed once, 2 duplicated, 0 skipped

@@ -2,6 +2,7 @@ assize_test(
   scenarios_library_test
   LABEL scenarios
   SOURCES
+  clients_only_test.cpp
   library_file.cpp
   library_test.cpp
   DEPENDS

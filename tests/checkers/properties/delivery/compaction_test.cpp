@@ -62,6 +62,60 @@ TEST(Compaction, took_nothing_from_behind_the_end_of_the_log) {
         << script.verdict(Property::kOrderProducer).summary;
 }
 
+/// A value of a key, its tombstone, and a value of another key.
+void write_tombstone(Script& script) {
+    script.lead(1, 0, 0);
+    script.whole(0, 0, {.key = "a"});
+    script.whole(1, 1, {.key = "a", .is_tombstone = true});
+    script.whole(2, 2, {.key = "b"});
+    script.compact_follower(2);
+}
+
+RunConfig with_short_delete_retention() {
+    RunConfig setup = compacted(true);
+    setup.topics[0].delete_retention = sim::Duration::milliseconds(1);
+    return setup;
+}
+
+TEST(Compaction, may_take_an_expired_tombstone) {
+    Script script(with_short_delete_retention());
+    write_tombstone(script);
+    script.final_read(0, 3, {{2, 2}});
+    for (const Property property : kProperties) {
+        EXPECT_EQ(script.status(property), "held*") << script.verdict(property).summary;
+    }
+}
+
+TEST(Compaction, may_not_take_a_tombstone_before_delete_retention_ms) {
+    Script script(compacted(true));
+    write_tombstone(script);
+    script.final_read(0, 3, {{2, 2}});
+    EXPECT_EQ(script.status(Property::kAckedSurvives), "violated*");
+    EXPECT_EQ(script.verdict(Property::kAckedSurvives).cases, 1);
+}
+
+TEST(Compaction, may_not_take_a_tombstone_and_leave_the_value_before_it) {
+    Script script(with_short_delete_retention());
+    write_tombstone(script);
+    script.final_read(0, 3, {{0, 0}, {2, 2}});
+    EXPECT_EQ(script.status(Property::kAckedSurvives), "violated*");
+}
+
+TEST(Compaction, a_value_whose_offset_is_deleted_later_is_skipped_only_if_no_cleaner_had_run) {
+    for (const bool has_run : {true, false}) {
+        Script script(compacted(true));
+        script.lead(1, 0, 0);
+        script.whole(0, 0, {.key = "a"});
+        script.whole(1, 1, {.key = "a"});
+        if (has_run) script.compact_follower(2);
+        script.assign("consumer-1", 0);
+        script.read("consumer-1", {{1, 1}});
+        script.delete_below(2);
+        script.final_read(2, 2, {});
+        EXPECT_EQ(script.status(Property::kNoSkip), has_run ? "held*" : "violated*");
+    }
+}
+
 TEST(Compaction, is_for_topics_that_ask_for_it) {
     Script script(compacted(false));
     write_three(script);

@@ -35,6 +35,34 @@ TEST(SendNumbers, a_sequence_names_a_send_only_with_its_content_and_in_its_epoch
     EXPECT_EQ(numbers.of(seen({{2}}), at_sequence(0, 1)), Numbers{4});
 }
 
+ObservedBatch failed_in_first_epoch(ObservedBatch batch) {
+    batch.epoch = model::ProducerEpoch(0);
+    return batch;
+}
+
+TEST(SendNumbers, a_failed_record_is_a_retry_in_a_later_epoch) {
+    SendNumbers numbers;
+    numbers.of(seen({{1}, {2}}), at_sequence(0));
+    numbers.expect_again(failed_in_first_epoch(seen({{1}, {2}}, {0, 1})));
+    EXPECT_EQ(numbers.of(seen({{2}}), at_sequence(2)), Numbers{2});
+    EXPECT_EQ(numbers.of(seen({{2}, {2}}), at_sequence(0, 1)), (Numbers{1, 3}));
+}
+
+TEST(SendNumbers, a_record_that_was_retried_in_its_epoch_is_new_in_the_next) {
+    SendNumbers numbers;
+    numbers.of(seen({{1}}), at_sequence(0));
+    numbers.expect_again(failed_in_first_epoch(seen({{1}}, {0})));
+    EXPECT_EQ(numbers.of(seen({{1}}), at_sequence(0)), Numbers{0});
+    EXPECT_EQ(numbers.of(seen({{1}}), at_sequence(0, 1)), Numbers{1});
+}
+
+TEST(SendNumbers, a_retry_in_a_later_epoch_is_not_numbered_below_the_record_before_it) {
+    SendNumbers numbers;
+    numbers.of(seen({{1}}), at_sequence(0));
+    numbers.expect_again(failed_in_first_epoch(seen({{1}}, {0})));
+    EXPECT_EQ(numbers.of(seen({{2}, {1}}), at_sequence(0, 1)), (Numbers{1, 2}));
+}
+
 TEST(SendNumbers, an_equal_record_at_a_freed_sequence_is_new) {
     SendNumbers numbers;
     numbers.of(seen({{1}, {1}}), at_sequence(0));

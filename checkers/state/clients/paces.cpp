@@ -1,0 +1,54 @@
+#include "checkers/state/clients/paces.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Makes a string of the name only if it is new.
+template <class Map>
+typename Map::mapped_type& entry_named(Map& map, std::string_view name) {
+    const auto found = map.find(name);
+    return found == map.end() ? map[std::string(name)] : found->second;
+}
+
+}  // namespace
+
+void Paces::Pace::add(sim::Instant at) {
+    if (records == 0) first = at;
+    records += 1;
+    last = at;
+}
+
+std::optional<sim::Duration> Paces::Pace::interval() const {
+    const std::int64_t nanoseconds = records < 2 ? 0 : (last - first).nanoseconds() / (records - 1);
+    if (nanoseconds == 0) return std::nullopt;
+    return sim::Duration::nanoseconds(nanoseconds);
+}
+
+void Paces::on_event(const Events& event) {
+    if (const auto* invoked = event.as<model::SendInvoked>()) {
+        entry_named(topics_, invoked->topic).add(event.at);
+    } else if (const auto* processed = event.as<model::RecordProcessed>()) {
+        on_processed(*processed, event);
+    } else if (const auto* transformed = event.as<model::RecordTransformed>()) {
+        on_processed(*transformed, event);
+    } else if (const auto* phase = event.as<model::PhaseBegan>()) {
+        if (phase->phase != model::Phase::kFinalCheck) return;
+        for (auto& [name, pace] : members_) pace.records = 0;
+    }
+}
+
+template <class Fact>
+void Paces::on_processed(const Fact& fact, const sim::Event& event) {
+    std::int64_t& next = entry_named(entry_named(next_, fact.group), fact.partition);
+    if (!event.emitter || fact.offset < next) return;
+    next = fact.offset + 1;
+    entry_named(members_, trace_.name(event.emitter->process)).add(event.at);
+}
+
+Paces::Pace Paces::pace_in(const ByName<Pace>& paces, std::string_view name) {
+    const auto found = paces.find(name);
+    return found == paces.end() ? Pace() : found->second;
+}
+
+}  // namespace assize::checkers

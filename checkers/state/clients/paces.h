@@ -1,0 +1,57 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "checkers/core/event_of.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// The rates at which topics are written, and at which members of groups process new records. A
+/// record is new if its group has processed none at its offset or above.
+class Paces {
+public:
+    using Events = EventOf<model::SendInvoked, model::RecordProcessed, model::RecordTransformed,
+                           model::PhaseBegan>;
+
+    /// A number of records, and the times of the first and the last.
+    struct Pace {
+        std::int64_t records = 0;
+        sim::Instant first = sim::Instant::origin();
+        sim::Instant last = sim::Instant::origin();
+
+        void add(sim::Instant at);
+        /// Returns the mean time between two records. None if there are too few.
+        std::optional<sim::Duration> interval() const;
+    };
+
+    /// Requires: the trace outlives this.
+    explicit Paces(const sim::Trace& trace) : trace_(trace) {}
+
+    void on_event(const Events& event);
+
+    Pace of_topic(std::string_view topic) const { return pace_in(topics_, topic); }
+    /// Counts from the begin of the final check on, but `last` may be earlier.
+    Pace of_member(std::string_view process) const { return pace_in(members_, process); }
+
+private:
+    template <class T>
+    using ByName = std::map<std::string, T, std::less<>>;
+
+    static Pace pace_in(const ByName<Pace>& paces, std::string_view name);
+    template <class Fact>
+    void on_processed(const Fact& fact, const sim::Event& event);
+
+    const sim::Trace& trace_;
+    ByName<Pace> topics_;
+    ByName<Pace> members_;
+    ByName<ByName<std::int64_t>> next_;  // The first new offset, by group and partition.
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,69 @@
+// Committed offsets as members see them, without any fact of a coordinator.
+
+#include <gtest/gtest.h>
+
+#include "tests/checkers/properties/group/group_script.h"
+
+namespace assize::checkers {
+namespace {
+
+class MembersOnly : public GroupScript {
+public:
+    MembersOnly() : GroupScript(setup()) { take("consumer-1", 0, model::PositionReason::kReset); }
+
+    void answer(std::int64_t offset, model::CommitOutcome outcome = model::CommitOutcome::kOk) {
+        end_commit("consumer-1", begin_commit("consumer-1", offset), offset, outcome);
+    }
+    /// Returns the status of group.offsets-survive and of group.commit-monotonic.
+    std::string after_takeover(std::int64_t position,
+                               model::PositionReason reason = model::PositionReason::kCommitted) {
+        give_back("consumer-1");
+        take("consumer-2", position, reason);
+        return status(Property::kOffsetsSurvive) + " " + status(Property::kCommitMonotonic);
+    }
+    using Script::pass;
+
+private:
+    static RunConfig setup() {
+        RunConfig made = members(CommitTime::kAfterProcessing);
+        made.sees_nodes = false;
+        made.cluster.offsets_retention = sim::Duration::seconds(60);
+        return made;
+    }
+};
+
+TEST(OffsetsSeen, the_next_owner_may_begin_at_the_last_commit_or_at_one_without_an_answer) {
+    for (const std::int64_t position : {4, 6}) {
+        MembersOnly script;
+        script.answer(4);
+        script.answer(6, model::CommitOutcome::kUnknown);
+        EXPECT_EQ(script.after_takeover(position), "held* held*");
+    }
+}
+
+TEST(OffsetsSeen, an_older_acknowledged_offset_shows_a_loss) {
+    MembersOnly script;
+    script.answer(2);
+    script.answer(4);
+    EXPECT_EQ(script.after_takeover(2), "violated* held*");
+}
+
+TEST(OffsetsSeen, an_older_offset_without_an_answer_was_committed_late) {
+    MembersOnly script;
+    script.answer(2, model::CommitOutcome::kUnknown);
+    script.answer(4);
+    EXPECT_EQ(script.after_takeover(2), "held* violated*");
+}
+
+TEST(OffsetsSeen, an_offset_may_be_gone_only_after_its_retention) {
+    for (const std::int64_t seconds : {59, 60}) {
+        MembersOnly script;
+        script.answer(4);
+        script.pass(sim::Duration::seconds(seconds));
+        EXPECT_EQ(script.after_takeover(0, model::PositionReason::kReset),
+                  seconds == 60 ? "held* held*" : "violated* held*");
+    }
+}
+
+}  // namespace
+}  // namespace assize::checkers

@@ -1,0 +1,165 @@
+// The guarantees of clients are decided from the events of clients and from the final read: without
+// the events of brokers and controllers, the scenarios of the library violate the same ones.
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checkers/check.h"
+#include "scenarios/generate/plan_of.h"
+#include "scenarios/run/run.h"
+#include "scenarios/run/run_config.h"
+#include "tests/scenarios/library/library_file.h"
+
+namespace assize::scenarios {
+namespace {
+
+using checkers::Property;
+
+/// Checks a run without the events of its nodes.
+class ClientsOnly final : public sim::TraceSubscriber {
+public:
+    ClientsOnly(const Plan& plan, sim::Trace& trace)
+        : trace_(trace), checkers_(without_nodes(run_config(plan)), trace) {
+        trace.unsubscribe(checkers_);
+        trace.unsubscribe(const_cast<checkers::WhiteBox&>(checkers_.white_box()));
+        trace.subscribe(*this);
+    }
+    ~ClientsOnly() override { trace_.unsubscribe(*this); }
+
+    void on_event(const sim::Event& event) override {
+        if (event.emitter && checkers_.setup().is_node(trace_.name(event.emitter->process))) return;
+        checkers_.on_event(event);
+    }
+    checkers::Verdict finish() { return checkers_.finish({}); }
+
+private:
+    static checkers::RunConfig without_nodes(checkers::RunConfig setup) {
+        setup.sees_nodes = false;
+        return setup;
+    }
+
+    sim::Trace& trace_;
+    checkers::CheckerSet checkers_;
+};
+
+bool is_of_clients(const checkers::PropertyRow& row) {
+    using enum checkers::PropertyCategory;
+    const std::set kOfClients{kAtomicity, kDelivery, kDurability, kGroup, kIsolation, kOrder};
+    return kOfClients.contains(checkers::category_of(row.property)) &&
+           row.property != Property::kGroupProtocol;
+}
+
+/// Returns the names of the violated guarantees of clients, and adds their summaries to `log`.
+std::set<std::string> violated_in(const checkers::Verdict& verdict, std::string& log) {
+    std::set<std::string> names;
+    for (const checkers::PropertyRow& row : checkers::all_properties()) {
+        const checkers::PropertyVerdict* found = verdict.find(row.property);
+        if (!is_of_clients(row) || !found || !found->has_violation()) continue;
+        names.emplace(row.name);
+        log += found->name + ": " + found->summary + "; " + found->observed + "\n";
+    }
+    return names;
+}
+
+struct Comparison {
+    std::set<std::string> without_nodes;
+    std::set<std::string> with_nodes;
+    std::string log;
+};
+
+Comparison compare(const Scenario& scenario) {
+    const Plan plan = plan_of(scenario, scenario.seed);
+    Comparison found;
+    ClientsOnly* clients = nullptr;
+    RunOptions options;
+    options.observers.push_back([&](sim::Trace& trace) {
+        auto made = std::make_unique<ClientsOnly>(plan, trace);
+        clients = made.get();
+        return made;
+    });
+    options.on_verdict = [&](const checkers::Verdict& verdict) {
+        found.with_nodes = violated_in(verdict, found.log);
+        found.log += "without nodes:\n";
+        found.without_nodes = violated_in(clients->finish(), found.log);
+    };
+    run(plan, options);
+    return found;
+}
+
+/// The lessons with violations, and others near them. See docs/kafka/invariants.md for those that
+/// only nodes show.
+constexpr const char* kCompared[]{
+    "acks_one_loses",
+    "acks_zero_loses",
+    "application_resends",
+    "at_least_once",
+    "at_most_once",
+    "auto_commit_behind",
+    "auto_commit_repeats",
+    "auto_commit_skips",
+    "compaction_keeps_last_value",
+    "compaction_keeps_markers",
+    "cooperative_rolling_upgrade",
+    "coordinator_crash",
+    "coordinator_loses_decision",
+    "exactly_once_pipeline",
+    "exactly_once_under_fire",
+    "hanging_transaction_v0",
+    "idempotent_in_flight_five",
+    "idempotent_retries",
+    "in_flight_reorders",
+    "kip848_reconciliation",
+    "last_replica_standing",
+    "late_commit",
+    "late_end_txn_v1",
+    "late_end_txn_v2",
+    "late_marker",
+    "log_truncated_under_consumer",
+    "min_isr_lowered_too_late",
+    "more_members_than_partitions",
+    "offset_expiry",
+    "offsets_topic_one_replica",
+    "offsets_topic_power_loss",
+    "old_timestamps",
+    "pipeline_without_group_metadata",
+    "pipeline_without_offsets_in_transaction",
+    "power_loss_all",
+    "producer_state_lost",
+    "read_committed_never_sees_aborted",
+    "read_uncommitted_sees_aborted",
+    "retention_overtakes_consumer",
+    "retries_duplicate",
+    "stale_min_isr",
+    "sticky_old_claims",
+    "transaction_timeout",
+    "unclean_election_loses",
+    "unreplicated_commit",
+    "zombie_consumer",
+    "zombie_producer_fenced",
+};
+
+class WithoutNodes : public testing::TestWithParam<const char*> {};
+
+TEST_P(WithoutNodes, ViolatesTheSameGuaranteesOfClients) {
+    const Comparison found = compare(read_library_file(GetParam()));
+    EXPECT_EQ(found.without_nodes, found.with_nodes) << found.log;
+}
+
+INSTANTIATE_TEST_SUITE_P(Scenarios, WithoutNodes, testing::ValuesIn(kCompared),
+                         [](const auto& test) { return std::string(test.param); });
+
+/// The final read gets the aborted records, too: clients cannot tell them from committed ones.
+TEST(ClientsAlone, TakeAbortedRecordsInTheFinalReadForABrokenTransaction) {
+    const std::vector<std::string> settings{"variant=aborted_list_misses_last"};
+    const Comparison found =
+        compare(read_library_file("read_committed_never_sees_aborted", settings));
+    EXPECT_TRUE(found.with_nodes.contains("isolation.read-committed")) << found.log;
+    EXPECT_TRUE(found.without_nodes.contains("atomicity.transaction")) << found.log;
+}
+
+}  // namespace
+}  // namespace assize::scenarios

@@ -2,9 +2,11 @@ assize_test(
   scenarios_library_test
   LABEL scenarios
   SOURCES
+  caveat_scope_test.cpp
   library_file.cpp
   library_test.cpp
   DEPENDS
   assize::scenarios)
-target_compile_definitions(scenarios_library_test
-                           PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}")
+target_compile_definitions(
+  scenarios_library_test PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}"
+                                 ASSIZE_BYSTANDERS="${CMAKE_CURRENT_SOURCE_DIR}/bystanders")

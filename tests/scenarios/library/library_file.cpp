@@ -11,11 +11,16 @@
 namespace assize::scenarios {
 
 Scenario read_library_file(const std::string& name, std::span<const std::string> settings) {
+    return read_scenario_in(ASSIZE_SCENARIO_FOLDER, name, settings);
+}
+
+Scenario read_scenario_in(const std::string& folder, const std::string& name,
+                          std::span<const std::string> settings) {
     std::string path;
-    for (const auto& each : std::filesystem::recursive_directory_iterator(ASSIZE_SCENARIO_FOLDER)) {
+    for (const auto& each : std::filesystem::recursive_directory_iterator(folder)) {
         if (each.path().filename() == name + ".toml") path = each.path().string();
     }
-    if (path.empty()) throw std::invalid_argument("the library has no scenario " + name);
+    if (path.empty()) throw std::invalid_argument(folder + " has no scenario " + name);
     std::ifstream file(path);
     const std::string text(std::istreambuf_iterator<char>(file), {});
     auto scenario = read_scenario(text, path, settings);

@@ -10,5 +10,8 @@ namespace assize::scenarios {
 /// Reads NAME.toml from scenarios/library/, with the settings of `--set`. Throws
 /// std::invalid_argument if the file has errors.
 Scenario read_library_file(const std::string& name, std::span<const std::string> settings = {});
+/// The same for another folder.
+Scenario read_scenario_in(const std::string& folder, const std::string& name,
+                          std::span<const std::string> settings = {});
 
 }  // namespace assize::scenarios

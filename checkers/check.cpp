@@ -49,7 +49,12 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
     ledger_.set_tombstone_rule([this](std::string_view partition, sim::Instant sent) {
         return clock_.now() - sent >= run_.delete_retention(partition);
     });
-    if (!setup_.sees_nodes) ledger_.decide_from_clients();
+    if (!setup_.sees_nodes) {
+        ledger_.decide_from_clients([this](std::string_view reader) {
+            const ConsumerSetup* consumer = setup_.consumer(reader);
+            return consumer ? consumer->from_earliest : reader == setup_.reader;
+        });
+    }
     ledger_.set_epoch_lookup(
         [this](std::string_view partition, std::int32_t epoch, std::int64_t offset) {
             return white_box_.shadows().log_of_leader(partition, epoch).epoch_at(offset);

@@ -120,11 +120,7 @@ sim::Duration RunState::delete_retention(std::string_view partition) const {
 }
 
 std::int64_t RunState::deleted_below(std::string_view partition) const {
-    if (!ledger_.sees_nodes()) {
-        const ledger::ReadSpan* last =
-            ledger_.read_spans().final_of(ledger_.find_partition(partition));
-        return last ? last->final_start() : 0;
-    }
+    if (!ledger_.sees_nodes()) return ledger_.log_start_seen(ledger_.find_partition(partition));
     std::int64_t below = 0;
     for (const Deletion& deletion : white_box_.retention().of(partition)) {
         if (deletion.is_due) below = std::max(below, deletion.end);

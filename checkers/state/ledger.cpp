@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -41,16 +42,30 @@ const RecordIndex& Ledger::record_index() const {
     if (record_index_) return *record_index_;
     logs_.close();
     std::optional<CommittedRead> read;
-    if (!sees_nodes_) {
+    if (!sees_nodes()) {
         read.emplace(sends_, transactions_, read_spans_, partitions(), have_readers_caught_up_);
         for (std::uint32_t partition = 0; partition < partitions(); ++partition) {
-            const ReadSpan* last = read_spans_.final_of(partition);
-            logs_.assume(partition, last ? last->final_start() : 0, read->stable_end(partition));
+            logs_.assume(partition, log_start_seen(partition), read->stable_end(partition));
         }
     }
     record_index_ = std::make_unique<RecordIndex>(compaction(), sends_, logs_, read_spans_,
                                                   read ? &*read : nullptr);
     return *record_index_;
+}
+
+std::int64_t Ledger::log_start_seen(std::uint32_t partition) const {
+    std::int64_t start = 0;
+    for (const ReadSpan& read_span : read_spans_.all()) {
+        if (read_span.partition != partition) continue;
+        start = std::max(start, read_span.final_from);
+        // Retention goes on during the final read, and after it.
+        if (!resets_to_earliest_(read_spans_.reader_name(read_span.reader))) continue;
+        for (const ReadSpan::Turn& turn : read_span.turns) {
+            if (turn.reason == model::PositionReason::kReset)
+                start = std::max(start, turn.position);
+        }
+    }
+    return start;
 }
 
 RecordIndex::Compaction Ledger::compaction() const {

@@ -77,8 +77,12 @@ public:
     void set_tombstone_rule(TombstoneRule rule) { has_expired_ = std::move(rule); }
 
     /// Makes up for the facts of brokers, which will not come: see RunConfig::sees_nodes.
-    void decide_from_clients() { sees_nodes_ = false; }
-    bool sees_nodes() const { return sees_nodes_; }
+    /// The rule returns true for a reader with auto.offset.reset=earliest.
+    using EarliestRule = std::function<bool(std::string_view reader)>;
+    void decide_from_clients(EarliestRule rule) { resets_to_earliest_ = std::move(rule); }
+    bool sees_nodes() const { return !resets_to_earliest_; }
+    /// Returns the highest log start that a reader was told. Requires: not sees_nodes().
+    std::int64_t log_start_seen(std::uint32_t partition) const;
 
     /// Calls Commits::set_epoch_lookup().
     void set_epoch_lookup(Commits::EpochLookup lookup) {
@@ -133,7 +137,7 @@ private:
     Commits commits_{trace_, partitions_, words_, groups_, readers_, transactions_};
     CompactionRule may_compact_;
     TombstoneRule has_expired_;
-    bool sees_nodes_ = true;
+    EarliestRule resets_to_earliest_;
     bool have_readers_caught_up_ = false;
     mutable std::unique_ptr<RecordIndex> record_index_;
 };

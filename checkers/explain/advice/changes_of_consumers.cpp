@@ -45,7 +45,12 @@ std::vector<Change> members_that_commit(const Situation& run, CommitTime commits
         const auto& groups = run.verdict.groups;
         const auto group =
             std::ranges::find(groups, consumer.membership->group, &GroupSummary::group);
-        if (group == groups.end() || group->skipped == 0) continue;
+        // No time of commits prevents what auto.offset.reset skips.
+        const auto is_by_commit = [](const GroupCause& each) {
+            return each.anomaly == GroupAnomaly::kSkipped && each.kind != "no_offset" &&
+                   each.kind != "out_of_range";
+        };
+        if (group == groups.end() || std::ranges::none_of(group->causes, is_by_commit)) continue;
         changes.push_back({consumer.name, change.present, change.proposed});
     }
     return changes;

@@ -203,12 +203,6 @@ struct ReadSpan {
     std::int64_t final_end = 0;
 
     bool is_final() const { return final_read != kNoEvent; }
-    /// Returns the last log start that the final check was told. Retention can move it meanwhile.
-    std::int64_t final_start() const {
-        const bool was_reset =
-            !turns.empty() && turns.back().reason == model::PositionReason::kReset;
-        return was_reset ? turns.back().position : final_from;
-    }
     bool is_of_group() const { return group != kNoNumber; }
     /// Returns the event with which the reader passed an offset, or kNoEvent.
     sim::EventId first_delivery_above(std::int64_t offset) const {

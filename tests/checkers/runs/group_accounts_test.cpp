@@ -42,6 +42,8 @@ TEST(GroupAccounts, a_running_group_skips_records_of_a_new_partition_with_reset_
     EXPECT_EQ(sum_of(group), verdict.run_impact.acknowledged);
     ASSERT_EQ(verdict.caveats().size(), 1u);
     EXPECT_EQ(verdict.caveats().front()->id, "reset-to-latest");
+    ASSERT_EQ(verdict.advice.size(), 1u);
+    EXPECT_EQ(verdict.advice.front().key, "auto.offset.reset");
     EXPECT_EQ(verdict.result, Result::kHeld);
 }
 

@@ -76,12 +76,13 @@ private:
         add(Property::kOffsetsSurvive, *acknowledged, std::to_string(turn.position), turn.event);
     }
 
-    void add(Property property, const CommitRequest& before, std::string after, sim::EventId at) {
+    void add(Property property, const CommitRequest& before, const std::string& after,
+             sim::EventId at) {
         if (property != findings_.property) return;
         const Scope scope{.partition = run_.ledger().partition_name(partition_),
                           .offsets = Range::of(before.offset - 1),
                           .group = run_.ledger().group_name(group_)};
-        auto describe = [scope, &before, after = std::move(after), at](PropertyVerdict& verdict) {
+        auto describe = [scope, &before, after, at](PropertyVerdict& verdict) {
             verdict.summary =
                 fmt::format("the committed offset of group {} for {} went back from {} to {}",
                             scope.group, scope.partition, before.offset, after);

@@ -65,7 +65,9 @@ private:
     bool is_by_position(const Regress& found) const {
         // The application of a real consumer may seek back at any time.
         if (!found.request) return run_.setup().has_real_clients;
-        return was_set_back(ledger_, *found.request, found.partition);
+        const auto& commits = ledger_.commits().find(found.group, found.partition);
+        return was_set_back(ledger_, commits.request_of(*found.before), *found.request,
+                            found.partition);
     }
 
     const Ledger& ledger_;
@@ -100,7 +102,8 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Regress& found) 
 
 }  // namespace
 
-bool was_set_back(const Ledger& ledger, const CommitRequest& request, std::uint32_t partition) {
+bool was_set_back(const Ledger& ledger, const CommitRequest* higher, const CommitRequest& request,
+                  std::uint32_t partition) {
     const ReadSpan::Turn* last = nullptr;
     for (const ReadSpan& read_span : ledger.read_spans().all()) {
         const bool is_own =
@@ -110,7 +113,10 @@ bool was_set_back(const Ledger& ledger, const CommitRequest& request, std::uint3
             if (turn.event < request.began) last = &turn;
         }
     }
-    return last && last->reason != PositionReason::kCommitted && last->position <= request.offset;
+    if (!last || last->reason == PositionReason::kCommitted) return false;
+    const bool is_own =
+        higher && higher->reader == request.reader && higher->incarnation == request.incarnation;
+    return last->position <= request.offset && !(is_own && last->event < higher->began);
 }
 
 std::vector<Regress> find_regressions(const RunState& run) {

@@ -17,9 +17,10 @@ struct Regress {
     const ledger::CommittedOffset* after;
     const ledger::CommitRequest* request;  // Of `after`. Null: unknown.
 };
-/// Returns true if the consumer read from a lower position before it committed.
-bool was_set_back(const ledger::Ledger& ledger, const ledger::CommitRequest& request,
-                  std::uint32_t partition);
+/// Returns true if a seek, a reset or a truncation moved the consumer to a lower position before
+/// it committed `request`, and after it committed `higher` if that is its own. Null: unknown.
+bool was_set_back(const ledger::Ledger& ledger, const ledger::CommitRequest* higher,
+                  const ledger::CommitRequest& request, std::uint32_t partition);
 /// Returns those that no change of a position accounts for.
 std::vector<Regress> find_regressions(const RunState& run);
 Violation violation_of(const Regress& found, const ledger::Ledger& ledger);

@@ -33,7 +33,7 @@ public:
             if (!each.ok()) continue;
             findings_.was_tested = true;
             const bool is_lower = last && last->ended < each.began && each.offset < last->offset;
-            if (is_lower && !was_set_back(run_.ledger(), each, partition_)) {
+            if (is_lower && !was_set_back(run_.ledger(), last, each, partition_)) {
                 check_decrease(*last, each, each.ended);
             }
             last = &each;

@@ -264,6 +264,14 @@ TEST_F(GroupPropertiesTest, an_offset_that_goes_back_without_a_reason_breaks_the
               "the committed offset of group billing for orders-0 went back from 5 to 3");
 }
 
+TEST_F(GroupPropertiesTest, a_change_of_the_position_before_both_commits_is_no_reason) {
+    take("consumer-1", 0);
+    move_to("consumer-1", 1, PositionReason::kSeek);
+    commit("consumer-1", 5);
+    commit("consumer-1", 3);
+    EXPECT_EQ(status(Property::kCommitMonotonic), "violated*");
+}
+
 TEST_F(GroupPropertiesTest, two_owners_must_not_set_an_offset_back_unless_an_assignment_was_lost) {
     take("consumer-1", 0);
     take("consumer-2", 0);

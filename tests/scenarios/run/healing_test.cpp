@@ -17,7 +17,7 @@ struct Healed {
 
 Healed healed(const Recorded& run) {
     const auto ended = run.all("healing_ended");
-    if (ended.size() != 1) return {false, false, "the healing did not end"};
+    if (ended.size() != 1) return {false, "the healing did not end"};
     return {*run.log.flag(ended.front(), "whole"),
             std::string(*run.log.text(ended.front(), "lacks"))};
 }

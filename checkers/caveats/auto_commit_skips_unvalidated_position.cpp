@@ -42,9 +42,9 @@ void observe_auto_commit_skips_unvalidated_position(Observation& seen) {
         const auto since = validation_at_end(seen, *each->one);
         if (!since) continue;
         seen.add(*each,
-                 {*since,
-                  consumer->name + " gave the partition back before its new leader had confirmed "
-                                   "the position, which the automatic commit therefore left out"});
+                 {*since, consumer->name +
+                              " gave the partition back before its new leader had confirmed "
+                              "the position, which the automatic commit therefore left out"});
     }
 }
 

@@ -7,13 +7,20 @@ namespace assize::checkers {
 
 namespace {
 
+/// An offset that arrives after the end of its transaction is another cause.
+bool is_late(const ledger::Commits::OfPartition& commits, const ledger::CommittedOffset& offset,
+             const ledger::CommittedOffset& newer) {
+    return commits.is_overtaken(offset, commits.request_of(newer)) &&
+           commits.request_of(offset)->transaction == ledger::kNoNumber;
+}
+
 void observe_late_offset_commit(Observation& seen) {
     const std::string text =
         "a coordinator accepts the commits of a member in the order in which they arrive, and one "
         "was delayed";
     for (const Regress& each : seen.regressions()) {
         const auto& commits = seen.ledger().commits().find(each.group, each.partition);
-        if (commits.is_overtaken(*each.after, commits.request_of(*each.before)))
+        if (is_late(commits, *each.after, *each.before))
             seen.add(each, {each.after->written, text});
     }
     for (const Incident* each : seen.incidents()) {
@@ -21,7 +28,7 @@ void observe_late_offset_commit(Observation& seen) {
         const auto& commits = seen.ledger().commits().find(each->group, each->partition);
         const auto was_replaced = [&](const ledger::CommittedOffset& other) {
             return other.offset > each->last && other.written < setback->written &&
-                   commits.is_overtaken(*setback, commits.request_of(other));
+                   is_late(commits, *setback, other);
         };
         if (setback && std::ranges::any_of(commits.written, was_replaced))
             seen.add(*each, {setback->written, text});

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/trace.h"
 #include "model/facts.h"
+#include "sim/trace.h"
 
 namespace assize::checkers {
 
@@ -26,7 +26,6 @@ struct UncommittedRecord {
     sim::EventId loaded{0};
     std::optional<sim::EventId> used = std::nullopt;
     std::optional<sim::EventId> forgotten = std::nullopt;
-
 };
 
 /// Recognises two bugs of Kafka 4.4: a coordinator acts on an uncommitted record that it has

@@ -36,7 +36,7 @@ std::map<std::string, std::string> outputs_by_input(const Recorded& run) {
 
 /// Expects that each acknowledged order took effect once, as the next of its key.
 void expect_exactly_once(const Recorded& run) {
-    EXPECT_TRUE(run.result.errors.empty());
+    EXPECT_TRUE(run.result.errors.empty()) << run.result.errors.front().what;
     const auto outputs = outputs_by_input(run);
     std::set<std::string> orders;
     for (const std::size_t i : run.all_by("record_delivered", "reader-1")) {

@@ -116,6 +116,7 @@ TEST(PipelineWorkload, RestoresStatesAfterTheLastTransactionOfTheFormerOwner) {
     for (std::uint64_t seed = 1; seed <= 3; ++seed) {
         Plan plan = plan_with_pipeline(seed);
         for (ProducerPlan& each : plan.producers) each.config["linger.ms"] = "400";
+        plan.pipelines.front().commit_leader_epoch = false;  // Else it flushes before the offsets.
         plan.pipelines.front().records_per_transaction = 4;
         plan.phases.faults = 12_s;
         plan.faults = {{.action = fault::Pause{"accounting-1"},

@@ -72,7 +72,7 @@ std::string in_capitals(const ImpactTotal& impact) {
 std::string_view choice_in_words(const Lead& lead, const Verdict& verdict) {
     const checkers::CaveatInfo* caveat = lead.property ? lead.property->caveat : nullptr;
     if (caveat && lead.property->choice == checkers::CaveatChoice::kDenied) return ", denied";
-    if (lead.expectation && lead.expectation->met) return ", as expected";
+    if (lead.expectation) return lead.expectation->met ? ", as expected" : ", not as expected";
     if (!caveat || lead.property->choice == checkers::CaveatChoice::kNone) return "";
     const bool is_expected =
         std::ranges::count(verdict.expectations, caveat->id, &Expectation::caveat) > 0;
@@ -170,7 +170,8 @@ std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
     for (const PropertyVerdict& each : verdict.properties) {
         if (each.status != Status::kUndecided || !is_promised(each) || verdict.is_accepted(each))
             continue;
-        also.push_back("UNDECIDED " + each.summary);
+        const bool is_told = lead.property && each.summary == lead.property->summary;
+        also.push_back("UNDECIDED " + (is_told ? each.name : each.summary));
         break;
     }
     return also;

@@ -46,11 +46,10 @@ LoadError no_failure(const std::string& path, const std::string& property, const
         return {ExitCode::kBadInput, fmt::format("{}: {}", path, outcome.why)};
     }
     if (outcome.failures.empty() && !outcome.caveats.empty()) {
-        return {
-            ExitCode::kNothingRan,
-            fmt::format("{}: its run breaks no promised guarantee; --strict or --deny {} includes "
-                        "violations with a known cause",
-                        path, outcome.caveats.front())};
+        return {ExitCode::kNothingRan,
+                fmt::format("{}: all violations of its run have known causes that are accepted; "
+                            "--deny {} includes one",
+                            path, outcome.caveats.front())};
     }
     if (outcome.failures.empty()) {
         return {ExitCode::kNothingRan,

@@ -31,10 +31,13 @@ struct BugWords {
     }
 };
 
+constexpr const char* kCaveats = "caveats";  // The only key of [expect] that is no property.
+
 struct PropertyRule {
     static void validate(ParseContext& context, const Entry& entry) {
-        const std::vector<std::string>& known = property_names();
+        std::vector<std::string> known = property_names();
         if (std::ranges::find(known, entry.key) != known.end()) return;
+        known.emplace_back(kCaveats);
         context.refuse(entry.location,
                        fmt::format("there is no property '{}'{}; assize list properties names all",
                                    entry.key, did_you_mean(entry.key, known)));
@@ -77,7 +80,6 @@ struct CaveatIdCodec : TextCodec {
 struct ExpectTable {
     using Results = MapCodec<WordCodec<StatusWords>, PropertyRule>;
     using Caveats = ListCodec<CaveatIdCodec>;
-    static constexpr const char* kCaveats = "caveats";
 
     static void read(ParseContext& context, const Value& value, Scenario& into) {
         const Table* table = value.table();

@@ -18,11 +18,12 @@ std::optional<std::string> check_caveat_id(std::string_view id) {
                        did_you_mean(id, ids));
 }
 
-std::string policy_options(const checkers::CaveatPolicy& policy) {
+std::string policy_options(const checkers::CaveatPolicy& policy, bool strict) {
     const auto option = [](std::string_view name, const checkers::CaveatPolicy::Ids& ids) {
         return ids.empty() ? "" : fmt::format(" {} {}", name, fmt::join(ids, ","));
     };
-    return option("--allow", policy.allowed) + option("--deny", policy.denied);
+    return (strict ? " --strict" : "") + option("--allow", policy.allowed) +
+           option("--deny", policy.denied);
 }
 
 }  // namespace assize::scenarios

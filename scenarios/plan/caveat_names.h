@@ -12,7 +12,7 @@ namespace assize::scenarios {
 std::optional<std::string> check_caveat_id(std::string_view id);
 
 /// Returns the options that give a command this policy: " --allow a,b --deny c", or an empty text.
-/// No option stands for `allows_all`.
-std::string policy_options(const checkers::CaveatPolicy& policy);
+/// No option stands for `allows_all`. With `strict` they begin with " --strict".
+std::string policy_options(const checkers::CaveatPolicy& policy, bool strict);
 
 }  // namespace assize::scenarios

@@ -48,8 +48,8 @@ PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
     PlanCheck check = failed_check(comment_at_top(text));
     check.report = write_report_of(path, options.program);
     check.reproduce =
-        fmt::format("{} replay {}{}{}", for_shell(options.program), for_shell(path.string()),
-                    options.property.empty() ? "" : " --strict", policy_options(options.caveats));
+        fmt::format("{} replay {}{}", for_shell(options.program), for_shell(path.string()),
+                    policy_options(options.caveats, !options.property.empty()));
     if (!check.report.empty()) check.message += fmt::format("report     {}\n", check.report);
     check.message += fmt::format("reproduce  {}\n", check.reproduce);
     return check;

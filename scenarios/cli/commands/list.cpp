@@ -232,7 +232,8 @@ ExitCode run_list(const std::string& what, const CommonOptions& common) {
 
 Command add_list(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser = line.add_subcommand(
-        "list", "List scenarios, guarantees, faults, planted bugs, events, probes or caveats");
+        "list",
+        "List scenarios, guarantees, faults, planted bugs (variants), events, probes or caveats");
     const auto what = std::make_shared<std::string>();
     parser->add_option("what", *what, fmt::format("The list: {}", fmt::join(kLists, ", ")));
     return Command{.parser = parser, .run = [what, &common] { return run_list(*what, common); }};

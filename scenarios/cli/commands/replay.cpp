@@ -104,8 +104,8 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
     const auto plan = read_saved_plan(*saved);
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
 
-    const std::string reproduce =
-        "assize replay " + for_shell(options.path) + policy_options(options.caveats);
+    const std::string reproduce = "assize replay " + for_shell(options.path) +
+                                  policy_options(options.caveats, options.strict);
     const bool is_served = saved->is_served();
     if (!is_served && !options.as_plan.empty()) {
         return print_error(ExitCode::kUsage,

@@ -165,8 +165,8 @@ ExitCode serve_plan(const Plan& plan, BrokerPorts open, const ServeOptions& opti
     auto written = folder->write(kPlanFile, plan_text);
     if (!written) return print_error(ExitCode::kCannotWrite, written.error());
 
-    const std::string reproduce =
-        "assize replay " + for_shell(folder->path().string()) + policy_options(options.caveats);
+    const std::string reproduce = "assize replay " + for_shell(folder->path().string()) +
+                                  policy_options(options.caveats, options.strict);
     LiveSession session({.bootstrap_servers = open.bootstrap_servers,
                          .file = folder->path_of(kSessionFile),
                          .command = options.command,

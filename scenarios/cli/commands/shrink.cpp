@@ -109,11 +109,11 @@ void print_shrunk_json(const Shrunk& shrunk, const Plan& original, const std::st
 }
 
 void print_shrunk(const Shrunk& shrunk, const Plan& original, const std::string& out,
-                  const checkers::CaveatPolicy& policy) {
+                  const std::string& policy) {
     fmt::print("VIOLATED  {}  {}\n", shrunk.failure.property, shrunk.failure.summary);
     if (!shrunk.failure.caveat.empty()) fmt::print("caveat    {}\n", shrunk.failure.caveat);
     fmt::print("{}\n", note_of(shrunk, original));
-    fmt::print("wrote      {0}\nreproduce  assize run {0}{1}\n", out, policy_options(policy));
+    fmt::print("wrote      {0}\nreproduce  assize run {0}{1}\n", out, policy);
 }
 
 ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& common) {
@@ -129,15 +129,16 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     const Shrunk shrunk = shrink_live(*failing, options, writer, common);
     writer.write(shrunk);
     if (!writer.error().empty()) return print_error(ExitCode::kCannotWrite, writer.error());
+    const std::string policy =
+        policy_options(options.limits.caveats, options.limits.judged == Judged::kAll);
     if (common.json) {
         print_shrunk_json(shrunk, failing->plan, out, stopwatch.elapsed_ns());
     } else if (!common.quiet) {
-        print_shrunk(shrunk, failing->plan, out, options.limits.caveats);
+        print_shrunk(shrunk, failing->plan, out, policy);
     }
     if (!InterruptGuard::is_interrupt_requested()) return ExitCode::kHeld;
     return print_error(ExitCode::kInterrupted,
-                       fmt::format("interrupted; to go on: assize shrink {}{}", out,
-                                   policy_options(options.limits.caveats)));
+                       fmt::format("interrupted; to go on: assize shrink {}{}", out, policy));
 }
 
 }  // namespace

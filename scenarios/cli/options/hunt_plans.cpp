@@ -91,7 +91,8 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
         const PlanChoice swarm{.path = kSwarmPath,
                                .settings = choice.settings,
                                .bug = choice.bug,
-                               .caveats = choice.caveats};
+                               .caveats = choice.caveats,
+                               .strict = choice.strict};
         if (auto drawn = draw_chosen(swarm); !drawn) return sim::Failure(drawn.error());
         return swarm_source(swarm);
     }
@@ -116,7 +117,8 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
                               return command_for({.path = file.path,
                                                   .settings = settings_for(file, seed),
                                                   .bug = choice.bug,
-                                                  .caveats = choice.caveats},
+                                                  .caveats = choice.caveats,
+                                                  .strict = choice.strict},
                                                  seed);
                           },
                       .file = file_of};

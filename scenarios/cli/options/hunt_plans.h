@@ -17,6 +17,7 @@ struct HuntChoice {
     std::vector<std::string> settings = {};  // "key=value", for each of them.
     std::optional<model::PlantedBug> bug = std::nullopt;
     checkers::CaveatPolicy caveats = {};  // For the commands that repeat runs.
+    bool strict = false;                  // Likewise.
 };
 
 /// Reads the files. The seed of a run determines the file, too.

@@ -118,8 +118,7 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     command += " --seed " + seed_text(seed);
     for (const std::string& each : settings.settings) command += " --set " + for_shell(each);
     if (!settings.bug.empty()) command += " --bug " + settings.bug;
-    if (settings.strict) command += " --strict";
-    return command + policy_options(settings.caveats);
+    return command + policy_options(settings.caveats, settings.strict);
 }
 
 /// Removes the plans that other kinds of hunts have kept: with --strict, --deny or a planted bug
@@ -193,8 +192,10 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
 
 sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     HuntOptions options;
-    HuntChoice choice{
-        .paths = settings.paths, .settings = settings.settings, .caveats = settings.caveats};
+    HuntChoice choice{.paths = settings.paths,
+                      .settings = settings.settings,
+                      .caveats = settings.caveats,
+                      .strict = settings.strict};
     if (auto wrong = take_limits(settings, options)) return sim::Failure(std::move(*wrong));
     if (!settings.bug.empty()) {
         const auto bug = parse_bug(settings.bug);

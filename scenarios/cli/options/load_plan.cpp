@@ -126,7 +126,7 @@ std::string command_for(const PlanChoice& choice, std::uint64_t seed) {
     }
     if (choice.broker_config) command += " --broker-config " + for_shell(*choice.broker_config);
     if (choice.bug) command += fmt::format(" --bug {}", to_string(*choice.bug));
-    return command + policy_options(choice.caveats);
+    return command + policy_options(choice.caveats, choice.strict);
 }
 
 }  // namespace assize::scenarios

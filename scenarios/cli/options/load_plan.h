@@ -24,6 +24,7 @@ struct PlanChoice {
     std::optional<model::PlantedBug> bug = std::nullopt;
     std::optional<std::string> broker_config = std::nullopt;  // The path of a server.properties.
     checkers::CaveatPolicy caveats = {};  // Part of the command, but not of the plan.
+    bool strict = false;                  // Likewise.
 };
 
 /// The reason why a plan could not be loaded, one error per line.

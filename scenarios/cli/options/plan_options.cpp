@@ -42,7 +42,8 @@ sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options) {
     PlanChoice choice{.path = options.path,
                       .settings = options.settings,
                       .broker_config = options.broker_config,
-                      .caveats = options.caveats};
+                      .caveats = options.caveats,
+                      .strict = options.strict};
     if (!options.seed.empty()) {
         choice.seed = parse_seed(options.seed);
         if (!choice.seed) {

@@ -108,7 +108,9 @@ FailureKind& Findings::add_known(const CorpusEntry& corpus_entry, const Failure&
     return result_.kinds.emplace_back(FailureKind{
         .failure = failure,
         .trace_hash = outcome.trace_hash,
-        .reproduce = "assize replay " + corpus_entry.path + policy_options(options_.of_run.caveats),
+        .reproduce =
+            "assize replay " + corpus_entry.path +
+            policy_options(options_.of_run.caveats, options_.of_run.judged == Judged::kAll),
         .plan_file = corpus_entry.path,
         .was_known = true,
         .faults = corpus_entry.plan.faults.size(),

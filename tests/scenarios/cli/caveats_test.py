@@ -138,6 +138,19 @@ class Runs(WithProgram):
         for command in ("run", "hunt --runs 1"):
             self.assertIn("NOT AS EXPECTED", self.assize(f"{command} quiet {expect}", VIOLATED))
 
+    def test_a_strict_failure_is_reproduced_by_its_command(self):
+        self.write_example(LIMIT, "limit.toml")
+        page = self.assize("run limit.toml --strict", VIOLATED)
+        self.assize(page.rpartition("reproduce  ")[2], VIOLATED)
+        result = self.json("hunt limit.toml --strict --seed 1 --runs 1 -j 1 --no-shrink", VIOLATED)
+        self.assize(result["kinds"][0]["reproduce"], VIOLATED)
+
+    def test_an_expected_caveat_does_not_meet_the_expectation_that_its_property_holds(self):
+        self.write_example(BUG, "bug.toml")
+        with open(self.folder / "bug.toml", "a", encoding="utf-8") as file:
+            file.write(f'\n[expect]\ncaveats = ["{BUG}"]\n"durability.acked-survives" = "held"\n')
+        self.assertIn("not as expected", self.assize("run bug.toml", VIOLATED).lower())
+
     def test_a_misspelt_id_is_refused_with_the_nearest_one(self):
         for command in ("run quiet", "replay x", "serve", "hunt", "shrink x"):
             for option in ("--allow", "--deny"):

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "model/rpc/resolve.h"
@@ -36,12 +37,39 @@ std::optional<ClusterError> check_features(const metadata::FeatureLevels& featur
     return std::nullopt;
 }
 
+std::optional<ClusterError> check_ensemble(const ClusterConfig& config) {
+    if (config.zookeepers == 0) return std::nullopt;
+    // A session id has the id of its server in one byte.
+    if (config.zookeepers < 0 || config.zookeepers > 254) {
+        return refusal("zookeepers", std::to_string(config.zookeepers), "[0, 254]");
+    }
+    const EnsembleConfig& ensemble = config.ensemble;
+    if (ensemble.tick_time < sim::Duration::milliseconds(1)) {
+        return refusal("tickTime", to_string(ensemble.tick_time), "at least 1ms");
+    }
+    for (const auto& [key, value, least] : {std::tuple{"initLimit", ensemble.init_limit, 1},
+                                            std::tuple{"syncLimit", ensemble.sync_limit, 1},
+                                            std::tuple{"snapCount", ensemble.snap_count, 2}}) {
+        if (value >= least) continue;
+        return refusal(key, std::to_string(value), fmt::format("at least {}", least));
+    }
+    if (config.features.empty()) return std::nullopt;
+    const auto& [name, level] = *config.features.begin();
+    return refusal(name, std::to_string(level), "no level: Kafka with ZooKeeper has no features");
+}
+
 // Checks everything except the settings of the nodes.
 std::optional<ClusterError> check_cluster(const ClusterConfig& config) {
     const auto brokers = std::ranges::count_if(config.nodes, &NodeConfig::is_broker);
     const auto controllers = std::ranges::count_if(config.nodes, &NodeConfig::is_controller);
     if (brokers == 0) return refusal("brokers", "0", "at least 1");
-    if (controllers == 0) return refusal("controllers", "0", "at least 1");
+    if (auto error = check_ensemble(config)) return error;
+    if (config.zookeepers == 0 && controllers == 0)
+        return refusal("controllers", "0", "at least 1");
+    if (config.zookeepers > 0 && controllers > 0) {
+        return refusal("controllers", std::to_string(controllers),
+                       "0 with ZooKeeper, where the brokers elect one of them as controller");
+    }
     std::set<BrokerId> ids;
     for (const NodeConfig& node : config.nodes) {
         const std::string id = std::to_string(node.id.value());
@@ -74,6 +102,10 @@ std::string voters_text(const ClusterConfig& config) {
 }
 
 }  // namespace
+
+std::string zookeeper_name(std::int32_t server) {
+    return fmt::format("zookeeper-{}", server);
+}
 
 std::string NodeConfig::name() const {
     return fmt::format("{}-{}", is_broker() ? "broker" : "controller", id.value());
@@ -149,6 +181,7 @@ sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& c
     }
     parsed->file = std::make_shared<const config::Settings>(std::move(file));
     parsed->bug = cluster.bug;
+    if (cluster.zookeepers > 0) parsed->release = config::Release::k3_9;
     return *parsed;
 }
 
@@ -169,6 +202,12 @@ ClusterConfig ClusterConfig::separate(std::int32_t brokers, std::int32_t control
         config.nodes.push_back(
             {.id = BrokerId(kFirstController + i), .roles = ProcessRoles::kController});
     }
+    return config;
+}
+
+ClusterConfig ClusterConfig::with_zookeeper(std::int32_t brokers, std::int32_t zookeepers) {
+    ClusterConfig config = separate(brokers, 0);
+    config.zookeepers = zookeepers;
     return config;
 }
 
@@ -242,6 +281,18 @@ void Cluster::restart(std::string_view name) {
 
 void Cluster::shut_down(std::string_view name) {
     node(name).controls->request_shutdown();
+}
+
+bool Cluster::expire_session(std::string_view) {
+    return false;
+}
+
+std::optional<std::string> Cluster::zookeeper_leader() const {
+    return std::nullopt;
+}
+
+bool Cluster::is_zookeeper(std::string_view name) const {
+    return name.starts_with("zookeeper-");
 }
 
 std::vector<std::string> Cluster::names() const {

@@ -48,6 +48,32 @@ struct NodeConfig {
     bool operator==(const NodeConfig&) const = default;
 };
 
+/// The host of a ZooKeeper server. The members are those of NodeConfig.
+struct ZooKeeperNodeConfig {
+    sim::ClockOptions clock = {};
+    sim::DiskProfile disk = {};
+    std::optional<std::int64_t> bandwidth = std::nullopt;
+    sim::Duration start_up = sim::Duration::zero();
+
+    bool operator==(const ZooKeeperNodeConfig&) const = default;
+};
+
+/// The configuration of a ZooKeeper ensemble: zoo.cfg, and the hosts.
+struct EnsembleConfig {
+    /// tickTime. A session's timeout is limited to between 2 and 20 ticks.
+    sim::Duration tick_time = sim::Duration::seconds(2);
+    std::int32_t init_limit = 10;       // initLimit: ticks for a follower to synchronize.
+    std::int32_t sync_limit = 5;        // syncLimit: ticks of silence between leader and follower.
+    std::int32_t snap_count = 100'000;  // snapCount: transactions between snapshots.
+    /// The hosts of the servers 1, 2, ... A server without an entry has the defaults.
+    std::vector<ZooKeeperNodeConfig> nodes = {};
+
+    bool operator==(const EnsembleConfig&) const = default;
+};
+
+/// Returns the name of the host and process of a ZooKeeper server, from 1: "zookeeper-1".
+std::string zookeeper_name(std::int32_t server);
+
 /// The configuration of a cluster.
 struct ClusterConfig {
     std::string cluster_id = "assize-cluster-0000001";
@@ -55,11 +81,17 @@ struct ClusterConfig {
     config::Settings settings = {};                // Kafka's keys for all nodes.
     metadata::FeatureLevels features = {};         // Different from the defaults of Kafka 4.4.
     std::optional<PlantedBug> bug = std::nullopt;  // A planted bug, for tests of checkers.
+    /// The number of ZooKeeper servers; 0 for KRaft. With ZooKeeper, the cluster is Kafka 3.9:
+    /// all nodes are brokers, one of them is elected controller, and there are no features.
+    std::int32_t zookeepers = 0;
+    EnsembleConfig ensemble = {};  // Without effect in KRaft.
 
     /// Returns brokers 1, 2, ... and controllers 101, 102, ..., each on its own host.
     static ClusterConfig separate(std::int32_t brokers, std::int32_t controllers);
     /// Returns nodes 1, 2, ..., each of them broker and controller.
     static ClusterConfig combined(std::int32_t nodes);
+    /// Returns brokers 1, 2, ... with an ensemble of ZooKeeper servers.
+    static ClusterConfig with_zookeeper(std::int32_t brokers, std::int32_t zookeepers);
 
     bool operator==(const ClusterConfig&) const = default;
 };
@@ -82,7 +114,7 @@ sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& c
                                                           const NodeConfig& node);
 
 /// A Kafka cluster in a simulation. Nodes are identified by the names of their hosts and processes:
-/// "broker-1", "controller-101"; a node with both roles is a "broker-".
+/// "broker-1", "controller-101", "zookeeper-1"; a node with both roles is a "broker-".
 ///
 /// No function waits: the cluster works when the simulation runs.
 /// Requires: the simulation outlives the cluster.
@@ -106,31 +138,47 @@ public:
     /// Pauses the process while time goes on.
     void pause(std::string_view node) { process(node).pause(); }
     void resume(std::string_view node) { process(node).resume(); }
-    /// Requests a clean shutdown: a broker first transfers its leaderships.
+    /// Requests a clean shutdown: a broker first transfers its leaderships. A ZooKeeper server ends
+    /// at once.
     void shut_down(std::string_view node);
+    /// Makes ZooKeeper's leader expire the session of a broker, which keeps running.
+    /// Returns false, and does nothing, if there is no leader or the broker has no session.
+    bool expire_session(std::string_view broker);
 
     // --- Nodes and addresses.
 
+    /// Returns the names of all nodes, including the ZooKeeper servers, in alphabetical order.
     std::vector<std::string> names() const;
+    bool has_zookeeper() const { return !zookeeper_addresses().empty(); }
+    bool is_zookeeper(std::string_view node) const;
     const std::string& name_of(BrokerId id) const;
-    /// Requires, for these three: the node exists.
+    /// Requires, for these two: the node exists.
     sim::Process& process(std::string_view node) const;
     sim::Host& host(std::string_view node) const { return process(node).host(); }
+    /// Requires: the node exists, and is not a ZooKeeper server.
     const config::BrokerConfig& config_of(std::string_view node) const;
     /// Returns the addresses of all brokers, for clients: their inter-broker listeners.
     std::vector<sim::Address> bootstrap() const;
+    /// Returns the addresses of the ZooKeeper servers 1, 2, ..., for clients. Empty in KRaft.
+    const std::vector<sim::Address>& zookeeper_addresses() const { return zookeeper_addresses_; }
 
     // --- Current state, as known by running nodes. For tests.
 
-    /// Returns null if the node is not running.
+    /// Returns null if the node is not running, or is a ZooKeeper server.
     const broker::NodeView* view(std::string_view node) const;
-    /// Returns the controller that is leader of the quorum in the greatest epoch.
+    /// Returns the controller that is active in the greatest epoch: the leader of the quorum, or
+    /// with ZooKeeper the broker that was elected.
     std::optional<BrokerId> active_controller() const;
-    /// Returns the image of the active controller, or null if there is none.
+    /// Returns the image of the active controller, or null if there is none. With ZooKeeper, that
+    /// is the metadata cache of its broker, which has the live brokers only.
     const metadata::MetadataImage* image() const;
     std::optional<BrokerId> leader_of(const TopicPartition& partition) const;
-    /// Returns true if there is an active controller and all brokers are unfenced.
+    /// Returns true if there is an active controller and all brokers are unfenced. With
+    /// ZooKeeper: and each broker has heard from that controller since its last registration.
     bool is_up() const;
+    /// Returns the name of the ZooKeeper server that leads in the greatest epoch and serves
+    /// clients. None in KRaft.
+    std::optional<std::string> zookeeper_leader() const;
 
 private:
     struct Node {
@@ -146,6 +194,7 @@ private:
 
     std::map<std::string, Node, std::less<>> nodes_;
     std::map<BrokerId, std::string> names_;
+    std::vector<sim::Address> zookeeper_addresses_;
 };
 
 }  // namespace assize::model

@@ -17,7 +17,7 @@ struct Described {
 };
 
 // In the order of the enum.
-constexpr std::array<Described, 42> kDescribed{{
+constexpr std::array<Described, 47> kDescribed{{
     {PlantedBug::kAcknowledgeBeforeIsr, "acknowledge_before_isr",
      "acks=all is answered before the ISR has the records", ""},
     {PlantedBug::kTruncateToHighWatermark, "truncate_to_high_watermark",
@@ -102,6 +102,16 @@ constexpr std::array<Described, 42> kDescribed{{
      "a silent member is removed only after three session timeouts", ""},
     {PlantedBug::kTransactionNeverTimesOut, "transaction_never_times_out",
      "a coordinator does not abort a transaction after its timeout", ""},
+    {PlantedBug::kNoControllerEpochFencing, "no_controller_epoch_fencing",
+     "ZooKeeper and the brokers obey a controller that was replaced", "KAFKA-6082"},
+    {PlantedBug::kNoBrokerEpochs, "no_broker_epochs",
+     "a restarted broker obeys requests for its last incarnation", "KIP-380"},
+    {PlantedBug::kStaleZkVersion, "stale_zk_version",
+     "a leader with an old version of its znode cannot change the ISR", "KAFKA-2729"},
+    {PlantedBug::kResignKeepsControllerZnode, "resign_keeps_controller_znode",
+     "a controller resigns, but keeps its znode", "KAFKA-13407"},
+    {PlantedBug::kAckNewleaderBeforeSync, "ack_newleader_before_sync",
+     "a ZooKeeper follower confirms a leader's history before it is on disk", "ZOOKEEPER-4646"},
 }};
 
 constexpr auto kBugs = [] {

@@ -126,6 +126,25 @@ enum class PlantedBug : std::uint8_t {
     kSessionExpiresLate,
     /// A coordinator ignores transaction.timeout.ms: only a producer ends a transaction.
     kTransactionNeverTimesOut,
+
+    // These have an effect only in a cluster with ZooKeeper.
+
+    /// The controller's writes do not depend on the version of /controller_epoch, and brokers obey
+    /// requests of any controller epoch. A replaced controller can still change partitions
+    /// (KAFKA-6082).
+    kNoControllerEpochFencing,
+    /// Requests between the controller and a broker are not checked against the broker's epoch, as
+    /// before KIP-380. A broker that restarted obeys requests for its last incarnation, and the
+    /// controller can miss the restart (KAFKA-7235).
+    kNoBrokerEpochs,
+    /// A leader is left with an old version of its partition's znode, so that each of its changes
+    /// of the ISR is refused (KAFKA-2729).
+    kStaleZkVersion,
+    /// A controller resigns, but keeps /controller: no other broker is elected (KAFKA-13407).
+    kResignKeepsControllerZnode,
+    /// A ZooKeeper follower acknowledges NEWLEADER before the leader's history is on its disk.
+    /// Committed transactions are lost if it loses power and then leads (ZOOKEEPER-4646).
+    kAckNewleaderBeforeSync,
 };
 
 /// Returns the enumerator in snake case: "acknowledge_before_isr".

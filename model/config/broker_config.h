@@ -162,8 +162,17 @@ struct BrokerConfig {
     sim::Duration controller_quorum_request_timeout = 2_s;
     sim::Duration controller_quorum_retry_backoff = 20_ms;
 
+    // With ZooKeeper.
+    sim::Duration zookeeper_session_timeout = 18_s;
+    /// The time to wait for the first connection. None: the session timeout.
+    std::optional<sim::Duration> zookeeper_connection_timeout = std::nullopt;
+    std::int32_t controlled_shutdown_max_retries = 3;
+    sim::Duration controlled_shutdown_retry_backoff = 5_s;
+
     // Not configuration keys of Kafka.
 
+    /// The release that the node behaves like: k3_9 exactly if the cluster has ZooKeeper.
+    Release release = Release::k4_4;
     /// The keys that the node's file sets, as text, for DescribeConfigs. Null if there are none.
     std::shared_ptr<const Settings> file = nullptr;
     /// ClusterConfig::bug.

@@ -164,6 +164,15 @@ std::vector<Key<B>> keys_of_cluster() {
     };
 }
 
+std::vector<Key<B>> keys_of_zookeeper_mode() {
+    return {
+        key<&B::zookeeper_session_timeout>("zookeeper.session.timeout.ms"),
+        key<&B::zookeeper_connection_timeout>("zookeeper.connection.timeout.ms"),
+        key<&B::controlled_shutdown_max_retries>("controlled.shutdown.max.retries"),
+        key<&B::controlled_shutdown_retry_backoff>("controlled.shutdown.retry.backoff.ms"),
+    };
+}
+
 }  // namespace
 
 template <>
@@ -173,6 +182,7 @@ const std::vector<Key<BrokerConfig>>& keys() {
         for (const Key<B>& each : keys_of_groups()) all.push_back(each);
         for (const Key<B>& each : keys_of_transactions()) all.push_back(each);
         for (const Key<B>& each : keys_of_cluster()) all.push_back(each);
+        for (const Key<B>& each : keys_of_zookeeper_mode()) all.push_back(each);
         return all;
     }();
     return kTable;

@@ -67,6 +67,9 @@ enum class GroupProtocol : std::uint8_t { kClassic, kConsumer };
 /// A class of `partition.assignment.strategy`.
 enum class Assignor : std::uint8_t { kRange, kRoundRobin, kSticky, kCooperativeSticky };
 
+/// A release of Kafka. 3.9 is the last one that can use ZooKeeper.
+enum class Release : std::uint8_t { k3_9, k4_4 };
+
 /// `process.roles`.
 enum class ProcessRoles : std::uint8_t { kBroker, kController, kBrokerAndController };
 

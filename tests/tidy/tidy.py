@@ -44,10 +44,13 @@ MODEL_ROOMS = {
     "coordinator": ["wire", "config", "metadata", "log", "replication"],
     "group": ["wire", "config", "metadata", "replication", "coordinator"],
     "transaction": ["wire", "config", "rpc", "metadata", "replication", "coordinator"],
-    "controller": ["wire", "config", "metadata", "log"],
+    "zookeeper": ["wire", "rpc"],
+    "zk": ["wire", "config", "metadata", "zookeeper"],
+    "controller": ["wire", "config", "rpc", "metadata", "log", "zookeeper", "zk"],
     "broker": ["wire", "config", "rpc", "metadata", "log", "replication", "coordinator",
-               "group", "transaction"],
-    "node": ["wire", "config", "rpc", "metadata", "log", "replication", "controller", "broker"],
+               "group", "transaction", "zookeeper", "zk"],
+    "node": ["wire", "config", "rpc", "metadata", "log", "replication", "controller", "broker",
+             "zookeeper", "zk"],
     "client": ["wire", "config", "rpc", "group"],
 }
 

@@ -21,6 +21,7 @@
 #include "model/facts/transaction.h"
 #include "model/facts/transaction_client.h"
 #include "model/facts/trial.h"
+#include "model/facts/zab.h"
 
 namespace assize::model {
 
@@ -30,6 +31,6 @@ using AllFacts = decltype(std::tuple_cat(
     std::declval<TransactionClientFacts>(), std::declval<RpcFacts>(), std::declval<BrokerFacts>(),
     std::declval<ReplicationFacts>(), std::declval<LogFacts>(), std::declval<LogProducerFacts>(),
     std::declval<LogIndexFacts>(), std::declval<ControllerFacts>(), std::declval<MetadataFacts>(),
-    std::declval<KraftFacts>()));
+    std::declval<KraftFacts>(), std::declval<ZabFacts>()));
 
 }  // namespace assize::model

@@ -17,7 +17,9 @@ assize_sources(
   transaction.h
   transaction_client.h
   trial.h
+  zab.h
   SOURCES
   broker.cpp
   kraft.cpp
-  rpc.cpp)
+  rpc.cpp
+  zab.cpp)

@@ -38,6 +38,7 @@ MODEL_ROOMS = {
     "config": [],
     "facts": [],
     "rpc": ["wire"],
+    "zookeeper": ["wire", "rpc"],
     "metadata": ["wire", "config", "rpc"],
     "log": ["wire"],
     "replication": ["wire", "config", "rpc", "metadata", "log"],

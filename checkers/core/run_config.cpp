@@ -34,7 +34,8 @@ const PipelineSetup* RunConfig::pipeline(std::string_view group) const {
 }
 
 bool RunConfig::is_node(std::string_view process) const {
-    return std::ranges::count(nodes, process, &NodeSetup::name) > 0;
+    return std::ranges::count(nodes, process, &NodeSetup::name) > 0 ||
+           std::ranges::count(zookeepers, process, &ZooKeeperSetup::name) > 0;
 }
 
 std::vector<std::string> RunConfig::partitions_of(std::string_view name) const {

@@ -143,6 +143,17 @@ struct NodeSetup {
     bool operator==(const NodeSetup&) const = default;
 };
 
+/// A server of the ZooKeeper ensemble.
+struct ZooKeeperSetup {
+    std::int32_t id;
+    std::string name;  // Name of its process: "zookeeper-1".
+    /// False if the speed of its clock, disk or processor is configured: it may then expire
+    /// sessions early or late.
+    bool keeps_time = true;
+
+    bool operator==(const ZooKeeperSetup&) const = default;
+};
+
 /// The configuration of all brokers and controllers.
 struct ClusterSetup {
     sim::Duration heartbeat_interval = sim::Duration::seconds(2);  // broker.heartbeat.interval.ms
@@ -155,6 +166,7 @@ struct ClusterSetup {
     sim::Duration imbalance_check_interval = sim::Duration::seconds(300);
     sim::Duration transaction_max_timeout = sim::Duration::seconds(900);
     sim::Duration offsets_retention = sim::Duration::seconds(604'800);
+    sim::Duration zookeeper_tick = sim::Duration::seconds(2);  // tickTime
 
     /// Returns true if the session of a broker expires between two of its heartbeats.
     bool has_too_rare_heartbeats() const { return heartbeat_interval >= session_timeout; }
@@ -177,6 +189,10 @@ struct RunConfig {
     bool has_real_clients = false;                     // They emit no facts about their groups.
     /// False if brokers and controllers emit no facts. Then clients and the final read decide.
     bool sees_nodes = true;
+    /// Empty with KRaft. Otherwise the brokers are those of Kafka 3.9, and none is a voter.
+    std::vector<ZooKeeperSetup> zookeepers = {};
+
+    bool has_zookeeper() const { return !zookeepers.empty(); }
 
     /// Returns null if the name is unknown.
     const TopicSetup* topic(std::string_view name) const;
@@ -186,6 +202,7 @@ struct RunConfig {
     /// Returns null if no pipeline has this group.
     const PipelineSetup* pipeline(std::string_view group) const;
 
+    /// Returns true for a broker, a controller or a server of ZooKeeper.
     bool is_node(std::string_view process) const;
 
     /// Returns "orders-0", "orders-1" and so on; nothing for an unknown topic.

@@ -22,6 +22,7 @@
 #include "model/facts/transaction_client.h"
 #include "model/facts/trial.h"
 #include "model/facts/zab.h"
+#include "model/facts/zookeeper.h"
 
 namespace assize::model {
 
@@ -31,6 +32,6 @@ using AllFacts = decltype(std::tuple_cat(
     std::declval<TransactionClientFacts>(), std::declval<RpcFacts>(), std::declval<BrokerFacts>(),
     std::declval<ReplicationFacts>(), std::declval<LogFacts>(), std::declval<LogProducerFacts>(),
     std::declval<LogIndexFacts>(), std::declval<ControllerFacts>(), std::declval<MetadataFacts>(),
-    std::declval<KraftFacts>(), std::declval<ZabFacts>()));
+    std::declval<KraftFacts>(), std::declval<ZabFacts>(), std::declval<ZooKeeperFacts>()));
 
 }  // namespace assize::model

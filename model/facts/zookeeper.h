@@ -93,6 +93,8 @@ struct ZnodeRead {
     std::string_view op;
     std::string path;
     bool found;
+    std::optional<std::string> data;
+    std::int32_t children;
     std::int32_t version;
     std::int64_t mzxid;
     std::int64_t pzxid;
@@ -105,6 +107,8 @@ struct ZnodeRead {
         field("op", &ZnodeRead::op, "exists, getData, getChildren, getChildren2 or getACL");
         field("path", &ZnodeRead::path, "the znode");
         field("found", &ZnodeRead::found, "true if it exists");
+        field("data", &ZnodeRead::data, "its data, after getData");
+        field("children", &ZnodeRead::children, "number of its children");
         field("version", &ZnodeRead::version, "version of its data");
         field("mzxid", &ZnodeRead::mzxid, "transaction that last set its data");
         field("pzxid", &ZnodeRead::pzxid, "transaction that last changed its children");

@@ -1,27 +1,13 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
-#include <string_view>
 #include <vector>
 
-#include "model/planted_bug.h"
 #include "model/zookeeper/protocol.h"
+#include "model/zookeeper/zab/options.h"
 #include "sim/fiber.h"
-#include "sim/id.h"
-#include "sim/time.h"
 
 namespace assize::model::zookeeper {
-
-struct ServerSetup {
-    std::int32_t id;                    // From 1.
-    std::vector<sim::HostId> ensemble;  // Server n runs on ensemble[n - 1].
-    sim::Duration tick_time = sim::Duration::seconds(2);
-    std::int32_t init_limit = 10;  // In ticks.
-    std::int32_t sync_limit = 5;   // In ticks.
-    std::int32_t snap_count = 100'000;
-    std::optional<PlantedBug> bug = std::nullopt;
-};
 
 /// Access to a running server from outside its process, for faults and tests.
 class ServerView {
@@ -48,6 +34,6 @@ protected:
 /// clients on kClientPort. Returns only if the disk fails. `view` points to the server meanwhile,
 /// and is null afterwards, also after a crash.
 /// Source: ZooKeeper 3.8, QuorumPeerMain.
-void run_server(sim::Fiber& fiber, const ServerSetup& setup, ServerView*& view);
+void run_server(sim::Fiber& fiber, const zab::Options& options, ServerView*& view);
 
 }  // namespace assize::model::zookeeper

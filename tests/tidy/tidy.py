@@ -38,7 +38,6 @@ MODEL_ROOMS = {
     "config": [],
     "facts": [],
     "rpc": ["wire"],
-    "zookeeper": ["wire", "rpc"],
     "metadata": ["wire", "config", "rpc"],
     "log": ["wire"],
     "replication": ["wire", "config", "rpc", "metadata", "log"],

@@ -45,7 +45,9 @@ std::optional<ClusterError> check_ensemble(const ClusterConfig& config) {
     }
     const EnsembleConfig& ensemble = config.ensemble;
     if (ensemble.tick_time < sim::Duration::milliseconds(1)) {
-        return refusal("tickTime", to_string(ensemble.tick_time), "at least 1ms");
+        return refusal("tickTime",
+                       std::to_string(ensemble.tick_time / sim::Duration::milliseconds(1)),
+                       "at least 1");
     }
     for (const auto& [key, value, least] : {std::tuple{"initLimit", ensemble.init_limit, 1},
                                             std::tuple{"syncLimit", ensemble.sync_limit, 1},
@@ -289,6 +291,14 @@ bool Cluster::expire_session(std::string_view) {
 
 std::optional<std::string> Cluster::zookeeper_leader() const {
     return std::nullopt;
+}
+
+std::vector<std::string> Cluster::zookeeper_names() const {
+    std::vector<std::string> names;
+    for (std::int32_t id = 1; id <= std::ssize(zookeeper_addresses_); ++id) {
+        names.push_back(zookeeper_name(id));
+    }
+    return names;
 }
 
 bool Cluster::is_zookeeper(std::string_view name) const {

@@ -65,6 +65,8 @@ struct EnsembleConfig {
     std::int32_t init_limit = 10;       // initLimit: ticks for a follower to synchronize.
     std::int32_t sync_limit = 5;        // syncLimit: ticks of silence between leader and follower.
     std::int32_t snap_count = 100'000;  // snapCount: transactions between snapshots.
+    /// Committed transactions that a leader keeps in memory to synchronize followers by DIFF.
+    std::int32_t commit_log_count = 500;
     /// The hosts of the servers 1, 2, ... A server without an entry has the defaults.
     std::vector<ZooKeeperNodeConfig> nodes = {};
 
@@ -149,6 +151,8 @@ public:
 
     /// Returns the names of all nodes, including the ZooKeeper servers, in alphabetical order.
     std::vector<std::string> names() const;
+    /// Returns the names of the ZooKeeper servers 1, 2, ... Empty in KRaft.
+    std::vector<std::string> zookeeper_names() const;
     bool has_zookeeper() const { return !zookeeper_addresses().empty(); }
     bool is_zookeeper(std::string_view node) const;
     const std::string& name_of(BrokerId id) const;

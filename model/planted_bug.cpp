@@ -140,6 +140,18 @@ std::string_view source_of(PlantedBug bug) {
     return described(bug).source;
 }
 
+BugScope scope_of(PlantedBug bug) {
+    using enum PlantedBug;
+    constexpr std::array kOfKraft{
+        kElectOutsideIsr,          kCommitMetadataWithMinority, kAlterPartitionWithoutBrokerEpoch,
+        kNoEligibleLeaderReplicas, kMetadataNotFlushed,         kElrForgetsMembers,
+        kSilentBrokerNotFenced};
+    constexpr std::array kOfZooKeeper{kNoControllerEpochFencing, kNoBrokerEpochs, kStaleZkVersion,
+                                      kResignKeepsControllerZnode, kAckNewleaderBeforeSync};
+    if (std::ranges::count(kOfKraft, bug) > 0) return BugScope::kKraft;
+    return std::ranges::count(kOfZooKeeper, bug) > 0 ? BugScope::kZooKeeper : BugScope::kAnyCluster;
+}
+
 std::span<const PlantedBug> all_planted_bugs() {
     return kBugs;
 }

@@ -153,6 +153,9 @@ std::string_view to_string(PlantedBug bug);
 std::string_view describe(PlantedBug bug);
 /// Returns the KIP or the issue of Kafka about the bug. Empty if Kafka never had it.
 std::string_view source_of(PlantedBug bug);
+/// The clusters in which a bug has an effect.
+enum class BugScope : std::uint8_t { kAnyCluster, kKraft, kZooKeeper };
+BugScope scope_of(PlantedBug bug);
 /// Returns all planted bugs in the order of the enum.
 std::span<const PlantedBug> all_planted_bugs();
 /// Returns none if no planted bug has that name.

@@ -22,6 +22,7 @@
 #include "model/facts/transaction_client.h"
 #include "model/facts/trial.h"
 #include "model/facts/zab.h"
+#include "model/facts/zk.h"
 #include "model/facts/zookeeper.h"
 
 namespace assize::model {
@@ -32,6 +33,7 @@ using AllFacts = decltype(std::tuple_cat(
     std::declval<TransactionClientFacts>(), std::declval<RpcFacts>(), std::declval<BrokerFacts>(),
     std::declval<ReplicationFacts>(), std::declval<LogFacts>(), std::declval<LogProducerFacts>(),
     std::declval<LogIndexFacts>(), std::declval<ControllerFacts>(), std::declval<MetadataFacts>(),
-    std::declval<KraftFacts>(), std::declval<ZabFacts>(), std::declval<ZooKeeperFacts>()));
+    std::declval<KraftFacts>(), std::declval<ZabFacts>(), std::declval<ZooKeeperFacts>(),
+    std::declval<ZkFacts>()));
 
 }  // namespace assize::model

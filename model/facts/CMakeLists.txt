@@ -18,6 +18,7 @@ assize_sources(
   transaction_client.h
   trial.h
   zab.h
+  zk.h
   zookeeper.h
   SOURCES
   broker.cpp

@@ -47,8 +47,7 @@ list_generated(
   unused
   group_records_later
   share
-  streams
-  zookeeper)
+  streams)
 set(used ${outputs})
 list(REMOVE_ITEM used ${unused})
 

@@ -44,7 +44,7 @@ MODEL_ROOMS = {
     "coordinator": ["wire", "config", "metadata", "log", "replication"],
     "group": ["wire", "config", "metadata", "replication", "coordinator"],
     "transaction": ["wire", "config", "rpc", "metadata", "replication", "coordinator"],
-    "zookeeper": ["wire", "rpc"],
+    "zookeeper": ["wire", "rpc", "log"],
     "zk": ["wire", "config", "metadata", "zookeeper"],
     "controller": ["wire", "config", "rpc", "metadata", "log", "zookeeper", "zk"],
     "broker": ["wire", "config", "rpc", "metadata", "log", "replication", "coordinator",

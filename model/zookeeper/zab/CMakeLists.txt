@@ -1,2 +1,33 @@
 # ZAB, which replicates the transactions of a ZooKeeper ensemble.
-assize_sources(model HEADERS options.h peer.h state_machine.h types.h)
+assize_sources(
+  model
+  HEADERS
+  connections.h
+  data_directory.h
+  database.h
+  election.h
+  follower.h
+  leader.h
+  link.h
+  member.h
+  options.h
+  packet.h
+  peer.h
+  record.h
+  state_machine.h
+  tracer.h
+  transaction_log.h
+  types.h
+  SOURCES
+  connections.cpp
+  data_directory.cpp
+  database.cpp
+  election.cpp
+  follower.cpp
+  leader.cpp
+  link.cpp
+  member.cpp
+  packet.cpp
+  peer.cpp
+  record.cpp
+  transaction_log.cpp)

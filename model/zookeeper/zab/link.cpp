@@ -1,0 +1,51 @@
+#include "model/zookeeper/zab/link.h"
+
+#include <utility>
+
+namespace assize::model::zookeeper::zab {
+
+namespace {
+
+constexpr std::size_t kPacketBytesMax = std::size_t{1} << 30;  // A snapshot is one packet.
+
+}  // namespace
+
+Link::Link(sim::Fiber& fiber, sim::Connection connection)
+    : connection_(std::move(connection)), reader_(kPacketBytesMax), sender_(fiber) {
+    sender_.spawn([this](sim::Fiber& sending) { send_queued(sending); });
+}
+
+void Link::send(const Packet& packet) {
+    if (closed_) return;
+    queued_.push_back(encode_packet(packet));
+    has_queued_.notify_one();
+}
+
+sim::Result<Packet, ZabReason> Link::receive(sim::Fiber& fiber, sim::Deadline deadline) {
+    const auto frame = reader_.next(fiber, connection_, deadline);
+    if (closed_) return sim::Failure(ZabReason::kConnectionLost);
+    if (frame) {
+        if (auto packet = decode_packet(*frame)) return std::move(*packet);
+    } else if (frame.error() == rpc::FrameError::kTimedOut) {
+        return sim::Failure(ZabReason::kSyncLimit);
+    } else if (frame.error() == rpc::FrameError::kEnded) {
+        return sim::Failure(ZabReason::kConnectionLost);
+    }
+    return sim::Failure(ZabReason::kBadPacket);
+}
+
+void Link::close() {
+    closed_ = true;
+    connection_.close();
+}
+
+void Link::send_queued(sim::Fiber& fiber) {
+    for (;;) {
+        while (queued_.empty()) has_queued_.wait(fiber);
+        std::vector<std::byte> frame = std::move(queued_.front());
+        queued_.pop_front();
+        if (!connection_.send(fiber, std::move(frame))) return close();
+    }
+}
+
+}  // namespace assize::model::zookeeper::zab

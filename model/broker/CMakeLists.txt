@@ -41,8 +41,10 @@ assize_sources(
   handlers/scram_credentials.h
   handlers/transactions.h
   handlers/write_txn_markers.h
+  kraft_membership.h
   lifecycle.h
   listeners.h
+  membership.h
   node_setup.h
   request_dispatch.h
   request_table.h
@@ -84,6 +86,7 @@ assize_sources(
   handlers/scram_credentials.cpp
   handlers/transactions.cpp
   handlers/write_txn_markers.cpp
+  kraft_membership.cpp
   lifecycle.cpp
   listeners.cpp
   topic_creation.cpp)

@@ -1,13 +1,11 @@
 #include "model/broker/broker.h"
 
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "model/broker/request_dispatch.h"
 #include "model/coordinator/java_text.h"
-#include "model/facts/broker.h"
 #include "model/metadata/topic_name.h"
 #include "model/replication/topic_log_config.h"
 #include "model/rpc/resolve.h"
@@ -16,28 +14,35 @@
 
 namespace assize::model::broker {
 
-namespace {
-
-// Time that Kafka waits for the controller to allow a shutdown.
-constexpr sim::Duration kControlledShutdownMax = sim::Duration::seconds(300);
-
 sim::Random random_of(const sim::Incarnation& incarnation, std::string_view purpose) {
     return incarnation.process().simulation().random(purpose).split(incarnation.process().name(),
                                                                     incarnation.id().value());
 }
 
-Uuid draw_uuid(sim::Random random) {
+Uuid incarnation_id_of(const sim::Incarnation& incarnation) {
+    sim::Random random = random_of(incarnation, "broker.incarnation");
     const std::uint64_t most_significant = random.next();
     return Uuid(most_significant, random.next());
 }
 
-}  // namespace
+log::LogManagerOptions log_options(const NodeSetup& setup, std::vector<std::string> directories) {
+    const config::BrokerConfig& config = setup.config;
+    return {.broker = config.node_id,
+            .cluster_id = setup.cluster_id,
+            .directories = std::move(directories),
+            .default_config = replication::log_config_of(config::topic_defaults(config), config),
+            .flush_scheduler_interval = config.log_flush_scheduler_interval,
+            .recovery_point_checkpoint_interval = config.log_flush_offset_checkpoint_interval,
+            .log_start_checkpoint_interval = config.log_flush_start_offset_checkpoint_interval,
+            .high_watermark_checkpoint_interval = config.replica_high_watermark_checkpoint_interval,
+            .retention_check_interval = config.log_retention_check_interval,
+            .producer_expiration_check_interval = config.producer_id_expiration_check_interval,
+            .cleaner = replication::log_cleaner_options_of(config)};
+}
 
 Broker::Broker(sim::Fiber& owner, const BrokerContext& context)
     : context_(context),
       incarnation_(owner.incarnation()),
-      lifecycle_(incarnation_, lifecycle_options(),
-                 [this] { return context_.controllers.applied(); }),
       replicas_({.incarnation = incarnation_,
                  .broker = context_.setup.config.node_id,
                  .config = context_.setup.config,
@@ -62,10 +67,9 @@ Broker::Broker(sim::Fiber& owner, const BrokerContext& context)
       transactions_({.config = context_.setup.config,
                      .controllers = context_.controllers,
                      .incarnation = incarnation_,
-                     .broker_epoch = [this] { return lifecycle_.epoch(); },
+                     .broker_epoch = [this] { return context_.membership.epoch(); },
                      .address_of = [this](const auto& broker) { return address_of(broker); },
                      .tasks = tasks_}),
-      directories_(context_.setup.config.node_id, context_.logs),
       services_{.broker = context_.setup.config.node_id,
                 .cluster_id = context_.setup.cluster_id,
                 .config = context_.setup.config,
@@ -73,38 +77,18 @@ Broker::Broker(sim::Fiber& owner, const BrokerContext& context)
                 .logs = context_.logs,
                 .replicas = replicas_,
                 .fetch_sessions = fetch_sessions_,
-                .lifecycle = lifecycle_,
                 .topic_creation = topic_creation_,
                 .verification = verification_,
                 .groups = groups_,
-                .transactions = transactions_},
+                .transactions = transactions_,
+                .offered = context_.offered,
+                .zookeeper = context_.zookeeper},
       tasks_(owner) {
     replicas_.add_listener(groups_);
     replicas_.add_listener(transactions_);
 }
 
 Broker::~Broker() = default;
-
-LifecycleOptions Broker::lifecycle_options() const {
-    const config::BrokerConfig& config = context_.setup.config;
-    std::vector<Uuid> directories;
-    for (const auto& directory : context_.logs.directories()) {
-        if (directory->online()) directories.push_back(directory->id());
-    }
-    std::vector<metadata::Endpoint> endpoints;
-    for (const BrokerListener& each : context_.setup.listeners)
-        endpoints.push_back(each.advertised);
-    return {.broker = config.node_id,
-            .cluster_id = context_.setup.cluster_id,
-            .incarnation_id = draw_uuid(random_of(incarnation_, "broker.incarnation")),
-            .endpoints = std::move(endpoints),
-            .rack = config.broker_rack,
-            .directories = std::move(directories),
-            .previous_epoch = context_.logs.previous_broker_epoch(),
-            .heartbeat_interval = config.broker_heartbeat_interval,
-            .session_timeout = config.broker_session_timeout,
-            .registration_timeout = config.initial_broker_registration_timeout};
-}
 
 std::optional<sim::Address> Broker::address_of(const metadata::BrokerRegistration& broker) const {
     const auto* endpoint = broker.endpoint(context_.setup.listeners.front().advertised.name);
@@ -123,139 +107,36 @@ std::optional<sim::Address> Broker::transaction_coordinator(const std::string& i
     return leader && !leader->fenced ? address_of(*leader) : std::nullopt;
 }
 
-void Broker::run(sim::Fiber& fiber) {
-    tasks_.spawn([this](sim::Fiber& task) { lifecycle_.run(task, context_.controllers); });
-    tasks_.spawn([this](sim::Fiber& task) { watch_directories(task); });
-    tasks_.spawn([this](sim::Fiber& task) {
-        lifecycle_.wait_for(task, BrokerState::kShuttingDown);
-        start_done_.notify_all();
-    });
-    lifecycle_.wait_for(fiber, BrokerState::kRecovery);
-    if (lifecycle_.state() < BrokerState::kShuttingDown) {
-        context_.controllers.publish_to(*this);
-        start_done_.wait_until(fiber, sim::Deadline::never(), [this] {
-            return started_ || lifecycle_.state() == BrokerState::kShuttingDown;
-        });
+bool Broker::load_logs(sim::Fiber& fiber, const metadata::MetadataImage& image,
+                       decltype(log::LogManagerStart::is_stray) is_stray) {
+    const config::BrokerConfig& config = context_.setup.config;
+    const auto config_of = [&](const std::string& topic) {
+        return replication::log_config_of(metadata::topic_config(image, topic, config), config);
+    };
+    if (!context_.logs.start(fiber, {.config_of = config_of, .is_stray = std::move(is_stray)})) {
+        return false;
     }
-    {
-        sim::TaskGroup serving(fiber);
-        if (started_) {
-            for (const BrokerListener& listener : context_.setup.listeners) {
-                serving.spawn([this, &listener](sim::Fiber& task) { serve(task, listener); });
-            }
-            lifecycle_.set_ready_to_unfence();
-        }
-        lifecycle_.wait_for(fiber, BrokerState::kShuttingDown);
-    }
-    end_in_order(fiber);
-}
-
-void Broker::begin_controlled_shutdown() {
-    if (!context_.setup.config.controlled_shutdown_enable) return shut_down();
-    lifecycle_.begin_controlled_shutdown();
-    tasks_.spawn([this](sim::Fiber& task) {
-        task.sleep(kControlledShutdownMax);
-        shut_down();
-    });
-}
-
-void Broker::on_metadata(sim::Fiber& fiber, const metadata::MetadataDelta& delta,
-                         const metadata::MetadataImage& image) {
-    const auto turn = applying_.lock(fiber);
-    if (lifecycle_.state() == BrokerState::kShuttingDown) return;
-    if (!started_ && !start(fiber, image)) {
-        lifecycle_.shut_down();
-        return;
-    }
-    replicas_.apply(fiber, delta, image);
-    groups_.on_metadata(delta);
-    directories_.look_at(delta);
-    if (std::exchange(started_, true)) return;
-    start_done_.notify_all();
-}
-
-// Loads the logs. The metadata is needed to detect logs that do not belong to this broker.
-bool Broker::start(sim::Fiber& fiber, const metadata::MetadataImage& image) {
-    const auto loaded = context_.logs.start(
-        fiber,
-        {.config_of = [&](const std::string& topic) { return log_config(image, topic); },
-         .is_stray =
-             [&](const TopicPartition& partition, const Uuid& topic_id, const log::LogDirectory&) {
-                 return !has_replica(image, partition, topic_id);
-             }});
-    if (!loaded) return false;
     context_.logs.spawn_periodic_tasks(tasks_);
-    replicas_.start(tasks_, *lifecycle_.epoch());
-    tasks_.spawn([this](sim::Fiber& task) {
-        directories_.run(task, context_.controllers, *lifecycle_.epoch());
-    });
     return true;
 }
 
-log::LogConfig Broker::log_config(const metadata::MetadataImage& image,
-                                  std::string_view topic) const {
-    const config::BrokerConfig& config = context_.setup.config;
-    return replication::log_config_of(metadata::topic_config(image, topic, config), config);
-}
-
-bool Broker::has_replica(const metadata::MetadataImage& image, const TopicPartition& partition,
-                         const Uuid& topic_id) const {
-    const metadata::TopicImage* topic = image.topics.find(partition.topic);
-    if (!topic || topic->id != topic_id) return false;
-    const auto* state = topic->partition(partition.partition);
-    return state && metadata::contains(state->replicas, context_.setup.config.node_id);
+void Broker::serve(sim::TaskGroup& serving) {
+    for (const BrokerListener& listener : context_.setup.listeners) {
+        serving.spawn([this, &listener](sim::Fiber& task) { serve(task, listener); });
+    }
 }
 
 void Broker::serve(sim::Fiber& fiber, const BrokerListener& listener) {
     const config::BrokerConfig& config = context_.setup.config;
     rpc::Server server(
         {.port = listener.port,
-         .apis = offered_versions(config),
+         .apis = context_.offered,
          .request_bytes_max = static_cast<std::size_t>(config.socket_request_max_bytes),
          .idle_max = config.connections_max_idle,
          .listener = listener.advertised.name},
-        RequestDispatch<BrokerServices>(broker_requests(), services_, context_.cpu));
+        RequestDispatch<BrokerServices>(context_.requests, services_, context_.cpu));
     [[maybe_unused]] const auto ended = server.serve(fiber);
-    lifecycle_.shut_down();
-}
-
-// Reports failed directories to the controller, and ends a broker without any remaining one. A
-// directory that could not be read at the start has no id and is missing in the registration.
-void Broker::watch_directories(sim::Fiber& fiber) {
-    std::set<Uuid> reported;
-    for (;;) {
-        for (const auto& directory : context_.logs.directories()) {
-            if (directory->online() || directory->id().is_zero()) continue;
-            if (!reported.insert(directory->id()).second) continue;
-            lifecycle_.report_offline(directory->id());
-            tasks_.spawn([this, &failed = *directory](sim::Fiber& task) {
-                end_if_unreported(task, failed);
-            });
-        }
-        if (context_.logs.all_directories_failed()) return lifecycle_.shut_down();
-        context_.logs.directory_failed().wait(fiber);
-    }
-}
-
-// Shuts down if the controller has not acknowledged the failure in time: otherwise it could elect
-// the broker as leader of partitions in the failed directory (KIP-858).
-void Broker::end_if_unreported(sim::Fiber& fiber, const log::LogDirectory& failed) {
-    fiber.sleep(context_.setup.config.log_dir_failure_timeout);
-    if (lifecycle_.is_offline_acknowledged(failed.id())) return;
-    incarnation_.emit(
-        NodeFailed{.node = context_.setup.config.node_id.value(),
-                   .why = "no controller acknowledged in time that the log directory " +
-                          failed.path() + " failed"},
-        {.changed = sim::Changed::kYes});
-    lifecycle_.shut_down();
-}
-
-// Closes the logs after all users of them have ended.
-void Broker::end_in_order(sim::Fiber& fiber) {
-    const auto last_turn = applying_.lock(fiber);
-    replicas_.shut_down();
-    context_.controllers.stop();
-    if (started_) context_.logs.shut_down(fiber, lifecycle_.epoch());
+    context_.membership.shut_down();
 }
 
 }  // namespace assize::model::broker

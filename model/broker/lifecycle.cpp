@@ -24,7 +24,7 @@ Lifecycle::Lifecycle(sim::Incarnation incarnation, LifecycleOptions options,
       name_(incarnation.process().simulation().trace().intern(
           "broker-" + std::to_string(options_.broker.value()))) {}
 
-void Lifecycle::run(sim::Fiber& fiber, metadata::ControlPlane& controllers) {
+void Lifecycle::run(sim::Fiber& fiber, BrokerControlPlane& controllers) {
     enter(BrokerState::kStarting);
     const sim::Deadline give_up = fiber.after(options_.registration_timeout);
     while (!over()) {
@@ -39,7 +39,7 @@ void Lifecycle::run(sim::Fiber& fiber, metadata::ControlPlane& controllers) {
     }
 }
 
-bool Lifecycle::register_once(sim::Fiber& fiber, metadata::ControlPlane& controllers) {
+bool Lifecycle::register_once(sim::Fiber& fiber, BrokerControlPlane& controllers) {
     const auto response = controllers.register_broker(fiber, registration(),
                                                       fiber.after(options_.session_timeout / 2));
     if (over()) return false;
@@ -64,7 +64,7 @@ bool Lifecycle::register_once(sim::Fiber& fiber, metadata::ControlPlane& control
     return true;
 }
 
-bool Lifecycle::heartbeat_once(sim::Fiber& fiber, metadata::ControlPlane& controllers) {
+bool Lifecycle::heartbeat_once(sim::Fiber& fiber, BrokerControlPlane& controllers) {
     const std::size_t reported = offline_.size();
     const auto response =
         controllers.heartbeat(fiber, heartbeat(), fiber.after(options_.session_timeout / 2));

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "model/broker/broker_control_plane.h"
 #include "model/facts/broker.h"
-#include "model/metadata/control_plane.h"
 #include "model/metadata/registration.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
@@ -33,8 +33,8 @@ struct LifecycleOptions {
     sim::Duration registration_timeout = sim::Duration::seconds(60);
 };
 
-/// A broker's membership in the cluster, from registration to shutdown: sends heartbeats to keep
-/// the registration alive, and changes its state according to the responses.
+/// The state of a broker in a KRaft cluster, from registration to shutdown: sends heartbeats to
+/// keep the registration alive, and changes its state according to the responses.
 ///
 /// Source: Kafka, BrokerLifecycleManager; docs/kafka/rules.md#broker-lifecycle.
 class Lifecycle {
@@ -45,7 +45,7 @@ public:
 
     /// Registers and sends heartbeats until the broker shuts down: on request, or because it could
     /// not register in time.
-    void run(sim::Fiber& fiber, metadata::ControlPlane& controllers);
+    void run(sim::Fiber& fiber, BrokerControlPlane& controllers);
 
     BrokerState state() const { return state_; }
     /// Returns none before the registration.
@@ -68,8 +68,8 @@ public:
     bool is_offline_acknowledged(const Uuid& directory) const;
 
 private:
-    bool register_once(sim::Fiber& fiber, metadata::ControlPlane& controllers);
-    bool heartbeat_once(sim::Fiber& fiber, metadata::ControlPlane& controllers);
+    bool register_once(sim::Fiber& fiber, BrokerControlPlane& controllers);
+    bool heartbeat_once(sim::Fiber& fiber, BrokerControlPlane& controllers);
     void learn(const wire::BrokerHeartbeatResponse& response);
     wire::BrokerRegistrationRequest registration() const;
     wire::BrokerHeartbeatRequest heartbeat() const;

@@ -26,6 +26,16 @@ struct RequestRow {
 template <class Services>
 using RequestTable = std::vector<RequestRow<Services>>;
 
+/// Returns `table` with `rows`, each of which replaces the row of its API, if there is one.
+template <class Services>
+RequestTable<Services> with_rows(RequestTable<Services> table, const RequestTable<Services>& rows) {
+    for (const RequestRow<Services>& row : rows) {
+        std::erase_if(table, [&](const auto& old) { return old.range.key == row.range.key; });
+        table.push_back(row);
+    }
+    return table;
+}
+
 template <class Services>
 rpc::ApiVersionTable versions_of(const RequestTable<Services>& table) {
     std::vector<rpc::ApiVersionRange> ranges;

@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 
-#include "model/broker/lifecycle.h"
 #include "model/broker/topic_creation.h"
 #include "model/config/broker_config.h"
 #include "model/group/group_coordinator.h"
@@ -13,10 +12,13 @@
 #include "model/replication/fetch_session.h"
 #include "model/replication/replica_manager.h"
 #include "model/replication/transaction_verification.h"
+#include "model/rpc/api_versions.h"
 #include "model/transaction/transaction_coordinator.h"
 #include "model/types.h"
 
 namespace assize::model::broker {
+
+struct ZkServices;
 
 /// The parts of a broker that the handlers of its requests use.
 struct BrokerServices {
@@ -27,11 +29,12 @@ struct BrokerServices {
     log::LogManager& logs;
     replication::ReplicaManager& replicas;
     replication::FetchSessionCache& fetch_sessions;
-    Lifecycle& lifecycle;
     TopicCreation& topic_creation;
     replication::TransactionVerification& verification;
     group::GroupCoordinator& groups;
     transaction::TransactionCoordinator& transactions;
+    const rpc::ApiVersionTable& offered;  // The versions of the broker's request table.
+    ZkServices* zookeeper;                // Null in KRaft.
 
     const metadata::MetadataImage& image() const { return controllers.image(); }
 };

@@ -19,10 +19,6 @@ struct AllocateProducerIdsRequest;
 struct AllocateProducerIdsResponse;
 struct AlterPartitionRequest;
 struct AlterPartitionResponse;
-struct BrokerHeartbeatRequest;
-struct BrokerHeartbeatResponse;
-struct BrokerRegistrationRequest;
-struct BrokerRegistrationResponse;
 }  // namespace assize::model::wire
 
 namespace assize::model::metadata {
@@ -46,8 +42,7 @@ public:
                              const MetadataImage& image) = 0;
 };
 
-/// Interface between a broker and the controllers of the cluster. Implemented for KRaft; could be
-/// implemented for ZooKeeper.
+/// Interface between the components of a broker and the controller, with KRaft or with ZooKeeper.
 ///
 /// Each call finds the active controller. If that does not respond or returns NOT_CONTROLLER, the
 /// call looks for another one until the deadline. Any number of fibers can call it concurrently.
@@ -55,11 +50,6 @@ class ControlPlane {
 public:
     virtual ~ControlPlane() = default;
 
-    virtual ControlPlaneResult<wire::BrokerRegistrationResponse> register_broker(
-        sim::Fiber& fiber, const wire::BrokerRegistrationRequest& request,
-        sim::Deadline deadline) = 0;
-    virtual ControlPlaneResult<wire::BrokerHeartbeatResponse> heartbeat(
-        sim::Fiber& fiber, const wire::BrokerHeartbeatRequest& request, sim::Deadline deadline) = 0;
     virtual ControlPlaneResult<wire::AlterPartitionResponse> alter_partition(
         sim::Fiber& fiber, const wire::AlterPartitionRequest& request, sim::Deadline deadline) = 0;
     virtual ControlPlaneResult<wire::AllocateProducerIdsResponse> allocate_producer_ids(
@@ -67,22 +57,16 @@ public:
         sim::Deadline deadline) = 0;
 
     /// Forwards a client's admin request unchanged and returns the controller's response. Both are
-    /// bodies without a header, in that version of that API.
+    /// bodies without a header, in that version of that API. Fails with ZooKeeper: kStopped.
     virtual ControlPlaneResult<wire::Bytes> forward(sim::Fiber& fiber, wire::ApiKey api,
                                                     std::int16_t version, wire::Bytes request,
                                                     sim::Deadline deadline) = 0;
 
     /// Returns the active controller, if known.
     virtual std::optional<BrokerId> active_controller() const = 0;
-    /// Returns the last published image.
+    /// Returns the broker's metadata cache. With ZooKeeper it can disagree with the roles of the
+    /// broker's replicas, and has only the live brokers.
     virtual const MetadataImage& image() const = 0;
-    /// Returns the high watermark of the local metadata log, published or not.
-    virtual Offset high_watermark() const = 0;
-
-    /// Registers a publisher, which is called after earlier ones. Its first delta leads from the
-    /// empty image to the current one, if there is one.
-    /// Requires: the publisher outlives this object.
-    virtual void publish_to(MetadataPublisher& publisher) = 0;
 };
 
 }  // namespace assize::model::metadata

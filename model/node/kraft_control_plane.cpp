@@ -100,10 +100,6 @@ std::optional<BrokerId> KraftControlPlane::active_controller() const {
     return quorum_.leader_and_epoch().leader;
 }
 
-Offset KraftControlPlane::high_watermark() const {
-    return quorum_.high_watermark().value_or(Offset(0));
-}
-
 void KraftControlPlane::stop() {
     stopped_ = true;
     for (Channel* channel :

@@ -51,7 +51,6 @@ public:
 
     std::optional<BrokerId> active_controller() const override;
     const metadata::MetadataImage& image() const override { return feed_.image(); }
-    Offset high_watermark() const override;
     void publish_to(metadata::MetadataPublisher& publisher) override {
         feed_.publish_to(publisher);
     }

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/broker/broker.h"
 #include "model/broker/cpu.h"
+#include "model/broker/kraft_membership.h"
 #include "model/controller/kraft/raft_node.h"
 #include "model/log/log_manager.h"
 #include "model/node/controller_node.h"
@@ -15,7 +15,6 @@
 #include "model/node/metadata_feed.h"
 #include "model/node/quorum_listeners.h"
 #include "model/node/raft_transport.h"
-#include "model/replication/topic_log_config.h"
 #include "sim/process.h"
 #include "sim/sync/task_group.h"
 
@@ -25,21 +24,6 @@ namespace {
 
 // Time that a leader of the quorum waits for its successor before it shuts down.
 constexpr sim::Duration kQuorumPatience = sim::Duration::seconds(5);
-
-log::LogManagerOptions log_options(const NodeSetup& setup, std::vector<std::string> directories) {
-    const config::BrokerConfig& config = setup.config;
-    return {.broker = config.node_id,
-            .cluster_id = setup.cluster_id,
-            .directories = std::move(directories),
-            .default_config = replication::log_config_of(config::topic_defaults(config), config),
-            .flush_scheduler_interval = config.log_flush_scheduler_interval,
-            .recovery_point_checkpoint_interval = config.log_flush_offset_checkpoint_interval,
-            .log_start_checkpoint_interval = config.log_flush_start_offset_checkpoint_interval,
-            .high_watermark_checkpoint_interval = config.replica_high_watermark_checkpoint_interval,
-            .retention_check_interval = config.log_retention_check_interval,
-            .producer_expiration_check_interval = config.producer_id_expiration_check_interval,
-            .cleaner = replication::log_cleaner_options_of(config)};
-}
 
 kraft::RaftOptions raft_options(const NodeSetup& setup) {
     const config::BrokerConfig& config = setup.config;
@@ -90,7 +74,7 @@ public:
                        : kraft::LeaderAndEpoch{.epoch = LeaderEpoch(0)};
     }
     BrokerState broker_state() const override {
-        return broker_ ? broker_->lifecycle().state() : BrokerState::kNotRunning;
+        return broker_ ? broker_->state() : BrokerState::kNotRunning;
     }
 
 private:
@@ -109,7 +93,7 @@ private:
     QuorumListeners listeners_;
     std::unique_ptr<kraft::RaftNode> quorum_;
     controller::QuorumController* controller_ = nullptr;  // Null if not running, or if none.
-    Broker* broker_ = nullptr;                            // Null if not running.
+    Membership* broker_ = nullptr;                        // Null if not running.
     bool ended_ = false;                                  // Set after a fatal error.
     bool quorum_ended_ = false;
 };
@@ -168,7 +152,7 @@ void Node::run_in_quorum(sim::Fiber& fiber, log::LogManager& logs) {
 
 void Node::run_broker(sim::Fiber& fiber, log::LogManager& logs) {
     KraftControlPlane controllers(*quorum_, feed_, setup_.voters, setup_.name());
-    Broker broker(fiber, {.setup = setup_, .logs = logs, .controllers = controllers, .cpu = cpu_});
+    KraftMembership broker(fiber, setup_, logs, cpu_, controllers);
     sim::TaskGroup tasks(fiber);
     tasks.spawn([this](sim::Fiber& task) { drive_feed(task); });
     tasks.spawn([&](sim::Fiber& task) {

@@ -142,7 +142,10 @@ void Partition::stop(wire::ErrorCode answer_from_now_on) {
 }
 
 bool Partition::is_newer(const metadata::PartitionRegistration& registration) const {
-    return !partition_epoch_ || registration.partition_epoch > *partition_epoch_;
+    if (registration.partition_epoch != partition_epoch_) {
+        return registration.partition_epoch > partition_epoch_;
+    }
+    return registration.leader_epoch > leader_epoch_;
 }
 
 void Partition::learn(const metadata::PartitionRegistration& registration) {

@@ -43,6 +43,7 @@ public:
     ReplicaFetcher& operator=(const ReplicaFetcher&) = delete;
 
     BrokerId leader() const { return options_.leader; }
+    void set_broker_epoch(BrokerEpoch epoch) { broker_epoch_ = epoch; }
 
     /// Starts to fetch a partition that follows in that epoch. Requires: no fetcher has it.
     void add(std::shared_ptr<Partition> partition, LeaderEpoch epoch);
@@ -89,7 +90,7 @@ private:
     void give_up(const Asked& asked, wire::ErrorCode error);
 
     const Options options_;
-    const BrokerEpoch broker_epoch_;
+    BrokerEpoch broker_epoch_;
     rpc::Client client_;
     FollowerSession session_;
     std::map<Key, Following> following_;

@@ -30,11 +30,18 @@ ReplicaManager::~ReplicaManager() = default;
 void ReplicaManager::start(sim::TaskGroup& tasks, BrokerEpoch broker_epoch) {
     INVARIANT(!tasks_, "a replica manager is started twice");
     tasks_ = &tasks;
-    broker_epoch_ = broker_epoch;
-    isr_proposals_.set_broker_epoch(broker_epoch);
+    set_broker_epoch(broker_epoch);
     tasks.spawn([this](sim::Fiber& fiber) { isr_proposals_.run(fiber); });
     tasks.spawn([this](sim::Fiber& fiber) { shrink_isrs(fiber); });
     tasks.spawn([this](sim::Fiber& fiber) { mind_failed_directories(fiber); });
+}
+
+void ReplicaManager::set_broker_epoch(BrokerEpoch broker_epoch) {
+    broker_epoch_ = broker_epoch;
+    isr_proposals_.set_broker_epoch(broker_epoch);
+    for (const auto& [key, fetcher] : fetchers_) {
+        if (fetcher) fetcher->set_broker_epoch(broker_epoch);
+    }
 }
 
 void ReplicaManager::shut_down() {
@@ -55,6 +62,13 @@ ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
         const auto found = partitions.find(partition);
         if (found != partitions.end()) return found->second;
     }
+    if (has_zookeeper()) {
+        // The replicas of a topic have different ids if its znode has lost the first one.
+        for (const auto& [other_id, other] : topics_) {
+            const auto found = other.partitions.find(partition);
+            if (other.name == topic && found != other.partitions.end()) return found->second;
+        }
+    }
     const metadata::TopicImage* known = image_.topics.find(topic);
     return sim::Failure(missing_partition_error(known ? known->partition(partition) : nullptr,
                                                 ErrorCode::kUnknownTopicOrPartition));
@@ -62,6 +76,14 @@ ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
 
 ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
     const Uuid& topic_id, std::int32_t partition) const {
+    if (has_zookeeper()) {
+        // The cache has the name for the id, and it can disagree with the replicas.
+        const metadata::TopicImage* named = image_.topics.find(topic_id);
+        if (!named) return sim::Failure(ErrorCode::kUnknownTopicId);
+        auto found = find(named->name, partition);
+        if (!found || (*found)->topic_id() == topic_id) return found;
+        return sim::Failure(ErrorCode::kInconsistentTopicId);
+    }
     const auto topic = topics_.find(topic_id);
     if (topic != topics_.end()) {
         const auto found = topic->second.partitions.find(partition);
@@ -97,7 +119,8 @@ std::vector<std::shared_ptr<Partition>> ReplicaManager::partitions() const {
 bool ReplicaManager::may_be_in_isr(BrokerId broker, std::optional<BrokerEpoch> broker_epoch) const {
     const metadata::BrokerRegistration* registration = image_.broker(broker);
     if (!registration || !registration->is_active()) return false;
-    return !broker_epoch || *broker_epoch == registration->epoch;
+    // UpdateMetadata has no broker epochs.
+    return has_zookeeper() || !broker_epoch || *broker_epoch == registration->epoch;
 }
 
 std::optional<BrokerEpoch> ReplicaManager::epoch_of(BrokerId broker) const {
@@ -131,10 +154,11 @@ void ReplicaManager::mind_failed_directories(sim::Fiber& fiber) {
     }
 }
 
-void ReplicaManager::take_offline(Partition& partition, ErrorCode error) {
+ErrorCode ReplicaManager::take_offline(Partition& partition, ErrorCode error) {
     stop_fetching(partition, to_string(error));
     partition.stop(error);
     leaderships_.report(partition.shared_from_this());
+    return error;
 }
 
 }  // namespace assize::model::replication

@@ -103,6 +103,8 @@ public:
     /// contain. `tasks` runs the fibers of these tasks and of the fetchers.
     /// Requires: called once; `tasks` is destroyed before this object.
     void start(sim::TaskGroup& tasks, BrokerEpoch broker_epoch);
+    /// Sets the epoch of a new registration.
+    void set_broker_epoch(BrokerEpoch broker_epoch);
     BrokerEpoch broker_epoch() const { return broker_epoch_; }
     const config::BrokerConfig& config() const { return options_.config; }
 
@@ -110,6 +112,23 @@ public:
     /// Requires: started; the image is newer than that of the last call.
     void apply(sim::Fiber& fiber, const metadata::MetadataDelta& delta,
                const metadata::MetadataImage& image);
+
+    // The steps of apply(), for a controller that sends roles and metadata separately. The
+    // functions that change a replica have one caller at a time. Each returns kNone,
+    // kKafkaStorageError, or another error of LogManager::get_or_create().
+
+    /// Takes the image of a delta and applies its settings, without a change of roles. Does not
+    /// wait.
+    void update_cache(sim::Fiber& fiber, const metadata::MetadataDelta& delta);
+    wire::ErrorCode lead(sim::Fiber& fiber, const metadata::LocalPartition& local);
+    wire::ErrorCode follow(sim::Fiber& fiber, const metadata::LocalPartition& local);
+    /// Creates the replica and its log if they do not exist, without a change of its role.
+    wire::ErrorCode create(sim::Fiber& fiber, const metadata::LocalPartition& local);
+    /// Stops the replica and deletes its log. Does nothing if there is no such replica.
+    wire::ErrorCode remove(sim::Fiber& fiber, const metadata::LocalChanges::Removed& removed);
+    /// Stops fetching for a replica until it follows in another epoch.
+    void stop_fetching(const Partition& partition, std::string_view reason);
+
     /// Returns the image that was applied last.
     const metadata::MetadataImage& image() const { return image_; }
     /// Stops all fetchers and rejects all requests, for the shutdown of the broker. Keeps the logs.
@@ -180,19 +199,17 @@ private:
         ReplicationThrottle follower;
     };
 
+    bool has_zookeeper() const { return options_.config.release == config::Release::k3_9; }
+
     // Applying metadata.
-    void remove(sim::Fiber& fiber, const metadata::LocalChanges::Removed& removed);
-    void lead(sim::Fiber& fiber, const metadata::LocalPartition& local);
-    void follow(sim::Fiber& fiber, const metadata::LocalPartition& local);
     void apply_configs(sim::Fiber& fiber, const metadata::MetadataDelta& delta);
     void apply_throttles(const std::string& topic, const config::TopicConfig& config);
     Partition& partition_for(const metadata::LocalPartition& local);
     Result<std::shared_ptr<log::PartitionLog>> log_for(sim::Fiber& fiber,
                                                        const metadata::LocalPartition& local);
     ReplicaFetcher* fetcher_for(BrokerId leader, std::int32_t partition);
-    void stop_fetching(const Partition& partition, std::string_view reason);
-    /// Stops the replica: all requests to it fail with `error`.
-    void take_offline(Partition& partition, wire::ErrorCode error);
+    /// Stops the replica: all requests to it fail with `error`, which is returned.
+    wire::ErrorCode take_offline(Partition& partition, wire::ErrorCode error);
 
     // Maintenance.
     void shrink_isrs(sim::Fiber& fiber);

@@ -20,15 +20,21 @@ void ReplicaManager::apply(sim::Fiber& fiber, const metadata::MetadataDelta& del
     if (!delta.changed_configs().empty()) apply_configs(fiber, delta);
 }
 
-void ReplicaManager::remove(sim::Fiber& fiber, const metadata::LocalChanges::Removed& removed) {
+void ReplicaManager::update_cache(sim::Fiber& fiber, const metadata::MetadataDelta& delta) {
+    image_ = delta.image();
+    if (!delta.changed_configs().empty()) apply_configs(fiber, delta);
+}
+
+ErrorCode ReplicaManager::remove(sim::Fiber& fiber,
+                                 const metadata::LocalChanges::Removed& removed) {
     const auto topic = topics_.find(removed.topic_id);
-    if (topic == topics_.end()) return;
+    if (topic == topics_.end()) return ErrorCode::kNone;
     const auto found = topic->second.partitions.find(removed.partition.partition);
-    if (found == topic->second.partitions.end()) return;
+    if (found == topic->second.partitions.end()) return ErrorCode::kNone;
     const std::shared_ptr<Partition> partition = found->second;
     // It is still offline if it is assigned to this broker again: its log is in the failed
     // directory.
-    if (partition->is_offline()) return;
+    if (partition->is_offline()) return ErrorCode::kKafkaStorageError;
     topic->second.partitions.erase(found);
     if (topic->second.partitions.empty()) {
         const auto name = ids_by_name_.find(topic->second.name);
@@ -42,24 +48,32 @@ void ReplicaManager::remove(sim::Fiber& fiber, const metadata::LocalChanges::Rem
         missing_partition_error(image_.topics.find(removed.topic_id, removed.partition.partition),
                                 ErrorCode::kUnknownTopicOrPartition));
     leaderships_.report(partition);
-    // If the directory has failed meanwhile, there is nothing left to remove.
-    static_cast<void>(options_.logs.remove(fiber, removed.partition));
+    const auto deleted = options_.logs.remove(fiber, removed.partition);
+    return deleted ? ErrorCode::kNone : deleted.error();
 }
 
-void ReplicaManager::lead(sim::Fiber& fiber, const metadata::LocalPartition& local) {
+ErrorCode ReplicaManager::create(sim::Fiber& fiber, const metadata::LocalPartition& local) {
     Partition& partition = partition_for(local);
-    if (partition.is_offline()) return;
+    if (partition.is_offline()) return ErrorCode::kKafkaStorageError;
+    const auto log = log_for(fiber, local);
+    return log ? ErrorCode::kNone : take_offline(partition, log.error());
+}
+
+ErrorCode ReplicaManager::lead(sim::Fiber& fiber, const metadata::LocalPartition& local) {
+    Partition& partition = partition_for(local);
+    if (partition.is_offline()) return ErrorCode::kKafkaStorageError;
     stop_fetching(partition, "metadata");
     auto log = log_for(fiber, local);
     if (!log) return take_offline(partition, log.error());
     const auto led = partition.become_leader(fiber, *local.registration, *std::move(log));
     if (!led) return take_offline(partition, led.error());
     leaderships_.report(partition.shared_from_this());
+    return ErrorCode::kNone;
 }
 
-void ReplicaManager::follow(sim::Fiber& fiber, const metadata::LocalPartition& local) {
+ErrorCode ReplicaManager::follow(sim::Fiber& fiber, const metadata::LocalPartition& local) {
     Partition& partition = partition_for(local);
-    if (partition.is_offline()) return;
+    if (partition.is_offline()) return ErrorCode::kKafkaStorageError;
     const bool same_epoch = partition.leader_epoch() == local.registration->leader_epoch;
     if (!same_epoch) stop_fetching(partition, "metadata");
     auto log = log_for(fiber, local);
@@ -67,7 +81,7 @@ void ReplicaManager::follow(sim::Fiber& fiber, const metadata::LocalPartition& l
     const auto follows = partition.become_follower(fiber, *local.registration, *std::move(log));
     if (!follows) return take_offline(partition, follows.error());
     leaderships_.report(partition.shared_from_this());
-    if (!follows->new_leader_epoch || !local.registration->leader) return;
+    if (!follows->new_leader_epoch || !local.registration->leader) return ErrorCode::kNone;
     if (options_.config.bug == PlantedBug::kTruncateToHighWatermark) {
         static_cast<void>(partition.truncate_as_follower(fiber, local.registration->leader_epoch,
                                                          partition.log()->high_watermark(),
@@ -76,6 +90,7 @@ void ReplicaManager::follow(sim::Fiber& fiber, const metadata::LocalPartition& l
     ReplicaFetcher* fetcher = fetcher_for(*local.registration->leader, local.partition.partition);
     // A leader without an address has left already: newer metadata will have the next leader.
     if (fetcher) fetcher->add(partition.shared_from_this(), local.registration->leader_epoch);
+    return ErrorCode::kNone;
 }
 
 Partition& ReplicaManager::partition_for(const metadata::LocalPartition& local) {
@@ -104,6 +119,12 @@ ReplicaManager::Result<std::shared_ptr<log::PartitionLog>> ReplicaManager::log_f
     sim::Fiber& fiber, const metadata::LocalPartition& local) {
     const auto& known = topics_.at(local.topic_id).partitions.at(local.partition.partition)->log();
     if (known) return known;
+    // ZooKeeper does not record directories: the log of an old replica may be in the failed one.
+    const log::LogManager& logs = options_.logs;
+    if (has_zookeeper() && !local.is_new && !logs.get(local.partition) &&
+        logs.online_directories() < logs.directories().size()) {
+        return sim::Failure(ErrorCode::kKafkaStorageError);
+    }
     const Uuid& directory = local.registration->directory_of(options_.broker);
     const bool is_assigned = directory != metadata::kDirectoryUnassigned;
     const config::TopicConfig config =

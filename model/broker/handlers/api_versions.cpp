@@ -1,7 +1,6 @@
 #include "model/broker/handlers/api_versions.h"
 
 #include "model/broker/api_versions_response.h"
-#include "model/broker/broker_requests.h"
 
 namespace assize::model::broker {
 
@@ -10,7 +9,7 @@ wire::ApiVersionsResponse on_api_versions(sim::Fiber&, BrokerServices& broker,
                                           const wire::ApiVersionsRequest& request) {
     return api_versions_response_to(request, context.header.api_version,
                                     {.cluster_id = broker.cluster_id, .node = broker.broker},
-                                    offered_versions(broker.config), broker.image());
+                                    broker.offered, broker.image());
 }
 
 }  // namespace assize::model::broker

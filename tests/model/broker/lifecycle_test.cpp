@@ -9,6 +9,7 @@
 
 #include "model/wire/messages/allocate_producer_ids.h"
 #include "model/wire/messages/alter_partition.h"
+#include "model/wire/messages/assign_replicas_to_dirs.h"
 #include "sim/simulation.h"
 #include "sim/sync/task_group.h"
 
@@ -21,7 +22,7 @@ using metadata::ControlPlaneResult;
 using wire::ErrorCode;
 
 /// Responds as a test specifies, and records the requests.
-class Controllers final : public metadata::ControlPlane {
+class Controllers final : public BrokerControlPlane {
 public:
     ControlPlaneResult<wire::BrokerRegistrationResponse> register_broker(
         sim::Fiber& fiber, const wire::BrokerRegistrationRequest& request, sim::Deadline) override {
@@ -63,7 +64,12 @@ public:
     }
     std::optional<BrokerId> active_controller() const override { return std::nullopt; }
     const metadata::MetadataImage& image() const override { return image_; }
-    Offset high_watermark() const override { return Offset(0); }
+    std::optional<Offset> applied() const override { return std::nullopt; }
+    ControlPlaneResult<wire::AssignReplicasToDirsResponse> assign_directories(
+        sim::Fiber&, const wire::AssignReplicasToDirsRequest&, sim::Deadline) override {
+        return sim::Failure(ControlPlaneError::kStopped);
+    }
+    void stop() override {}
     void publish_to(metadata::MetadataPublisher&) override {}
 
     std::deque<ErrorCode> registration_errors;

@@ -98,14 +98,6 @@ public:
         return response;
     }
 
-    metadata::ControlPlaneResult<wire::BrokerRegistrationResponse> register_broker(
-        sim::Fiber&, const wire::BrokerRegistrationRequest&, sim::Deadline) override {
-        return sim::Failure(metadata::ControlPlaneError::kStopped);
-    }
-    metadata::ControlPlaneResult<wire::BrokerHeartbeatResponse> heartbeat(
-        sim::Fiber&, const wire::BrokerHeartbeatRequest&, sim::Deadline) override {
-        return sim::Failure(metadata::ControlPlaneError::kStopped);
-    }
     metadata::ControlPlaneResult<wire::AllocateProducerIdsResponse> allocate_producer_ids(
         sim::Fiber&, const wire::AllocateProducerIdsRequest&, sim::Deadline) override {
         return sim::Failure(metadata::ControlPlaneError::kStopped);
@@ -116,8 +108,6 @@ public:
     }
     std::optional<BrokerId> active_controller() const override { return std::nullopt; }
     const metadata::MetadataImage& image() const override { return world_.image_; }
-    Offset high_watermark() const override { return Offset(0); }
-    void publish_to(metadata::MetadataPublisher&) override {}
 
 private:
     ReplicationWorld& world_;

@@ -193,6 +193,8 @@ def check_rooms(path: str, source: CppSource) -> Iterator[Finding]:
         yield Finding(path, 1, f"unknown room model/{room}; say in MODEL_ROOMS what it may include")
         return
     allowed = [room, "types.h", "planted_bug.h", "facts", "facts.h", *MODEL_ROOMS[room]]
+    if path.startswith("model/broker/zookeeper/"):
+        allowed.append("controller")  # With ZooKeeper, the controller is a part of each broker.
     for include in source.includes():
         parts = include.path.split("/")
         if parts[0] == "model" and parts[1] not in allowed:

@@ -2,8 +2,33 @@
 assize_sources(
   model
   HEADERS
+  archive.h
+  channel.h
   client.h
+  client_connection.h
+  client_facts.h
+  client_watches.h
+  data_tree.h
+  fact_emitter.h
+  jute.h
+  path.h
+  proposer.h
   protocol.h
+  scope_exit.h
   server.h
+  server_context.h
+  transaction.h
+  write_validator.h
   SOURCES
-  protocol.cpp)
+  channel.cpp
+  client.cpp
+  client_connection.cpp
+  client_facts.cpp
+  client_watches.cpp
+  data_tree.cpp
+  jute.cpp
+  path.cpp
+  proposer.cpp
+  protocol.cpp
+  server.cpp
+  write_validator.cpp)

@@ -38,7 +38,6 @@ struct Watcher {
 /// idle, connects to another server when its server is silent for two thirds of the timeout, and
 /// sets its watches there again. It learns only from a server that its session has expired.
 /// Source: ZooKeeper 3.8, ClientCnxn and StaticHostProvider.
-/// Departs: requests that are ready together leave in one write to the connection.
 class Client {
 public:
     /// Starts to connect. Requires: at least one server; the fiber `owner` destroys the client.

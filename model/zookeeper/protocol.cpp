@@ -28,9 +28,22 @@ std::string_view to_string(OpCode op) {
 }
 
 bool is_write(OpCode op) {
-    return op == OpCode::kCreate || op == OpCode::kCreate2 || op == OpCode::kDelete ||
-           op == OpCode::kSetData || op == OpCode::kCheck || op == OpCode::kMulti ||
+    return changes_znode(op) || op == OpCode::kCheck || op == OpCode::kMulti ||
            op == OpCode::kCloseSession;
+}
+
+bool changes_znode(OpCode op) {
+    return op == OpCode::kCreate || op == OpCode::kCreate2 || op == OpCode::kDelete ||
+           op == OpCode::kSetData;
+}
+
+bool lists_children(OpCode op) {
+    return op == OpCode::kGetChildren || op == OpCode::kGetChildren2;
+}
+
+bool sets_watch(const Request& request, const Reply& reply) {
+    const bool awaits_creation = request.op == OpCode::kExists && reply.error == Error::kNoNode;
+    return request.watch == Watch::kYes && (reply.ok() || awaits_creation);
 }
 
 std::string_view to_string(Error error) {

@@ -44,6 +44,9 @@ enum class OpCode : std::int32_t {
 std::string_view to_string(OpCode op);
 /// Returns true if the leader makes a transaction of a request with this code.
 bool is_write(OpCode op);
+/// Returns true for create, create2, setData and delete.
+bool changes_znode(OpCode op);
+bool lists_children(OpCode op);
 
 enum class Error : std::int32_t {
     kOk = 0,
@@ -166,6 +169,9 @@ struct Reply {
     bool ok() const { return error == Error::kOk; }
     bool operator==(const Reply&) const = default;
 };
+
+/// Returns true if a read with this reply has set a watch.
+bool sets_watch(const Request& request, const Reply& reply);
 
 enum class EventType : std::int32_t {
     kNodeCreated = 1,

@@ -1,0 +1,307 @@
+#include "model/zookeeper/client.h"
+
+#include <algorithm>
+#include <deque>
+#include <optional>
+#include <utility>
+
+#include "model/zookeeper/channel.h"
+#include "model/zookeeper/client_facts.h"
+#include "model/zookeeper/client_watches.h"
+#include "model/zookeeper/scope_exit.h"
+#include "sim/network/network.h"
+
+namespace assize::model::zookeeper {
+
+namespace {
+
+/// The longest random wait before an attempt to connect, and the wait after all servers failed.
+constexpr sim::Duration kReconnectDelay = sim::Duration::seconds(1);
+constexpr sim::Duration kPingIntervalMax = sim::Duration::seconds(10);
+
+}  // namespace
+
+std::string_view to_string(SessionState state) {
+    switch (state) {
+        case SessionState::kConnecting: return "connecting";
+        case SessionState::kConnected: return "connected";
+        case SessionState::kExpired: return "expired";
+        case SessionState::kClosed: return "closed";
+    }
+    return "unknown";
+}
+
+class Client::Impl {
+public:
+    Impl(sim::Fiber& owner, ClientConfig config, Watcher watcher);
+    ~Impl() { owner_.kill_and_join(connector_); }
+
+private:
+    friend class Client;
+
+    /// The replies of one call. Shared, since the calling fiber may be killed.
+    struct Batch {
+        std::size_t size = 0;
+        std::vector<Reply> replies;
+        sim::Condition complete;
+    };
+    struct Pending {
+        Request request;
+        std::shared_ptr<Batch> batch;  // Null for setWatches.
+        std::int32_t xid = 0;          // 0 until it is sent.
+    };
+    struct Session {
+        ConnectResponse granted = {};
+        std::int64_t last_zxid = 0;
+        ClientWatches watches = {};
+        bool has_tried = false;  // The first attempt does not wait.
+    };
+
+    void run(sim::Fiber& fiber);
+    sim::Address next_server(sim::Fiber& fiber);
+    bool use_server(sim::Fiber& fiber, sim::Address server);
+    void exchange(sim::Fiber& fiber, Channel& channel);
+    bool on_frame(const wire::Bytes& frame);
+    void send(Pending& pending);
+    void complete_first(Reply reply);
+    void fail_all(Error error);
+    void set_state(SessionState state);
+    sim::Duration timeout() const;
+
+    sim::Fiber& owner_;
+    ClientConfig config_;
+    const Watcher watcher_;
+    const FactEmitter facts_;
+    sim::Random random_;
+    std::size_t next_server_ = 0;
+    std::size_t failed_in_row_ = 0;
+
+    SessionState state_ = SessionState::kConnecting;
+    sim::Condition state_changed_;
+    Session session_;
+    bool is_closing_ = false;
+    Channel* channel_ = nullptr;  // Set while connected.
+    sim::MonotonicInstant last_sent_ = sim::MonotonicInstant::origin();
+    std::int32_t next_xid_ = 1;
+    std::deque<Pending> pending_;  // All are sent while connected, and none otherwise.
+    const sim::FiberHandle connector_;
+};
+
+Client::Impl::Impl(sim::Fiber& owner, ClientConfig config, Watcher watcher)
+    : owner_(owner),
+      config_(std::move(config)),
+      watcher_(std::move(watcher)),
+      facts_(owner),
+      random_(owner.process()
+                  .simulation()
+                  .random("zookeeper.client")
+                  .split(owner.process().name(), owner.incarnation().id().value())),
+      connector_(owner.spawn([this](sim::Fiber& fiber) { run(fiber); })) {
+    std::vector<sim::Address>& servers = config_.servers;
+    INVARIANT(!servers.empty(), "a client needs a server");
+    for (std::size_t i = servers.size(); i > 1; --i) {
+        std::swap(servers[i - 1], servers[random_.below(i)]);
+    }
+}
+
+// --- The fiber that connects and receives.
+
+void Client::Impl::run(sim::Fiber& fiber) {
+    while (!is_closing_) {
+        state_changed_.wait_until(fiber, sim::Deadline::never(),
+                                  [&] { return state_ == SessionState::kConnecting; });
+        const bool has_expired = !use_server(fiber, next_server(fiber));
+        fail_all(has_expired ? Error::kSessionExpired : Error::kConnectionLoss);
+        if (is_closing_) return;
+        set_state(has_expired ? SessionState::kExpired : SessionState::kConnecting);
+    }
+}
+
+sim::Address Client::Impl::next_server(sim::Fiber& fiber) {
+    const std::size_t servers = config_.servers.size();
+    if (std::exchange(session_.has_tried, true)) {
+        fiber.sleep(random_.between(sim::Duration::zero(), kReconnectDelay));
+        if (++failed_in_row_ % servers == 0) fiber.sleep(kReconnectDelay);
+    }
+    return config_.servers[next_server_++ % servers];
+}
+
+// Connects, and returns when the connection has ended: false if the session has expired.
+bool Client::Impl::use_server(sim::Fiber& fiber, sim::Address server) {
+    const auto deadline = fiber.after(timeout() / std::ssize(config_.servers));
+    auto connection = fiber.process().simulation().network().connect(fiber, server, deadline);
+    if (!connection) return true;
+    Channel channel(fiber, std::move(*connection));
+    const auto asked_ms = config_.session_timeout / sim::Duration::milliseconds(1);
+    channel.send(encode(ConnectRequest{.last_zxid = session_.last_zxid,
+                                       .timeout_ms = static_cast<std::int32_t>(asked_ms),
+                                       .session = session_.granted.session,
+                                       .password = session_.granted.password}));
+    const auto frame = channel.receive(fiber, deadline);
+    if (!frame && frame.error() != rpc::FrameError::kBadSize) return true;
+    const auto response = frame ? decode_connect_response(*frame) : std::nullopt;
+    if (!response) {
+        facts_.emit(ZkConnectionRefused{server.host, session_.granted.session, "bad_frame"});
+        return true;
+    }
+    if (response->timeout_ms <= 0) return false;
+
+    session_.granted = *response;
+    failed_in_row_ = 0;
+    channel_ = &channel;
+    const ScopeExit disconnection([&] { channel_ = nullptr; });
+    for (Request& request : session_.watches.requests_to_restore(session_.last_zxid)) {
+        pending_.push_front({std::move(request), nullptr});
+    }
+    last_sent_ = fiber.now();
+    for (Pending& pending : pending_) send(pending);
+    set_state(SessionState::kConnected);
+    exchange(fiber, channel);
+    return true;
+}
+
+// Receives frames and sends pings until the connection fails.
+void Client::Impl::exchange(sim::Fiber& fiber, Channel& channel) {
+    const sim::Duration read_timeout = timeout() * 2 / 3;
+    const sim::Duration ping_interval = std::min(read_timeout / 2, kPingIntervalMax);
+    for (sim::MonotonicInstant last_heard = fiber.now(); fiber.now() < last_heard + read_timeout;) {
+        if (fiber.now() >= last_sent_ + ping_interval) {
+            channel.send(encode(kPingXid, Request{.op = OpCode::kPing}));
+            last_sent_ = fiber.now();
+        }
+        const auto wake = std::min(last_heard + read_timeout, last_sent_ + ping_interval);
+        const auto frame = channel.receive(fiber, sim::Deadline::at(wake));
+        if (!frame && frame.error() == rpc::FrameError::kTimedOut) continue;
+        if (!frame && frame.error() == rpc::FrameError::kEnded) return;
+        if (!frame || !on_frame(*frame)) {
+            return facts_.emit(
+                ZkConnectionRefused{channel.peer(), session_.granted.session, "bad_frame"});
+        }
+        last_heard = fiber.now();
+    }
+}
+
+// Returns false if the frame is damaged or out of order.
+bool Client::Impl::on_frame(const wire::Bytes& frame) {
+    const auto xid = decode_xid(frame);
+    if (xid == kPingXid) return decode_reply(OpCode::kPing, frame).has_value();
+    if (xid == kEventXid) {
+        const auto event = decode_event(frame);
+        if (event && session_.watches.take(*event)) {
+            facts_.emit(
+                WatchNotified{session_.granted.session, to_string(event->type), event->path});
+            if (watcher_.on_event) watcher_.on_event(*event);
+        }
+        return event.has_value();
+    }
+    if (pending_.empty() || xid != pending_.front().xid) return false;
+    const Request& request = pending_.front().request;
+    auto reply = decode_reply(request.op, frame);
+    if (!reply) return false;
+    const bool is_evaluated = reply->ok() || !reply->results.empty();
+    if (is_evaluated && reply->results.size() != request.operations.size()) return false;
+    if (reply->zxid > 0) session_.last_zxid = reply->zxid;
+    session_.watches.on_reply(request, *reply);
+    complete_first(std::move(*reply));
+    return true;
+}
+
+// --- Requests.
+
+void Client::Impl::send(Pending& pending) {
+    pending.xid = next_xid_++;
+    emit_request(facts_, session_.granted.session, pending.xid, pending.request);
+    channel_->send(encode(pending.xid, pending.request));
+    last_sent_ = owner_.now();
+}
+
+void Client::Impl::complete_first(Reply reply) {
+    const Pending first = std::move(pending_.front());
+    pending_.pop_front();
+    if (first.xid != 0)
+        emit_reply(facts_, session_.granted.session, first.xid, first.request, reply);
+    if (!first.batch) return;
+    first.batch->replies.push_back(std::move(reply));
+    if (first.batch->replies.size() == first.batch->size) first.batch->complete.notify_all();
+}
+
+void Client::Impl::fail_all(Error error) {
+    while (!pending_.empty()) complete_first({.op = pending_.front().request.op, .error = error});
+}
+
+void Client::Impl::set_state(SessionState state) {
+    if (state == state_) return;
+    facts_.emit(
+        ZkClientStateChanged{.session = session_.granted.session,
+                             .state = to_string(state),
+                             .peer = channel_ ? std::optional(channel_->peer()) : std::nullopt});
+    state_ = state;
+    state_changed_.notify_all();
+    if (watcher_.on_state) watcher_.on_state(state);
+}
+
+sim::Duration Client::Impl::timeout() const {
+    const std::int32_t granted_ms = session_.granted.timeout_ms;
+    return granted_ms > 0 ? sim::Duration::milliseconds(granted_ms) : config_.session_timeout;
+}
+
+// --- The public interface.
+
+Client::Client(sim::Fiber& owner, ClientConfig config, Watcher watcher)
+    : impl_(std::make_unique<Impl>(owner, std::move(config), std::move(watcher))) {}
+
+Client::~Client() = default;
+
+SessionState Client::state() const {
+    return impl_->state_;
+}
+
+std::int64_t Client::session_id() const {
+    return impl_->session_.granted.session;
+}
+
+bool Client::wait_until_connected(sim::Fiber& fiber, sim::Deadline deadline) {
+    impl_->state_changed_.wait_until(fiber, deadline,
+                                     [&] { return state() != SessionState::kConnecting; });
+    return state() == SessionState::kConnected;
+}
+
+std::vector<Reply> Client::call(sim::Fiber& fiber, std::vector<Request> requests) {
+    const auto batch = std::make_shared<Impl::Batch>();
+    batch->size = requests.size();
+    batch->replies.reserve(requests.size());
+    for (Request& request : requests) {
+        impl_->pending_.push_back({std::move(request), batch});
+        if (impl_->channel_) impl_->send(impl_->pending_.back());
+    }
+    if (state() == SessionState::kExpired || state() == SessionState::kClosed) {
+        impl_->fail_all(Error::kSessionExpired);
+    }
+    const bool is_complete = batch->complete.wait_until(
+        fiber, sim::Deadline::never(), [&] { return batch->replies.size() == batch->size; });
+    // Only a fiber that is being killed does not wait.
+    if (!is_complete) return std::vector(batch->size, Reply{.error = Error::kConnectionLoss});
+    return std::move(batch->replies);
+}
+
+Reply Client::call(sim::Fiber& fiber, Request request) {
+    std::vector<Request> requests;
+    requests.push_back(std::move(request));
+    return std::move(call(fiber, std::move(requests)).front());
+}
+
+void Client::renew_session() {
+    INVARIANT(state() == SessionState::kExpired, "only an expired session is replaced");
+    impl_->session_ = {};
+    impl_->set_state(SessionState::kConnecting);
+}
+
+void Client::close(sim::Fiber& fiber) {
+    if (std::exchange(impl_->is_closing_, true)) return;
+    if (session_id() != 0) call(fiber, Request{.op = OpCode::kCloseSession});
+    fiber.kill_and_join(impl_->connector_);
+    impl_->fail_all(Error::kSessionExpired);
+    impl_->set_state(SessionState::kClosed);
+}
+
+}  // namespace assize::model::zookeeper

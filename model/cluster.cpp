@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "model/config/release.h"
 #include "model/rpc/resolve.h"
 #include "sim/host.h"
 #include "sim/invariant.h"
@@ -55,9 +56,15 @@ std::optional<ClusterError> check_ensemble(const ClusterConfig& config) {
         if (value >= least) continue;
         return refusal(key, std::to_string(value), fmt::format("at least {}", least));
     }
-    if (config.features.empty()) return std::nullopt;
-    const auto& [name, level] = *config.features.begin();
-    return refusal(name, std::to_string(level), "no level: Kafka with ZooKeeper has no features");
+    for (const auto& [name, level] : config.features) {
+        const auto reason = config::why_feature_unavailable(config.release(), name, level);
+        if (!reason) continue;
+        return ClusterError{
+            name, std::to_string(level),
+            fmt::format("Invalid value {} for feature {}: {}", level, name, *reason),
+            wire::ErrorCode::kInvalidConfig};
+    }
+    return std::nullopt;
 }
 
 // Checks everything except the settings of the nodes.
@@ -164,7 +171,8 @@ config::Settings server_properties(const ClusterConfig& cluster, const NodeConfi
 sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& cluster,
                                                           const NodeConfig& node) {
     config::Settings file = server_properties(cluster, node);
-    auto parsed = config::parse<config::BrokerConfig>(file, config::UnknownKeys::kIgnored);
+    auto parsed = config::parse_onto(config::broker_defaults(cluster.release()), file,
+                                     config::UnknownKeys::kIgnored);
     if (parsed && node.is_broker()) {
         const auto listeners = broker::listeners_of(file, node.name());
         if (!listeners) parsed = sim::Failure(listeners.error());
@@ -183,7 +191,6 @@ sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& c
     }
     parsed->file = std::make_shared<const config::Settings>(std::move(file));
     parsed->bug = cluster.bug;
-    if (cluster.zookeepers > 0) parsed->release = config::Release::k3_9;
     return *parsed;
 }
 

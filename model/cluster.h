@@ -95,6 +95,9 @@ struct ClusterConfig {
     /// Returns brokers 1, 2, ... with an ensemble of ZooKeeper servers.
     static ClusterConfig with_zookeeper(std::int32_t brokers, std::int32_t zookeepers);
 
+    config::Release release() const {
+        return zookeepers > 0 ? config::Release::k3_9 : config::Release::k4_4;
+    }
     bool operator==(const ClusterConfig&) const = default;
 };
 
@@ -154,6 +157,10 @@ public:
     /// Returns the names of the ZooKeeper servers 1, 2, ... Empty in KRaft.
     std::vector<std::string> zookeeper_names() const;
     bool has_zookeeper() const { return !zookeeper_addresses().empty(); }
+    /// Returns the release of the brokers, for the configuration of clients.
+    config::Release release() const {
+        return has_zookeeper() ? config::Release::k3_9 : config::Release::k4_4;
+    }
     bool is_zookeeper(std::string_view node) const;
     const std::string& name_of(BrokerId id) const;
     /// Requires, for these two: the node exists.

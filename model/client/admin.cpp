@@ -74,11 +74,22 @@ AdminResult<wire::MetadataResponse> Admin::metadata(sim::Fiber& fiber, std::stri
     return answer;
 }
 
+AdminResult<std::shared_ptr<rpc::Client>> Admin::find_controller(sim::Fiber& fiber) {
+    if (controller_) return controller_;
+    const wire::MetadataRequest no_topics{.allow_auto_topic_creation = false};
+    const auto answer = ask_any(fiber, no_topics, versions::kMetadata);
+    if (!answer) return sim::Failure(answer.error());
+    connections_.learn(fiber.process().simulation(), *answer);
+    controller_ = connections_.to(BrokerId(answer->controller_id));
+    if (controller_) return controller_;
+    return admin_failure(ErrorCode::kNotController, "no controller is known");
+}
+
 AdminResult<Uuid> Admin::create_topic(sim::Fiber& fiber, const NewTopic& topic) {
     const wire::CreateTopicsRequest request{.topics = {wire_topic(topic)},
                                             .timeout_ms = timeout_ms()};
     return retry(fiber, [&]() -> AdminResult<Uuid> {
-        const auto answer = ask_any(fiber, request, versions::kCreateTopics);
+        const auto answer = ask_controller(fiber, request, versions::kCreateTopics);
         if (!answer) return sim::Failure(answer.error());
         if (answer->topics.empty()) return empty_metadata_error();
         const auto& told = answer->topics.front();
@@ -92,7 +103,7 @@ AdminResult<void> Admin::delete_topic(sim::Fiber& fiber, std::string_view topic)
     const wire::DeleteTopicsRequest request{.topic_names = {std::string(topic)},
                                             .timeout_ms = timeout_ms()};
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = ask_any(fiber, request, versions::kDeleteTopics);
+        const auto answer = ask_controller(fiber, request, versions::kDeleteTopics);
         if (!answer) return sim::Failure(answer.error());
         if (answer->responses.empty()) return empty_metadata_error();
         return admin_verdict(answer->responses.front().error_code,
@@ -106,7 +117,7 @@ AdminResult<void> Admin::create_partitions(sim::Fiber& fiber, std::string_view t
     request.topics.push_back(
         {.name = std::string(topic), .count = count, .assignments = std::nullopt});
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = ask_any(fiber, request, versions::kCreatePartitions);
+        const auto answer = ask_controller(fiber, request, versions::kCreatePartitions);
         if (!answer) return sim::Failure(answer.error());
         if (answer->results.empty()) return empty_metadata_error();
         return admin_verdict(answer->results.front().error_code,
@@ -240,7 +251,7 @@ AdminResult<void> Admin::elect_leader(sim::Fiber& fiber, const TopicPartition& p
         {.topic = partition.topic, .partitions = {partition.partition}});
     // Only the request is repeated, as in Kafka's client, and not an election that was refused.
     const auto answer = retry(fiber, [&]() -> AdminResult<wire::ElectLeadersResponse> {
-        auto response = ask_any(fiber, request, versions::kElectLeaders);
+        auto response = ask_controller(fiber, request, versions::kElectLeaders);
         if (response && response->error_code != ErrorCode::kNone) {
             return admin_failure(response->error_code);
         }
@@ -261,7 +272,7 @@ AdminResult<void> Admin::reassign(sim::Fiber& fiber, const TopicPartition& parti
     asked.partition_index = partition.partition;
     if (replicas) asked.replicas = on_the_wire(*replicas);
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = ask_any(fiber, request, versions::kAlterPartitionReassignments);
+        const auto answer = ask_controller(fiber, request, versions::kAlterPartitionReassignments);
         if (!answer) return sim::Failure(answer.error());
         if (answer->error_code != ErrorCode::kNone) {
             return admin_failure(answer->error_code, answer->error_message);
@@ -283,6 +294,10 @@ AdminResult<void> Admin::reassign_anew(sim::Fiber& fiber, const TopicPartition& 
 }
 
 AdminResult<void> Admin::unregister_broker(sim::Fiber& fiber, BrokerId broker) {
+    if (!config::has_api(config_.release, wire::ApiKey::kUnregisterBroker)) {
+        return admin_failure(ErrorCode::kUnsupportedVersion,
+                             "brokers with ZooKeeper are registered only while they run");
+    }
     const wire::UnregisterBrokerRequest request{.broker_id = broker.value()};
     return retry(fiber, [&]() -> AdminResult<void> {
         const auto answer = ask_any(fiber, request, versions::kUnregisterBroker);

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -125,7 +126,8 @@ struct HangingTransaction {
     std::int32_t coordinator_epoch;
 };
 
-/// Admin client. Sends requests to any broker, which forwards those for the controller, and retries
+/// Admin client. Sends requests to any broker, which forwards those for the controller. Brokers
+/// with ZooKeeper forward nothing: the client finds their controller by Metadata. Retries
 /// until there is a response or default.api.timeout.ms has passed.
 /// Each call can fail with: errors of Kafka's API; REQUEST_TIMED_OUT.
 /// Source: Kafka, KafkaAdminClient. Departs: one request at a time.
@@ -175,6 +177,7 @@ public:
     AdminResult<void> reassign_anew(sim::Fiber& fiber, const TopicPartition& partition,
                                     std::vector<BrokerId> replicas);
 
+    /// Fails: UNSUPPORTED_VERSION with ZooKeeper.
     AdminResult<void> unregister_broker(sim::Fiber& fiber, BrokerId broker);
 
     /// Fails: GROUP_ID_NOT_FOUND.
@@ -189,6 +192,7 @@ public:
                                      const std::vector<TopicPartition>& partitions);
 
     /// Returns the matching transactional ids of all coordinators, ordered by name.
+    /// Fails: UNSUPPORTED_VERSION for a pattern, if the brokers are of Kafka 3.9.
     AdminResult<std::vector<ListedTransaction>> list_transactions(
         sim::Fiber& fiber, const TransactionFilter& filter = {});
     /// Fails: TRANSACTIONAL_ID_NOT_FOUND.
@@ -213,6 +217,11 @@ private:
     AdminResult<typename Request::Response> ask_any(sim::Fiber& fiber, const Request& request,
                                                     std::int16_t version);
     template <class Request>
+    AdminResult<typename Request::Response> ask_controller(sim::Fiber& fiber,
+                                                           const Request& request,
+                                                           std::int16_t version);
+    AdminResult<std::shared_ptr<rpc::Client>> find_controller(sim::Fiber& fiber);
+    template <class Request>
     AdminResult<typename Request::Response> ask_leader(sim::Fiber& fiber,
                                                        const TopicPartition& partition,
                                                        const Request& request,
@@ -229,6 +238,7 @@ private:
     sim::Random random_;
     Connections connections_;
     Backoff backoff_;
+    std::shared_ptr<rpc::Client> controller_;  // With ZooKeeper. Null if it is not known.
 };
 
 }  // namespace assize::model::client

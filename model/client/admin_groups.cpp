@@ -83,7 +83,8 @@ AdminResult<DescribedGroup> Admin::describe_group(sim::Fiber& fiber, std::string
             if (told.error_code == wire::ErrorCode::kNone) {
                 return described(told, coordinator.broker());
             }
-            if (told.error_code != wire::ErrorCode::kGroupIdNotFound) {
+            if (told.error_code != wire::ErrorCode::kGroupIdNotFound &&
+                told.error_code != wire::ErrorCode::kUnsupportedVersion) {
                 return admin_failure(told.error_code, told.error_message);
             }
             const wire::DescribeGroupsRequest classic{.groups = {std::string(group)}};
@@ -93,6 +94,10 @@ AdminResult<DescribedGroup> Admin::describe_group(sim::Fiber& fiber, std::string
             const auto& classic_group = other->groups.front();
             if (classic_group.error_code != wire::ErrorCode::kNone) {
                 return admin_failure(classic_group.error_code, classic_group.error_message);
+            }
+            // Before version 6, a group that does not exist is described as dead.
+            if (classic_group.group_state == "Dead" && config_.release == config::Release::k3_9) {
+                return admin_failure(wire::ErrorCode::kGroupIdNotFound);
             }
             return described(classic_group, coordinator.broker());
         });

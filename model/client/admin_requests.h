@@ -61,6 +61,25 @@ AdminResult<typename Request::Response> Admin::ask_any(sim::Fiber& fiber, const 
     return std::move(*answer);
 }
 
+// With ZooKeeper, the controller is looked up again after it has not answered, or has answered
+// NOT_CONTROLLER for any part of the request.
+template <class Request>
+AdminResult<typename Request::Response> Admin::ask_controller(sim::Fiber& fiber,
+                                                              const Request& request,
+                                                              std::int16_t version) {
+    if (config_.release == config::Release::k4_4) return ask_any(fiber, request, version);
+    const auto controller = find_controller(fiber);
+    if (!controller) return sim::Failure(controller.error());
+    auto answer = (*controller)->call(fiber, request, version);
+    const auto has_moved = [](wire::ErrorCode code) {
+        return code == wire::ErrorCode::kNotController;
+    };
+    if (answer && !has_moved(wire::first_error(*answer, has_moved))) return std::move(*answer);
+    controller_.reset();
+    if (answer) return admin_failure(wire::ErrorCode::kNotController);
+    return admin_failure(wire::ErrorCode::kRequestTimedOut, std::string(to_string(answer.error())));
+}
+
 // Sends a request to the leader of a partition, according to the metadata of any broker.
 template <class Request>
 AdminResult<typename Request::Response> Admin::ask_leader(sim::Fiber& fiber,

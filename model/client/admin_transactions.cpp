@@ -68,6 +68,10 @@ wire::ListTransactionsRequest request_for(const TransactionFilter& filter) {
 AdminResult<std::vector<ListedTransaction>> Admin::list_transactions(
     sim::Fiber& fiber, const TransactionFilter& filter) {
     using Listed = std::vector<ListedTransaction>;
+    if (filter.pattern && config_.release == config::Release::k3_9) {
+        return admin_failure(wire::ErrorCode::kUnsupportedVersion,
+                             "Kafka 3.9 cannot filter transactional ids by a pattern");
+    }
     return retry(fiber, [&]() -> AdminResult<Listed> {
         const wire::MetadataRequest no_topics{.allow_auto_topic_creation = false};
         const auto metadata = ask_any(fiber, no_topics, versions::kMetadata);

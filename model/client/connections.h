@@ -105,7 +105,8 @@ ConnectionOptions connection_options(const C& config, std::size_t in_flight_max)
                    .connection_setup_timeout_max = config.socket_connection_setup_timeout_max,
                    .reconnect_backoff = config.reconnect_backoff,
                    .reconnect_backoff_max = config.reconnect_backoff_max,
-                   .connection_idle_max = config.connections_max_idle},
+                   .connection_idle_max = config.connections_max_idle,
+                   .release = config.release},
         .in_flight_max = in_flight_max,
         .recovery = config.metadata_recovery_strategy};
 }

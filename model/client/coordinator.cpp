@@ -11,6 +11,7 @@ namespace assize::model::client {
 namespace {
 
 constexpr sim::Duration kFirstPatience = sim::Duration::seconds(1);
+constexpr auto kNotAvailable = wire::ErrorCode::kCoordinatorNotAvailable;
 
 }  // namespace
 
@@ -49,13 +50,13 @@ void Coordinator::look_up() {
 }
 
 wire::ErrorCode Coordinator::ask_any_broker(sim::Fiber& fiber) {
-    constexpr auto kNotAvailable = wire::ErrorCode::kCoordinatorNotAvailable;
     // If a broker does not respond, another one is tried; the timeout is short at first.
     const sim::Duration patience =
         std::min(options_.request_timeout, kFirstPatience * (1 << std::min(failed_lookups_, 10u)));
     const sim::Deadline deadline = fiber.after(patience);
     const auto broker = connections_.await_any(fiber, deadline);
     if (!broker) return kNotAvailable;
+    if (is_for_zookeeper()) return choose_any_broker(fiber, *broker, deadline);
     const wire::FindCoordinatorRequest request{.key_type = static_cast<std::int8_t>(options_.type),
                                                .coordinator_keys = {group_}};
     auto pending = broker->send(fiber, request, versions::kFindCoordinator);
@@ -64,10 +65,23 @@ wire::ErrorCode Coordinator::ask_any_broker(sim::Fiber& fiber) {
     if (!answer || answer->coordinators.empty()) return kNotAvailable;
     const auto& told = answer->coordinators.front();
     if (told.error_code != wire::ErrorCode::kNone) return told.error_code;
-    const BrokerId id(told.node_id);
-    if (!connections_.learn(fiber.process().simulation(), id, told.host, told.port)) {
-        return kNotAvailable;
-    }
+    return connect_to(fiber, BrokerId(told.node_id), told.host, told.port);
+}
+
+wire::ErrorCode Coordinator::choose_any_broker(sim::Fiber& fiber, rpc::Client& asked,
+                                               sim::Deadline deadline) {
+    const wire::MetadataRequest no_topics{.allow_auto_topic_creation = false};
+    auto pending = asked.send(fiber, no_topics, versions::kMetadata);
+    if (!pending || !pending->wait(fiber, deadline)) return kNotAvailable;
+    const auto answer = pending->get(fiber);
+    if (!answer || answer->brokers.empty()) return kNotAvailable;
+    const auto& chosen = answer->brokers[random_.below(answer->brokers.size())];
+    return connect_to(fiber, BrokerId(chosen.node_id), chosen.host, chosen.port);
+}
+
+wire::ErrorCode Coordinator::connect_to(sim::Fiber& fiber, BrokerId id, const std::string& host,
+                                        std::int32_t port) {
+    if (!connections_.learn(fiber.process().simulation(), id, host, port)) return kNotAvailable;
     connection_ = connections_.to_coordinator(id, options_.request_timeout_max);
     broker_ = id;
     found_at_ = fiber.now();

@@ -29,6 +29,9 @@ struct CoordinatorOptions {
     /// The longest timeout of any request: a JoinGroup waits for other members.
     sim::Duration request_timeout_max;
     CoordinatorType type = CoordinatorType::kGroup;
+    /// With kZooKeeper, any broker can store the offsets of the group: a random one takes the place
+    /// of the coordinator, until it does not respond.
+    config::OffsetsStorage storage = config::OffsetsStorage::kKafka;
 };
 
 /// The coordinator of a group, or of a transactional id, as known by a client, with a connection of
@@ -53,6 +56,7 @@ public:
     Coordinator& operator=(const Coordinator&) = delete;
 
     const std::string& group() const { return group_; }
+    bool is_for_zookeeper() const { return options_.storage == config::OffsetsStorage::kZooKeeper; }
     bool is_known() const { return connection_ != nullptr; }
     /// Returns the last known broker, and when it was found. Requires: it was found once.
     BrokerId broker() const { return broker_; }
@@ -112,6 +116,10 @@ private:
     }
     void look_up();
     wire::ErrorCode ask_any_broker(sim::Fiber& fiber);
+    wire::ErrorCode choose_any_broker(sim::Fiber& fiber, rpc::Client& asked,
+                                      sim::Deadline deadline);
+    wire::ErrorCode connect_to(sim::Fiber& fiber, BrokerId id, const std::string& host,
+                               std::int32_t port);
     wire::ErrorCode on_no_answer(const Connection& asked, rpc::RpcError error);
 
     Connections& connections_;

@@ -33,7 +33,8 @@ wire::OffsetFetchRequest request_for(const std::string& group, const OffsetFetch
     return request;
 }
 
-std::optional<OffsetAndMetadata> offset_in(const FetchedGroup::Topic::Partition& told) {
+template <class Partition>
+std::optional<OffsetAndMetadata> offset_in(const Partition& told) {
     if (told.committed_offset < 0) return std::nullopt;
     OffsetAndMetadata offset{.offset = Offset(told.committed_offset),
                              .metadata = told.metadata.value_or("")};
@@ -43,12 +44,39 @@ std::optional<OffsetAndMetadata> offset_in(const FetchedGroup::Topic::Partition&
     return offset;
 }
 
+/// Version 0 answers UNKNOWN_TOPIC_OR_PARTITION also for a partition without an offset.
+sim::Result<CommittedOffsets, wire::ErrorCode> fetch_from_zookeeper(
+    sim::Fiber& fiber, Coordinator& broker, const std::vector<TopicPartition>& partitions,
+    sim::Deadline deadline) {
+    wire::OffsetFetchRequest request{.group_id = broker.group()};
+    for (const TopicPartition& partition : partitions) {
+        wire::topic_in(*request.topics, partition.topic, &wire::OffsetFetchRequest::Topic::name)
+            .partition_indexes.push_back(partition.partition);
+    }
+    const auto answer = broker.call(fiber, request, versions::kOffsetsInZooKeeper, deadline);
+    if (!answer) return sim::Failure(answer.error());
+    CommittedOffsets offsets;
+    for (const auto& topic : answer->topics) {
+        for (const auto& told : topic.partitions) {
+            if (told.error_code != wire::ErrorCode::kNone &&
+                told.error_code != wire::ErrorCode::kUnknownTopicOrPartition) {
+                return sim::Failure(told.error_code);
+            }
+            offsets.emplace(TopicPartition{topic.name, told.partition_index}, offset_in(told));
+        }
+    }
+    return offsets;
+}
+
 }  // namespace
 
 sim::Result<CommittedOffsets, wire::ErrorCode> fetch_offsets(sim::Fiber& fiber,
                                                              Coordinator& coordinator,
                                                              const OffsetFetchQuery& question,
                                                              sim::Deadline deadline) {
+    if (coordinator.is_for_zookeeper()) {
+        return fetch_from_zookeeper(fiber, coordinator, *question.partitions, deadline);
+    }
     const auto answer = coordinator.call(fiber, request_for(coordinator.group(), question),
                                          versions::kOffsetFetch, deadline);
     if (!answer) return sim::Failure(answer.error());

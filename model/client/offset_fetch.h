@@ -21,6 +21,7 @@ struct OffsetFetchQuery {
 };
 
 /// Requests committed offsets from a group's coordinator, without retries.
+/// Requires: the query lists partitions if the offsets are in ZooKeeper.
 /// Fails: like Coordinator::call(); the first error in the response, such as
 /// UNSTABLE_OFFSET_COMMIT.
 sim::Result<CommittedOffsets, wire::ErrorCode> fetch_offsets(

@@ -6,7 +6,8 @@ namespace assize::model::client::versions {
 
 // Versions of the requests that clients send. Produce, Fetch and Metadata have the versions of
 // Kafka 4.4's clients, because of the topic ids and new leaders in the responses. The others have
-// older, equivalent versions. Departs: Kafka's clients negotiate versions with ApiVersions.
+// older, equivalent versions. Brokers of Kafka 3.9 get their highest version if that is lower: see
+// config::usable_version().
 
 inline constexpr std::int16_t kProduce = 13;
 inline constexpr std::int16_t kProduceByName = 12;      // While the topic id is unknown.
@@ -32,6 +33,7 @@ inline constexpr std::int16_t kLeaveGroup = 5;
 inline constexpr std::int16_t kConsumerGroupHeartbeat = 1;
 inline constexpr std::int16_t kOffsetCommit = 9;
 inline constexpr std::int16_t kOffsetFetch = 9;
+inline constexpr std::int16_t kOffsetsInZooKeeper = 0;  // Of OffsetCommit and OffsetFetch.
 inline constexpr std::int16_t kOffsetDelete = 0;
 inline constexpr std::int16_t kDescribeGroups = 6;
 inline constexpr std::int16_t kConsumerGroupDescribe = 0;

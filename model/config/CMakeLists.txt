@@ -20,6 +20,7 @@ assize_sources(
   key_text.h
   nearest.h
   parse.h
+  release.h
   topic_config.h
   unsupported.h
   value.h
@@ -36,6 +37,7 @@ assize_sources(
   key_text.cpp
   nearest.cpp
   parse.cpp
+  release.cpp
   topic_keys.cpp
   unsupported.cpp
   value.cpp)

@@ -166,6 +166,9 @@ struct BrokerConfig {
     sim::Duration zookeeper_session_timeout = 18_s;
     /// The time to wait for the first connection. None: the session timeout.
     std::optional<sim::Duration> zookeeper_connection_timeout = std::nullopt;
+    std::int32_t zookeeper_max_in_flight_requests = 10;
+    sim::Duration controller_socket_timeout = 30_s;
+    std::int32_t leader_imbalance_per_broker_percentage = 10;
     std::int32_t controlled_shutdown_max_retries = 3;
     sim::Duration controlled_shutdown_retry_backoff = 5_s;
 

@@ -168,6 +168,9 @@ std::vector<Key<B>> keys_of_zookeeper_mode() {
     return {
         key<&B::zookeeper_session_timeout>("zookeeper.session.timeout.ms"),
         key<&B::zookeeper_connection_timeout>("zookeeper.connection.timeout.ms"),
+        key<&B::zookeeper_max_in_flight_requests>("zookeeper.max.in.flight.requests"),
+        key<&B::controller_socket_timeout>("controller.socket.timeout.ms"),
+        key<&B::leader_imbalance_per_broker_percentage>("leader.imbalance.per.broker.percentage"),
         key<&B::controlled_shutdown_max_retries>("controlled.shutdown.max.retries"),
         key<&B::controlled_shutdown_retry_backoff>("controlled.shutdown.retry.backoff.ms"),
     };

@@ -50,6 +50,9 @@ struct ProducerConfig {
 
     /// ClusterConfig::bug. Not a configuration key of Kafka.
     std::optional<PlantedBug> bug = std::nullopt;
+    /// The release of the brokers, which limits the versions of requests: Cluster::release().
+    /// Not a configuration key of Kafka, whose clients ask each broker with ApiVersions.
+    Release release = Release::k4_4;
 
     bool operator==(const ProducerConfig&) const = default;
 };
@@ -79,6 +82,7 @@ struct ConsumerConfig {
     AutoOffsetReset auto_offset_reset = AutoOffsetReset::kLatest;
     bool enable_auto_commit = true;
     sim::Duration auto_commit_interval = 5_s;
+    OffsetsStorage offsets_storage = OffsetsStorage::kKafka;
     std::int32_t max_poll_records = 500;
     sim::Duration max_poll_interval = 300_s;
     sim::Duration session_timeout = 45_s;
@@ -91,6 +95,8 @@ struct ConsumerConfig {
     sim::Duration default_api_timeout = 60_s;
     bool check_crcs = true;
     bool allow_auto_create_topics = true;
+
+    Release release = Release::k4_4;  // As in ProducerConfig.
 
     bool operator==(const ConsumerConfig&) const = default;
 };
@@ -112,6 +118,8 @@ struct AdminConfig {
 
     sim::Duration default_api_timeout = 60_s;
     std::int32_t retries = std::numeric_limits<std::int32_t>::max();
+
+    Release release = Release::k4_4;  // As in ProducerConfig.
 
     bool operator==(const AdminConfig&) const = default;
 };

@@ -77,6 +77,7 @@ const std::vector<Key<ConsumerConfig>>& keys() {
         key<&C::auto_offset_reset>("auto.offset.reset"),
         key<&C::enable_auto_commit>("enable.auto.commit"),
         key<&C::auto_commit_interval>("auto.commit.interval.ms"),
+        key<&C::offsets_storage>("offsets.storage"),
         key<&C::max_poll_records>("max.poll.records"),
         key<&C::max_poll_interval>("max.poll.interval.ms"),
         key<&C::session_timeout>("session.timeout.ms"),

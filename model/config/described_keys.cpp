@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/config/key_text.h"
+#include "model/config/release.h"
 #include "model/config/value.h"
 #include "model/config/words.h"
 
@@ -19,9 +20,9 @@ std::optional<std::string> text_of(const Settings& settings, std::string_view ke
     return found == settings.end() ? std::nullopt : std::optional(found->second);
 }
 
-std::optional<std::string> default_of(const KeyFacts* facts) {
-    if (!facts || !facts->default_text) return std::nullopt;
-    return std::string(*facts->default_text);
+std::optional<std::string> default_at(const BrokerSettings& broker, const KeyFacts* facts) {
+    const auto text = facts ? default_of(broker.release, *facts) : std::nullopt;
+    return text ? std::optional(std::string(*text)) : std::nullopt;
 }
 
 /// Returns the canonical text of a value that was validated when it was set.
@@ -38,7 +39,7 @@ std::array<std::pair<const Settings*, Source>, 3> places_of(const BrokerSettings
 /// Returns the values of a broker's key and of its synonyms, the strongest first. Synonyms before
 /// the first value of the key itself are omitted, as in Kafka.
 std::vector<Synonym> synonyms_of(std::string_view key, const BrokerSettings& broker) {
-    const KeyFacts* facts = find_key(Scope::kBroker, key);
+    const KeyFacts* facts = find_key(broker.release, Scope::kBroker, key);
     const bool is_secret = !facts || facts->type == KeyType::kPassword;
     std::vector<Synonym> synonyms;
     const auto add = [&](std::string_view name, std::optional<std::string> value, Source source) {
@@ -52,7 +53,7 @@ std::vector<Synonym> synonyms_of(std::string_view key, const BrokerSettings& bro
         }
     }
     for (const std::string_view name : Words(broker_synonyms(key))) {
-        add(name, default_of(find_key(Scope::kBroker, name)), Source::kDefault);
+        add(name, default_at(broker, find_key(Scope::kBroker, name)), Source::kDefault);
     }
     return synonyms;
 }
@@ -60,11 +61,11 @@ std::vector<Synonym> synonyms_of(std::string_view key, const BrokerSettings& bro
 }  // namespace
 
 std::optional<std::string> value_at_broker(std::string_view key, const BrokerSettings& broker) {
-    const KeyFacts* facts = find_key(Scope::kBroker, key);
+    const KeyFacts* facts = find_key(broker.release, Scope::kBroker, key);
     for (const auto& [settings, source] : places_of(broker)) {
         if (auto text = text_of(*settings, key)) return facts ? canonical(*facts, *text) : *text;
     }
-    return default_of(facts);
+    return default_at(broker, facts);
 }
 
 namespace {
@@ -82,7 +83,7 @@ std::optional<std::string> inherited_value(const KeyFacts& facts, const BrokerSe
             return in_unit_of(facts.name, name, *text);
         }
     }
-    return default_of(&facts);
+    return default_at(broker, &facts);
 }
 
 std::string_view first_of(std::string_view words) {
@@ -122,7 +123,8 @@ std::vector<DescribedKey> describe_all(Scope scope, const Settings& own, Source 
 std::vector<DescribedKey> describe_broker(const BrokerSettings& broker) {
     std::set<std::string, std::less<>> names;
     for (const KeyFacts& facts : facts_of(Scope::kBroker)) {
-        if (!facts.is_internal) names.emplace(facts.name);
+        if (facts.is_internal || !find_key(broker.release, Scope::kBroker, facts.name)) continue;
+        names.emplace(facts.name);
     }
     for (const auto& [settings, source] : places_of(broker)) {
         for (const auto& [name, text] : *settings) names.insert(name);
@@ -130,7 +132,7 @@ std::vector<DescribedKey> describe_broker(const BrokerSettings& broker) {
     std::vector<DescribedKey> keys;
     for (const std::string& name : names) {
         DescribedKey key{.name = name,
-                         .facts = find_key(Scope::kBroker, name),
+                         .facts = find_key(broker.release, Scope::kBroker, name),
                          .synonyms = synonyms_of(name, broker)};
         if (!key.is_sensitive()) key.value = value_at_broker(name, broker);
         if (!key.synonyms.empty()) key.source = key.synonyms.front().source;
@@ -175,7 +177,7 @@ void inherit_setting(DescribedKey& key, const BrokerSettings& broker) {
         }
     }
     key.source = Source::kDefault;
-    key.value = default_of(key.facts);
+    key.value = default_at(broker, key.facts);
 }
 
 }  // namespace
@@ -192,7 +194,7 @@ std::vector<DescribedKey> describe_group(const Settings& own, const BrokerSettin
     std::vector<DescribedKey> keys = describe_all(Scope::kGroup, own, Source::kGroup, broker);
     for (DescribedKey& key : keys) {
         if (!key.facts->broker_keys.empty()) continue;
-        if (auto text = default_of(key.facts)) {
+        if (auto text = default_at(broker, key.facts)) {
             key.synonyms.push_back({key.name, std::move(text), Source::kDefault});
         }
     }

@@ -25,9 +25,10 @@ enum class Source : std::int8_t {
 
 /// The places where keys of a broker are set, the strongest first.
 struct BrokerSettings {
-    const Settings& own;     // Dynamically, for this broker.
-    const Settings& of_all;  // Dynamically, for all brokers.
-    const Settings& file;    // At its start.
+    const Settings& own;              // Dynamically, for this broker.
+    const Settings& of_all;           // Dynamically, for all brokers.
+    const Settings& file;             // At its start.
+    Release release = Release::k4_4;  // Determines the keys and their defaults.
 };
 
 /// A key with its value, as DescribeConfigs returns it.

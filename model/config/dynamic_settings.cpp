@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/config/parse.h"
+#include "model/config/release.h"
 #include "model/config/value.h"
 #include "model/config/words.h"
 
@@ -84,7 +85,7 @@ std::optional<std::string> find_config_error(const Settings& after, Brokers whos
                                              const BrokerConfig& config,
                                              const BrokerSettings& now) {
     for (const auto& [name, value] : after) {
-        const KeyFacts* key = find_key(Scope::kBroker, name);
+        const KeyFacts* key = find_key(config.release, Scope::kBroker, name);
         if (!key) continue;
         if (const auto obstacle = config_error_of(*key, whose); !obstacle.empty()) {
             return fmt::format("{}: {}", obstacle, name);

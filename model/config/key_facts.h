@@ -39,7 +39,7 @@ enum class Update : std::uint8_t {
     kDynamic,   // For one broker or for all brokers.
 };
 
-/// A configuration key of Kafka 4.4: a row of keys.tsv.
+/// A configuration key of Kafka 4.4, or of Kafka 3.9 with ZooKeeper: a row of keys.tsv.
 struct KeyFacts {
     std::string_view name;
     KeyType type;
@@ -48,8 +48,9 @@ struct KeyFacts {
     /// Empty if every value of the type is allowed.
     std::string_view allowed;
     Update update;
-    bool is_internal;     // DescribeConfigs lists it only if it is set.
-    bool counts_threads;  // A running broker can at most double or halve it.
+    bool is_internal;      // DescribeConfigs lists it only if it is set.
+    bool counts_threads;   // A running broker can at most double or halve it.
+    bool needs_zookeeper;  // Kafka 4.4 does not have it.
     std::optional<std::string_view> default_in_3_9;  // None if it was the same.
     std::string_view broker_keys;    // The broker's keys that a topic or group falls back to.
     std::string_view documentation;  // Empty if the model does not support the key.

@@ -38,7 +38,8 @@ def row(number: int, fields: dict[str, str]) -> str:
         f"{optional(fields['default'], 'null')}, "
         f"{text(fields['allowed'])}, Update::{update[0]}, "
         f"{str('internal' in flags or 'unlisted' in flags).lower()}, "
-        f"{str('threads' in flags).lower()}, {optional(fields['default_in_3.9'], '')}, "
+        f"{str('threads' in flags).lower()}, {str('zookeeper' in flags).lower()}, "
+        f"{optional(fields['default_in_3.9'], '')}, "
         f"{text(fields['broker_keys'])}, {text(fields['documentation'])}}},"
     )
 

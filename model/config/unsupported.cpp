@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/config/nearest.h"
+#include "model/config/release.h"
 #include "model/config/words.h"
 
 namespace assize::model::config {
@@ -66,12 +67,14 @@ std::optional<std::string_view> reason_retired(std::string_view key) {
     return std::nullopt;
 }
 
-std::vector<std::string> notes_on(Scope scope, const Settings& settings) {
+std::vector<std::string> notes_on(Scope scope, const Settings& settings, Release release) {
     std::vector<std::pair<std::string, std::vector<std::string>>> by_reason;
     for (const auto& [key, value] : settings) {
         std::string reason;
         if (!find_key(scope, key)) {
             reason = reason_unknown(scope, key);
+        } else if (const auto other = why_unavailable(release, scope, key, value)) {
+            reason = *other;
         } else if (const auto known = reason_without_effect(scope, key)) {
             reason = *known;
         } else {

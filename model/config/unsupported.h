@@ -23,7 +23,7 @@ inline constexpr WithoutEffect kWithoutEffect[] = {
     // Determined by the scenario.
     {WithoutEffect::Of::kNodes,
      "node.id broker.id process.roles broker.rack controller.quorum.voters "
-     "controller.quorum.bootstrap.servers controller.quorum.auto.join.enable",
+     "controller.quorum.bootstrap.servers controller.quorum.auto.join.enable zookeeper.connect",
      "`[cluster]` of the scenario defines the nodes"},
     {WithoutEffect::Of::kNodes,
      "listeners advertised.listeners early.start.listeners inter.broker.listener.name "
@@ -42,7 +42,8 @@ inline constexpr WithoutEffect kWithoutEffect[] = {
     // Not simulated.
     {WithoutEffect::Of::kAll,
      "ssl.* sasl.* security.* authorizer.class.name principal.builder.class delegation.token.* "
-     "connection.failed.authentication.delay.ms connections.max.reauth.ms",
+     "connection.failed.authentication.delay.ms connections.max.reauth.ms zookeeper.ssl.* "
+     "zookeeper.set.acl zookeeper.clientCnxnSocket",
      "connections are neither encrypted nor authenticated"},
     {WithoutEffect::Of::kNodes,
      "remote.* log.remote.* local.retention.* log.local.retention.* "
@@ -63,6 +64,8 @@ inline constexpr WithoutEffect kWithoutEffect[] = {
      "*.policy.class.name config.providers interceptor.classes partitioner.class *.serializer "
      "*.deserializer",
      "no Java class is loaded"},
+    {WithoutEffect::Of::kNodes, "zookeeper.metadata.migration.enable",
+     "the migration from ZooKeeper to KRaft is not simulated"},
     {WithoutEffect::Of::kNodes, "log.cleaner.io.*", "the log cleaner has no I/O limit"},
     {WithoutEffect::Of::kNodes, "metadata.log.segment.ms",
      "segments of the metadata log are rolled by size alone"},
@@ -74,7 +77,7 @@ inline constexpr WithoutEffect kWithoutEffect[] = {
      "compression.*.level max.decompressed.message.bytes buffer.memory.allocation.strategy",
      "each codec has one level, and batches are decompressed whole"},
     {WithoutEffect::Of::kNodes,
-     "controller.socket.timeout.ms socket.connection.setup.timeout* "
+     "socket.connection.setup.timeout* "
      "controller.quorum.fetch.max.bytes "
      "controller.quorum.fetch.snapshot.max.bytes "
      "internal.metadata.max.batch.size.in.bytes *.purgatory.purge.interval.requests "
@@ -116,10 +119,9 @@ struct Retired {
 inline constexpr Retired kRetired[] = {
     {"eligible.leader.replicas.enable",
      "the feature `eligible.leader.replicas.version` in `[cluster.features]` replaces it"},
-    {"leader.imbalance.per.broker.percentage",
-     "the controller returns every partition to its preferred leader"},
-    {"inter.broker.protocol.version", "Kafka 4.4 has the feature `metadata.version` instead"},
-    {"zookeeper.*", "Kafka 4.4 has no ZooKeeper"},
+    {"inter.broker.protocol.version", "brokers use the latest protocol of their release"},
+    {"broker.id.generation.enable reserved.broker.max.id",
+     "`[cluster]` of the scenario defines the nodes"},
 };
 
 /// Rejected keys of clients, because the scenario determines them.
@@ -146,7 +148,8 @@ std::optional<std::string_view> reason_without_effect(Scope scope, std::string_v
 std::optional<std::string_view> reason_retired(std::string_view key);
 
 /// Returns notes on the settings without effect: "`num.io.threads` has no effect here: ...".
-std::vector<std::string> notes_on(Scope scope, const Settings& settings);
+std::vector<std::string> notes_on(Scope scope, const Settings& settings,
+                                  Release release = Release::k4_4);
 
 /// Returns the reason why a client cannot have this key, or none if it can.
 std::optional<std::string> refusal_of(std::string_view key);

@@ -66,6 +66,10 @@ constexpr std::array kGroupProtocols = {
     std::pair{GroupProtocol::kClassic, std::string_view("classic")},
     std::pair{GroupProtocol::kConsumer, std::string_view("consumer")},
 };
+constexpr std::array kOffsetsStorages = {
+    std::pair{OffsetsStorage::kKafka, std::string_view("kafka")},
+    std::pair{OffsetsStorage::kZooKeeper, std::string_view("zookeeper")},
+};
 constexpr std::string_view kClassesOfAssignors = "org.apache.kafka.clients.consumer.";
 constexpr std::array kAssignors = {
     std::pair{Assignor::kRange, std::string_view("range")},
@@ -130,6 +134,10 @@ std::span<const std::pair<GroupProtocol, std::string_view>> names() {
     return kGroupProtocols;
 }
 template <>
+std::span<const std::pair<OffsetsStorage, std::string_view>> names() {
+    return kOffsetsStorages;
+}
+template <>
 std::span<const std::pair<Assignor, std::string_view>> names() {
     return kAssignors;
 }
@@ -165,6 +173,9 @@ std::string_view to_string(IsolationLevel value) {
     return name_of(value);
 }
 std::string_view to_string(GroupProtocol value) {
+    return name_of(value);
+}
+std::string_view to_string(OffsetsStorage value) {
     return name_of(value);
 }
 std::string_view to_string(Assignor value) {

@@ -150,6 +150,8 @@ template <>
 struct Value<IsolationLevel> : EnumValue<IsolationLevel> {};
 template <>
 struct Value<GroupProtocol> : EnumValue<GroupProtocol> {};
+template <>
+struct Value<OffsetsStorage> : EnumValue<OffsetsStorage> {};
 /// Reads the names of Kafka's classes, and those of the assignors in the group protocol.
 template <>
 struct Value<std::vector<Assignor>> {

@@ -64,6 +64,9 @@ enum class IsolationLevel : std::uint8_t { kReadUncommitted, kReadCommitted };
 /// `group.protocol`: the protocol by which a group assigns partitions to its members (KIP-848).
 enum class GroupProtocol : std::uint8_t { kClassic, kConsumer };
 
+/// `offsets.storage`: kZooKeeper commits and fetches offsets in version 0 of the requests.
+enum class OffsetsStorage : std::uint8_t { kKafka, kZooKeeper };
+
 /// A class of `partition.assignment.strategy`.
 enum class Assignor : std::uint8_t { kRange, kRoundRobin, kSticky, kCooperativeSticky };
 
@@ -96,6 +99,7 @@ std::string_view to_string(CleanupPolicy value);
 std::string_view to_string(MetadataRecoveryStrategy value);
 std::string_view to_string(IsolationLevel value);
 std::string_view to_string(GroupProtocol value);
+std::string_view to_string(OffsetsStorage value);
 /// Returns the assignor's name in the group protocol: "cooperative-sticky".
 std::string_view to_string(Assignor value);
 std::string_view to_string(ProcessRoles value);

@@ -104,7 +104,8 @@ config::BrokerSettings broker_settings(const MetadataImage& image,
     const std::string id = std::to_string(file.node_id.value());
     return {.own = image.configs_of({ConfigResourceType::kBroker, id}),
             .of_all = image.configs_of({ConfigResourceType::kBroker, ""}),
-            .file = file.settings_of_file()};
+            .file = file.settings_of_file(),
+            .release = file.release};
 }
 
 config::BrokerConfig broker_config(const MetadataImage& image, config::BrokerConfig file) {

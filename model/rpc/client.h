@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/config/release.h"
 #include "model/rpc/error.h"
 #include "model/rpc/link.h"
 #include "model/wire/bytes.h"
@@ -43,6 +44,8 @@ struct ClientOptions {
     /// Connections that were idle for longer are closed before they are used again.
     std::optional<sim::Duration> connection_idle_max = std::nullopt;
     std::size_t response_bytes_max = 100u << 20;
+    /// The release of the node. Requests are sent in its highest version if theirs is higher.
+    config::Release release = config::Release::k4_4;
 };
 
 /// The response to a request that was sent. If this is destroyed, the response is ignored; the
@@ -108,7 +111,7 @@ private:
 ///
 /// It has no fiber of its own. Requires: no fiber is in one of its functions when it is destroyed.
 /// Source: Kafka, NetworkClient. Departs: the end of a connection is noticed only by fibers that
-/// send or wait; versions are not negotiated, the caller chooses them.
+/// send or wait; versions follow from ClientOptions::release, without an ApiVersions request.
 class Client {
 public:
     Client(sim::Address to, ClientOptions options) : to_(to), options_(std::move(options)) {}
@@ -118,6 +121,10 @@ public:
 
     sim::Address address() const { return to_; }
     const ClientOptions& options() const { return options_; }
+    /// Returns the version in which a request of version `wanted` is sent.
+    std::int16_t usable_version(wire::ApiKey api, std::int16_t wanted) const {
+        return config::usable_version(options_.release, api, wanted);
+    }
 
     /// Sends a request and waits for the response, with the deadline of PendingResponse::get().
     template <class Request>
@@ -137,6 +144,7 @@ public:
         sim::Deadline deadline = sim::Deadline::never()) {
         const auto turn = begin_to_send(fiber, deadline);
         if (!turn) return sim::Failure(turn.error());
+        version = usable_version(Request::kApiKey, version);
         const std::int32_t correlation_id = next_correlation_id_++;
         std::shared_ptr<Link> link = link_;  // Another fiber may drop it if it ends meanwhile.
         auto ticket =
@@ -152,6 +160,7 @@ public:
                                           sim::Deadline deadline = sim::Deadline::never()) {
         const auto turn = begin_to_send(fiber, deadline);
         if (!turn) return sim::Failure(turn.error());
+        version = usable_version(Request::kApiKey, version);
         const std::shared_ptr<Link> link = link_;
         return link->send_only(fiber, encoded(request, version, next_correlation_id_++),
                                until(fiber, deadline));

@@ -111,7 +111,8 @@ rpc::Client* MarkerSender::client_of(BrokerId id, Leader& leader) const {
     if (!leader.client || leader.client->address() != *address) {
         leader.client = std::make_unique<rpc::Client>(
             *address, rpc::ClientOptions{.client_id = options_.client_id,
-                                         .while_backing_off = rpc::WhileBackingOff::kFail});
+                                         .while_backing_off = rpc::WhileBackingOff::kFail,
+                                         .release = options_.release});
     }
     return leader.client.get();
 }

@@ -44,7 +44,8 @@ TransactionCoordinator::TransactionCoordinator(const Options& options)
            .incarnation = options.incarnation,
            .client_id = fmt::format("broker-{}-txn-marker-sender", options.config.node_id.value()),
            .address_of = options.address_of,
-           .tasks = options.tasks}) {}
+           .tasks = options.tasks,
+           .release = options.config.release}) {}
 
 TransactionVersion TransactionCoordinator::version() const {
     const metadata::FeatureLevels& levels = *options_.controllers.image().features;

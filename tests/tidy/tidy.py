@@ -35,9 +35,9 @@ MAY_INCLUDE = {
 # planted_bug.h and facts/. Files in model/ itself (cluster.h) may include all of them.
 MODEL_ROOMS = {
     "wire": [],
-    "config": [],
+    "config": ["wire"],
     "facts": [],
-    "rpc": ["wire"],
+    "rpc": ["wire", "config"],
     "metadata": ["wire", "config", "rpc"],
     "log": ["wire"],
     "replication": ["wire", "config", "rpc", "metadata", "log"],

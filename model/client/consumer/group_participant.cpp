@@ -21,6 +21,15 @@ CoordinatorOptions coordinator_options(const config::ConsumerConfig& config) {
                                             config.max_poll_interval + kJoinGroupTimeoutLapse)};
 }
 
+std::unique_ptr<Coordinator> zookeeper_offsets(sim::Fiber& owner,
+                                               const config::ConsumerConfig& config,
+                                               Connections& connections, sim::Random random) {
+    if (config.offsets_storage == config::OffsetsStorage::kKafka) return nullptr;
+    CoordinatorOptions options = coordinator_options(config);
+    options.storage = config.offsets_storage;
+    return std::make_unique<Coordinator>(owner, connections, *config.group_id, options, random);
+}
+
 }  // namespace
 
 GroupParticipant::GroupParticipant(sim::Fiber& owner, const config::ConsumerConfig& config,
@@ -31,9 +40,10 @@ GroupParticipant::GroupParticipant(sim::Fiber& owner, const config::ConsumerConf
       metadata_(metadata),
       coordinator_(owner, connections, *config.group_id, coordinator_options(config),
                    random.split("coordinator")),
+      zookeeper_offsets_(zookeeper_offsets(owner, config, connections, random.split("zookeeper"))),
       owned_(*config.group_id, assignment, metadata),
-      commits_(config, coordinator_, assignment, tasks_, random.split("commits"), bug),
-      positions_(config, coordinator_, metadata, assignment, tasks_, random.split("positions"),
+      commits_(config, offset_store(), assignment, tasks_, random.split("commits"), bug),
+      positions_(config, offset_store(), metadata, assignment, tasks_, random.split("positions"),
                  bug),
       tasks_(owner) {
     const GroupContext context{.config = config_,

@@ -51,9 +51,13 @@ public:
     MemberIdentity identity() const;
 
 private:
+    /// Returns the broker that gets OffsetCommit and OffsetFetch.
+    Coordinator& offset_store() { return zookeeper_offsets_ ? *zookeeper_offsets_ : coordinator_; }
+
     const config::ConsumerConfig& config_;
     Metadata& metadata_;
     Coordinator coordinator_;
+    std::unique_ptr<Coordinator> zookeeper_offsets_;  // Null unless offsets.storage is zookeeper.
     Subscription subscription_;
     OwnedPartitions owned_;
     OffsetCommits commits_;

@@ -159,8 +159,11 @@ OffsetCommits::Result OffsetCommits::attempt(sim::Fiber& fiber, Commit& commit,
         if (!identity) return fail(commit, CommitOutcome::kFail, identity.error());
         member = *identity;
     }
-    const auto answer = coordinator_.call(fiber, request(commit.offsets, member),
-                                          versions::kOffsetCommit, deadline);
+    // Version 0 has no generation, so no broker can refuse the commit of a former member.
+    const std::int16_t version =
+        coordinator_.is_for_zookeeper() ? versions::kOffsetsInZooKeeper : versions::kOffsetCommit;
+    const auto answer =
+        coordinator_.call(fiber, request(commit.offsets, member), version, deadline);
     if (answer) return on_answer(commit, *answer, member);
     const bool was_sent = answer.error() != wire::ErrorCode::kCoordinatorNotAvailable;
     return fail(commit, was_sent ? CommitOutcome::kUnknown : CommitOutcome::kFail, answer.error());
@@ -194,7 +197,11 @@ OffsetCommits::Result OffsetCommits::on_answer(Commit& commit,
         for (const auto& told : topic.partitions) {
             const auto ended = commit.ended.find({topic.name, told.partition_index});
             if (ended == commit.ended.end()) continue;
-            note(ended->second, outcome_of(told.error_code), told.error_code);
+            // A broker whose session ends during its write does not learn the result.
+            const bool is_open = coordinator_.is_for_zookeeper() &&
+                                 told.error_code == wire::ErrorCode::kUnknownServerError;
+            note(ended->second, is_open ? CommitOutcome::kUnknown : outcome_of(told.error_code),
+                 told.error_code);
             if (first_error == wire::ErrorCode::kNone) first_error = told.error_code;
         }
     }

@@ -95,10 +95,11 @@ void NodeSender::send_without_response(sim::Fiber& fiber, const Request& request
 }
 
 NodeSender::Request NodeSender::request_with(const Batches& batches) const {
-    Request request{.body = {.acks = static_cast<std::int16_t>(config_.acks),
-                             .timeout_ms = static_cast<std::int32_t>(
-                                 config_.request_timeout / sim::Duration::milliseconds(1))},
-                    .version = versions::kProduce};
+    Request request{
+        .body = {.acks = static_cast<std::int16_t>(config_.acks),
+                 .timeout_ms = static_cast<std::int32_t>(config_.request_timeout /
+                                                         sim::Duration::milliseconds(1))},
+        .version = connection_->usable_version(wire::ApiKey::kProduce, versions::kProduce)};
     if (transactions_ && transactions_->is_transactional()) {
         request.body.transactional_id = config_.transactional_id;
         if (!transactions_->uses_version_2()) request.version = versions::kProduceOfVersion1;

@@ -33,7 +33,7 @@ TEST(UnsupportedTest, a_key_of_an_earlier_release_is_noted_with_its_successor) {
     EXPECT_EQ(notes_on(Scope::kBroker, {{"eligible.leader.replicas.enable", "true"}}),
               Notes{"`eligible.leader.replicas.enable` has no effect here: the feature "
                     "`eligible.leader.replicas.version` in `[cluster.features]` replaces it"});
-    EXPECT_TRUE(reason_retired("zookeeper.connect"));
+    EXPECT_TRUE(reason_retired("inter.broker.protocol.version"));
     EXPECT_FALSE(reason_retired("broker.session.timeout.ms"));
 }
 

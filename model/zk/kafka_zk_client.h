@@ -102,13 +102,14 @@ private:
     void on_watch_event(const zookeeper::WatchEvent& event);
     void on_state(zookeeper::SessionState state);
     void renew_sessions(sim::Fiber& fiber);
-    void retry_until_connected(sim::Fiber& fiber, const std::vector<Request>& requests,
-                               std::vector<Reply>& replies);
+    std::vector<Reply> retry_until_connected(sim::Fiber& fiber,
+                                             const std::vector<Request>& requests);
 
     const config::BrokerConfig config_;
     std::map<std::string, std::weak_ptr<std::function<void(zookeeper::EventType)>>> handlers_;
     std::vector<std::weak_ptr<SessionHandler>> session_handlers_;
     std::int64_t registered_session_ = 0;  // The session that last registered the broker.
+    bool connected_ = false;
     bool must_renew_ = false;
     sim::Condition expired_;
     zookeeper::Client client_;

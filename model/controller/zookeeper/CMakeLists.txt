@@ -1,2 +1,27 @@
 # The controller of a cluster with ZooKeeper.
-assize_sources(model HEADERS kafka_controller.h)
+assize_sources(
+  model
+  HEADERS
+  broker_channel.h
+  context.h
+  events.h
+  kafka_controller.h
+  leader_choice.h
+  request_batch.h
+  state_machines.h
+  term.h
+  SOURCES
+  broker_channel.cpp
+  brokers.cpp
+  context.cpp
+  elections.cpp
+  failover.cpp
+  isr_changes.cpp
+  kafka_controller.cpp
+  leader_choice.cpp
+  reassignment.cpp
+  request_batch.cpp
+  state_machines.cpp
+  term.cpp
+  topic_deletion.cpp
+  topics.cpp)

@@ -21,6 +21,7 @@
 #include "model/zk/kafka_zk_client.h"
 #include "sim/fiber.h"
 #include "sim/process.h"
+#include "sim/random.h"
 #include "sim/result.h"
 #include "sim/sync/condition.h"
 
@@ -67,6 +68,8 @@ public:
 
     /// Returns true if this broker believes that it is the controller.
     bool is_active() const { return term_ != nullptr; }
+    /// Returns true if it is active and has completed its failover, so that image() is whole.
+    bool is_ready() const;
     /// Returns the controller epoch, or none if it is not active.
     std::optional<std::int32_t> epoch() const;
     /// Returns false if it is not active.
@@ -83,6 +86,7 @@ public:
     wire::AllocateProducerIdsResponse allocate_producer_ids(
         sim::Fiber& fiber, const wire::AllocateProducerIdsRequest& request);
     /// The response lists the partitions with other replicas that the broker still leads.
+    /// Its error is STALE_CONTROLLER_EPOCH in place of NOT_CONTROLLER, as in Kafka.
     wire::ControlledShutdownResponse controlled_shutdown(
         sim::Fiber& fiber, const wire::ControlledShutdownRequest& request);
     /// Returns once the new leaders are in ZooKeeper; the brokers may not know them yet.
@@ -107,19 +111,25 @@ private:
     template <class Response, class Handle>
     std::optional<Response> ask(sim::Fiber& fiber, Handle handle);
 
+    void handle_next_event(sim::Fiber& fiber);
     void on_controller_znode(zookeeper::EventType type);
     void before_new_session(sim::Fiber& fiber);
+    void after_new_session();
+    void reelect(sim::Fiber& fiber);
     void elect(sim::Fiber& fiber);
-    void resign_if_replaced(sim::Fiber& fiber);
+    /// Reads and watches /controller. Returns the outcome of the read.
+    zk::Error resign_if_replaced(sim::Fiber& fiber);
     void resign();
 
     const sim::Incarnation incarnation_;
     zk::KafkaZkClient& zookeeper_;
     const Options options_;
+    sim::Random random_;
     std::deque<Event> events_;
     sim::Condition posted_;
     bool stopped_ = false;
     std::shared_ptr<Term> term_;  // Null unless active. Only the fiber of run() changes it.
+    mutable std::optional<metadata::MetadataImage> image_;  // Made on demand after each event.
     zk::Subscription controller_watch_;
     zk::Subscription session_watch_;
 };

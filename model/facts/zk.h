@@ -79,6 +79,21 @@ struct ControllerWriteFenced {
     }
 };
 
+struct UncleanElectionRequested {
+    static constexpr std::string_view kName = "unclean_election_requested";
+    static constexpr std::string_view kMeaning =
+        "a controller began an unclean election that an operator asked for";
+    std::int32_t controller;
+    std::string topic;
+    std::int32_t partition;
+    template <class Visitor>
+    static constexpr void fields(Visitor&& field) {
+        field("controller", &UncleanElectionRequested::controller, "the controller");
+        field("topic", &UncleanElectionRequested::topic, "name of the topic");
+        field("partition", &UncleanElectionRequested::partition, "index of the partition");
+    }
+};
+
 struct ControlRequestSent {
     static constexpr std::string_view kName = "control_request_sent";
     static constexpr std::string_view kMeaning =
@@ -278,9 +293,10 @@ struct ConfigZnodeApplied {
     }
 };
 
-using ZkFacts = std::tuple<BrokerZnodeCreated, ControllerElectionLost, ControllerFailoverCompleted,
-                           ControllerWriteFenced, ControlRequestSent, LeaderAndIsrSent,
-                           StopReplicaSent, ControlRequestHandled, LeaderAndIsrHandled,
-                           StopReplicaHandled, PartitionMetadataCached, ConfigZnodeApplied>;
+using ZkFacts =
+    std::tuple<BrokerZnodeCreated, ControllerElectionLost, ControllerFailoverCompleted,
+               ControllerWriteFenced, UncleanElectionRequested, ControlRequestSent,
+               LeaderAndIsrSent, StopReplicaSent, ControlRequestHandled, LeaderAndIsrHandled,
+               StopReplicaHandled, PartitionMetadataCached, ConfigZnodeApplied>;
 
 }  // namespace assize::model

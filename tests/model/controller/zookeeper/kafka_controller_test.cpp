@@ -1,0 +1,283 @@
+// The expected orders of requests are those observed on Kafka 3.9.2.
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <gtest/gtest.h>
+
+#include "model/facts/zk.h"
+#include "model/facts/zookeeper.h"
+#include "model/zk/kafka_zk_client.h"
+#include "model/zk/paths.h"
+#include "tests/model/cluster/world.h"
+
+namespace assize::model::zk_controller {
+namespace {
+
+using zk::Reply;
+using zk::Request;
+
+/// Writes down the requests for each broker: "L(leader@epoch isr)", "U" with the number of its
+/// partitions, and "S(keep@epoch)" or "S(delete@epoch)".
+struct SentRequests final : sim::TraceSubscriber {
+    void on_event(const sim::Event& event) override {
+        if (const auto* sent = event.as<ControlRequestSent>()) {
+            std::string& line = to[sent->broker];
+            line += fmt::format("{}{}", line.empty() ? "" : " ", to_string(sent->kind).front());
+            if (sent->kind == ControlRequest::kUpdateMetadata)
+                line += std::to_string(sent->partitions);
+        } else if (const auto* state = event.as<LeaderAndIsrSent>()) {
+            to[state->broker] += fmt::format("({}@{} {})", state->leader.value_or(-1),
+                                             state->leader_epoch, fmt::join(state->isr, ","));
+        } else if (const auto* stop = event.as<StopReplicaSent>()) {
+            to[stop->broker] +=
+                fmt::format("({}@{})", stop->deletes ? "delete" : "keep", stop->leader_epoch);
+        } else if (const auto* failover = event.as<ControllerFailoverCompleted>()) {
+            failovers.push_back(*failover);
+        }
+        if (then) then(event);
+    }
+
+    std::map<std::int32_t, std::string> to;
+    std::vector<ControllerFailoverCompleted> failovers;
+    std::function<void(const sim::Event&)> then;
+};
+
+/// Three brokers, of which the first is the controller, and one ZooKeeper server.
+class ZkController : public testing::Test {
+protected:
+    void start(const config::Settings& settings = {}) {
+        ClusterConfig config = ClusterConfig::with_zookeeper(3, 1);
+        config.settings = settings;
+        config.settings.emplace("auto.leader.rebalance.enable", "false");
+        config.nodes[1].start_up = config.nodes[2].start_up = 3_s;
+        world_.emplace(config);
+        world_->sim().trace().subscribe(sent_);
+        ASSERT_TRUE(world_->start());
+        ASSERT_EQ(cluster().active_controller(), BrokerId(1));
+    }
+    Cluster& cluster() { return world_->cluster(); }
+    void run_for(sim::Duration duration) { world_->sim().run_for(duration); }
+    /// Returns the requests for a broker since the last call.
+    std::string sent_to(std::int32_t broker) { return std::exchange(sent_.to[broker], ""); }
+
+    /// Sends a request to ZooKeeper as an operator's tool, and lets the cluster react.
+    Reply tool(const Request& request) {
+        Reply reply;
+        world_->outside([&](sim::Fiber& fiber) {
+            zk::KafkaZkClient client(fiber, cluster().zookeeper_addresses(), {});
+            reply = client.call(fiber, request);
+            client.close(fiber);
+        });
+        run_for(200_ms);
+        return reply;
+    }
+    /// Creates the topic t, and forgets the requests so far.
+    void create(const std::string& partitions) {
+        ASSERT_TRUE(tool(Request::create(zk::topic_path("t"), topic_of(partitions))).ok());
+        run_for(2_s);
+        sent_.to.clear();
+    }
+    static std::string topic_of(const std::string& partitions) {
+        return R"({"version":1,"partitions":{)" + partitions + "}}";
+    }
+    /// Returns "leader@epoch isr" of the state znode of t-0.
+    std::string state() {
+        const Reply reply = tool(Request::get_data(zk::state_path({"t", 0})));
+        const auto found = zk::decode_state(reply.data, reply.stat.version);
+        if (!found) return "none";
+        return fmt::format("{}@{} {}", found->leader.value_or(BrokerId(-1)).value(),
+                           found->leader_epoch.value(),
+                           fmt::join(metadata::to_wire(found->isr), ","));
+    }
+    void fail(const std::string& broker) {
+        cluster().crash(broker);
+        run_for(21_s);
+    }
+
+    SentRequests sent_;
+    std::optional<ClusterWorld> world_;
+};
+
+TEST_F(ZkController, NewTopicGoesToItsReplicasAndThenToAllBrokers) {
+    start();
+    sent_.to.clear();
+    tool(Request::create(zk::topic_path("t"), topic_of(R"("0":[2,3])")));
+    EXPECT_EQ(sent_to(1), "U1");
+    EXPECT_EQ(sent_to(2), "L(2@0 2,3) U1");
+}
+
+TEST_F(ZkController, FailoverSendsTheOldStateAndRaisesTheEpochOfTheDeadLeaderTwice) {
+    start();
+    create(R"("0":[1,2,3])");
+    fail("broker-1");
+    EXPECT_EQ(sent_to(2), "U0 L(1@0 1,2,3) U1 L(-1@1 2,3) U1 L(2@2 2,3) U1");
+    EXPECT_EQ(tool(Request::get_data(zk::kControllerEpochPath)).data, "2");
+}
+
+TEST_F(ZkController, FailedBrokerLosesItsLeadershipsFirstAndThenLeavesTheOtherIsrs) {
+    start();
+    create(R"("0":[2,3],"1":[3,2])");
+    fail("broker-2");
+    EXPECT_EQ(sent_to(3), "L(3@1 3) U1 L(3@1 3)(3@1 3) U2");
+}
+
+TEST_F(ZkController, ReturningBrokerGetsAllMetadataAndJoinsTheIsrWithoutLeaderAndIsr) {
+    start();
+    create(R"("0":[2,3])");
+    fail("broker-2");
+    sent_.to.clear();
+    cluster().restart("broker-2");
+    run_for(8_s);
+    EXPECT_EQ(sent_to(2), "U1 L(3@1 3) U1 U1");
+    EXPECT_EQ(sent_to(3), "U0 U1 U1");
+    EXPECT_EQ(state(), "3@1 3,2");
+}
+
+TEST_F(ZkController, ControlledShutdownMovesLeadershipsAndThenStopsTheFollowers) {
+    start();
+    create(R"("0":[2,3],"1":[3,2])");
+    cluster().shut_down("broker-2");
+    run_for(5_s);
+    EXPECT_EQ(sent_to(2), "L(3@1 3) U1 S(keep@0) U1 S(keep@0)");
+    EXPECT_FALSE(cluster().process("broker-2").alive());
+}
+
+TEST_F(ZkController, MoveEndsWithoutLeaderAndIsrForTheRemovedLeader) {
+    start();
+    create(R"("0":[1,2])");
+    tool(Request::create(zk::kReassignPartitionsPath,
+                         zk::encode_reassignments({{{"t", 0}, metadata::to_broker_ids({2, 3})}})));
+    run_for(3_s);
+    EXPECT_EQ(sent_to(1), "L(1@1 1,2) U1 U1 U1 U1 U1 S(keep@2) S(delete@3) U1");
+    EXPECT_EQ(sent_to(3), "L(1@1 1,2) U1 L(1@1 1,2) U1 U1 L(2@2 1,2,3) U1 L(2@3 2,3) U1 U1");
+    EXPECT_EQ(tool(Request::exists(zk::kReassignPartitionsPath)).error, zk::Error::kNoNode);
+}
+
+TEST_F(ZkController, DeletionHidesTheTopicAndThenDeletesItsReplicas) {
+    start();
+    create(R"("0":[2,3])");
+    tool(Request::create(zk::delete_topic_path("t"), {}));
+    EXPECT_EQ(sent_to(2), "U1 S(keep@-2) S(delete@-2)");
+    EXPECT_TRUE(tool(Request::get_children(zk::kTopicsPath)).children.empty());
+    EXPECT_TRUE(tool(Request::get_children(zk::kDeleteTopicsPath)).children.empty());
+}
+
+TEST_F(ZkController, NextControllerEndsADeletionWhenTheLastReplicaReturns) {
+    start();
+    create(R"("0":[2,3])");
+    fail("broker-3");
+    tool(Request::create(zk::delete_topic_path("t"), {}));
+    fail("broker-1");
+    EXPECT_TRUE(tool(Request::exists(zk::topic_path("t"))).ok());
+    cluster().restart("broker-3");
+    run_for(8_s);
+    EXPECT_EQ(tool(Request::exists(zk::topic_path("t"))).error, zk::Error::kNoNode);
+}
+
+TEST_F(ZkController, ReplicaOutsideOfTheIsrLeadsOnceTheTopicAllowsIt) {
+    start();
+    create(R"("0":[2,3])");
+    fail("broker-3");
+    fail("broker-2");
+    cluster().restart("broker-3");
+    run_for(8_s);
+    EXPECT_EQ(state(), "-1@2 2");
+    tool(Request::create(zk::config_path("topics", "t"),
+                         zk::encode_config({{"unclean.leader.election.enable", "true"}})));
+    tool(Request::create(zk::kConfigChangePrefix, zk::encode_config_change({"topics", "t"}),
+                         zookeeper::CreateMode::kPersistentSequential));
+    EXPECT_EQ(state(), "3@3 3");
+}
+
+TEST_F(ZkController, PreferredLeaderReturnsAtTheNextCheckOfTheBalance) {
+    start({{"auto.leader.rebalance.enable", "true"},
+           {"leader.imbalance.check.interval.seconds", "10"}});
+    create(R"("0":[2,3])");
+    fail("broker-2");
+    cluster().restart("broker-2");
+    run_for(16_s);
+    EXPECT_EQ(state(), "2@2 3,2");
+}
+
+TEST_F(ZkController, NextControllerDrawsANewIdForATopicWhoseIdAToolDropped) {
+    start();
+    create(R"("0":[2])");
+    const auto id = [&] {
+        return zk::decode_topic(tool(Request::get_data(zk::topic_path("t"))).data).value().id;
+    };
+    const std::optional<Uuid> before = id();
+    tool(Request::set_data(zk::topic_path("t"), topic_of(R"("0":[2],"1":[2])")));
+    EXPECT_EQ(sent_to(2), "L(2@0 2) U1");
+    EXPECT_FALSE(id());
+    tool(Request::remove(zk::kControllerPath));
+    EXPECT_TRUE(before && id() && id() != before);
+}
+
+TEST_F(ZkController, DamagedTopicIsIgnoredUntilItIsRepaired) {
+    start();
+    tool(Request::create(zk::topic_path("t"), "{"));
+    tool(Request::create(zk::kReassignPartitionsPath, "?"));
+    tool(Request::create(zk::kPreferredElectionPath, {}));
+    tool(Request::create(zk::child_path(zk::kBrokerIdsPath, "x"), "[]"));
+    EXPECT_EQ(state(), "none");
+    tool(Request::set_data(zk::topic_path("t"), topic_of(R"("0":[3])")));
+    EXPECT_EQ(state(), "3@0 3");
+}
+
+TEST_F(ZkController, WriteIsRefusedAndNothingIsSentAfterTheControllerEpochChanged) {
+    start();
+    tool(Request::set_data(zk::kControllerEpochPath, "1"));
+    sent_.to.clear();
+    tool(Request::create(zk::topic_path("t"),
+                         zk::encode_topic({Uuid(1, 2), {{.replicas = {BrokerId(2)}}}})));
+    EXPECT_EQ(state(), "none");
+    EXPECT_EQ(sent_to(2), "");
+    EXPECT_EQ(world_->facts().of("controller_write_fenced"), 1u);
+}
+
+TEST_F(ZkController, ControllerWhoseSessionExpiredResignsAndRegistersAgain) {
+    start();
+    const std::int64_t before = tool(Request::exists(zk::broker_path(BrokerId(1)))).stat.czxid;
+    cluster().pause("broker-1");
+    run_for(21_s);
+    cluster().resume("broker-1");
+    run_for(5_s);
+    EXPECT_EQ(world_->facts().of("controller_resigned"), 1u);
+    EXPECT_NE(cluster().active_controller(), BrokerId(1));
+    EXPECT_GT(tool(Request::exists(zk::broker_path(BrokerId(1)))).stat.czxid, before);
+}
+
+TEST_F(ZkController, WriteWhoseReplyWasLostIsNotRepeatedWithAnotherEpoch) {
+    start();
+    create(R"("0":[2,3])");
+    // The server has logged the election when it crashes, and applies it after its restart.
+    bool crashed = false;
+    sent_.then = [&](const sim::Event& event) {
+        const auto* changed = event.as<ZnodeChanged>();
+        if (!changed || changed->path != zk::state_path({"t", 0}) || std::exchange(crashed, true))
+            return;
+        world_->sim().at(event.at, [&] { cluster().lose_power("zookeeper-1"); });
+        world_->sim().at(event.at + 1_s, [&] { cluster().restart("zookeeper-1"); });
+    };
+    fail("broker-2");
+    run_for(8_s);
+    sent_.then = nullptr;
+    EXPECT_TRUE(crashed);
+    EXPECT_EQ(state(), "3@1 3");
+}
+
+TEST_F(ZkController, FailoverTakesLongerWithMorePartitions) {
+    start();
+    std::vector<std::string> partitions;
+    for (int index = 0; index < 100; ++index)
+        partitions.push_back(fmt::format(R"("{}":[2])", index));
+    tool(Request::remove(zk::kControllerPath));
+    create(fmt::format("{}", fmt::join(partitions, ",")));
+    tool(Request::remove(zk::kControllerPath));
+    ASSERT_EQ(sent_.failovers.size(), 3u);
+    EXPECT_EQ(sent_.failovers[2].partitions, 100);
+    EXPECT_GT(sent_.failovers[2].took_ns, sent_.failovers[1].took_ns + 2_ms);
+}
+
+}  // namespace
+}  // namespace assize::model::zk_controller

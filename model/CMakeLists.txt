@@ -46,6 +46,7 @@ add_subdirectory(controller/kraft)
 add_subdirectory(controller/zookeeper)
 add_subdirectory(broker)
 add_subdirectory(broker/zookeeper)
+add_subdirectory(broker/zookeeper/handlers)
 add_subdirectory(node)
 add_subdirectory(client)
 

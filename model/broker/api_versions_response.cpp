@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "model/config/release.h"
 #include "model/metadata/features.h"
 #include "model/wire/error_code.h"
 
@@ -96,6 +97,15 @@ wire::ApiVersionsResponse api_versions_response_to(const wire::ApiVersionsReques
     wire::ApiVersionsResponse response;
     response.error_code = check(request, version, self);
     if (response.error_code != wire::ErrorCode::kNone) return response;
+    if (self.release == config::Release::k3_9) {
+        for (const config::OfferedApi& api : config::apis_of_3_9()) {
+            response.api_keys.push_back({.api_key = static_cast<std::int16_t>(api.key),
+                                         .min_version = api.min,
+                                         .max_version = api.max});
+        }
+        response.finalized_features_epoch = 0;  // The version of /feature, which has no features.
+        return response;
+    }
     list_apis(offered, response);
     list_supported_features(version, response);
     list_finalized_features(image, response);

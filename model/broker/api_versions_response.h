@@ -14,6 +14,7 @@ namespace assize::model::broker {
 struct NodeIdentity {
     std::string_view cluster_id;
     BrokerId node;
+    config::Release release = config::Release::k4_4;
 };
 
 /// Answers ApiVersions for a broker or a controller: its APIs, and the features of the cluster.

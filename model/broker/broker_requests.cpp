@@ -1,5 +1,8 @@
 #include "model/broker/broker_requests.h"
 
+#include <algorithm>
+#include <utility>
+
 #include "model/broker/handlers/acls.h"
 #include "model/broker/handlers/alter_configs.h"
 #include "model/broker/handlers/api_versions.h"
@@ -26,6 +29,8 @@
 #include "model/broker/handlers/scram_credentials.h"
 #include "model/broker/handlers/transactions.h"
 #include "model/broker/handlers/write_txn_markers.h"
+#include "model/broker/zookeeper/handlers/admin_requests.h"
+#include "model/config/release.h"
 
 namespace assize::model::broker {
 
@@ -94,14 +99,42 @@ RequestTable<BrokerServices> make_broker_table() {
     return table;
 }
 
+RequestTable<BrokerServices> make_table_of_3_9() {
+    RequestTable<BrokerServices> all = broker_requests();
+    for (const auto& rows : {zookeeper_topic_requests(), zookeeper_config_requests(),
+                             zookeeper_offset_requests(), zookeeper_refused_requests()}) {
+        all = with_rows(std::move(all), rows);
+    }
+    RequestTable<BrokerServices> table;
+    for (const config::OfferedApi& api : config::apis_of_3_9()) {
+        const auto found =
+            std::ranges::find(all, api.key, [](const auto& each) { return each.range.key; });
+        if (found == all.end()) continue;
+        const bool has_old_formats = api.key == wire::ApiKey::kProduce ||
+                                     api.key == wire::ApiKey::kFetch ||
+                                     api.key == wire::ApiKey::kListOffsets;
+        table.push_back(
+            {{api.key, has_old_formats ? found->range.min : api.min, api.max}, found->handle});
+    }
+    return table;
+}
+
 }  // namespace
 
-const RequestTable<BrokerServices>& broker_requests() {
+const RequestTable<BrokerServices>& broker_requests(config::Release release) {
+    if (release == config::Release::k3_9) {
+        static const RequestTable<BrokerServices> table = make_table_of_3_9();
+        return table;
+    }
     static const RequestTable<BrokerServices> table = make_broker_table();
     return table;
 }
 
 const rpc::ApiVersionTable& offered_versions(const config::BrokerConfig& config) {
+    if (config.release == config::Release::k3_9) {
+        static const rpc::ApiVersionTable of_3_9 = versions_of(broker_requests(config.release));
+        return of_3_9;
+    }
     static const rpc::ApiVersionTable stable = versions_of(broker_requests());
     static const rpc::ApiVersionTable unstable = [] {
         const auto known = stable.ranges();

@@ -5,8 +5,11 @@
 
 namespace assize::model::broker {
 
-/// Returns the APIs that a broker supports, with their versions and handlers.
-const RequestTable<BrokerServices>& broker_requests();
+/// Returns the APIs that a broker of that release supports, with their versions and handlers.
+/// Departs: a broker of 3.9 lists, but refuses, the versions for record formats before Kafka 0.11:
+/// Produce before 3, Fetch before 4 and ListOffsets 0.
+const RequestTable<BrokerServices>& broker_requests(
+    config::Release release = config::Release::k4_4);
 
 /// Returns the API versions that a broker supports; with `unstable.api.versions.enable` also
 /// unreleased ones.

@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "model/broker/zookeeper/handlers/admin_requests.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/message.h"
 
@@ -14,12 +15,19 @@ constexpr sim::Duration kCreationTimeout = sim::Duration::seconds(30);
 
 }  // namespace
 
-void TopicCreation::create(const std::string& topic) {
-    if (!under_way_.insert(topic).second) return;
-    tasks_.spawn([this, topic](sim::Fiber& fiber) {
-        ask(fiber, topic);
+wire::ErrorCode TopicCreation::create(sim::Fiber& fiber, BrokerServices& broker,
+                                      const std::string& topic) {
+    if (!under_way_.insert(topic).second) return wire::ErrorCode::kUnknownTopicOrPartition;
+    if (broker.zookeeper) {
+        const wire::ErrorCode error = create_topic_in_zookeeper(fiber, broker, describe(topic));
+        under_way_.erase(topic);
+        return error;
+    }
+    tasks_.spawn([this, topic](sim::Fiber& task) {
+        ask(task, topic);
         under_way_.erase(topic);
     });
+    return wire::ErrorCode::kUnknownTopicOrPartition;
 }
 
 void TopicCreation::ask(sim::Fiber& fiber, const std::string& topic) {

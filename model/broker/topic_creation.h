@@ -10,6 +10,8 @@
 
 namespace assize::model::broker {
 
+struct BrokerServices;
+
 /// Creates missing topics that clients request (`auto.create.topics.enable`), and the internal
 /// topics of coordinators on first use.
 /// Source: Kafka, AutoTopicCreationManager.
@@ -20,9 +22,11 @@ public:
                   sim::TaskGroup& tasks)
         : controllers_(controllers), config_(config), tasks_(tasks) {}
 
-    /// Requests a topic from the controller, unless a request for it is pending. Does not wait: the
-    /// topic appears in the metadata if successful.
-    void create(const std::string& topic);
+    /// Begins to create a topic, unless that is under way; it appears in the metadata later if
+    /// successful. Returns the topic's error for a response to Metadata. In KRaft this sends a
+    /// request to the controller, and does not wait. With ZooKeeper it waits until it has written
+    /// the znodes itself.
+    wire::ErrorCode create(sim::Fiber& fiber, BrokerServices& broker, const std::string& topic);
 
 private:
     void ask(sim::Fiber& fiber, const std::string& topic);

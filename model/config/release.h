@@ -25,7 +25,7 @@ struct OfferedApi {
 
 /// Returns the APIs that a broker of Kafka 3.9 with ZooKeeper lists, ordered by key. Those of 4.4
 /// are the rows of the broker's request table.
-/// Source: tests/conformance/transcripts/zookeeper/what_is_offered.transcript.
+/// Source: tests/conformance/zookeeper/what_is_offered.transcript.
 std::span<const OfferedApi> apis_of_3_9();
 
 /// Returns the version in which a request is sent to a broker of that release: `wanted`, or the

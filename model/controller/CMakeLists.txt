@@ -17,7 +17,6 @@ assize_sources(
   producer_id_control.h
   quorum_controller.h
   raft_client.h
-  replica_placer.h
   topic_control.h
   SOURCES
   alter_partition.cpp
@@ -35,6 +34,5 @@ assize_sources(
   producer_id_control.cpp
   quorum_controller.cpp
   raft_client.cpp
-  replica_placer.cpp
   requests.cpp
   topic_control.cpp)

@@ -19,10 +19,12 @@ namespace assize::model::controller {
 
 using metadata::BrokerIds;
 using metadata::BrokerRegistration;
+using metadata::Decision;
 using metadata::MetadataImage;
 using metadata::MetadataRecord;
 using metadata::PartitionRegistration;
 using metadata::Refusal;
+using metadata::refuse;
 using metadata::TopicImage;
 using wire::ErrorCode;
 
@@ -37,13 +39,6 @@ struct ClusterView {
         return image.feature_level(metadata::kEligibleLeaderReplicasVersion) > 0;
     }
 };
-
-template <class T>
-using Decision = sim::Result<T, Refusal>;
-
-inline auto refuse(ErrorCode code, std::string message = {}) {
-    return sim::Failure(Refusal{code, std::move(message)});
-}
 
 /// The records that an operation writes, and the response after they are committed.
 template <class Response>

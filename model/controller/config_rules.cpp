@@ -10,7 +10,7 @@
 #include "model/config/parse.h"
 #include "model/config/value.h"
 #include "model/config/words.h"
-#include "model/controller/topic_control.h"
+#include "model/metadata/admin_rules.h"
 
 namespace assize::model::controller {
 
@@ -23,26 +23,6 @@ using metadata::ConfigResourceType;
 
 Decision<void> invalid_request(std::string message) {
     return refuse(ErrorCode::kInvalidRequest, std::move(message));
-}
-
-/// Departs: remote.log.storage.system.enable has no effect, so no broker has tiered storage.
-bool wants_tiered_storage(const Settings& settings) {
-    const auto enable = settings.find("remote.storage.enable");
-    if (enable == settings.end()) return false;
-    const config::KeyFacts* key = config::find_key(Scope::kTopic, enable->first);
-    return config::canonical_text(*key, enable->second) == "true";
-}
-
-Decision<void> check_topic(const ClusterView& view, const std::string& name,
-                           const Settings& settings) {
-    if (name.empty()) return invalid_request("Default topic resources are not allowed.");
-    if (auto named = check_topic_name(name); !named) return sim::Failure(named.error());
-    if (const auto config = topic_config(view, settings); !config) {
-        return sim::Failure(config.error());
-    }
-    if (view.image.topics.find(std::string_view(name))) return {};
-    return refuse(ErrorCode::kUnknownTopicOrPartition,
-                  fmt::format("The topic '{}' does not exist.", name));
 }
 
 /// The broker that forwards the request has checked the settings against its own file.
@@ -122,22 +102,11 @@ Decision<void> check_group(const ClusterView& view, const std::string& name,
 
 }  // namespace
 
-Decision<config::TopicConfig> topic_config(const ClusterView& view, const Settings& settings) {
-    const auto defaults = config::topic_defaults(metadata::broker_config(view.image, view.config));
-    auto parsed = config::parse_onto(defaults, settings);
-    if (!parsed) return refuse(ErrorCode::kInvalidConfig, parsed.error().message);
-    if (wants_tiered_storage(settings)) {
-        return refuse(ErrorCode::kInvalidConfig,
-                      "Tiered Storage functionality is disabled in the broker. Topic cannot be "
-                      "configured with remote log storage.");
-    }
-    return std::move(*parsed);
-}
-
 Decision<void> check_settings(const ClusterView& view, const ConfigResource& resource,
                               const Settings& settings) {
     switch (resource.type) {
-        case ConfigResourceType::kTopic: return check_topic(view, resource.name, settings);
+        case ConfigResourceType::kTopic:
+            return check_topic_change(view.image, view.config, resource.name, settings);
         case ConfigResourceType::kBroker: return check_broker(view, resource.name);
         case ConfigResourceType::kClientMetrics:
             return check_client_metrics(resource.name, settings);

@@ -11,9 +11,4 @@ namespace assize::model::controller {
 Decision<void> check_settings(const ClusterView& view, const metadata::ConfigResource& resource,
                               const config::Settings& settings);
 
-/// Returns the configuration of a topic with these settings on top of the cluster's.
-/// Fails: kInvalidConfig.
-Decision<config::TopicConfig> topic_config(const ClusterView& view,
-                                           const config::Settings& settings);
-
 }  // namespace assize::model::controller

@@ -7,81 +7,18 @@
 #include <set>
 #include <utility>
 
-#include "model/config/dynamic_settings.h"
 #include "model/controller/config_rules.h"
+#include "model/metadata/admin_rules.h"
 #include "model/metadata/delta.h"
 
 namespace assize::model::controller {
 
 namespace {
 
-using config::Operation;
 using metadata::ConfigResource;
 using metadata::ConfigResourceType;
 
 constexpr std::string_view kMinInsyncReplicas = "min.insync.replicas";
-
-config::Scope scope_of(ConfigResourceType type) {
-    switch (type) {
-        case ConfigResourceType::kTopic: return config::Scope::kTopic;
-        case ConfigResourceType::kClientMetrics: return config::Scope::kClientMetrics;
-        case ConfigResourceType::kGroup: return config::Scope::kGroup;
-        case ConfigResourceType::kBroker:
-        case ConfigResourceType::kBrokerLogger: break;
-    }
-    return config::Scope::kBroker;
-}
-
-Decision<void> apply(config::Scope scope,
-                     const wire::IncrementalAlterConfigsRequest::Resource::Config& change,
-                     config::Settings& settings) {
-    const auto operation = config::operation_of(change.config_operation);
-    if (!operation) {
-        return refuse(
-            ErrorCode::kUnknownServerError,
-            fmt::format("Unknown operation {} on {}", change.config_operation, change.name));
-    }
-    if (!change.value && operation != Operation::kDelete) {
-        return refuse(ErrorCode::kInvalidRequest,
-                      fmt::format("Null value not supported for : {}", change.name));
-    }
-    if (apply(scope, *operation, change.name, change.value.value_or(""), settings)) return {};
-    return refuse(
-        ErrorCode::kInvalidConfig,
-        fmt::format("Can't {} to key {} because its type is not LIST.",
-                    operation == Operation::kAppend ? "APPEND" : "SUBTRACT", change.name));
-}
-
-/// Returns the settings of a resource after its changes.
-Decision<config::Settings> settings_after(
-    config::Settings settings, const wire::IncrementalAlterConfigsRequest::Resource& resource) {
-    const config::Scope scope = scope_of(ConfigResourceType(resource.resource_type));
-    std::set<std::string> names;
-    for (const auto& change : resource.configs) {
-        if (!names.insert(change.name).second) {
-            return refuse(ErrorCode::kInvalidRequest,
-                          fmt::format("Error due to duplicate config keys: {}", change.name));
-        }
-        if (auto applied = apply(scope, change, settings); !applied) {
-            return sim::Failure(applied.error());
-        }
-    }
-    return settings;
-}
-
-/// Like above for AlterConfigs, which replaces all settings of the resource.
-Decision<config::Settings> settings_after(const config::Settings&,
-                                          const wire::AlterConfigsRequest::Resource& resource) {
-    config::Settings settings;
-    for (const auto& each : resource.configs) {
-        if (!each.value) {
-            return refuse(ErrorCode::kInvalidRequest,
-                          fmt::format("Null value not supported for : {}", each.name));
-        }
-        settings.insert_or_assign(each.name, *each.value);
-    }
-    return settings;
-}
 
 /// Returns the keys that are written again even if their values stay: those of brokers, so that
 /// they reload what the values name (KAFKA-14136).
@@ -142,7 +79,7 @@ Decision<std::vector<wire::ConfigRecord>> alter_resource(const ClusterView& view
                                                          const ConfigResource& name,
                                                          const Resource& resource) {
     const config::Settings& before = view.image.configs_of(name);
-    const auto after = settings_after(before, resource);
+    const auto after = metadata::settings_after(before, resource);
     if (!after) return sim::Failure(after.error());
     auto records = differences(name, before, *after, rewritten_keys(name, resource));
     if (auto allowed = check_min_insync_replicas(view, records); !allowed) {

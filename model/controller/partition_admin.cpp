@@ -7,7 +7,7 @@
 
 #include "model/controller/leadership_updates.h"
 #include "model/controller/partition_change.h"
-#include "model/controller/topic_control.h"
+#include "model/metadata/admin_rules.h"
 
 namespace assize::model::controller {
 

@@ -8,49 +8,27 @@
 #include <string>
 #include <utility>
 
-#include "model/config/described_keys.h"
-#include "model/controller/config_rules.h"
 #include "model/controller/kraft/subjects.h"
 #include "model/controller/partition_change.h"
-#include "model/controller/replica_placer.h"
+#include "model/metadata/admin_rules.h"
 #include "model/metadata/delta.h"
 
 namespace assize::model::controller {
 
 namespace {
 
-constexpr std::size_t kTopicNameMax = 249;
-constexpr std::int32_t kAsConfigured = -1;
 constexpr std::size_t kRecordsMax = 10'000;  // For one request.
-
-/// Limits the partitions to place. A request with so many is refused for its number of records.
-std::int32_t partitions_to_place(std::int64_t wanted) {
-    return static_cast<std::int32_t>(std::min<std::int64_t>(wanted, kRecordsMax + 1));
-}
-
-bool is_topic_letter(char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' ||
-           c == '_' || c == '-';
-}
-
-// Metrics once replaced '.' by '_', so names must not differ only in that.
-std::string collision_name(std::string_view name) {
-    std::string without_dots(name);
-    std::replace(without_dots.begin(), without_dots.end(), '.', '_');
-    return without_dots;
-}
+static_assert(kRecordsMax <= metadata::kNewPartitionsMax);
 
 Decision<void> check_is_new(const MetadataImage& image, std::string_view name) {
     if (image.topics.find(name)) {
         return refuse(ErrorCode::kTopicAlreadyExists,
                       fmt::format("Topic '{}' already exists.", name));
     }
-    const auto collides = [&](const std::string& other) {
-        return collision_name(other) == collision_name(name);
-    };
     const auto& known = image.topics.ids_by_name();
-    const auto old = std::find_if(known.begin(), known.end(),
-                                  [&](const auto& topic) { return collides(topic.first); });
+    const auto old = std::find_if(known.begin(), known.end(), [&](const auto& topic) {
+        return metadata::names_collide(topic.first, name);
+    });
     if (old == known.end()) return {};
     return refuse(ErrorCode::kInvalidTopicException,
                   fmt::format("Topic '{}' collides with existing topic: {}", name, old->first));
@@ -74,87 +52,7 @@ Decision<PartitionRegistration> new_partition(const MetadataImage& image,
     return partition;
 }
 
-Decision<std::vector<BrokerIds>> manual_placement(const MetadataImage& image,
-                                                  const wire::CreateTopicsRequest::Topic& topic) {
-    if (topic.num_partitions != kAsConfigured || topic.replication_factor != kAsConfigured) {
-        return refuse(ErrorCode::kInvalidRequest,
-                      "A manual partition assignment was specified, but numPartitions or "
-                      "replicationFactor was not set to -1.");
-    }
-    std::map<std::int32_t, BrokerIds> placed;
-    for (const auto& assignment : topic.assignments) {
-        const BrokerIds replicas = metadata::to_broker_ids(assignment.broker_ids);
-        std::optional<std::size_t> factor;
-        if (!placed.empty()) factor = placed.begin()->second.size();
-        if (auto checked = check_assignment(image, replicas, factor); !checked) {
-            return sim::Failure(checked.error());
-        }
-        if (!placed.emplace(assignment.partition_index, replicas).second) {
-            return refuse(ErrorCode::kInvalidReplicaAssignment,
-                          fmt::format("Found multiple manual partition assignments for partition "
-                                      "{}",
-                                      assignment.partition_index));
-        }
-    }
-    if (placed.begin()->first != 0 || placed.rbegin()->first != std::ssize(placed) - 1) {
-        return refuse(ErrorCode::kInvalidReplicaAssignment,
-                      "partitions should be a consecutive 0-based integer sequence");
-    }
-    std::vector<BrokerIds> placement;
-    for (auto& [index, replicas] : placed) placement.push_back(std::move(replicas));
-    return placement;
-}
-
-Decision<std::vector<BrokerIds>> placement_of(const ClusterView& view,
-                                              const wire::CreateTopicsRequest::Topic& topic,
-                                              sim::Random& random) {
-    if (!topic.assignments.empty()) return manual_placement(view.image, topic);
-    if (topic.replication_factor < kAsConfigured || topic.replication_factor == 0) {
-        return refuse(ErrorCode::kInvalidReplicationFactor,
-                      "Replication factor must be larger than 0, or -1 to use the default value.");
-    }
-    if (topic.num_partitions < kAsConfigured || topic.num_partitions == 0) {
-        return refuse(ErrorCode::kInvalidPartitions,
-                      "Number of partitions was set to an invalid non-positive value.");
-    }
-    const std::int32_t partitions =
-        topic.num_partitions == kAsConfigured ? view.config.num_partitions : topic.num_partitions;
-    const std::int32_t factor = topic.replication_factor == kAsConfigured
-                                    ? view.config.default_replication_factor
-                                    : topic.replication_factor;
-    return place_replicas(usable_brokers(view.image), partitions_to_place(partitions), factor,
-                          random);
-}
-
-Decision<config::TopicConfig> config_of(const ClusterView& view,
-                                        const wire::CreateTopicsRequest::Topic& topic) {
-    config::Settings settings;
-    for (const auto& each : topic.configs) {
-        if (!each.value) {
-            return refuse(ErrorCode::kInvalidConfig,
-                          fmt::format("Null value not supported for topic configs: {}", each.name));
-        }
-        settings.insert_or_assign(each.name, *each.value);
-    }
-    return topic_config(view, settings);
-}
-
 using CreatedTopic = wire::CreateTopicsResponse::Topic;
-
-/// Describes the configuration of a new topic, with the settings of this controller as defaults.
-void describe_configs(const ClusterView& view, const wire::CreateTopicsRequest::Topic& topic,
-                      CreatedTopic& answer) {
-    config::Settings own;
-    for (const auto& each : topic.configs) own.insert_or_assign(each.name, *each.value);
-    answer.configs.emplace();
-    for (const config::DescribedKey& key :
-         config::describe_new_topic(own, metadata::broker_settings(view.image, view.config))) {
-        auto& described = answer.configs->emplace_back();
-        described.name = key.name;
-        described.value = key.value;
-        described.config_source = static_cast<std::int8_t>(key.source);
-    }
-}
 
 Uuid random_id(const MetadataImage& image, sim::Random& random) {
     for (;;) {
@@ -170,15 +68,16 @@ Decision<CreatedTopic> create_topic(const ClusterView& view,
     if (topic.name == kraft::kMetadataTopic) {
         return refuse(ErrorCode::kInvalidRequest, "The metadata log cannot be created as a topic.");
     }
-    if (auto checked = check_topic_name(topic.name); !checked) {
+    if (auto checked = metadata::check_topic_name(topic.name); !checked) {
         return sim::Failure(checked.error());
     }
     if (auto checked = check_is_new(view.image, topic.name); !checked) {
         return sim::Failure(checked.error());
     }
-    const auto config = config_of(view, topic);
-    if (!config) return sim::Failure(config.error());
-    const auto placement = placement_of(view, topic, random);
+    const auto settings = settings_of_new_topic(view.image, view.config, topic);
+    if (!settings) return sim::Failure(settings.error());
+    const auto placement =
+        place_new_topic(view.image, view.config, topic, metadata::UnknownBrokers::kRefused, random);
     if (!placement) return sim::Failure(placement.error());
 
     std::vector<MetadataRecord> own;
@@ -201,20 +100,9 @@ Decision<CreatedTopic> create_topic(const ClusterView& view,
     answer.error_message.reset();
     answer.num_partitions = static_cast<std::int32_t>(placement->size());
     answer.replication_factor = static_cast<std::int16_t>(placement->front().size());
-    describe_configs(view, topic, answer);
+    answer.configs = describe_new_topic(view.image, view.config, *settings);
     std::move(own.begin(), own.end(), std::back_inserter(records));
     return answer;
-}
-
-/// The names that a request lists more than once. Each of them gets one answer.
-template <class Topics>
-std::set<std::string> repeated_names(const Topics& topics) {
-    std::set<std::string> seen;
-    std::set<std::string> repeated;
-    for (const auto& topic : topics) {
-        if (!seen.insert(topic.name).second) repeated.insert(topic.name);
-    }
-    return repeated;
 }
 
 const Refusal kRepeatedName{ErrorCode::kInvalidRequest, "Duplicate topic name."};
@@ -240,60 +128,11 @@ Decision<ControllerResult<Response>> complete(ControllerResult<Response> result,
 
 }  // namespace
 
-Decision<void> check_topic_name(std::string_view name) {
-    const auto invalid = [](std::string why) {
-        return refuse(ErrorCode::kInvalidTopicException, std::move(why));
-    };
-    if (name.empty()) return invalid("Topic name is invalid: the empty string is not allowed");
-    if (name == "." || name == "..") {
-        return invalid(fmt::format("Topic name is invalid: '{}' is not allowed", name));
-    }
-    if (name.size() > kTopicNameMax) {
-        return invalid(
-            fmt::format("Topic name is invalid: the length of '{}' is longer than the "
-                        "max allowed length {}",
-                        name, kTopicNameMax));
-    }
-    if (std::all_of(name.begin(), name.end(), is_topic_letter)) return {};
-    return invalid(
-        fmt::format("Topic name is invalid: '{}' contains one or more characters other "
-                    "than ASCII alphanumerics, '.', '_' and '-'",
-                    name));
-}
-
-Decision<void> check_assignment(const MetadataImage& image, const BrokerIds& replicas,
-                                std::optional<std::size_t> replication_factor) {
-    const auto invalid = [](std::string why) {
-        return refuse(ErrorCode::kInvalidReplicaAssignment, std::move(why));
-    };
-    if (replicas.empty()) {
-        return invalid("The manual partition assignment includes an empty replica list.");
-    }
-    if (metadata::has_duplicates(replicas)) {
-        return invalid("The manual partition assignment includes a broker more than once.");
-    }
-    for (BrokerId broker : replicas) {
-        if (image.broker(broker)) continue;
-        return invalid(
-            fmt::format("The manual partition assignment includes broker {}, but no "
-                        "such broker is registered.",
-                        broker.value()));
-    }
-    if (replication_factor && replicas.size() != *replication_factor) {
-        return invalid(
-            fmt::format("The manual partition assignment includes a partition with {} "
-                        "replica(s), but this is not consistent with previous "
-                        "partitions, which have {} replica(s).",
-                        replicas.size(), *replication_factor));
-    }
-    return {};
-}
-
 Decision<ControllerResult<wire::CreateTopicsResponse>> create_topics(
     const ClusterView& view, const wire::CreateTopicsRequest& request, sim::Random& random) {
     ControllerResult<wire::CreateTopicsResponse> result;
     auto& answers = result.response.topics;
-    const std::set<std::string> repeated = repeated_names(request.topics);
+    const std::set<std::string> repeated = metadata::repeated_names(request.topics);
     for (const auto& topic : request.topics) {
         if (result.records.size() > kRecordsMax) break;
         if (repeated.contains(topic.name)) continue;
@@ -396,42 +235,6 @@ Decision<ControllerResult<wire::DeleteTopicsResponse>> delete_topics(
 
 namespace {
 
-Decision<std::vector<BrokerIds>> more_partitions(const ClusterView& view, const TopicImage& topic,
-                                                 const wire::CreatePartitionsRequest::Topic& wanted,
-                                                 sim::Random& random) {
-    const auto now = std::ssize(topic.partitions);
-    if (wanted.count == now) {
-        return refuse(ErrorCode::kInvalidPartitions,
-                      fmt::format("Topic already has {} partition(s).", now));
-    }
-    if (wanted.count < now) {
-        return refuse(ErrorCode::kInvalidPartitions,
-                      fmt::format("The topic {} currently has {} partition(s); {} would not be an "
-                                  "increase.",
-                                  topic.name, now, wanted.count));
-    }
-    const auto more = wanted.count - now;
-    const std::size_t factor = topic.partitions.front()->replicas.size();
-    if (!wanted.assignments) {
-        return place_replicas(usable_brokers(view.image), partitions_to_place(more),
-                              static_cast<std::int32_t>(factor), random);
-    }
-    if (std::ssize(*wanted.assignments) != more) {
-        return refuse(ErrorCode::kInvalidReplicaAssignment,
-                      fmt::format("Attempted to add {} additional partition(s), but only {} "
-                                  "assignment(s) were specified.",
-                                  more, wanted.assignments->size()));
-    }
-    std::vector<BrokerIds> placement;
-    for (const auto& assignment : *wanted.assignments) {
-        placement.push_back(metadata::to_broker_ids(assignment.broker_ids));
-        if (auto checked = check_assignment(view.image, placement.back(), factor); !checked) {
-            return sim::Failure(checked.error());
-        }
-    }
-    return placement;
-}
-
 Decision<std::vector<MetadataRecord>> create_partitions_of(
     const ClusterView& view, const wire::CreatePartitionsRequest::Topic& wanted,
     sim::Random& random) {
@@ -440,7 +243,11 @@ Decision<std::vector<MetadataRecord>> create_partitions_of(
         return refuse(ErrorCode::kUnknownTopicOrPartition,
                       "This server does not host this topic-partition.");
     }
-    const auto placement = more_partitions(view, *topic, wanted, random);
+    const auto placement =
+        place_more_partitions(view.image,
+                              {.partitions = topic->partitions.size(),
+                               .replication_factor = topic->partitions.front()->replicas.size()},
+                              wanted, random);
     if (!placement) return sim::Failure(placement.error());
     std::vector<MetadataRecord> records;
     auto index = static_cast<std::int32_t>(topic->partitions.size());
@@ -458,7 +265,7 @@ Decision<ControllerResult<wire::CreatePartitionsResponse>> create_partitions(
     const ClusterView& view, const wire::CreatePartitionsRequest& request, sim::Random& random) {
     ControllerResult<wire::CreatePartitionsResponse> result;
     auto& answers = result.response.results;
-    const std::set<std::string> repeated = repeated_names(request.topics);
+    const std::set<std::string> repeated = metadata::repeated_names(request.topics);
     for (const auto& topic : request.topics) {
         if (result.records.size() > kRecordsMax) break;
         if (repeated.contains(topic.name)) continue;

@@ -11,10 +11,6 @@
 
 namespace assize::model::controller {
 
-/// Checks the name of a topic: 1 to 249 letters, digits, '.', '_' or '-', but not "." or "..".
-/// Fails: kInvalidTopicException.
-Decision<void> check_topic_name(std::string_view name);
-
 // A topic that a request lists more than once gets one answer, kInvalidRequest, and is not changed.
 
 /// Creates the valid topics, with one result for each.
@@ -34,11 +30,5 @@ Decision<ControllerResult<wire::DeleteTopicsResponse>> delete_topics(
 /// kInvalidReplicationFactor, kInvalidRequest. Fails: as create_topics().
 Decision<ControllerResult<wire::CreatePartitionsResponse>> create_partitions(
     const ClusterView& view, const wire::CreatePartitionsRequest& request, sim::Random& random);
-
-/// Checks a list of replicas in a request.
-/// Fails: kInvalidReplicaAssignment if it is empty, contains duplicates or unregistered brokers, or
-/// does not have `replication_factor` elements.
-Decision<void> check_assignment(const MetadataImage& image, const BrokerIds& replicas,
-                                std::optional<std::size_t> replication_factor);
 
 }  // namespace assize::model::controller

@@ -2,6 +2,7 @@
 assize_sources(
   model
   HEADERS
+  admin_rules.h
   client_quotas.h
   control_plane.h
   delta.h
@@ -13,9 +14,11 @@ assize_sources(
   refused_responses.h
   registration.h
   replay.h
+  replica_placer.h
   shared.h
   topic_name.h
   SOURCES
+  admin_rules.cpp
   control_plane.cpp
   delta.cpp
   features.cpp
@@ -25,5 +28,6 @@ assize_sources(
   refused_responses.cpp
   registration.cpp
   replay.cpp
+  replica_placer.cpp
   snapshot.cpp
   topic_name.cpp)

@@ -1,8 +1,10 @@
 #pragma once
 
 #include <string>
+#include <utility>
 
 #include "model/wire/error_code.h"
+#include "sim/result.h"
 
 namespace assize::model::metadata {
 
@@ -11,5 +13,12 @@ struct Refusal {
     wire::ErrorCode code;
     std::string message = {};
 };
+
+template <class T>
+using Decision = sim::Result<T, Refusal>;
+
+inline auto refuse(wire::ErrorCode code, std::string message = {}) {
+    return sim::Failure(Refusal{code, std::move(message)});
+}
 
 }  // namespace assize::model::metadata

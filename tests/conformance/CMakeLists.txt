@@ -22,6 +22,7 @@ add_library(
   script_file.cpp
   test_cluster.cpp
   values.cpp
+  znode_step.cpp
   "${layouts}")
 assize_hold_to_house_rules(assize_conformance)
 target_include_directories(assize_conformance PUBLIC "${PROJECT_SOURCE_DIR}")

@@ -9,6 +9,7 @@
 #include "model/wire/frame.h"
 #include "tests/conformance/message_json.h"
 #include "tests/conformance/request_frame.h"
+#include "tests/conformance/znode_step.h"
 
 namespace assize::conformance {
 
@@ -67,6 +68,7 @@ private:
     }
 
     MaybeTrouble take(const Step& step) {
+        if (step.has("znode")) return ask_zookeeper(step);
         if (step.has("wait_ms")) cluster_.pass(1_ms * step.number("wait_ms", 0));
         if (step.has("node") && !cluster_.command_node(step.text("node"))) {
             return Trouble{"node: there is no such node"};
@@ -115,6 +117,20 @@ private:
             }
             if (told == "closed") cluster_.close(on);
             cluster_.pass(kAsksAgainAfter);
+        }
+    }
+
+    MaybeTrouble ask_zookeeper(const Step& step) {
+        const auto request = znode_request(step.text("znode"), step.keys.value("data", Json()));
+        if (!request) return Trouble{"znode: expected a verb and a path"};
+        if (!script_.cluster.has_zookeeper) return Trouble{"znode: the cluster has no ZooKeeper"};
+        const sim::Instant limit = cluster_.now() + kAsksAgainFor;
+        for (;; cluster_.pass(kAsksAgainAfter)) {
+            const auto reply = cluster_.ask_zookeeper(*request);
+            const Json told = reply ? znode_answer(*request, *reply) : Json("closed");
+            if (!is_awaited(step, told) && cluster_.now() < limit) continue;
+            compare(step, told, "");
+            return std::nullopt;
         }
     }
 
@@ -174,7 +190,12 @@ private:
             for (const Json& field : step.keys.value("without", Json::array())) {
                 left_out.insert(as_text(field));
             }
-            return comparable(*message, bindings_, left_out);
+            Json told = comparable(*message, bindings_, left_out);
+            // With ZooKeeper it is the real controller; in KRaft it is any broker.
+            if (script_.cluster.has_zookeeper && told.contains("controllerId")) {
+                told["controllerId"] = message->at("controllerId");
+            }
+            return told;
         }
     }
 

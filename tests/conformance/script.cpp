@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "tests/conformance/message_layout.h"
+#include "tests/conformance/znode_step.h"
 
 namespace assize::conformance {
 
@@ -55,7 +56,14 @@ bool is_node_command(const Json& value) {
     const std::string id = space == std::string::npos ? "" : text.substr(space + 1);
     const bool is_id =
         !id.empty() && id.size() < 4 && id.find_first_not_of("0123456789") == std::string::npos;
-    return is_id && (verb == "kill" || verb == "stop" || verb == "cont" || verb == "up");
+    return (is_id || id == "zk") &&
+           (verb == "kill" || verb == "term" || verb == "stop" || verb == "cont" || verb == "up");
+}
+bool is_znode_command(const Json& value) {
+    return value.is_string() && znode_request(value.get_ref<const std::string&>(), nullptr);
+}
+bool is_text_or_object(const Json& value) {
+    return value.is_string() || value.is_object();
 }
 
 /// A key of a step, and the form of its value.
@@ -65,9 +73,11 @@ struct Key {
     std::string_view expected;
 };
 
-constexpr std::array<Key, 19> kKeys{{
+constexpr std::array<Key, 21> kKeys{{
     {"wait_ms", is_count, "a number of milliseconds"},
-    {"node", is_node_command, "kill, stop, cont or up and a node, as in \"kill 2\""},
+    {"node", is_node_command, "kill, term, stop, cont or up and a node, as in \"kill 2\""},
+    {"znode", is_znode_command, "a verb and a path, as in \"get /controller\""},
+    {"data", is_text_or_object, "a text or an object"},
     {"close", is_text, "the name of a connection"},
     {"bytes", is_text, "hexadecimal digits"},
     {"ask", is_text, "the name of an API"},
@@ -123,7 +133,8 @@ std::optional<std::string> check_step(const Step& step) {
         if (auto wrong = check_request(step, verb)) return wrong;
     }
     if (step.has("send") && !step.has("as")) return std::string("send: expected a name in \"as\"");
-    const bool waits = step.has("ask") || step.has("answer_to") || step.has("bytes");
+    const bool waits =
+        step.has("ask") || step.has("answer_to") || step.has("bytes") || step.has("znode");
     if (waits && !step.has("answer")) {
         return std::string("expected the answer of a real Kafka (a .transcript, not a .jsonl)");
     }
@@ -144,6 +155,7 @@ std::optional<std::string> read_comment(std::string_view line, WantedCluster& cl
         if (!line.starts_with(prefix)) return std::nullopt;
         return line.substr(prefix.size());
     };
+    if (line == "# zookeeper") cluster.has_zookeeper = true;
     if (const auto nodes = after("# nodes: ")) {
         const auto count = number_of<std::int32_t>(*nodes);
         if (!count || *count < 1 || *count > 99) return std::string("# nodes: expected 1 to 99");

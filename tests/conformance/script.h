@@ -22,6 +22,7 @@ struct WantedCluster {
     };
 
     std::int32_t nodes = 1;
+    bool has_zookeeper = false;  // Kafka 3.9 with one ZooKeeper server.
     std::vector<Setting> settings = {};
     std::vector<Feature> features = {};
 };

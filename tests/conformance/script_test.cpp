@@ -39,7 +39,7 @@ TEST(ConformanceScript, names_the_line_and_what_was_expected) {
     EXPECT_EQ(error_of(R"({"ask":"Fetch","v":12})"),
               "1: expected the answer of a real Kafka (a .transcript, not a .jsonl)");
     EXPECT_EQ(error_of(R"({"node":"burn 2"})"),
-              "1: node: expected kill, stop, cont or up and a node, as in \"kill 2\", "
+              "1: node: expected kill, term, stop, cont or up and a node, as in \"kill 2\", "
               "not \"burn 2\"");
 }
 

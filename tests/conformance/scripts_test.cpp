@@ -33,7 +33,8 @@ std::map<std::string, std::string> exceptions() {
 
 std::vector<std::string> scripts() {
     std::vector<std::string> found;
-    for (const char* area : {"log", "fetch", "producer", "admin", "groups", "transactions"}) {
+    for (const char* area :
+         {"log", "fetch", "producer", "admin", "groups", "transactions", "zookeeper"}) {
         for (const auto& file : std::filesystem::directory_iterator(kFolder / area)) {
             if (file.path().extension() != ".transcript") continue;
             found.push_back(std::string(area) + "/" + file.path().stem().string());

@@ -12,6 +12,7 @@
 #include "model/rpc/resolve.h"
 #include "model/wire/big_endian.h"
 #include "model/wire/frame.h"
+#include "model/zookeeper/client.h"
 #include "sim/host.h"
 #include "sim/network/network.h"
 #include "tests/conformance/message_layout.h"
@@ -24,6 +25,7 @@ namespace {
 
 constexpr sim::Duration kStep = 1_ms;
 constexpr sim::Duration kStartsWithin = 60_s;
+constexpr sim::Duration kConnectsWithin = 1_s;
 
 /// Returns the settings, beside Kafka's defaults, of the nodes that gave the answers of the
 /// scripts.
@@ -61,7 +63,9 @@ TestCluster::TestCluster(const WantedCluster& wanted)
 sim::Result<std::unique_ptr<TestCluster>, std::string> TestCluster::make(
     const WantedCluster& wanted) {
     std::unique_ptr<TestCluster> made(new TestCluster(wanted));
-    model::ClusterConfig config = model::ClusterConfig::combined(wanted.nodes);
+    model::ClusterConfig config = wanted.has_zookeeper
+                                      ? model::ClusterConfig::with_zookeeper(wanted.nodes, 1)
+                                      : model::ClusterConfig::combined(wanted.nodes);
     config.settings = usual_settings(wanted.nodes);
     for (const auto& [key, value] : wanted.settings) {
         if (key != "broker.rack") {
@@ -94,15 +98,27 @@ sim::Result<std::unique_ptr<TestCluster>, std::string> TestCluster::make(
         &made->simulation_.add_host({.name = "client"}).start("client", [](sim::Fiber& fiber) {
             fiber.sleep_until(sim::MonotonicInstant::never());
         });
-    made->cluster_->start();
-    const sim::Instant limit = made->simulation_.now() + kStartsWithin;
-    while (!made->cluster_->is_up()) {
-        if (made->simulation_.now() > limit) {
-            return sim::Failure(std::string("the cluster does not start"));
-        }
-        made->pass(10_ms);
-    }
+    if (!made->start()) return sim::Failure(std::string("the cluster does not start"));
     return made;
+}
+
+bool TestCluster::start() {
+    if (cluster_->has_zookeeper()) {  // Node 1 starts alone, so that it is the first controller.
+        cluster_->restart(model::zookeeper_name(1));
+        cluster_->restart(name_of(1));
+        if (!pass_until([&] { return cluster_->active_controller().has_value(); })) return false;
+    }
+    cluster_->start();
+    return pass_until([&] { return cluster_->is_up(); });
+}
+
+bool TestCluster::pass_until(const std::function<bool()>& is_done) {
+    const sim::Instant limit = now() + kStartsWithin;
+    while (!is_done()) {
+        if (now() > limit) return false;
+        pass(10_ms);
+    }
+    return true;
 }
 
 std::int64_t TestCluster::now_ms() const {
@@ -114,8 +130,13 @@ bool TestCluster::command_node(std::string_view command) {
     const std::string_view verb = command.substr(0, space);
     std::size_t id = 0;
     std::from_chars(command.data() + space + 1, command.data() + command.size(), id);
-    if (id < 1 || id > nodes_) return false;
-    const std::string node = name_of(id);
+    const bool is_zookeeper = command.ends_with(" zk") && cluster_->has_zookeeper();
+    if (!is_zookeeper && (id < 1 || id > nodes_)) return false;
+    const std::string node = is_zookeeper ? model::zookeeper_name(1) : name_of(id);
+    if (verb == "term") {
+        cluster_->shut_down(node);
+        pass_until([&] { return !cluster_->process(node).alive(); });
+    }
     if (verb == "kill") cluster_->crash(node);
     if (verb == "stop") cluster_->pause(node);
     if (verb == "cont") cluster_->resume(node);
@@ -123,7 +144,8 @@ bool TestCluster::command_node(std::string_view command) {
     cluster_->restart(node);
     // A node is up when it accepts connections.
     run([&](sim::Fiber& fiber) {
-        const sim::Address address = address_of(fmt::format("@{}", id));
+        const sim::Address address = is_zookeeper ? cluster_->zookeeper_addresses().front()
+                                                  : address_of(fmt::format("@{}", id));
         const sim::Deadline limit = fiber.after(kStartsWithin);
         while (fiber.now() < limit.instant()) {
             if (simulation_.network().connect(fiber, address, limit)) return;
@@ -131,6 +153,18 @@ bool TestCluster::command_node(std::string_view command) {
         }
     });
     return true;
+}
+
+std::optional<model::zookeeper::Reply> TestCluster::ask_zookeeper(
+    const model::zookeeper::Request& request) {
+    std::optional<model::zookeeper::Reply> reply;
+    run([&](sim::Fiber& fiber) {
+        model::zookeeper::Client client(fiber, {.servers = cluster_->zookeeper_addresses()});
+        if (!client.wait_until_connected(fiber, fiber.after(kConnectsWithin))) return;
+        reply = client.call(fiber, request);
+        client.close(fiber);
+    });
+    return reply;
 }
 
 bool TestCluster::is_connection(std::string_view name) const {

@@ -5,11 +5,13 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "model/cluster.h"
+#include "model/zookeeper/protocol.h"
 #include "sim/network/connection.h"
 #include "sim/result.h"
 #include "sim/simulation.h"
@@ -42,8 +44,13 @@ public:
     /// Returns the wall-clock time of the hosts in milliseconds since 1970.
     std::int64_t now_ms() const;
 
-    /// Executes "kill 2", "stop 2", "cont 2" or "up 2". Returns false if there is no such node.
+    /// Executes "kill 2", "term 2", "stop 2", "cont 2" or "up 2"; "zk" is the ZooKeeper server.
+    /// Returns false if there is no such node.
     bool command_node(std::string_view command);
+
+    /// Sends a request to ZooKeeper in a session of its own. Returns none without a connection.
+    /// Requires: the cluster has ZooKeeper.
+    std::optional<model::zookeeper::Reply> ask_zookeeper(const model::zookeeper::Request& request);
 
     /// Returns true if the name leads to a node of the cluster.
     bool is_connection(std::string_view name) const;
@@ -58,6 +65,10 @@ public:
 private:
     explicit TestCluster(const WantedCluster& wanted);
 
+    /// Starts all nodes, and returns false if the cluster does not come up.
+    bool start();
+    /// Runs the simulation until `is_done`, for a limited time. Returns false past that.
+    bool pass_until(const std::function<bool()>& is_done);
     /// Runs a fiber on the client's host until it ends.
     void run(const sim::FiberBody& body);
     sim::Address address_of(std::string_view connection) const;

@@ -192,9 +192,12 @@ typename Request::Response forward_resources(sim::Fiber& fiber, BrokerServices& 
     return timed_out_response(request);
 }
 
+}  // namespace
+
 template <class Request>
-typename Request::Response alter(sim::Fiber& fiber, BrokerServices& broker,
-                                 const rpc::RequestContext& context, const Request& request) {
+typename Request::Response check_and_alter(sim::Fiber& fiber, BrokerServices& broker,
+                                           const rpc::RequestContext& context,
+                                           const Request& request, AlterResources<Request> decide) {
     const auto outcomes = check_resources(broker, request);
     Request left = request;
     left.resources.clear();
@@ -202,7 +205,7 @@ typename Request::Response alter(sim::Fiber& fiber, BrokerServices& broker,
         if (!outcomes[i]) left.resources.push_back(request.resources[i]);
     }
     typename Request::Response response;
-    if (!left.resources.empty()) response = forward_resources(fiber, broker, context, left);
+    if (!left.resources.empty()) response = decide(fiber, broker, context, left);
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
         if (!outcomes[i]) continue;
         auto& answer = response.responses.emplace_back();
@@ -215,18 +218,27 @@ typename Request::Response alter(sim::Fiber& fiber, BrokerServices& broker,
     return response;
 }
 
-}  // namespace
+template wire::AlterConfigsResponse check_and_alter(sim::Fiber&, BrokerServices&,
+                                                    const rpc::RequestContext&,
+                                                    const wire::AlterConfigsRequest&,
+                                                    AlterResources<wire::AlterConfigsRequest>);
+template wire::IncrementalAlterConfigsResponse check_and_alter(
+    sim::Fiber&, BrokerServices&, const rpc::RequestContext&,
+    const wire::IncrementalAlterConfigsRequest&,
+    AlterResources<wire::IncrementalAlterConfigsRequest>);
 
 wire::IncrementalAlterConfigsResponse on_incremental_alter_configs(
     sim::Fiber& fiber, BrokerServices& broker, const rpc::RequestContext& context,
     const wire::IncrementalAlterConfigsRequest& request) {
-    return alter(fiber, broker, context, request);
+    return check_and_alter(fiber, broker, context, request,
+                           &forward_resources<wire::IncrementalAlterConfigsRequest>);
 }
 
 wire::AlterConfigsResponse on_alter_configs(sim::Fiber& fiber, BrokerServices& broker,
                                             const rpc::RequestContext& context,
                                             const wire::AlterConfigsRequest& request) {
-    return alter(fiber, broker, context, request);
+    return check_and_alter(fiber, broker, context, request,
+                           &forward_resources<wire::AlterConfigsRequest>);
 }
 
 }  // namespace assize::model::broker

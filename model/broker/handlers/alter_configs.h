@@ -22,4 +22,14 @@ wire::AlterConfigsResponse on_alter_configs(sim::Fiber& fiber, BrokerServices& b
                                             const rpc::RequestContext& context,
                                             const wire::AlterConfigsRequest& request);
 
+/// A handler for the resources that the checks of this broker leave open.
+template <class Request>
+using AlterResources = typename Request::Response (*)(sim::Fiber&, BrokerServices&,
+                                                      const rpc::RequestContext&, const Request&);
+/// Like the handlers above, with `decide` in place of the controller. Request: either of the two.
+template <class Request>
+typename Request::Response check_and_alter(sim::Fiber& fiber, BrokerServices& broker,
+                                           const rpc::RequestContext& context,
+                                           const Request& request, AlterResources<Request> decide);
+
 }  // namespace assize::model::broker

@@ -3,9 +3,17 @@
 #include <cstdint>
 #include <vector>
 
+#include "model/broker/services.h"
 #include "model/metadata/image.h"
 
 namespace assize::model::broker {
+
+/// Returns the controller that clients are told of, or -1 if none is known. In KRaft they cannot
+/// reach it, so each broker names itself and forwards their requests.
+inline std::int32_t controller_for_clients(const BrokerServices& broker) {
+    return broker.zookeeper ? or_minus_one(broker.controllers.active_controller())
+                            : broker.broker.value();
+}
 
 enum class FencedBrokers : std::uint8_t { kLeaveOut, kInclude };
 

@@ -31,7 +31,7 @@ wire::DescribeClusterResponse on_describe_cluster(sim::Fiber&, BrokerServices& b
         return response;
     }
     response.cluster_id = broker.cluster_id;
-    response.controller_id = broker.broker.value();
+    response.controller_id = controller_for_clients(broker);
     list_brokers(
         broker.image(), context.listener,
         request.include_fenced_brokers ? FencedBrokers::kInclude : FencedBrokers::kLeaveOut,

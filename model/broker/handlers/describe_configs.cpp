@@ -59,9 +59,10 @@ Result::Config described(const DescribedKey& key, const wire::DescribeConfigsReq
 /// Describes one resource of a request.
 class Description {
 public:
-    Description(const BrokerServices& broker, const wire::DescribeConfigsRequest& request,
+    Description(const BrokerServices& broker, const metadata::MetadataImage& image,
+                const wire::DescribeConfigsRequest& request,
                 const wire::DescribeConfigsRequest::Resource& asked, Result& result)
-        : broker_(broker), request_(request), asked_(asked), result_(result) {}
+        : broker_(broker), image_(image), request_(request), asked_(asked), result_(result) {}
 
     void write() {
         const auto type = ConfigResourceType(asked_.resource_type);
@@ -90,23 +91,23 @@ private:
             return refuse(result_, wire::ErrorCode::kInvalidTopicException,
                           "No topic has such a name.");
         }
-        if (!broker_.image().topics.find(name)) {
+        if (!image_.topics.find(name)) {
             return refuse(result_, wire::ErrorCode::kUnknownTopicOrPartition,
                           "There is no such topic.");
         }
-        add(describe_topic(broker_.image().configs_of({ConfigResourceType::kTopic, name}),
-                           broker_settings(broker_.image(), broker_.config)));
+        add(describe_topic(image_.configs_of({ConfigResourceType::kTopic, name}),
+                           broker_settings(image_, broker_.config)));
     }
 
     void write_broker() {
         if (asked_.resource_name.empty()) {
-            return add(config::describe_all_brokers(
-                broker_settings(broker_.image(), broker_.config).of_all));
+            return add(
+                config::describe_all_brokers(broker_settings(image_, broker_.config).of_all));
         }
         if (auto error = check_is_self(broker_, asked_.resource_name)) {
             return refuse(result_, wire::ErrorCode::kInvalidRequest, *error);
         }
-        add(describe_broker(broker_settings(broker_.image(), broker_.config)));
+        add(describe_broker(broker_settings(image_, broker_.config)));
     }
 
     /// Departs: there is one logger, whose level never changes.
@@ -127,13 +128,14 @@ private:
         if (name.empty()) {
             return refuse(result_, wire::ErrorCode::kInvalidRequest, "The name must not be empty");
         }
-        const config::Settings& own = broker_.image().configs_of({type, name});
+        const config::Settings& own = image_.configs_of({type, name});
         add(type == ConfigResourceType::kGroup
-                ? describe_group(own, broker_settings(broker_.image(), broker_.config))
+                ? describe_group(own, broker_settings(image_, broker_.config))
                 : config::describe_client_metrics(own));
     }
 
     const BrokerServices& broker_;
+    const metadata::MetadataImage& image_;
     const wire::DescribeConfigsRequest& request_;
     const wire::DescribeConfigsRequest::Resource& asked_;
     Result& result_;
@@ -141,16 +143,23 @@ private:
 
 }  // namespace
 
+Result describe_resource(const BrokerServices& broker, const metadata::MetadataImage& image,
+                         const wire::DescribeConfigsRequest& request,
+                         const wire::DescribeConfigsRequest::Resource& asked) {
+    Result result;
+    result.error_message = std::nullopt;
+    result.resource_type = asked.resource_type;
+    result.resource_name = asked.resource_name;
+    Description(broker, image, request, asked, result).write();
+    return result;
+}
+
 wire::DescribeConfigsResponse on_describe_configs(sim::Fiber&, BrokerServices& broker,
                                                   const rpc::RequestContext&,
                                                   const wire::DescribeConfigsRequest& request) {
     wire::DescribeConfigsResponse response;
     for (const auto& asked : request.resources) {
-        Result& result = response.results.emplace_back();
-        result.error_message = std::nullopt;
-        result.resource_type = asked.resource_type;
-        result.resource_name = asked.resource_name;
-        Description(broker, request, asked, result).write();
+        response.results.push_back(describe_resource(broker, broker.image(), request, asked));
     }
     return response;
 }

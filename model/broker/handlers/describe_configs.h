@@ -12,4 +12,10 @@ wire::DescribeConfigsResponse on_describe_configs(sim::Fiber& fiber, BrokerServi
                                                   const rpc::RequestContext& context,
                                                   const wire::DescribeConfigsRequest& request);
 
+/// Describes one resource of a request, with the topics and the dynamic settings of `image`.
+wire::DescribeConfigsResponse::Result describe_resource(
+    const BrokerServices& broker, const metadata::MetadataImage& image,
+    const wire::DescribeConfigsRequest& request,
+    const wire::DescribeConfigsRequest::Resource& asked);
+
 }  // namespace assize::model::broker

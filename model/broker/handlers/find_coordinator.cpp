@@ -29,7 +29,7 @@ Coordinator no_coordinator(const std::string& key, ErrorCode error) {
             .error_message = std::string(to_string(error))};
 }
 
-Coordinator find_coordinator(BrokerServices& broker, std::string_view listener,
+Coordinator find_coordinator(sim::Fiber& fiber, BrokerServices& broker, std::string_view listener,
                              std::int8_t key_type, const std::string& key) {
     const bool is_group = key_type == static_cast<std::int8_t>(KeyType::kGroup);
     if (!is_group && key_type != static_cast<std::int8_t>(KeyType::kTransaction)) {
@@ -39,7 +39,7 @@ Coordinator find_coordinator(BrokerServices& broker, std::string_view listener,
     const metadata::MetadataImage& image = broker.image();
     const metadata::TopicImage* known = image.topics.find(topic);
     if (!known) {
-        broker.topic_creation.create(topic);
+        broker.topic_creation.create(fiber, broker, topic);
         return no_coordinator(key, ErrorCode::kCoordinatorNotAvailable);
     }
     const auto partitions = static_cast<std::int32_t>(known->partitions.size());
@@ -57,18 +57,19 @@ Coordinator find_coordinator(BrokerServices& broker, std::string_view listener,
 
 }  // namespace
 
-wire::FindCoordinatorResponse on_find_coordinator(sim::Fiber&, BrokerServices& broker,
+wire::FindCoordinatorResponse on_find_coordinator(sim::Fiber& fiber, BrokerServices& broker,
                                                   const rpc::RequestContext& context,
                                                   const wire::FindCoordinatorRequest& request) {
     wire::FindCoordinatorResponse response;
     if (context.header.api_version >= kFirstWithSeveralKeys) {
         for (const std::string& key : request.coordinator_keys) {
             response.coordinators.push_back(
-                find_coordinator(broker, context.listener, request.key_type, key));
+                find_coordinator(fiber, broker, context.listener, request.key_type, key));
         }
         return response;
     }
-    Coordinator found = find_coordinator(broker, context.listener, request.key_type, request.key);
+    Coordinator found =
+        find_coordinator(fiber, broker, context.listener, request.key_type, request.key);
     response.error_code = found.error_code;
     response.error_message = std::move(found.error_message);
     response.node_id = found.node_id;

@@ -96,6 +96,7 @@ DescribedTopic describe(const MetadataImage& image, const metadata::TopicImage& 
     described.topic_id = topic.id;
     described.is_internal = metadata::is_internal_topic(topic.name);
     for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
+        if (topic.partitions[i]->replicas.empty()) continue;  // No UpdateMetadata has had it yet.
         described.partitions.push_back(
             describe(image, static_cast<std::int32_t>(i), *topic.partitions[i], context));
     }
@@ -104,8 +105,8 @@ DescribedTopic describe(const MetadataImage& image, const metadata::TopicImage& 
 
 /// Describes a topic that does not exist. Creates it if the client and `auto.create.topics.enable`
 /// allow that.
-DescribedTopic describe_missing(BrokerServices& broker, const wire::MetadataRequest& request,
-                                const std::string& name) {
+DescribedTopic describe_missing(sim::Fiber& fiber, BrokerServices& broker,
+                                const wire::MetadataRequest& request, const std::string& name) {
     DescribedTopic topic;
     topic.name = name;
     topic.is_internal = metadata::is_internal_topic(name);
@@ -113,20 +114,21 @@ DescribedTopic describe_missing(BrokerServices& broker, const wire::MetadataRequ
     if (!metadata::is_valid_topic_name(name)) return topic;
     topic.error_code = ErrorCode::kUnknownTopicOrPartition;
     if (request.allow_auto_topic_creation && broker.config.auto_create_topics_enable) {
-        broker.topic_creation.create(name);
+        topic.error_code = broker.topic_creation.create(fiber, broker, name);
     }
     return topic;
 }
 
-void describe_by_name(BrokerServices& broker, const wire::MetadataRequest& request,
-                      const rpc::RequestContext& context, std::vector<DescribedTopic>& topics) {
+void describe_by_name(sim::Fiber& fiber, BrokerServices& broker,
+                      const wire::MetadataRequest& request, const rpc::RequestContext& context,
+                      std::vector<DescribedTopic>& topics) {
     std::set<std::string> described;
     for (const auto& asked : *request.topics) {
         const std::string& name = *asked.name;
         if (!described.insert(name).second) continue;
         const metadata::TopicImage* topic = broker.image().topics.find(name);
         topics.push_back(topic ? describe(broker.image(), *topic, context)
-                               : describe_missing(broker, request, name));
+                               : describe_missing(fiber, broker, request, name));
     }
 }
 
@@ -153,7 +155,7 @@ std::vector<DescribedTopic> describe_by_id(const MetadataImage& image, const Req
 
 }  // namespace
 
-wire::MetadataResponse on_metadata(sim::Fiber&, BrokerServices& broker,
+wire::MetadataResponse on_metadata(sim::Fiber& fiber, BrokerServices& broker,
                                    const rpc::RequestContext& context,
                                    const wire::MetadataRequest& request) {
     const std::int16_t version = context.header.api_version;
@@ -166,7 +168,7 @@ wire::MetadataResponse on_metadata(sim::Fiber&, BrokerServices& broker,
     const MetadataImage& image = broker.image();
     wire::MetadataResponse response;
     response.cluster_id = broker.cluster_id;
-    response.controller_id = broker.broker.value();
+    response.controller_id = controller_for_clients(broker);
     list_brokers(image, context.listener, FencedBrokers::kLeaveOut, response.brokers);
     std::vector<DescribedTopic> unknown;
     if (wants_all) {
@@ -176,7 +178,7 @@ wire::MetadataResponse on_metadata(sim::Fiber&, BrokerServices& broker,
     } else if (names_ids(*request.topics)) {
         unknown = describe_by_id(image, *request.topics, context, response.topics);
     } else {
-        describe_by_name(broker, request, context, response.topics);
+        describe_by_name(fiber, broker, request, context, response.topics);
     }
 
     if (request.include_topic_authorized_operations) {

@@ -12,7 +12,6 @@ assize_test(
   partition_change_test.cpp
   quorum_controller_test.cpp
   quorum_test.cpp
-  replica_placer_test.cpp
   revert_test.cpp
   topic_control_test.cpp
   DEPENDS

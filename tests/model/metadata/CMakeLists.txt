@@ -7,5 +7,6 @@ assize_test(
   loader_test.cpp
   record_test.cpp
   replay_test.cpp
+  replica_placer_test.cpp
   DEPENDS
   assize::model)

@@ -5,10 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "model/controller/cluster_view.h"
+#include "model/metadata/image.h"
+#include "model/metadata/refusal.h"
 #include "sim/random.h"
 
-namespace assize::model::controller {
+namespace assize::model::metadata {
 
 /// A broker that replicas can be placed on.
 struct UsableBroker {
@@ -32,4 +33,4 @@ Decision<std::vector<BrokerIds>> place_replicas(const std::vector<UsableBroker>&
                                                 std::int32_t replication_factor,
                                                 sim::Random& random);
 
-}  // namespace assize::model::controller
+}  // namespace assize::model::metadata

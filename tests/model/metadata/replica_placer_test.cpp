@@ -1,4 +1,4 @@
-#include "model/controller/replica_placer.h"
+#include "model/metadata/replica_placer.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-namespace assize::model::controller {
+namespace assize::model::metadata {
 namespace {
 
 /// A few racks with the same number of brokers; some brokers are fenced.
@@ -114,7 +114,7 @@ TEST(ReplicaPlacerTest, what_cannot_be_placed_is_refused) {
     sim::Random random(1);
     const auto refused = [&](const std::vector<UsableBroker>& brokers, std::int32_t factor) {
         const auto placed = place_replicas(brokers, 1, factor, random);
-        EXPECT_EQ(placed.error().code, ErrorCode::kInvalidReplicationFactor);
+        EXPECT_EQ(placed.error().code, wire::ErrorCode::kInvalidReplicationFactor);
         return placed.error().message;
     };
     EXPECT_EQ(refused({{BrokerId(1), std::nullopt, false}}, 0),
@@ -127,4 +127,4 @@ TEST(ReplicaPlacerTest, what_cannot_be_placed_is_refused) {
 }
 
 }  // namespace
-}  // namespace assize::model::controller
+}  // namespace assize::model::metadata

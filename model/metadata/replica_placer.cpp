@@ -1,11 +1,11 @@
-#include "model/controller/replica_placer.h"
+#include "model/metadata/replica_placer.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
 
-namespace assize::model::controller {
+namespace assize::model::metadata {
 
 namespace {
 
@@ -104,7 +104,7 @@ Decision<std::vector<BrokerIds>> place_replicas(const std::vector<UsableBroker>&
                                                 std::int32_t replication_factor,
                                                 sim::Random& random) {
     if (replication_factor <= 0) {
-        return refuse(ErrorCode::kInvalidReplicationFactor,
+        return refuse(wire::ErrorCode::kInvalidReplicationFactor,
                       fmt::format("Invalid replication factor {}: the replication factor must be "
                                   "positive.",
                                   replication_factor));
@@ -112,13 +112,13 @@ Decision<std::vector<BrokerIds>> place_replicas(const std::vector<UsableBroker>&
     const auto unfenced =
         std::count_if(brokers.begin(), brokers.end(), [](const auto& b) { return !b.fenced; });
     if (unfenced == 0) {
-        return refuse(ErrorCode::kInvalidReplicationFactor,
+        return refuse(wire::ErrorCode::kInvalidReplicationFactor,
                       fmt::format("Unable to replicate the partition {} time(s): All brokers are "
                                   "currently fenced.",
                                   replication_factor));
     }
     if (replication_factor > std::ssize(brokers)) {
-        return refuse(ErrorCode::kInvalidReplicationFactor,
+        return refuse(wire::ErrorCode::kInvalidReplicationFactor,
                       fmt::format("Unable to replicate the partition {} time(s): The target "
                                   "replication factor of {} cannot be reached because only {} "
                                   "broker(s) are registered.",
@@ -132,4 +132,4 @@ Decision<std::vector<BrokerIds>> place_replicas(const std::vector<UsableBroker>&
     return placed;
 }
 
-}  // namespace assize::model::controller
+}  // namespace assize::model::metadata

@@ -97,6 +97,18 @@ void ClientConnection::on_written(const Reply& reply) {
 }
 
 void ClientConnection::on_synced() {
+    if (syncs_answered_early_ == 0) return answer_sync();
+    syncs_answered_early_ -= 1;
+}
+
+void ClientConnection::before_write() {
+    while (!waiting_.empty() && waiting_.front().request.op == OpCode::kSync) {
+        syncs_answered_early_ += 1;
+        answer_sync();
+    }
+}
+
+void ClientConnection::answer_sync() {
     INVARIANT(!waiting_.empty() && waiting_.front().request.op == OpCode::kSync,
               "the leader keeps the order of the requests of a server");
     answer_first(

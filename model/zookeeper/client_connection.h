@@ -38,8 +38,11 @@ public:
     void on_frame(const wire::Bytes& frame);
     /// Called with the outcome of the first waiting request, a write.
     void on_written(const Reply& reply);
-    /// Called when the first waiting request, a sync, is complete.
+    /// Called once for each sync, in order.
     void on_synced();
+    /// Must be called before a write of this connection is applied. Answers the syncs before it:
+    /// one COMMIT may cover the write too, and so precede on_synced().
+    void before_write();
     /// Fires the watches for a znode that was created, changed or deleted.
     void on_change(OpCode op, std::string_view path);
 
@@ -49,6 +52,7 @@ public:
     void refuse(std::string_view reason);
 
 private:
+    void answer_sync();
     void answer_reads();
     Reply read(const Request& request);
     void set_watches(const WatchedPaths& watched);
@@ -62,6 +66,7 @@ private:
     bool is_attached_ = false;
     sim::Condition attached_;
     std::deque<NumberedRequest> waiting_;
+    std::size_t syncs_answered_early_ = 0;
     PathSet data_watches_;  // Also those on missing znodes.
     PathSet child_watches_;
     Channel channel_;

@@ -51,13 +51,13 @@ public:
 
     void run(sim::Fiber& fiber);
 
-    bool is_serving() const override { return is_serving_; }
-    bool is_leader() const override { return proposer_.has_value(); }
+    bool is_serving() const override { return is_serving_ && context_.fiber.incarnation().alive(); }
+    bool is_leader() const override { return is_serving() && proposer_; }
     std::int64_t zxid() const override { return tree_.zxid(); }
     Reply read(const Request& request) const override { return tree_.read(request); }
     std::vector<std::int64_t> sessions() const override;
     bool expire_session(std::int64_t session) override {
-        return proposer_ && proposer_->expire(session);
+        return is_leader() && proposer_->expire(session);
     }
 
 private:
@@ -257,6 +257,7 @@ void EnsembleServer::apply(const zab::Transaction& committed,
                            std::optional<zab::RequestId> request) {
     const auto transaction = deserialize<TreeTransaction>(committed.bytes).value();
     const OpCode op = transaction.op;
+    if (ClientConnection* client = open_connection(request)) client->before_write();
     std::vector<Reply> results = tree_.apply(committed.zxid.value(), transaction);
     if (proposer_) proposer_->on_applied();
     report(transaction, results);

@@ -32,7 +32,7 @@ protected:
 
 /// Body of a server's process: recovers from its host's disk, joins the ensemble, and serves
 /// clients on kClientPort. Returns only if the disk fails. `view` points to the server meanwhile,
-/// and is null afterwards, also after a crash.
+/// and is null once the fiber has returned or unwound. A crashed server does not serve until then.
 /// Source: ZooKeeper 3.8, QuorumPeerMain.
 void run_server(sim::Fiber& fiber, const zab::Options& options, ServerView*& view);
 

@@ -10,6 +10,7 @@ assize_test(
 add_subdirectory(wire)
 add_subdirectory(config)
 add_subdirectory(rpc)
+add_subdirectory(zookeeper)
 add_subdirectory(metadata)
 add_subdirectory(log)
 add_subdirectory(replication)

@@ -41,9 +41,14 @@ serve::LiveSourceOptions LiveSession::source_options(double speed) {
 void LiveSession::on_ready(sim::Trace& trace) {
     trace.subscribe(*this);
     survive_closed_output();
-    say("KAFKA_BOOTSTRAP_SERVERS=" + options_.bootstrap_servers);
+    const auto publish = [this](const char* variable, const std::string& addresses) {
+        if (addresses.empty()) return;
+        say(fmt::format("{}={}", variable, addresses));
+        setenv(variable, addresses.c_str(), 1);
+    };
+    publish("KAFKA_BOOTSTRAP_SERVERS", options_.bootstrap_servers);
+    publish("ZOOKEEPER_CONNECT", options_.zookeeper_connect);
     if (options_.command.empty()) return say("Ctrl-C ends the session and prints the verdict.");
-    setenv("KAFKA_BOOTSTRAP_SERVERS", options_.bootstrap_servers.c_str(), 1);
     const auto output = common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared;
     const auto started = child_.start(options_.command, output);
     if (started) return;

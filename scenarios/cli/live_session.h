@@ -16,6 +16,7 @@ namespace assize::scenarios {
 
 struct LiveSessionOptions {
     std::string bootstrap_servers;
+    std::string zookeeper_connect;        // Empty in KRaft.
     std::filesystem::path file;           // For the recording.
     std::vector<std::string> command;     // Empty: the user starts the clients.
     std::optional<sim::Duration> length;  // Real time.

@@ -41,6 +41,9 @@ void ClientSocket::receive() {
 
 std::size_t ClientSocket::next_size() const {
     if (unread() < model::wire::kFramePrefixSize) return 0;
+    const bool is_word = words_ == Words::kAccepted && !has_received_frame_ &&
+                         in_.front() >= std::byte{'a'} && in_.front() <= std::byte{'z'};
+    if (is_word) return unread() - model::wire::kFramePrefixSize;
     return model::wire::load_big_endian<std::uint32_t>(in_.data() + taken_);
 }
 

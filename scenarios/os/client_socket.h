@@ -12,12 +12,17 @@
 
 namespace assize::scenarios::serve {
 
+/// Whether a connection may begin with a word such as ZooKeeper's `ruok`, in place of a size. All
+/// bytes that have arrived then count as one frame.
+enum class Words : bool { kRefused, kAccepted };
+
 /// The socket of a real client, with its buffers. No function waits. Memory grows with the bytes
 /// that have arrived, not with the size that a frame claims.
 class ClientSocket {
 public:
-    ClientSocket(OwnedDescriptor socket, std::size_t request_bytes_max)
-        : socket_(std::move(socket)), request_bytes_max_(request_bytes_max) {}
+    ClientSocket(OwnedDescriptor socket, std::size_t request_bytes_max,
+                 Words words = Words::kRefused)
+        : socket_(std::move(socket)), request_bytes_max_(request_bytes_max), words_(words) {}
 
     /// Returns the events to poll for. It does not read far beyond a frame that was not taken.
     pollfd interest() const;
@@ -49,6 +54,7 @@ private:
 
     OwnedDescriptor socket_;
     std::size_t request_bytes_max_;
+    Words words_;
     std::vector<std::byte> in_;
     std::size_t taken_ = 0;  // Bytes at the front of in_.
     std::deque<model::wire::Bytes> out_;

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "model/rpc/message_facts.h"
+#include "model/zookeeper/jute.h"
 #include "sim/network/facts.h"
 #include "sim/network/network.h"
 #include "sim/simulation.h"
@@ -18,18 +19,18 @@ constexpr sim::Duration kLinger = sim::Duration::seconds(10);
 constexpr std::size_t kLinksMax = 4'096;  // Including those that linger.
 
 model::rpc::Message message_of(const model::wire::RequestHeader& header, model::MessageSide side,
-                               const ServedBroker& broker, std::size_t bytes) {
+                               const ServedListener& listener, std::size_t bytes) {
     return {.api = header.api_key,
             .side = side,
-            .peer = broker.address.host,
+            .peer = listener.address.host,
             .correlation_id = header.correlation_id,
             .bytes = bytes};
 }
 
 }  // namespace
 
-Gateway::Gateway(sim::Process& process, std::vector<ServedBroker> brokers, Recorder& recorder)
-    : process_(process), brokers_(std::move(brokers)), recorder_(recorder) {
+Gateway::Gateway(sim::Process& process, std::vector<ServedListener> listeners, Recorder& recorder)
+    : process_(process), listeners_(std::move(listeners)), recorder_(recorder) {
     simulation().trace().subscribe(*this);
 }
 
@@ -39,8 +40,8 @@ void Gateway::on_event(const sim::Event& event) {
     if (!opened && !closed) return;
     const sim::Address address = opened ? sim::Address{opened->host, opened->port}
                                         : sim::Address{closed->host, closed->port};
-    const auto broker = std::ranges::find(brokers_, address, &ServedBroker::address);
-    if (broker != brokers_.end()) broker->listens = opened != nullptr;
+    const auto listener = std::ranges::find(listeners_, address, &ServedListener::address);
+    if (listener != listeners_.end()) listener->listens = opened != nullptr;
 }
 
 Backlog Gateway::backlog_of(SocketId socket) const {
@@ -77,15 +78,15 @@ void Gateway::apply(const Input& input) {
     }
 }
 
-void Gateway::open(SocketId socket, std::size_t broker) {
-    if (broker >= brokers_.size() || links_.contains(socket)) return;
+void Gateway::open(SocketId socket, std::size_t listener) {
+    if (listener >= listeners_.size() || links_.contains(socket)) return;
     if (links_.size() >= kLinksMax) {
         outputs_.push_back({Output::Kind::kReset, socket});
         return drop(socket, DropReason::kTooManyConnections);
     }
     Link& link = links_[socket];
     link.socket = socket;
-    link.broker = &brokers_[broker];
+    link.listener = &listeners_[listener];
     process_.spawn([this, &link, socket](sim::Fiber& fiber) {
         own(fiber, link);
         links_.erase(socket);
@@ -97,7 +98,9 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
         return drop(link.socket, DropReason::kHalfFrame);
     }
     std::vector<std::byte> bytes(frame.span().begin(), frame.span().end());
-    auto exchange = recorder_.on_request(link.broker->id, bytes);
+    // The recorder reads only Kafka's requests.
+    auto exchange = link.listener->broker ? recorder_.on_request(*link.listener->broker, bytes)
+                                          : Exchange{model::BrokerId(-1), process_.incarnation()};
     if (!exchange) return drop(link.socket, exchange.error());
     const auto request =
         std::make_shared<Request>(Request{std::move(*exchange), frame.size(), std::move(bytes)});
@@ -137,7 +140,7 @@ void Gateway::own(sim::Fiber& fiber, Link& link) {
 
 /// Returns the reason why the simulated connection has ended.
 sim::NetworkError Gateway::carry(sim::Fiber& fiber, Link& link) {
-    auto connection = simulation().network().connect(fiber, link.broker->address);
+    auto connection = simulation().network().connect(fiber, link.listener->address);
     if (!connection) return connection.error();
     sim::TaskGroup sending(fiber);
     sending.spawn([&](sim::Fiber& task) { send_all(task, link, *connection); });
@@ -162,13 +165,18 @@ void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connectio
         if (!exchange.has_response) link.release(*request);
         if (!exchange.header) continue;
         const auto side = model::MessageSide::kRequest;
-        emit_sent(exchange.client, message_of(*exchange.header, side, *link.broker, request->size),
-                  *sent);
+        emit_sent(exchange.client,
+                  message_of(*exchange.header, side, *link.listener, request->size), *sent);
     }
 }
 
 void Gateway::pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::MessageId> message) {
     outputs_.push_back({Output::Kind::kBytes, link.socket, frame});
+    const bool is_watch_event =
+        !link.listener->broker && frame.size() >= model::wire::kFramePrefixSize &&
+        model::zookeeper::decode_xid(frame.slice(model::wire::kFramePrefixSize)) ==
+            model::zookeeper::kEventXid;
+    if (is_watch_event) return;
     if (link.unanswered.empty()) return;  // A fault has damaged a request with acks=0.
     const std::shared_ptr<Request> request = std::move(link.unanswered.front());
     link.unanswered.pop_front();
@@ -176,7 +184,7 @@ void Gateway::pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::M
     const Exchange& exchange = request->exchange;
     if (!exchange.header) return;
     const auto side = model::MessageSide::kResponse;
-    emit_received(exchange.client, message_of(*exchange.header, side, *link.broker, frame.size()),
+    emit_received(exchange.client, message_of(*exchange.header, side, *link.listener, frame.size()),
                   message);
     recorder_.on_response(exchange, frame);
 }

@@ -15,11 +15,11 @@
 
 namespace assize::scenarios::serve {
 
-/// The listener of a simulated broker for real clients.
-struct ServedBroker {
-    model::BrokerId id;
+/// A listener for real clients: of a simulated broker, or of a ZooKeeper server.
+struct ServedListener {
+    std::optional<model::BrokerId> broker;  // None for ZooKeeper.
     sim::Address address;
-    std::size_t request_bytes_max;  // socket.request.max.bytes
+    std::size_t request_bytes_max;  // socket.request.max.bytes, or jute.maxbuffer
     bool listens = true;
 };
 
@@ -42,7 +42,7 @@ struct Backlog {
 class Gateway final : public sim::TraceSubscriber {
 public:
     /// Requires: this object and `recorder` outlive the simulation.
-    Gateway(sim::Process& process, std::vector<ServedBroker> brokers, Recorder& recorder);
+    Gateway(sim::Process& process, std::vector<ServedListener> listeners, Recorder& recorder);
 
     /// Applies an input now, outside of all fibers. Ignores one for a connection that has ended.
     void apply(const Input& input);
@@ -50,7 +50,7 @@ public:
     std::vector<Output> take_outputs() { return std::exchange(outputs_, {}); }
 
     sim::Simulation& simulation() const { return process_.simulation(); }
-    const std::vector<ServedBroker>& brokers() const { return brokers_; }
+    const std::vector<ServedListener>& listeners() const { return listeners_; }
     bool has_ended() const { return ended_; }
     Backlog backlog_of(SocketId socket) const;
     /// Returns the bytes of all backlogs, also of connections that their clients have closed.
@@ -69,7 +69,7 @@ private:
     };
     struct Link {
         SocketId socket = 0;
-        const ServedBroker* broker = nullptr;
+        const ServedListener* listener = nullptr;
         std::deque<std::shared_ptr<Request>> unsent;
         std::deque<std::shared_ptr<Request>> unanswered;  // Sent or not.
         Backlog backlog;
@@ -81,7 +81,7 @@ private:
         }
     };
 
-    void open(SocketId socket, std::size_t broker);
+    void open(SocketId socket, std::size_t listener);
     void enqueue(Link& link, const model::wire::Bytes& frame);
     void drop(SocketId socket, DropReason reason);
     void close(Link& link, Output::Kind how);
@@ -91,7 +91,7 @@ private:
     void pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::MessageId> message);
 
     sim::Process& process_;
-    std::vector<ServedBroker> brokers_;
+    std::vector<ServedListener> listeners_;
     Recorder& recorder_;
     std::map<SocketId, Link> links_;  // Each is removed by its own fiber.
     std::vector<Output> outputs_;

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/zookeeper/jute.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
 #include "scenarios/serve/served_plan.h"
@@ -24,15 +25,18 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     setup.pipelines.clear();
     began_ = world.simulation().now();
 
-    std::vector<ServedBroker> brokers;
+    std::vector<ServedListener> listeners;
     for (const std::string& name : world.brokers()) {
         const model::config::BrokerConfig& config = world.cluster().config_of(name);
         const auto port = external_port(config);
         INVARIANT(port.has_value(), "each served broker has an external listener");
-        brokers.push_back(
-            {.id = config.node_id,
+        listeners.push_back(
+            {.broker = config.node_id,
              .address = {world.host(name).id(), *port},
              .request_bytes_max = static_cast<std::size_t>(config.socket_request_max_bytes)});
+    }
+    for (const sim::Address& address : world.cluster().zookeeper_addresses()) {
+        listeners.push_back({std::nullopt, address, model::zookeeper::kFrameBytesMax});
     }
     TopicNames names;
     if (const auto* image = world.cluster().image()) {
@@ -40,7 +44,7 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     }
     sim::Process& process = world.add_external_clients(*this);
     recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names));
-    gateway_ = std::make_unique<Gateway>(process, std::move(brokers), *recorder_);
+    gateway_ = std::make_unique<Gateway>(process, std::move(listeners), *recorder_);
     source_.on_ready(*gateway_);
 }
 

@@ -21,9 +21,11 @@ Plan without_workload(Plan plan) {
 sim::Result<Plan, std::string> with_listeners(Plan plan, const SessionHeader& header) {
     constexpr int kSimulatedPort = 9099;
     const auto brokers = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
-    if (brokers != std::ssize(header.ports)) {
-        return sim::Failure(fmt::format("the session had {} brokers, but the plan has {}",
-                                        header.ports.size(), brokers));
+    const auto servers = brokers + plan.cluster.zookeepers;
+    if (servers != std::ssize(header.ports)) {
+        return sim::Failure(
+            fmt::format("the session had {} brokers{}, but the plan has {}", header.ports.size(),
+                        servers > brokers ? " and ZooKeeper servers" : "", servers));
     }
     auto port = header.ports.begin();
     for (model::NodeConfig& node : plan.cluster.nodes) {

@@ -17,7 +17,7 @@ using SocketId = std::uint32_t;
 /// An action of a real client. Nothing else enters the simulation from outside.
 struct Input {
     enum class Kind : std::uint8_t {
-        kOpen,   // `detail` is the index of the broker.
+        kOpen,   // `detail` is the index of the port.
         kFrame,  // A whole request.
         kClose,  // By the client.
         kDrop,   // `detail` is a DropReason.
@@ -35,7 +35,8 @@ struct Input {
 struct SessionHeader {
     sim::Duration date_shift = sim::Duration::zero();  // See ExternalClients::date_shift().
     std::string host = "127.0.0.1";                    // As advertised.
-    std::vector<std::uint16_t> ports = {};             // Of the brokers, in the plan's order.
+    /// Those of the brokers, in the plan's order, then those of the ZooKeeper servers.
+    std::vector<std::uint16_t> ports = {};
     bool operator==(const SessionHeader&) const = default;
 };
 

@@ -104,31 +104,34 @@ std::string advertised_host(const ServeOptions& options) {
     return name.data();
 }
 
-/// The open ports of all brokers.
-struct BrokerPorts {
+/// The open ports of all brokers and ZooKeeper servers.
+struct ServedPorts {
     serve::SessionHeader header;
     std::vector<serve::ListeningPort> ports = {};
     std::string bootstrap_servers = {};
+    std::string zookeeper_connect = {};
 };
 
-sim::Result<BrokerPorts, LoadError> open_broker_ports(const Plan& plan,
-                                                      const ServeOptions& options) {
-    BrokerPorts all{{.date_shift = serve::date_shift_of_now(), .host = advertised_host(options)}};
+sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOptions& options) {
+    ServedPorts all{{.date_shift = serve::date_shift_of_now(), .host = advertised_host(options)}};
     const auto brokers = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
-    if (options.port + brokers - 1 > kPortMax) {
+    const auto servers = brokers + plan.cluster.zookeepers;
+    if (options.port + servers - 1 > kPortMax) {
         return sim::Failure(
-            LoadError{ExitCode::kUsage, fmt::format("--port is {}; {} brokers need ports above {}",
-                                                    options.port, brokers, kPortMax)});
+            LoadError{ExitCode::kUsage,
+                      fmt::format("--port is {}; {} brokers{} need ports above {}", options.port,
+                                  brokers, servers > brokers ? " and ZooKeeper" : "", kPortMax)});
     }
-    for (int i = 0; i < brokers; ++i) {
+    for (int i = 0; i < servers; ++i) {
         const auto number = static_cast<std::uint16_t>(options.port == 0 ? 0 : options.port + i);
         auto port = serve::ListeningPort::open(options.listen, number);
         if (!port) {
             return sim::Failure(
                 LoadError{ExitCode::kCannotWrite, port.error() + " (--port 0 takes free ports)"});
         }
-        if (i > 0) all.bootstrap_servers += ",";
-        all.bootstrap_servers += serve::host_and_port(all.header.host, port->port());
+        std::string& list = i < brokers ? all.bootstrap_servers : all.zookeeper_connect;
+        if (!list.empty()) list += ",";
+        list += serve::host_and_port(all.header.host, port->port());
         all.header.ports.push_back(port->port());
         all.ports.push_back(std::move(*port));
     }
@@ -150,7 +153,7 @@ ExitCode with_command(ExitCode judged, const LiveSession& session, const ServeOp
                     options.command.front()));
 }
 
-ExitCode serve_plan(const Plan& plan, BrokerPorts open, const ServeOptions& options,
+ExitCode serve_plan(const Plan& plan, ServedPorts open, const ServeOptions& options,
                     const CommonOptions& common) {
     StepTimer phases(common.verbose);
     const std::string path = options.path.empty() ? "serve" : options.path;
@@ -168,6 +171,7 @@ ExitCode serve_plan(const Plan& plan, BrokerPorts open, const ServeOptions& opti
     const std::string reproduce = "assize replay " + for_shell(folder->path().string()) +
                                   policy_options(options.caveats, options.strict);
     LiveSession session({.bootstrap_servers = open.bootstrap_servers,
+                         .zookeeper_connect = open.zookeeper_connect,
                          .file = folder->path_of(kSessionFile),
                          .command = options.command,
                          .length = file::read_duration(options.length.value_or(""))},
@@ -211,7 +215,7 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
                    "no authentication\n",
                    options.listen);
     }
-    auto open = open_broker_ports(*plan, options);
+    auto open = open_ports(*plan, options);
     if (!open) return print_error(open.error().code, open.error().why);
     return serve_plan(serve::without_workload(*plan), std::move(*open), options, common);
 }

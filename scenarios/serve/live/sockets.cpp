@@ -41,16 +41,17 @@ void Sockets::wait(const Gateway& gateway, sim::Duration timeout) {
     for (auto& [id, client] : clients_) client.on_ready(result++->revents);
     if (!has_inputs) collect(gateway);
     for (std::size_t i = 0; i < ports_.size(); ++i) {
-        if (result++->revents != 0) accept(i, gateway.brokers()[i]);
+        if (result++->revents != 0) accept(i, gateway.listeners()[i]);
     }
     limit_memory(gateway);
 }
 
-void Sockets::accept(std::size_t index, const ServedBroker& broker) {
+void Sockets::accept(std::size_t index, const ServedListener& listener) {
     for (int i = 0; i < kAcceptsAtOnce; ++i) {
         auto socket = ports_[index].accept();
         if (!socket) return;
-        clients_.try_emplace(++last_id_, std::move(*socket), broker.request_bytes_max);
+        clients_.try_emplace(++last_id_, std::move(*socket), listener.request_bytes_max,
+                             listener.broker ? Words::kRefused : Words::kAccepted);
         inputs_.push_back({Input::Kind::kOpen, last_id_, static_cast<std::uint8_t>(index)});
         if (clients_.size() <= clients_max_) continue;
         // The oldest connection without a request makes room: at the latest the new one.
@@ -105,7 +106,7 @@ void Sockets::drop(SocketId socket, DropReason reason) {
 
 void Sockets::deliver(Gateway& gateway) {
     for (std::size_t i = 0; i < ports_.size(); ++i) {
-        if (gateway.brokers()[i].listens && !gateway.has_ended()) {
+        if (gateway.listeners()[i].listens && !gateway.has_ended()) {
             ports_[i].listen();
         } else {
             ports_[i].refuse();

@@ -35,6 +35,9 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
       attribution_(caveat_catalogue(), run_, groups_, offsets_survive_) {
     white_box_.set_unclean_rule(
         [this](std::string_view partition) { return run_.may_elect_uncleanly(partition); });
+    if (setup_.has_zookeeper()) {
+        white_box_.use_zookeeper(setup_, std::bind_front(&Router::on_event, &router_));
+    }
     if (setup_.elr) white_box_.enable_elr();
     white_box_.set_timeouts(setup_);
     const auto may_compact = [this](std::string_view partition) {
@@ -108,7 +111,7 @@ void CheckerSet::add_checkers() {
 }
 
 void CheckerSet::on_event(const sim::Event& event) {
-    router_.on_event(event);
+    if (!white_box_.is_superseded(event)) router_.on_event(event);
 }
 
 void CheckerSet::on_violation(Property property, const Violation& violation) {

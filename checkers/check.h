@@ -84,7 +84,7 @@ private:
     OffsetsSurvive offsets_survive_{trace_, ledger_, white_box_};
     Attribution attribution_;
     ImpactCollector impact_collector_{trace_, ledger_, groups_, clock_};
-    WhiteBoxExposure exposure_;
+    WhiteBoxExposure exposure_{setup_};
     ViolationSubjects subjects_{trace_, white_box_};
     std::vector<std::unique_ptr<PropertyChecker>> checkers_;
     std::vector<Findings> findings_;

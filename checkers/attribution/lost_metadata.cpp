@@ -5,7 +5,7 @@
 namespace assize::checkers {
 
 void add_lost_metadata(Observation& seen, const std::string& how) {
-    const Cause cause{seen.run().white_box().quorum().metadata_lost()->seen_at,
+    const Cause cause{seen.run().white_box().metadata_lost()->seen_at,
                       "committed metadata was lost: " + how};
     seen.add(kOfLostDecisions, {}, cause);
     add_losses(seen, Loss::Cause::kMetadataLost);

@@ -6,7 +6,7 @@
 
 namespace assize::checkers {
 
-// The consequences of committed metadata that the controllers lost.
+// The consequences of committed metadata that the controllers or ZooKeeper lost.
 
 /// All decisions of the lost controllers are void: ISRs, leader epochs, broker epochs.
 inline constexpr Anomalies kOfLostDecisions =
@@ -16,7 +16,7 @@ inline constexpr Anomalies kOfLostDecisions =
 inline constexpr Anomalies kOfLostMetadata =
     kOfLostDecisions | kOfLosses | Anomalies{Anomaly::kNonmonotonicPoll};
 
-/// Requires: KraftChecker::metadata_lost(). `how` completes "committed metadata was lost: ".
+/// Requires: WhiteBox::metadata_lost(). `how` completes "committed metadata was lost: ".
 void add_lost_metadata(Observation& seen, const std::string& how);
 
 }  // namespace assize::checkers

@@ -6,6 +6,8 @@
 namespace assize::checkers {
 
 void Observation::observe(const Caveat& caveat) {
+    using enum CaveatRelease;
+    if (caveat.release == (setup().has_zookeeper() ? kWithKraft : kWithZooKeeper)) return;
     caveat_ = &caveat;
     if (caveat.may_be_unscoped || wants(caveat.explains)) caveat.observe(*this);
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -20,6 +21,9 @@ namespace assize::checkers {
 
 class Observation;
 
+/// The clusters in which a cause exists: those of Kafka 4.4 with KRaft, or of 3.9 with ZooKeeper.
+enum class CaveatRelease : std::uint8_t { kBoth, kWithKraft, kWithZooKeeper };
+
 /// A known cause of violations, and the way to recognise it.
 struct Caveat {
     CaveatInfo info;
@@ -27,6 +31,7 @@ struct Caveat {
     /// Adds the occurrences of the cause in a run. It never looks at a verdict.
     void (*observe)(Observation&);
     bool may_be_unscoped = false;  // An occurrence may have an empty scope.
+    CaveatRelease release = CaveatRelease::kBoth;
 };
 
 // Anomalies that many causes have in common.
@@ -57,7 +62,8 @@ public:
     Observation(const Sources& sources, Anomalies wanted, std::vector<Occurrence>& found)
         : sources_(sources), wanted_(wanted), found_(found) {}
 
-    /// Lets a caveat add its occurrences, if it can explain a wanted anomaly or be unscoped.
+    /// Lets a caveat add its occurrences, if the cluster has its cause, and it can explain a
+    /// wanted anomaly or be unscoped.
     void observe(const Caveat& caveat);
 
     bool wants(Anomalies anomalies) const { return !(wanted_ & anomalies).empty(); }

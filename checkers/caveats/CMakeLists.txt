@@ -61,17 +61,21 @@ assize_sources(
   repeated_marker_forgotten_producer.cpp
   replaced_coordinator_answers.cpp
   reset_to_latest.cpp
+  restart_unnoticed.cpp
   session_timeout_out_of_range.cpp
   single_controller_loses_metadata.cpp
   split_batch_overtaken.cpp
+  stale_isr_expansion.cpp
   stale_min_isr.cpp
   static_leader_misses_partitions.cpp
   static_member_leaves_while_processing.cpp
   static_member_skips_second_round.cpp
   too_few_replicas.cpp
+  topic_id_dropped.cpp
   topic_recreated.cpp
   transaction_timeout_above_maximum.cpp
   truncation_into_compacted_gap.cpp
   unclean_leader_election.cpp
   wiped_replica_not_elected.cpp
-  wiped_voter_votes.cpp)
+  wiped_voter_votes.cpp
+  zookeeper_data_lost.cpp)

@@ -37,6 +37,7 @@ const Caveat kAssignmentSentOnce{
              .workaround = "restart the member",
              .scenario = "assignment_sent_once"},
     .explains = kStuckGroup,
-    .observe = observe_assignment_sent_once};
+    .observe = observe_assignment_sent_once,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

@@ -24,6 +24,7 @@ const Caveat kAssignmentTakenLate{
              .workaround = "none known",
              .scenario = "assignment_taken_late"},
     .explains = {Anomaly::kTwoOwners},
-    .observe = observe_assignment_taken_late};
+    .observe = observe_assignment_taken_late,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

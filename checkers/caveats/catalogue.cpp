@@ -26,11 +26,12 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kProducerStateDeleted, &kQuorumStaysDown, &kRebootstrapDisabled,
     &kRebootstrapReachesStaleLeader, &kRebootstrapWaitsForTrigger,
     &kRepeatedMarkerForgottenProducer, &kReplacedCoordinatorAnswers, &kResetToLatest,
-    &kSessionTimeoutOutOfRange, &kSingleControllerLosesMetadata, &kSplitBatchOvertaken,
-    &kStaleMinIsr, &kStaticLeaderMissesPartitions, &kStaticMemberLeavesWhileProcessing,
-    &kStaticMemberSkipsSecondRound, &kTooFewReplicas, &kTopicRecreated,
-    &kTransactionTimeoutAboveMaximum, &kTruncationIntoCompactedGap, &kUncleanLeaderElection,
-    &kWipedReplicaNotElected, &kWipedVoterVotes,
+    &kRestartUnnoticed, &kSessionTimeoutOutOfRange, &kSingleControllerLosesMetadata,
+    &kSplitBatchOvertaken, &kStaleIsrExpansion, &kStaleMinIsr, &kStaticLeaderMissesPartitions,
+    &kStaticMemberLeavesWhileProcessing, &kStaticMemberSkipsSecondRound, &kTooFewReplicas,
+    &kTopicIdDropped, &kTopicRecreated, &kTransactionTimeoutAboveMaximum,
+    &kTruncationIntoCompactedGap, &kUncleanLeaderElection, &kWipedReplicaNotElected,
+    &kWipedVoterVotes, &kZooKeeperDataLost,
 });
 // clang-format on
 

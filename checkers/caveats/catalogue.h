@@ -24,11 +24,11 @@ extern const Caveat kAcksZeroReconnects, kAllReplicasLoseData, kAssignmentSentOn
     kProcessingExceedsPollInterval, kProducerIdExpired, kProducerSnapshotKeepsOneBatch,
     kProducerStateDeleted, kQuorumStaysDown, kRebootstrapDisabled, kRebootstrapReachesStaleLeader,
     kRebootstrapWaitsForTrigger, kRepeatedMarkerForgottenProducer, kReplacedCoordinatorAnswers,
-    kResetToLatest, kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata, kSplitBatchOvertaken,
-    kStaleMinIsr, kStaticLeaderMissesPartitions, kStaticMemberLeavesWhileProcessing,
-    kStaticMemberSkipsSecondRound, kTooFewReplicas, kTopicRecreated,
-    kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap, kUncleanLeaderElection,
-    kWipedReplicaNotElected, kWipedVoterVotes;
+    kResetToLatest, kRestartUnnoticed, kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata,
+    kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr, kStaticLeaderMissesPartitions,
+    kStaticMemberLeavesWhileProcessing, kStaticMemberSkipsSecondRound, kTooFewReplicas,
+    kTopicIdDropped, kTopicRecreated, kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap,
+    kUncleanLeaderElection, kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
 
 /// Returns all caveats, sorted by id.
 std::span<const Caveat* const> caveat_catalogue();

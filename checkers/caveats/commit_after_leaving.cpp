@@ -41,6 +41,7 @@ const Caveat kCommitAfterLeaving{
              "keep max.poll.interval.ms above default.api.timeout.ms plus the processing time",
          .scenario = "commit_after_leaving"},
     .explains = {Anomaly::kRepeatedProcessing},
-    .observe = observe_commit_after_leaving};
+    .observe = observe_commit_after_leaving,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

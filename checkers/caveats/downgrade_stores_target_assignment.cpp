@@ -27,6 +27,7 @@ const Caveat kDowngradeStoresTargetAssignment{
          .workaround = "set group.consumer.migration.policy=upgrade",
          .scenario = "downgrade_stores_target_assignment"},
     .explains = {Anomaly::kTwoOwners},
-    .observe = observe_downgrade_stores_target_assignment};
+    .observe = observe_downgrade_stores_target_assignment,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

@@ -40,6 +40,7 @@ const Caveat kEndlessReassignment{
              .workaround = "cancel a reassignment before the next one is started",
              .scenario = "endless_reassignment"},
     .explains = {Anomaly::kNoRecovery},
-    .observe = observe_endless_reassignment};
+    .observe = observe_endless_reassignment,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

@@ -30,6 +30,7 @@ const Caveat kHeartbeatIntervalAboveSessionTimeout{
                  "keep broker.heartbeat.interval.ms at most half of broker.session.timeout.ms",
              .scenario = "heartbeat_interval_above_session_timeout"},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
-    .observe = observe_heartbeat_interval_above_session_timeout};
+    .observe = observe_heartbeat_interval_above_session_timeout,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

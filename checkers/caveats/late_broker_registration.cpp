@@ -38,6 +38,7 @@ const Caveat kLateBrokerRegistration{
          .workaround = "restart the broker",
          .scenario = "late_broker_registration"},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
-    .observe = observe_late_broker_registration};
+    .observe = observe_late_broker_registration,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

@@ -25,6 +25,7 @@ const Caveat kLateJoinHeartbeat{
              .workaround = "none known",
              .scenario = "late_join_heartbeat"},
     .explains = {Anomaly::kTwoOwners},
-    .observe = observe_late_join_heartbeat};
+    .observe = observe_late_join_heartbeat,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

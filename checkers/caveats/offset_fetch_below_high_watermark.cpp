@@ -29,6 +29,7 @@ const Caveat kOffsetFetchBelowHighWatermark{
              .workaround = "read offsets with requireStable, as consumers do",
              .scenario = "coordinator_moves_offset_goes_back"},
     .explains = {Anomaly::kStaleOffsetFetch},
-    .observe = observe_offset_fetch_below_high_watermark};
+    .observe = observe_offset_fetch_below_high_watermark,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

@@ -11,15 +11,16 @@ namespace {
 
 void observe_quorum_stays_down(Observation& seen) {
     if (seen.run().has_quorum()) return;
-    const auto& nodes = seen.setup().nodes;
-    const auto is_down = [&](const NodeSetup& node) {
-        return node.is_voter && !seen.run().is_running(node.id);
+    const std::vector<std::string> voters = seen.run().voters();
+    const auto is_down = [&](const std::string& name) {
+        return !seen.processes().is_running(name);
     };
-    const Cause cause = seen.after_healing(fmt::format(
-        "no majority of controllers: {} of {} are down", std::ranges::count_if(nodes, is_down),
-        std::ranges::count(nodes, true, &NodeSetup::is_voter)));
+    const Cause cause = seen.after_healing(
+        fmt::format("no majority of {}: {} of {} are down",
+                    seen.setup().has_zookeeper() ? "ZooKeeper's servers" : "controllers",
+                    std::ranges::count_if(voters, is_down), voters.size()));
     seen.add({Anomaly::kNoRecovery}, {.partition = std::string(kMetadataLabel)}, cause);
-    for (const NodeSetup& node : nodes) add_stuck_node(seen, node.name, cause);
+    for (const NodeSetup& node : seen.setup().nodes) add_stuck_node(seen, node.name, cause);
 }
 
 }  // namespace
@@ -28,11 +29,12 @@ const Caveat kQuorumStaysDown{
     .info = {.id = "quorum-stays-down",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
-             .summary = "No majority of the controllers runs, so no metadata can change: no leader "
-                        "is elected, and no broker joins",
-             .reference = "Kafka's documentation, Operations: KRaft, Controllers",
+             .summary = "No majority of the controllers or of ZooKeeper's servers runs, so no "
+                        "metadata can change: no leader is elected, and no broker joins",
+             .reference = "Kafka's documentation, Operations: KRaft, Controllers; ZooKeeper "
+                          "Administrator's Guide, Clustered Setup",
              .versions = "all",
-             .workaround = "restart a majority of the controllers",
+             .workaround = "restart a majority of them",
              .scenario = "quorum_stays_down"},
     .explains = {Anomaly::kNoRecovery},
     .observe = observe_quorum_stays_down};

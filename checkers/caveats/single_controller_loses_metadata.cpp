@@ -10,7 +10,7 @@ namespace assize::checkers {
 namespace {
 
 void observe_single_controller_loses_metadata(Observation& seen) {
-    const auto& lost = seen.run().white_box().quorum().metadata_lost();
+    const auto& lost = seen.run().white_box().metadata_lost();
     if (!lost || std::ranges::count(seen.setup().nodes, true, &NodeSetup::is_voter) != 1) return;
     add_lost_metadata(seen,
                       fmt::format("a fault took records from the disk of {}, the only controller",
@@ -31,6 +31,7 @@ const Caveat kSingleControllerLosesMetadata{
              .scenario = "single_controller_loses_metadata"},
     .explains = kOfLostMetadata,
     .observe = observe_single_controller_loses_metadata,
-    .may_be_unscoped = true};
+    .may_be_unscoped = true,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

@@ -23,6 +23,7 @@ const Caveat kStaleMinIsr{
                            "brokers have current metadata",
              .scenario = "stale_min_isr"},
     .explains = kOfLosses,
-    .observe = observe_stale_min_isr};
+    .observe = observe_stale_min_isr,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

@@ -26,6 +26,7 @@ const Caveat kStaticMemberLeavesWhileProcessing{
          .workaround = "raise max.poll.interval.ms, or lower max.poll.records",
          .scenario = "static_member_leaves_while_processing"},
     .explains = {Anomaly::kTwoOwners},
-    .observe = observe_static_member_leaves_while_processing};
+    .observe = observe_static_member_leaves_while_processing,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

@@ -54,6 +54,7 @@ const Caveat kWipedReplicaNotElected{
              .workaround = "request an election, or lower leader.imbalance.check.interval.seconds",
              .scenario = "wiped_replica_not_elected"},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
-    .observe = observe_wiped_replica_not_elected};
+    .observe = observe_wiped_replica_not_elected,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

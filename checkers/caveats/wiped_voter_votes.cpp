@@ -11,7 +11,7 @@ namespace {
 
 /// A voter that lost its disk has neither its vote nor the records that it had confirmed.
 void observe_wiped_voter_votes(Observation& seen) {
-    const auto& lost = seen.run().white_box().quorum().metadata_lost();
+    const auto& lost = seen.run().white_box().metadata_lost();
     const RunConfig& setup = seen.setup();
     if (!lost || std::ranges::count(setup.nodes, true, &NodeSetup::is_voter) == 1) return;
     add_lost_metadata(
@@ -37,6 +37,7 @@ const Caveat kWipedVoterVotes{
              .scenario = "wiped_voter_votes"},
     .explains = kOfLostMetadata,
     .observe = observe_wiped_voter_votes,
-    .may_be_unscoped = true};
+    .may_be_unscoped = true,
+    .release = CaveatRelease::kWithKraft};
 
 }  // namespace assize::checkers

@@ -1,4 +1,4 @@
-# The invariants of logs, producers, replication, KRaft, groups and transactions.
+# The invariants of logs, producers, replication, KRaft, ZooKeeper, groups and transactions.
 assize_sources(
   checkers
   HEADERS
@@ -15,6 +15,7 @@ assize_sources(
   producer/producer_checker.h
   producer/producer_fold.h
   producer/session_checker.h
+  replication/committed_partitions.h
   replication/directory_checker.h
   replication/eligible_replicas.h
   replication/loss.h
@@ -28,6 +29,13 @@ assize_sources(
   transaction/transaction_checker.h
   violation.h
   white_box.h
+  zookeeper/control_checker.h
+  zookeeper/expiry_checker.h
+  zookeeper/kafka_znodes.h
+  zookeeper/linearizability.h
+  zookeeper/zab_checker.h
+  zookeeper/znode_tree.h
+  zookeeper/zookeeper_checker.h
   SOURCES
   group/group_checker.cpp
   group/offsets_checker.cpp
@@ -43,6 +51,7 @@ assize_sources(
   producer/producer_checker.cpp
   producer/producer_fold.cpp
   producer/session_checker.cpp
+  replication/committed_partitions.cpp
   replication/directory_checker.cpp
   replication/eligible_replicas.cpp
   replication/loss.cpp
@@ -59,4 +68,11 @@ assize_sources(
   transaction/open_transaction_checker.cpp
   transaction/transaction_checker.cpp
   violation.cpp
-  white_box.cpp)
+  white_box.cpp
+  zookeeper/control_checker.cpp
+  zookeeper/expiry_checker.cpp
+  zookeeper/kafka_znodes.cpp
+  zookeeper/linearizability.cpp
+  zookeeper/zab_checker.cpp
+  zookeeper/znode_tree.cpp
+  zookeeper/zookeeper_checker.cpp)

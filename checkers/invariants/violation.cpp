@@ -127,9 +127,35 @@ constexpr auto kStatements = std::to_array<InvariantText>({
     {Invariant::kG11, "G11",
      "a coordinator removes a member that is silent for its session timeout"},
     {Invariant::kT13, "T13", "a coordinator aborts a transaction after transaction.timeout.ms"},
+    {Invariant::kZ1, "Z1", "a controller epoch has one controller, and only the latest one writes"},
+    {Invariant::kZ2, "Z2",
+     "a broker applies no request of an older controller, or for an older registration"},
+    {Invariant::kZ3, "Z3", "the state of a partition changes only from its current version"},
+    {Invariant::kZ4, "Z4",
+     "ephemeral znodes last as long as their sessions, and a broker's epoch is its czxid"},
+    {Invariant::kZ5, "Z5",
+     "writes to ZooKeeper are linearizable, and a client sees them in order, watch events first"},
+    {Invariant::kZ6, "Z6", "servers that applied the same zxid have the same tree and sessions"},
+    {Invariant::kZ7, "Z7", "no session expires before its timeout"},
+    {Invariant::kZ8, "Z8", "each state in a LeaderAndIsr request was committed in its znode"},
+    {Invariant::kZ9, "Z9", "the state of a partition has the current controller epoch, and an ISR"},
+    {Invariant::kZ10, "Z10",
+     "blocks of producer ids are disjoint; a topic keeps its id, and its znode outlasts its logs"},
+    {Invariant::kZ12, "Z12",
+     "the leader of ZooKeeper ends a session that is silent for its timeout"},
+    {Invariant::kB1, "B1",
+     "an epoch of ZooKeeper has one established leader, and only that server proposes"},
+    {Invariant::kB2, "B2", "a server logs the transactions that were proposed, in their order"},
+    {Invariant::kB3, "B3",
+     "a server syncs its log before it acknowledges it, or stores currentEpoch"},
+    {Invariant::kB4, "B4", "most servers have synced a transaction when it is committed"},
+    {Invariant::kB5, "B5", "a leader has all committed transactions, and no server removes one"},
+    {Invariant::kB6, "B6",
+     "each server applies the committed transactions, in order and without a gap"},
+    {Invariant::kB7, "B7", "a server keeps its synced transactions, and its epochs never decrease"},
 });
 
-static_assert(kStatements.size() == static_cast<std::size_t>(Invariant::kT13) + 1);
+static_assert(kStatements.size() == static_cast<std::size_t>(Invariant::kB7) + 1);
 
 const InvariantText& text_of(Invariant invariant) {
     return *std::ranges::find(kStatements, invariant, &InvariantText::invariant);

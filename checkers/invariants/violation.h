@@ -11,7 +11,8 @@
 
 namespace assize::checkers {
 
-/// The invariants of the white box: of logs, replication, KRaft, groups, producers, transactions.
+/// The invariants of the white box: of logs, replication, KRaft, groups, producers, transactions,
+/// ZooKeeper, and its broadcast protocol ZAB.
 // clang-format off
 enum class Invariant {
     kL1, kL2, kL3, kL4, kL5, kL6, kL7, kL8, kL10,
@@ -22,6 +23,8 @@ enum class Invariant {
     kG1, kG2, kG3, kG4, kG7, kG8, kG9, kG10, kG11,
     kP5, kP9,
     kT1, kT2, kT3, kT4, kT5, kT8, kT9, kT10, kT11, kT13,
+    kZ1, kZ2, kZ3, kZ4, kZ5, kZ6, kZ7, kZ8, kZ9, kZ10, kZ12,
+    kB1, kB2, kB3, kB4, kB5, kB6, kB7,
 };
 // clang-format on
 

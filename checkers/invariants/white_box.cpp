@@ -18,7 +18,8 @@ WhiteBox::WhiteBox(sim::Trace& trace, Violations::Callback on_violation)
       retention_(shadows_, indexes_, violations_),
       logs_(shadows_, damage_, violations_),
       replication_(shadows_, node_tracker_, damage_, losses_, violations_),
-      controllers_(shadows_, quorum_, replication_, violations_),
+      partitions_(replication_, violations_),
+      controllers_(shadows_, quorum_, partitions_, violations_),
       groups_(violations_),
       offsets_(shadows_, violations_),
       transactions_(trace, shadows_, violations_),
@@ -39,13 +40,28 @@ WhiteBox::~WhiteBox() {
     trace_.unsubscribe(*this);
 }
 
+void WhiteBox::use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restate) {
+    zookeeper_.emplace(setup, trace_, shadows_, partitions_, violations_,
+                       [this, restate = std::move(restate)](const sim::Event& event) {
+                           router_.on_event(event);
+                           if (restate) restate(event);
+                       });
+    losses_.use_zookeeper();
+    router_ = Router();
+    add_checkers();
+}
+
 void WhiteBox::add_checkers() {
     router_.add<&WhiteBox::track_nodes>(*this);
     router_.add(node_tracker_);
     router_.add(shutdowns_);
     router_.add(differences_);
     router_.add(damage_);
-    router_.add<&WhiteBox::note_losses_of_quorum>(*this);
+    if (zookeeper_) {
+        router_.add<&UndetectedDivergences::on_leader>(differences_);
+    } else {
+        router_.add<&WhiteBox::note_losses_of_quorum>(*this);
+    }
     // The loss oracle must handle an event before the checkers that need it.
     router_.add(losses_);
     router_.add(replication_);
@@ -53,8 +69,13 @@ void WhiteBox::add_checkers() {
     router_.add(retention_);
     router_.add(indexes_);
     router_.add(logs_);
-    router_.add<&WhiteBox::check_quorum>(*this);
-    router_.add(controllers_);
+    if (zookeeper_) {
+        zookeeper_->add_to(router_);
+        router_.add<&WhiteBox::note_losses_of_ensemble>(*this);
+    } else {
+        router_.add<&WhiteBox::check_quorum>(*this);
+        router_.add(controllers_);
+    }
     router_.add(groups_);
     router_.add(offsets_);
     router_.add(open_transactions_);
@@ -68,6 +89,7 @@ void WhiteBox::add_checkers() {
 }
 
 void WhiteBox::on_event(const sim::Event& event) {
+    if (is_superseded(event)) return;
     violations_.set_event(event.id);
     damage_.begin(event.id);
     router_.on_event(event);
@@ -77,6 +99,10 @@ void WhiteBox::check_quorum(const KraftChecker::Events& event) {
     const bool had_metadata = !quorum_.metadata_lost();
     quorum_.on_event(event);
     if (had_metadata && quorum_.metadata_lost()) losses_.on_metadata_lost(event.id);
+}
+
+void WhiteBox::note_losses_of_ensemble(const EventOfAll<model::ZabFacts>& event) {
+    if (metadata_lost() && metadata_lost()->seen_at == event.id) losses_.on_metadata_lost(event.id);
 }
 
 void WhiteBox::note_losses_of_quorum(const EventOf<WorldFacts>& event) {

@@ -25,6 +25,7 @@
 #include "checkers/invariants/transaction/open_transaction_checker.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "checkers/invariants/violation.h"
+#include "checkers/invariants/zookeeper/zookeeper_checker.h"
 #include "checkers/state/cluster/node_tracker.h"
 #include "checkers/state/cluster/replica_logs.h"
 #include "model/facts.h"
@@ -32,8 +33,8 @@
 namespace assize::checkers {
 
 /// Checks each fact of a run with the invariants of logs (L), replication (R), the metadata quorum
-/// (K), consumer groups (G), producers (P) and transactions (T). Must get all facts from the first
-/// one on.
+/// (K) or ZooKeeper (Z, B), consumer groups (G), producers (P) and transactions (T). Must get all
+/// facts from the first one on.
 ///
 /// Memory: 24 bytes for each batch that a leader wrote. For each replica, the epochs of its
 /// offsets, 32 bytes for the position of each batch, and 24 bytes for each batch of an idempotent
@@ -56,6 +57,14 @@ public:
         return violations().empty() ? nullptr : &violations().front();
     }
 
+    /// Checks ZooKeeper in place of KRaft. `restate` gets the facts that KafkaZnodes restates,
+    /// after this object. Requires: no event was given yet; `setup` outlives this object.
+    void use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restate = {});
+    /// Returns true if the checkers get this fact from the znodes, and must ignore the event.
+    bool is_superseded(const sim::Event& event) const {
+        return zookeeper_ && KafkaZnodes::is_restated(event);
+    }
+
     /// Sets the rule for allowed unclean elections. Without one, all are allowed.
     void set_unclean_rule(LossOracle::UncleanRule rule) {
         losses_.set_unclean_rule(std::move(rule));
@@ -73,6 +82,12 @@ public:
     /// Returns the logs of all replicas, as of the last event.
     const Shadows& shadows() const { return shadows_; }
     const KraftChecker& quorum() const { return quorum_; }
+    /// Returns null with KRaft.
+    const ZooKeeperChecker* zookeeper() const { return zookeeper_ ? &*zookeeper_ : nullptr; }
+    /// Returns nothing unless a fault made the quorum or the ensemble lose committed metadata.
+    const std::optional<FatalElection>& metadata_lost() const {
+        return zookeeper_ ? zookeeper_->zab().metadata_lost() : quorum_.metadata_lost();
+    }
     const TransactionChecker& transactions() const { return transactions_; }
     /// Returns the records that faults may have removed from logs, as of the last event.
     const LogDamage& damage() const { return damage_; }
@@ -90,6 +105,7 @@ private:
     void track_nodes(const NodeFacts& event);
     void note_losses_of_quorum(const EventOf<WorldFacts>& event);
     void check_quorum(const KraftChecker::Events& event);
+    void note_losses_of_ensemble(const EventOfAll<model::ZabFacts>& event);
 
     sim::Trace& trace_;
     Violations violations_;
@@ -105,7 +121,9 @@ private:
     RetentionChecker retention_;
     LogChecker logs_;
     ReplicationChecker replication_;
+    CommittedPartitions partitions_;
     ControllerChecker controllers_;
+    std::optional<ZooKeeperChecker> zookeeper_;
     GroupChecker groups_;
     OffsetsChecker offsets_;
     TransactionChecker transactions_;

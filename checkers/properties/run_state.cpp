@@ -73,12 +73,20 @@ std::vector<std::string> RunState::partitions() const {
     return all;
 }
 
+std::vector<std::string> RunState::voters() const {
+    std::vector<std::string> names;
+    for (const ZooKeeperSetup& server : setup_.zookeepers) names.push_back(server.name);
+    for (const NodeSetup& node : setup_.nodes) {
+        if (node.is_voter) names.push_back(node.name);
+    }
+    return names;
+}
+
 bool RunState::has_quorum() const {
-    const auto voters = std::ranges::count(setup_.nodes, true, &NodeSetup::is_voter);
-    const auto running = std::ranges::count_if(setup_.nodes, [&](const NodeSetup& node) {
-        return node.is_voter && processes_.is_running(node.name);
-    });
-    return voters == 0 || running * 2 > voters;
+    const std::vector<std::string> all = voters();
+    const auto running = std::ranges::count_if(
+        all, [&](const std::string& name) { return processes_.is_running(name); });
+    return all.empty() || running * 2 > std::ssize(all);
 }
 
 bool RunState::has_running_member(std::string_view group) const {

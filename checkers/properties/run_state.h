@@ -82,7 +82,9 @@ public:
     bool is_running(std::int32_t node) const {
         return processes_.is_running(setup_.node_name(node));
     }
-    /// Returns true if most voters of the metadata quorum run.
+    /// Returns the processes that vote on the metadata: controllers, or the servers of ZooKeeper.
+    std::vector<std::string> voters() const;
+    /// Returns true if most of them run.
     bool has_quorum() const;
     bool has_running_member(std::string_view group) const;
     /// Returns true if an event came after the begin of the final check, which need not see its

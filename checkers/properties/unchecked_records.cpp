@@ -48,7 +48,10 @@ std::string why_unread(std::string_view partition, const RunState& run) {
             return all_down(partition, down, run);
         }
     }
-    if (!run.has_quorum()) return "most of the controllers are down";
+    if (!run.has_quorum()) {
+        return run.setup().has_zookeeper() ? "most servers of ZooKeeper are down"
+                                           : "most of the controllers are down";
+    }
     if (!state) return fmt::format("{} could not be read to its end in time", partition);
     if (!state->leader) return fmt::format("{} has no leader", partition);
     if (auto damage = damage_at_leader(partition, run)) return std::move(*damage);

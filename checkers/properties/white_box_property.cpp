@@ -20,50 +20,6 @@ constexpr auto kWhiteBoxProperties = std::to_array<Property>(
      Property::kMetadataDurable, Property::kQuorumProtocol, Property::kBrokerLifecycle,
      Property::kGroupProtocol, Property::kTransactionProtocol, Property::kTimeoutsEnforced});
 
-struct Counted {
-    Property property;
-    std::string_view what;
-    const sim::FactKind* fact;
-};
-
-template <class Fact>
-constexpr Counted count_of(Property property, std::string_view what) {
-    static_assert(WhiteBoxExposure::Events::kLists<Fact>);
-    return {property, what, &sim::kFactKind<Fact>};
-}
-
-/// Facts that test a property. Of some kinds, only a part counts.
-constexpr auto kCounted = std::to_array<Counted>({
-    count_of<model::BatchAppended>(Property::kLogIntegrity, "batches_appended"),
-    count_of<model::LogLoaded>(Property::kLogIntegrity, "logs_recovered"),
-    count_of<model::SegmentDeleted>(Property::kLogIntegrity, "segments_deleted"),
-    count_of<model::LogCleaned>(Property::kLogIntegrity, "segments_compacted"),
-    count_of<model::IndexEntriesAdded>(Property::kLogIntegrity, "index_entries"),
-    count_of<model::BatchAppended>(Property::kLogMatching, "batches_copied"),
-    count_of<model::BecameLeader>(Property::kLeaderCompleteness, "elections"),
-    count_of<model::HighWatermarkMoved>(Property::kHighWatermark, "high_watermark_moves"),
-    count_of<model::ProduceCommitted>(Property::kHighWatermark, "acknowledged_with_all"),
-    count_of<model::FollowerStateUpdated>(Property::kInSyncReplicas, "fetches_counted"),
-    count_of<model::IsrCommitted>(Property::kInSyncReplicas, "isr_changes"),
-    count_of<model::BecameLeader>(Property::kOneLeaderPerEpoch, "leaders_of_partitions"),
-    count_of<model::KraftElectionWon>(Property::kOneLeaderPerEpoch, "leaders_of_quorum"),
-    count_of<model::MetadataApplied>(Property::kMetadataDurable, "metadata_applied"),
-    count_of<model::WriteOperationCompleted>(Property::kMetadataDurable, "operations_answered"),
-    count_of<model::KraftStateChanged>(Property::kQuorumProtocol, "role_changes"),
-    count_of<model::BrokerRegistrationAccepted>(Property::kBrokerLifecycle, "registrations"),
-    count_of<model::BrokerFencingChanged>(Property::kBrokerLifecycle, "fencings"),
-    count_of<model::GroupStateChanged>(Property::kGroupProtocol, "state_changes"),
-    count_of<model::MemberAssigned>(Property::kGroupProtocol, "assignments"),
-    count_of<model::TransactionStateChanged>(Property::kTransactionProtocol, "state_changes"),
-    count_of<model::TransactionMarkersSent>(Property::kTransactionProtocol,
-                                            "requests_to_write_markers"),
-    count_of<model::TxnMarkerAppended>(Property::kTransactionProtocol, "markers_appended"),
-    count_of<model::IsrChangeProposed>(Property::kTimeoutsEnforced, "lagging_followers"),
-    count_of<model::BrokerFencingChanged>(Property::kTimeoutsEnforced, "silent_brokers"),
-    count_of<model::GroupMemberRemoved>(Property::kTimeoutsEnforced, "silent_members"),
-    count_of<model::TransactionStateChanged>(Property::kTimeoutsEnforced, "open_transactions"),
-});
-
 bool is_expiry(const WhiteBoxExposure::Events& event) {
     if (const auto* proposed = event.as<model::IsrChangeProposed>()) return !proposed->joining;
     if (const auto* fencing = event.as<model::BrokerFencingChanged>()) {
@@ -94,7 +50,8 @@ Anomaly anomaly_of(Invariant invariant) {
     constexpr auto kAboutRoles = std::to_array({kR1, kR2, kR4, kR14, kR16, kR19, kR20, kR21, kK1,
                                                 kK2, kK10, kK12, kK14, kK19, kG11, kT13});
     if (std::ranges::count(kLocal, invariant) > 0) return Anomaly::kLocalInvariant;
-    if (std::ranges::count(kAboutRoles, invariant) > 0) return Anomaly::kRoleInvariant;
+    if (std::ranges::count(kAboutRoles, invariant) > 0 || invariant >= kZ1)
+        return Anomaly::kRoleInvariant;
     if (invariant == kT10) return Anomaly::kUnverifiedWrite;
     const bool is_of_transactions = invariant == kP5 || (kT1 <= invariant && invariant <= kT11);
     return is_of_transactions ? Anomaly::kTransactionInvariant : Anomaly::kReplicaInvariant;
@@ -113,12 +70,18 @@ void tell(PropertyVerdict& verdict, const InvariantViolation& violation) {
     keep_few(verdict.witness);
 }
 
-Violation violation_of(const KraftChecker::FatalElection& lost, const RunConfig& setup) {
+Violation violation_of(const FatalElection& lost, const RunConfig& setup) {
     const auto describe = [lost, &setup](PropertyVerdict& verdict) {
-        verdict.summary = "the controllers lost committed metadata";
-        verdict.expected = "a controller with all committed records";
-        verdict.observed =
-            fmt::format("{} lacks some in epoch {}", setup.node_name(lost.leader), lost.epoch);
+        if (setup.has_zookeeper()) {
+            verdict.summary = "ZooKeeper lost committed metadata";
+            verdict.expected = "a leader with all committed transactions";
+        } else {
+            verdict.summary = "the controllers lost committed metadata";
+            verdict.expected = "a controller with all committed records";
+        }
+        const std::string leader = setup.has_zookeeper() ? fmt::format("zookeeper-{}", lost.leader)
+                                                         : setup.node_name(lost.leader);
+        verdict.observed = fmt::format("{} lacks some in epoch {}", leader, lost.epoch);
         verdict.witness = {{lost.seen_at, "violated here"}, {lost.won_at, "it is elected"}};
         keep_few(verdict.witness);
     };
@@ -155,6 +118,13 @@ Property property_of_invariant(Invariant invariant) {
         case kG8: case kP5: case kT1: case kT2: case kT3: case kT4: case kT5: case kT8:
         case kT9: case kT10: case kT11:
             return Property::kTransactionProtocol;
+        case kZ1: case kZ4: case kZ8: case kZ9: case kB1: return Property::kOneLeaderPerEpoch;
+        case kZ2: case kZ7: return Property::kBrokerLifecycle;
+        case kZ3: return Property::kInSyncReplicas;
+        case kZ5: case kZ6: case kZ10: case kB4: case kB5: case kB6:
+            return Property::kMetadataDurable;
+        case kB2: case kB3: case kB7: return Property::kQuorumProtocol;
+        case kZ12: return Property::kTimeoutsEnforced;
     }
     // clang-format on
     return {};
@@ -164,19 +134,74 @@ std::span<const Property> white_box_properties() {
     return kWhiteBoxProperties;
 }
 
-WhiteBoxExposure::WhiteBoxExposure() : numbers_(kCounted.size()) {}
+std::vector<WhiteBoxExposure::Count> WhiteBoxExposure::counts_of_brokers() {
+    return {
+        count_of<model::BatchAppended>(Property::kLogIntegrity, "batches_appended"),
+        count_of<model::LogLoaded>(Property::kLogIntegrity, "logs_recovered"),
+        count_of<model::SegmentDeleted>(Property::kLogIntegrity, "segments_deleted"),
+        count_of<model::LogCleaned>(Property::kLogIntegrity, "segments_compacted"),
+        count_of<model::IndexEntriesAdded>(Property::kLogIntegrity, "index_entries"),
+        count_of<model::BatchAppended>(Property::kLogMatching, "batches_copied"),
+        count_of<model::BecameLeader>(Property::kLeaderCompleteness, "elections"),
+        count_of<model::HighWatermarkMoved>(Property::kHighWatermark, "high_watermark_moves"),
+        count_of<model::ProduceCommitted>(Property::kHighWatermark, "acknowledged_with_all"),
+        count_of<model::FollowerStateUpdated>(Property::kInSyncReplicas, "fetches_counted"),
+        count_of<model::IsrCommitted>(Property::kInSyncReplicas, "isr_changes"),
+        count_of<model::BecameLeader>(Property::kOneLeaderPerEpoch, "leaders_of_partitions"),
+        count_of<model::BrokerRegistrationAccepted>(Property::kBrokerLifecycle, "registrations"),
+        count_of<model::BrokerFencingChanged>(Property::kBrokerLifecycle, "fencings"),
+        count_of<model::GroupStateChanged>(Property::kGroupProtocol, "state_changes"),
+        count_of<model::MemberAssigned>(Property::kGroupProtocol, "assignments"),
+        count_of<model::TransactionStateChanged>(Property::kTransactionProtocol, "state_changes"),
+        count_of<model::TransactionMarkersSent>(Property::kTransactionProtocol,
+                                                "requests_to_write_markers"),
+        count_of<model::TxnMarkerAppended>(Property::kTransactionProtocol, "markers_appended"),
+        count_of<model::IsrChangeProposed>(Property::kTimeoutsEnforced, "lagging_followers"),
+        count_of<model::BrokerFencingChanged>(Property::kTimeoutsEnforced, "silent_brokers"),
+        count_of<model::GroupMemberRemoved>(Property::kTimeoutsEnforced, "silent_members"),
+        count_of<model::TransactionStateChanged>(Property::kTimeoutsEnforced, "open_transactions"),
+    };
+}
+
+std::vector<WhiteBoxExposure::Count> WhiteBoxExposure::counts_of_kraft() {
+    return {
+        count_of<model::KraftElectionWon>(Property::kOneLeaderPerEpoch, "leaders_of_quorum"),
+        count_of<model::MetadataApplied>(Property::kMetadataDurable, "metadata_applied"),
+        count_of<model::WriteOperationCompleted>(Property::kMetadataDurable, "operations_answered"),
+        count_of<model::KraftStateChanged>(Property::kQuorumProtocol, "role_changes"),
+    };
+}
+
+std::vector<WhiteBoxExposure::Count> WhiteBoxExposure::counts_of_zookeeper() {
+    return {
+        count_of<model::PartitionChanged>(Property::kInSyncReplicas, "partition_states"),
+        count_of<model::ControllerActivated>(Property::kOneLeaderPerEpoch, "controllers"),
+        count_of<model::LeaderAndIsrSent>(Property::kOneLeaderPerEpoch, "states_sent"),
+        count_of<model::ZabCommitted>(Property::kMetadataDurable, "commits"),
+        count_of<model::ZnodeWriteAnswered>(Property::kMetadataDurable, "writes_answered"),
+        count_of<model::ZnodeRead>(Property::kMetadataDurable, "znodes_read"),
+        count_of<model::ZabStateChanged>(Property::kQuorumProtocol, "role_changes"),
+        count_of<model::ZabAcknowledged>(Property::kQuorumProtocol, "acknowledgements"),
+        count_of<model::ControlRequestHandled>(Property::kBrokerLifecycle,
+                                               "requests_of_controllers"),
+    };
+}
+
+WhiteBoxExposure::WhiteBoxExposure(const RunConfig& setup) {
+    const auto of_metadata = setup.has_zookeeper() ? counts_of_zookeeper() : counts_of_kraft();
+    counts_.insert(counts_.end(), of_metadata.begin(), of_metadata.end());
+}
 
 void WhiteBoxExposure::on_event(const Events& event) {
-    for (std::size_t i = 0; i < kCounted.size(); ++i) {
-        if (kCounted[i].fact != &event.any().kind) continue;
-        numbers_[i] += is_test(kCounted[i].property, event) ? 1 : 0;
+    for (Count& each : counts_) {
+        if (each.fact == &event.any().kind) each.number += is_test(each.property, event) ? 1 : 0;
     }
 }
 
 std::map<std::string, std::int64_t> WhiteBoxExposure::of(Property property) const {
     std::map<std::string, std::int64_t> exposure;
-    for (std::size_t i = 0; i < kCounted.size(); ++i) {
-        if (kCounted[i].property == property) exposure.emplace(kCounted[i].what, numbers_[i]);
+    for (const Count& each : counts_) {
+        if (each.property == property) exposure.emplace(each.what, each.number);
     }
     return exposure;
 }
@@ -203,8 +228,7 @@ Findings WhiteBoxProperty::finish(const RunState& run) {
             verdict.subjects = subjects_.at(at);
         };
     }
-    if (const auto& lost = box_.quorum().metadata_lost();
-        lost && property_ == Property::kMetadataDurable) {
+    if (const auto& lost = box_.metadata_lost(); lost && property_ == Property::kMetadataDurable) {
         findings.violations.push_back(violation_of(*lost, run.setup()));
     }
     return findings;

@@ -37,9 +37,13 @@ public:
                 model::KraftStateChanged, model::BrokerRegistrationAccepted,
                 model::BrokerFencingChanged, model::GroupStateChanged, model::MemberAssigned,
                 model::TransactionStateChanged, model::TransactionMarkersSent,
-                model::TxnMarkerAppended, model::IsrChangeProposed, model::GroupMemberRemoved>;
+                model::TxnMarkerAppended, model::IsrChangeProposed, model::GroupMemberRemoved,
+                model::PartitionChanged, model::ControllerActivated, model::ControlRequestHandled,
+                model::ZabStateChanged, model::ZabAcknowledged, model::ZabCommitted,
+                model::ZnodeWriteAnswered, model::ZnodeRead, model::LeaderAndIsrSent>;
 
-    WhiteBoxExposure();
+    /// Counts only what the cluster has: the facts of KRaft, or those of ZooKeeper.
+    explicit WhiteBoxExposure(const RunConfig& setup);
 
     void on_event(const Events& event);
 
@@ -47,7 +51,23 @@ public:
     std::map<std::string, std::int64_t> of(Property property) const;
 
 private:
-    std::vector<std::int64_t> numbers_;
+    struct Count {
+        Property property;
+        std::string_view what;
+        const sim::FactKind* fact;
+        std::int64_t number = 0;
+    };
+    template <class Fact>
+    static constexpr Count count_of(Property property, std::string_view what) {
+        static_assert(Events::kLists<Fact>);
+        return {property, what, &sim::kFactKind<Fact>};
+    }
+    /// Return the facts that test a property. Of some kinds, only a part counts.
+    static std::vector<Count> counts_of_brokers();
+    static std::vector<Count> counts_of_kraft();
+    static std::vector<Count> counts_of_zookeeper();
+
+    std::vector<Count> counts_ = counts_of_brokers();
 };
 
 /// Notes the subjects of the events at which the white box saw violations.

@@ -49,6 +49,19 @@ assize_test(
   DEPENDS
   assize::checkers)
 
+# ZooKeeper, and Kafka's metadata in it.
+assize_test(
+  checkers_zookeeper_test
+  LABEL checkers
+  SOURCES
+  caveats/zookeeper_test.cpp
+  invariants/zookeeper/kafka_znodes_test.cpp
+  invariants/zookeeper/linearizability_test.cpp
+  invariants/zookeeper/zab_checker_test.cpp
+  properties/told_trial.cpp
+  DEPENDS
+  assize::checkers)
+
 # Runs of whole clusters, judged.
 assize_test(
   checkers_runs_test

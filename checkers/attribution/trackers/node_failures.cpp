@@ -17,7 +17,8 @@ void NodeFailures::on_event(const Events& event) {
         node().ever_had_failed_directory = true;
     } else if (const auto* failed = event.as<model::NodeFailed>()) {
         node().has_log_twice = failed->has_duplicate_logs;
-    } else if (event.as<model::BrokerFencingLearned>()) {
+    } else if (event.as<model::BrokerFencingLearned>() ||
+               event.as<model::ControlRequestHandled>()) {
         node().had_log_twice = false;
         node().last_failed_directory.reset();
     } else if (event.as<model::KraftFailed>()) {

@@ -16,7 +16,8 @@ class NodeFailures {
 public:
     using Events = EventOf<WorldFacts, model::LogDirectoryFailed, model::KraftFailed,
                            model::NodeFailed, model::BrokerFencingLearned, model::BrokerRegistered,
-                           model::BrokerRegistrationAccepted, model::FetcherStopped>;
+                           model::BrokerRegistrationAccepted, model::FetcherStopped,
+                           model::ControlRequestHandled>;
 
     /// The state of a node since its last start.
     struct Node {
@@ -25,7 +26,8 @@ public:
         bool has_metadata_failed = false;
         bool has_log_twice = false;  // In two log directories.
         std::optional<model::BrokerRegistered> registered = {};
-        /// The failures of the incarnations before, until the node is unfenced.
+        /// The failures of the incarnations before, until the node is unfenced, or gets a request
+        /// of a controller.
         bool had_log_twice = false;
         std::optional<std::string> last_failed_directory = {};  // Only if it has failed again.
         bool ever_had_failed_directory = false;

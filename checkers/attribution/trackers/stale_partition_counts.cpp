@@ -16,6 +16,14 @@ void StalePartitionCounts::on_event(const Events& event) {
     } else if (const auto* applied = event.as<model::MetadataApplied>()) {
         applied_[event.emitter->process] = applied->end;
         committed_ = std::max(committed_, applied->end);
+    } else if (const auto* cached = event.as<model::PartitionMetadataCached>()) {
+        std::int64_t& end = applied_[event.emitter->process];
+        for (const auto& [id, topic] : topics_) {
+            const auto index = static_cast<std::size_t>(cached->partition);
+            if (topic.name != cached->topic || index >= topic.created_at.size()) continue;
+            end = std::max(end, topic.created_at[index] + 1);
+        }
+        committed_ = std::max(committed_, end);
     } else if (const auto* changed = event.as<model::PartitionChanged>()) {
         Topic& topic = topics_[changed->topic_id];
         if (changed->partition != std::ssize(topic.created_at)) return;

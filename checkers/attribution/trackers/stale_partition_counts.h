@@ -17,7 +17,8 @@ namespace assize::checkers {
 /// Source: docs/caveats.md.
 class StalePartitionCounts {
 public:
-    using Events = EventOf<model::PartitionChanged, model::MetadataApplied, model::MessageSent>;
+    using Events = EventOf<model::PartitionChanged, model::MetadataApplied, model::MessageSent,
+                           model::PartitionMetadataCached>;
 
     void on_event(const Events& event);
 
@@ -30,7 +31,7 @@ public:
 private:
     struct Topic {
         std::string name;
-        /// For each partition: its offset in the metadata log.
+        /// For each partition: its offset in the metadata log, or its zxid.
         std::vector<std::int64_t> created_at;
     };
 

@@ -11,18 +11,18 @@ std::vector<Change> heartbeat_interval(const Situation& run) {
     const ClusterSetup& cluster = run.setup.cluster;
     const sim::Duration proposed =
         std::min(kDefault, cluster.session_timeout / kHeartbeatsPerSession);
-    if (cluster.heartbeat_interval <= proposed) return {};
+    if (run.setup.has_zookeeper() || cluster.heartbeat_interval <= proposed) return {};
     return {{"brokers", in_milliseconds(cluster.heartbeat_interval), in_milliseconds(proposed)}};
 }
 
 /// With them, replicas that left an ISR below min.insync.replicas may still lead (KIP-966).
 std::vector<Change> eligible_leader_replicas(const Situation& run) {
-    if (run.setup.elr) return {};
+    if (run.setup.elr || run.setup.has_zookeeper()) return {};
     return {{"cluster", "0", "1"}};
 }
 
 std::vector<Change> transaction_version(const Situation& run) {
-    if (run.setup.transaction_version >= 2) return {};
+    if (run.setup.transaction_version >= 2 || run.setup.has_zookeeper()) return {};
     return {{"cluster", std::to_string(run.setup.transaction_version), "2"}};
 }
 

@@ -1,7 +1,6 @@
 #include "checkers/invariants/kraft/controller_checker.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>
@@ -14,36 +13,17 @@ using namespace model;
 
 namespace {
 
-using Numbers = std::vector<std::int32_t>;
-
-bool contains(const Numbers& all, std::int32_t one) {
-    return std::ranges::find(all, one) != all.end();
-}
-bool includes(const Numbers& all, const Numbers& some) {
-    return std::ranges::all_of(some, [&](std::int32_t one) { return contains(all, one); });
-}
-bool are_apart(const Numbers& some, const Numbers& others) {
-    return std::ranges::none_of(some, [&](std::int32_t one) { return contains(others, one); });
-}
-std::string list(const Numbers& numbers) {
-    return fmt::format("[{}]", fmt::join(numbers, ", "));
-}
-/// The reason of unclean elections that an ElectLeaders request caused.
-constexpr std::string_view kByOperator = "elect_leaders_unclean";
-
 /// Returns true if a reassignment was cancelled while only added replicas were in sync. Then the
 /// first original replica becomes the ISR, even if it is fenced: the loss oracle treats that as an
 /// unclean election. Source: docs/kafka/rules.md#reassignment.
 bool is_unclean_revert(const PartitionChanged& before, const PartitionChanged& now) {
+    using namespace broker_lists;
     const bool was_reassigning = !before.adding.empty() || !before.removing.empty();
     return was_reassigning && includes(before.adding, before.isr) && now.adding.empty() &&
            now.removing.empty() && are_apart(now.replicas, before.adding) && now.isr.size() == 1 &&
            !now.replicas.empty() && now.isr.front() == now.replicas.front();
 }
 
-std::string name_of(const PartitionChanged& fact) {
-    return fmt::format("{}-{}", fact.topic, fact.partition);
-}
 std::string broker_name(std::int32_t broker) {
     return fmt::format("broker {}", broker);
 }
@@ -148,94 +128,8 @@ void ControllerChecker::commit(std::int64_t offset, const Pending& pending) {
 
 void ControllerChecker::take(std::int64_t, const Pending& pending,
                              const PartitionDecision& decision) {
-    const PartitionChanged& now = decision.fact;
-    const sim::EventId at = pending.decided_at;
-    const auto key = std::pair(now.topic_id, now.partition);
-    const auto before = partitions_.find(key);
-    check_sets(now, at);
-    check_brokers(before == partitions_.end() ? nullptr : &before->second.state, now, at);
-    if (before != partitions_.end()) {
-        check_epochs(before->second, now, at);
-        check_reassignment(before->second, now, at);
-    }
-    partitions_.insert_or_assign(key, Partition{.state = now, .decided_at = at});
-    if (decision.partition) {
-        const std::set<std::int32_t> last_known(now.last_known_elr.begin(),
-                                                now.last_known_elr.end());
-        replication_.on_in_force(*decision.partition,
-                                 {.leader_epoch = now.leader_epoch,
-                                  .partition_epoch = now.partition_epoch,
-                                  .leader = now.leader,
-                                  .replicas = {now.replicas.begin(), now.replicas.end()},
-                                  .isr = {now.isr.begin(), now.isr.end()},
-                                  .elr = {now.elr.begin(), now.elr.end()},
-                                  .last_known_elr = last_known,
-                                  .min_isr = now.min_isr,
-                                  .by_operator = now.reason == kByOperator,
-                                  .adds_removed_replica = !are_apart(now.adding, now.removing),
-                                  .decided_at = at});
-    }
-}
-
-void ControllerChecker::check_sets(const PartitionChanged& now, sim::EventId at) {
-    const auto check = [&](bool holds, std::string expected) {
-        if (holds) return;
-        violate(
-            Invariant::kR3, name_of(now), std::move(expected),
-            fmt::format("replicas {}, ISR {}, ELR {}, leader {}, min ISR {}", list(now.replicas),
-                        list(now.isr), list(now.elr), now.leader.value_or(-1), now.min_isr),
-            {at});
-    };
-    check(includes(now.replicas, now.isr), "an ISR among the replicas");
-    check(includes(now.replicas, now.elr), "an ELR among the replicas");
-    check(are_apart(now.isr, now.elr), "no broker in both ISR and ELR");
-    check(static_cast<std::int32_t>(now.isr.size()) < now.min_isr || now.elr.empty(),
-          "no ELR when enough are in sync");
-    check(!now.leader || contains(now.isr, *now.leader), "a leader that is in sync");
-    // A replica may be in both lists, if a reassignment is replaced by one back to the old
-    // replicas.
-    if (!includes(now.replicas, now.adding) || !includes(now.replicas, now.removing)) {
-        violate(Invariant::kR18, name_of(now), "replicas to add and to remove, of the replicas",
-                fmt::format("replicas {}, adding {}, removing {}", list(now.replicas),
-                            list(now.adding), list(now.removing)),
-                {at});
-    }
-}
-
-void ControllerChecker::check_epochs(const Partition& before, const PartitionChanged& now,
-                                     sim::EventId at) {
-    const PartitionChanged& old = before.state;
-    const auto check = [&](bool holds, std::string expected) {
-        if (holds) return;
-        violate(Invariant::kR2, name_of(now), std::move(expected),
-                fmt::format("partition epoch {}, leader epoch {}, leader {}", now.partition_epoch,
-                            now.leader_epoch, now.leader.value_or(-1)),
-                {before.decided_at, at});
-    };
-    check(now.partition_epoch > old.partition_epoch,
-          fmt::format("a partition epoch beyond {}", old.partition_epoch));
-    check(now.leader_epoch >= old.leader_epoch,
-          fmt::format("a leader epoch of at least {}", old.leader_epoch));
-    check(now.leader == old.leader || now.leader_epoch > old.leader_epoch,
-          fmt::format("a leader epoch beyond {} for another leader", old.leader_epoch));
-}
-
-/// Checks that a reassignment ends when all added replicas are in sync, and all target replicas if
-/// it removes more replicas than it adds.
-void ControllerChecker::check_reassignment(const Partition& before, const PartitionChanged& now,
-                                           sim::EventId at) {
-    const PartitionChanged& old = before.state;
-    const bool was_in_flight = !old.adding.empty() || !old.removing.empty();
-    if (!was_in_flight || !now.adding.empty() || !now.removing.empty()) return;
-    const bool completed =
-        are_apart(now.replicas, old.removing) && includes(now.replicas, old.adding);
-    if (!completed) return;
-    const auto& awaited = old.adding.size() < old.removing.size() ? now.replicas : old.adding;
-    // An unclean election in the same change replaces the ISR that has ended the reassignment.
-    if (includes(now.isr, awaited) || (now.unclean && includes(old.isr, awaited))) return;
-    violate(Invariant::kR18, name_of(now),
-            fmt::format("all of {} in sync when the reassignment ends", list(awaited)),
-            fmt::format("ISR {}", list(now.isr)), {before.decided_at, at});
+    check_brokers(partitions_.before(decision.fact), decision.fact, pending.decided_at);
+    partitions_.commit({decision.fact, decision.partition, pending.decided_at});
 }
 
 /// Checks that brokers that join the ISR are unfenced and have their current epochs, and that an
@@ -245,7 +139,7 @@ void ControllerChecker::check_brokers(const PartitionChanged* before, const Part
     const bool may_join = before && !is_unclean_revert(*before, now);
     for (std::size_t i = 0; may_join && i < now.isr.size(); ++i) {
         const auto broker = brokers_.find(now.isr[i]);
-        if (broker == brokers_.end() || contains(before->isr, now.isr[i])) continue;
+        if (broker == brokers_.end() || broker_lists::contains(before->isr, now.isr[i])) continue;
         const bool is_current =
             i >= now.isr_broker_epochs.size() || now.isr_broker_epochs[i] == broker->second.epoch;
         if (broker->second.fenced || !is_current) {

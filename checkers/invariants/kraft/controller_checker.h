@@ -11,14 +11,15 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/kraft/kraft_checker.h"
-#include "checkers/invariants/replication/replication_checker.h"
+#include "checkers/invariants/replication/committed_partitions.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/replica_logs.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
 
-/// Checks R2, R3, R15, R16 and R18 in the controller's decisions, and K15 to K18.
+/// Finds the decisions of KRaft's controllers that are committed, and checks R15, R16 and K15 to
+/// K18 in them.
 ///
 /// A decision counts once it is committed: when a node has applied the record at its offset, in the
 /// epoch of the decision. Until then it is pending, and is dropped if another record has that
@@ -30,9 +31,9 @@ public:
                 model::BrokerFencingChanged, model::BrokerUnregistered,
                 model::WriteOperationCompleted, model::BrokerShutdownGranted>;
 
-    ControllerChecker(Shadows& shadows, const KraftChecker& quorum, ReplicationChecker& replication,
+    ControllerChecker(Shadows& shadows, const KraftChecker& quorum, CommittedPartitions& partitions,
                       Violations& violations)
-        : shadows_(shadows), quorum_(quorum), replication_(replication), violations_(violations) {}
+        : shadows_(shadows), quorum_(quorum), partitions_(partitions), violations_(violations) {}
 
     void on_event(const Events& event);
 
@@ -62,10 +63,6 @@ private:
         std::uint64_t digest;
         sim::EventId said_at;
     };
-    struct Partition {
-        model::PartitionChanged state;
-        sim::EventId decided_at;
-    };
 
     /// Committed records of the metadata log, all of one epoch.
     struct Run {
@@ -87,10 +84,6 @@ private:
     void take(std::int64_t offset, const Pending& pending, const model::BrokerFencingChanged& fact);
     void take(std::int64_t offset, const Pending& pending, const model::BrokerUnregistered& fact);
 
-    void check_sets(const model::PartitionChanged& now, sim::EventId at);
-    void check_epochs(const Partition& before, const model::PartitionChanged& now, sim::EventId at);
-    void check_reassignment(const Partition& before, const model::PartitionChanged& now,
-                            sim::EventId at);
     void check_brokers(const model::PartitionChanged* before, const model::PartitionChanged& now,
                        sim::EventId at);
     void violate(Invariant invariant, std::string about, std::string expected, std::string observed,
@@ -98,13 +91,11 @@ private:
 
     Shadows& shadows_;
     const KraftChecker& quorum_;
-    ReplicationChecker& replication_;
+    CommittedPartitions& partitions_;
     Violations& violations_;
     std::multimap<std::int64_t, Pending> pending_;  // By offset.
     std::map<std::int64_t, Run> committed_;         // By begin.
     std::map<std::int32_t, Broker> brokers_;
-    std::map<std::pair<std::string, std::int32_t>, Partition>
-        partitions_;                           // By topic id and index.
     std::map<std::int64_t, Applied> applied_;  // By end.
 };
 

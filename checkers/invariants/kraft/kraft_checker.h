@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/invariants/replication/loss.h"
 #include "checkers/invariants/violation.h"
 #include "model/facts.h"
 #include "sim/trace.h"
@@ -40,14 +41,6 @@ public:
     /// Called when the disk of a node lost records or a vote that it had reported as synced.
     void lost_synced(std::int32_t node);
 
-    /// The election that lost committed metadata.
-    struct FatalElection {
-        std::int32_t voter;  // The forgetful one.
-        std::int32_t leader;
-        std::int32_t epoch;
-        sim::EventId won_at;
-        sim::EventId seen_at;  // The first violated invariant that followed from it.
-    };
     /// Returns nothing while all committed metadata exists.
     const std::optional<FatalElection>& metadata_lost() const { return metadata_lost_; }
 

@@ -32,6 +32,11 @@ std::optional<std::int64_t> lower_of(std::optional<std::int64_t> one,
 void RetentionSettings::on_event(const Events& event) {
     if (const auto* changed = event.as<model::ConfigChanged>()) return on(*changed);
     if (const auto* applied = event.as<model::MetadataApplied>()) return on(*applied, event.at);
+    if (const auto* read = event.as<model::ConfigZnodeApplied>()) {
+        znodes_[{read->broker, read->resource_type == "topic" ? read->resource : ""}].emplace(
+            read->zxid, event.at);
+        return;
+    }
     const std::string_view name = event.name();
     if (name == "process_started") return note_host(event);
     const bool jumped = name == "wall_clock_jumped";
@@ -111,6 +116,15 @@ void RetentionSettings::on(const model::MetadataApplied& fact, sim::Instant at) 
     applied.end = fact.end;
 }
 
+/// Returns true if the logs of a broker no longer follow the value before a change of a znode.
+bool RetentionSettings::has_settled(const Change& change, std::int32_t broker,
+                                    sim::Instant at) const {
+    const auto applied = znodes_.find({broker, change.topic});
+    if (applied == znodes_.end()) return false;
+    const auto first = applied->second.lower_bound(change.offset);
+    return first != applied->second.end() && at - first->second >= kSettling;
+}
+
 void RetentionSettings::apply(const Change& change, std::string_view topic, Limits& limits) const {
     const std::string value = change.value.value_or("");
     const ClusterSetup& cluster = setup_.cluster;
@@ -156,8 +170,12 @@ std::optional<RetentionTerms> RetentionSettings::terms(std::string_view partitio
         in_force.bytes = lower_of(in_force.bytes, limits.bytes);
     };
     for (const Change& each : changes_) {
-        if (each.offset >= applied.end) break;
-        if (settles && each.offset >= applied.end_before) allow();
+        if (setup_.has_zookeeper()) {
+            if (!has_settled(each, broker, at)) allow();
+        } else {
+            if (each.offset >= applied.end) break;
+            if (settles && each.offset >= applied.end_before) allow();
+        }
         apply(each, topic, limits);
     }
     allow();

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checkers/core/event_of.h"
@@ -19,7 +20,8 @@ namespace assize::checkers {
 /// configuration of the run and from what was changed since then.
 class RetentionSettings {
 public:
-    using Events = EventOf<WorldFacts, model::ConfigChanged, model::MetadataApplied>;
+    using Events = EventOf<WorldFacts, model::ConfigChanged, model::MetadataApplied,
+                           model::ConfigZnodeApplied>;
 
     /// Requires: both outlive this.
     RetentionSettings(const RunConfig& setup, const sim::Trace& trace)
@@ -34,7 +36,7 @@ public:
                                         sim::Instant at) const;
 
 private:
-    /// A dynamic setting, as decided at an offset of the metadata log.
+    /// A dynamic setting, as decided at an offset of the metadata log, or at a zxid.
     struct Change {
         std::int64_t offset;
         std::int32_t epoch;  // Of the controller.
@@ -65,6 +67,7 @@ private:
 
     void on(const model::ConfigChanged& fact);
     void on(const model::MetadataApplied& fact, sim::Instant at);
+    bool has_settled(const Change& change, std::int32_t broker, sim::Instant at) const;
     void note_host(const sim::Event& event);
     void apply(const Change& change, std::string_view topic, Limits& limits) const;
     std::int64_t clock_ahead_ms(std::int32_t broker, sim::Instant at) const;
@@ -73,6 +76,8 @@ private:
     const sim::Trace& trace_;
     std::vector<Change> changes_;  // By offset.
     std::map<std::int32_t, Applied> applied_;
+    /// With ZooKeeper, by broker and Change::topic: the times at which it first applied each zxid.
+    std::map<std::pair<std::int32_t, std::string>, std::map<std::int64_t, sim::Instant>> znodes_;
     std::map<std::int32_t, std::int64_t> host_of_;  // By broker.
     std::map<std::int64_t, Clock> clocks_;          // By host.
 };

@@ -27,6 +27,9 @@ std::string_view to_string(UndetectedDivergence::Cause cause) {
         case UndetectedDivergence::Cause::kCompactedEpoch:
             return "it had kept divergent records at offsets that its leader never got because of "
                    "compaction";
+        case UndetectedDivergence::Cause::kReusedEpoch:
+            return "its leader had lost records, and wrote others at their offsets in the same "
+                   "leader epoch";
     }
     return "";
 }
@@ -50,6 +53,20 @@ void UndetectedDivergences::on_event(const Events& event) {
                 compare_deleted(partition, fact.broker, fact.to, event.id);
             } else {
                 of_replicas_.erase(key);
+            }
+        });
+}
+
+void UndetectedDivergences::on_leader(const EventOf<model::BecameLeader>& event) {
+    with_partition<model::BecameLeader>(
+        shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
+            const ReplicaShadow* own = partition.find(fact.broker.value());
+            if (!own || own->lost_at.value() == 0) return;
+            for (const auto& [id, other] : partition.replicas) {
+                if (other.end <= own->end || other.runs.empty() ||
+                    other.runs.last_epoch() != fact.leader_epoch.value())
+                    continue;
+                add(partition, id, UndetectedDivergence::Cause::kReusedEpoch, own->end, event.id);
             }
         });
 }

@@ -24,6 +24,7 @@ struct UndetectedDivergence {
         kDeletedEpoch,  // It kept divergent records, since the leader had deleted those offsets.
         kDeletedDivergence,  // It deleted divergent records, so no epoch made it truncate.
         kCompactedEpoch,     // It kept divergent records, since its leader never got those offsets.
+        kReusedEpoch,        // Its leader lost records, and went on in the same epoch.
     };
     Cause cause;
     std::int64_t from;  // The offsets [from, end) may differ.
@@ -51,6 +52,9 @@ public:
     /// Adds the differences among deleted records, and removes all that a replica has truncated.
     /// Requires: the shadows do not show the event yet.
     void on_event(const Events& event);
+    /// Adds the differences of followers that have more records of a leader's epoch than it has.
+    /// Only Kafka with ZooKeeper lets a broker go on in its epoch after a restart.
+    void on_leader(const EventOf<model::BecameLeader>& event);
     /// Adds a difference of all offsets from `from` on that any replica has now.
     void add(const PartitionShadow& partition, std::int32_t broker,
              UndetectedDivergence::Cause cause, std::int64_t from, sim::EventId now);

@@ -19,6 +19,14 @@ std::string Loss::cause_in_words() const {
             return elected + " after faults had taken records from all members of ISR and ELR";
         case Cause::kUndetectedDivergence:
             return fmt::format("{}; {}", elected, to_string(difference->cause));
+        case Cause::kUnnoticedRestart:
+            return fmt::format(
+                "broker {} lost records of {} and leads it again: the controller changed "
+                "meanwhile, "
+                "and left it in the ISR",
+                leader, partition);
+        case Cause::kStaleIsrExpansion:
+            return elected + "; it had joined the ISR by a request from before it lost its records";
         case Cause::kMetadataLost:
             return fmt::format("the controllers had lost committed metadata of {}", partition);
     }

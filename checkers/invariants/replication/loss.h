@@ -22,6 +22,9 @@ struct Loss {
         kAllLost,       // Faults took records from the logs of all members of ISR and ELR.
         kMetadataLost,  // The quorum had lost committed metadata, so the ISR may be wrong.
         kUndetectedDivergence,  // The log of the new leader may differ, and it does not know that.
+        // Only with ZooKeeper. A fault took records from the new leader, which was in the ISR ...
+        kUnnoticedRestart,   // ... since no controller saw it go.
+        kStaleIsrExpansion,  // ... by a request from before the fault.
     };
     std::string partition;  // "orders-0"
     std::int64_t begin;     // The first missing offset ...
@@ -41,6 +44,15 @@ struct Loss {
         return partition == from && offset >= begin && epoch < leader_epoch &&
                (!difference || offset < difference->end);
     }
+};
+
+/// The election of a leader of KRaft's quorum, or of ZooKeeper, that lost committed metadata.
+struct FatalElection {
+    std::int32_t voter;  // The one whose disk had lost synced data.
+    std::int32_t leader;
+    std::int32_t epoch;
+    sim::EventId won_at;
+    sim::EventId seen_at;  // The first violated invariant that followed from it.
 };
 
 }  // namespace assize::checkers

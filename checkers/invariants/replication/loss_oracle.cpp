@@ -74,6 +74,11 @@ void LossOracle::on_event(const Events& event) {
         }
     } else if (const auto* applied = event.as<model::MetadataApplied>()) {
         metadata_begins_[applied->node] = applied->from;
+    } else if (has_zookeeper_ && event.as<model::ControllerActivated>()) {
+        for (const Ghost& ghost : ghosts_) {
+            if (!ghost.in_force) continue;
+            note_overlooked(*ghost.partition, ghost.in_force->isr, Loss::Cause::kUnnoticedRestart);
+        }
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
         deleted_.insert_or_assign(deleted->topic, event.id);
         // The losses of a deleted topic allow nothing in a later topic of the same name.
@@ -100,7 +105,19 @@ bool LossOracle::is_tainted(const PartitionShadow& partition, std::int32_t broke
         first_committed_missing(partition, broker))
         return true;
     ghost.tainted.erase(broker);
+    ghost.overlooked.erase(broker);
     return false;
+}
+
+void LossOracle::note_overlooked(const PartitionShadow& partition, const Brokers& members,
+                                 Loss::Cause cause) {
+    for (const std::int32_t broker : members) {
+        if (is_tainted(partition, broker)) ghost_of(partition).overlooked.emplace(broker, cause);
+    }
+}
+
+bool LossOracle::may_lead_tainted(const PartitionShadow& partition, std::int32_t broker) {
+    return ghost_of(partition).overlooked.contains(broker) && is_tainted(partition, broker);
 }
 
 std::optional<std::int64_t> LossOracle::first_committed_missing(const PartitionShadow& partition,

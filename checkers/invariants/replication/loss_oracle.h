@@ -34,14 +34,17 @@ namespace assize::checkers {
 /// O1: each member of E that is not tainted has all committed records.
 /// O2: a loss is allowed after an unclean election that was permitted; or, from the offset on where
 ///     the new leader is tainted, after all of E were tainted; or from the UndetectedDivergence of
-///     the new leader on; or after an election from the ELR that a StaleMinIsr has made unclean.
+///     the new leader on; or after an election from the ELR that a StaleMinIsr has made unclean;
+///     or, with ZooKeeper, from the offset on where the new leader is tainted, if it stayed in the
+///     ISR across a change of the controller, or joined it while it was tainted.
 /// O3: what the next leader lacks is gone, and no longer committed.
 /// Source: docs/kafka/rules.md#loss-of-records.
 class LossOracle {
 public:
-    using Events = EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved,
-                           model::TopicDeleted, model::BecameLeader, model::MinIsrChanged,
-                           model::MetadataApplied, model::FeatureLevelChanged>;
+    using Events =
+        EventOf<WorldFacts, model::ConfigChanged, model::LogStartMoved, model::TopicDeleted,
+                model::BecameLeader, model::MinIsrChanged, model::MetadataApplied,
+                model::FeatureLevelChanged, model::ControllerActivated>;
 
     using Brokers = std::set<std::int32_t>;
 
@@ -77,6 +80,9 @@ public:
     /// Called if the configuration enables eligible leader replicas. Then the records must survive
     /// as long as one replica that has to be eligible has them.
     void enable_elr() { has_elr_ = true; }
+    /// Called if the cluster has ZooKeeper. Its controller does not compare the broker epochs of an
+    /// ISR (KIP-903), and knows nothing of restarts before its own election.
+    void use_zookeeper() { has_zookeeper_ = true; }
 
     // --- Called by the white box.
 
@@ -124,6 +130,8 @@ public:
     bool is_tainted(const PartitionShadow& partition, std::int32_t broker);
     std::optional<std::int64_t> first_committed_missing(const PartitionShadow& partition,
                                                         std::int32_t broker);
+    /// Returns true if the broker may lead, in any epoch, although it is tainted.
+    bool may_lead_tainted(const PartitionShadow& partition, std::int32_t broker);
     /// Returns true if the next leader may lack committed records.
     bool is_loss_legal(const PartitionShadow& partition);
     /// Returns true if an unclean election ended that epoch: its leader may not have heard of it.
@@ -140,6 +148,7 @@ private:
     struct Taint {
         std::int64_t from;
         sim::EventId since;
+        Loss::Cause cause = Loss::Cause::kAllLost;  // Of a loss, if this replica leads.
     };
     using Taints = std::map<std::int32_t, Taint>;  // By broker.
     /// An election of a replica that need not have the committed records.
@@ -157,6 +166,8 @@ private:
         StaleMinIsr stale_min_isr;
         Brokers leader_isr;
         Taints tainted;
+        /// The tainted members of the ISR that Kafka with ZooKeeper does not know to be tainted.
+        std::map<std::int32_t, Loss::Cause> overlooked;
         std::map<std::int32_t, Brokers> proposed;  // ISRs that the leader asked for, by the
                                                    // partition epoch that they build on.
         std::optional<std::int32_t> latest_leader;
@@ -186,6 +197,8 @@ private:
     bool may_elect_last_leader(const PartitionShadow& partition, const PartitionState& state);
     bool is_permitted(const Ghost& ghost, const PartitionState& state) const;
     void note_election(const PartitionShadow& partition, const PartitionState& state);
+    void note_overlooked(const PartitionShadow& partition, const Brokers& members,
+                         Loss::Cause cause);
     void update_stale_min_isr(Ghost& ghost) const;
     void on_log_start(const PartitionShadow& partition, const model::LogStartMoved& fact);
     void note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost);
@@ -201,6 +214,7 @@ private:
     const UndetectedDivergences& differences_;
     UncleanRule may_elect_uncleanly_;
     bool has_elr_ = false;
+    bool has_zookeeper_ = false;
     sim::EventId min_isr_changed_at_{0};
     std::int64_t min_isr_offset_ = -1;  // Of that change in the metadata log.
     /// By node: the begin of the metadata that it applied last. Its logs follow all before that.

@@ -113,6 +113,15 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
         note_whether_all_lost(partition, ghost);
         note_election(partition, state);
     }
+    if (ghost.in_force && has_zookeeper_) {
+        Brokers joining = state.isr;
+        std::erase_if(joining, [&](std::int32_t id) { return ghost.in_force->isr.contains(id); });
+        if (state.leader_epoch == ghost.in_force->leader_epoch) {
+            note_overlooked(partition, joining, Loss::Cause::kStaleIsrExpansion);
+        }
+        std::erase_if(ghost.overlooked,
+                      [&](const auto& each) { return !state.isr.contains(each.first); });
+    }
     ghost.elr.on_change({.replicas = state.replicas,
                          .isr = state.isr,
                          .min_isr = state.min_isr,

@@ -61,6 +61,11 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     if (log) ghost.committed.cut_begin(end_of_empty_beginning(*log));
     if (!ghost.in_force && !eligible_in(ghost).contains(leader)) ghost.unclean = Unclean{.at = at};
     note_whether_all_lost(partition, ghost);
+    if (!ghost.all_lost && may_lead_tainted(partition, leader)) {
+        Taint taint = ghost.tainted.at(leader);
+        taint.cause = ghost.overlooked.at(leader);
+        ghost.all_lost = Taints{{leader, taint}};
+    }
     const std::optional<Unclean> unclean = ghost.unclean;
     // A broker may begin to lead after a later election has replaced it.
     if (leader_epoch >= ghost.last_unclean_epoch) ghost.unclean.reset();
@@ -84,7 +89,7 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     if (!missing && !unclean) {
         if (!all_lost || !all_lost->contains(leader)) return std::nullopt;
         loss.begin = loss.end = std::max(log_end, all_lost->at(leader).from);
-        loss.cause = Loss::Cause::kAllLost;
+        loss.cause = all_lost->at(leader).cause;
         loss.because = {all_lost->at(leader).since};
         ghost.uncommitted_losses.push_back(std::move(loss));
         for (const auto& [epoch, to] : ghost.late_high_watermarks) {
@@ -140,7 +145,7 @@ std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_e
         const bool is_all_allowed = taint->second.from <= loss.begin;
         // The log can end below the first committed record, among deleted or compacted ones.
         allowed.begin = is_all_allowed ? std::min(loss.begin, log_end) : taint->second.from;
-        allowed.cause = Loss::Cause::kAllLost;
+        allowed.cause = taint->second.cause;
         for (const auto& [broker, each] : *all_lost) allowed.because.push_back(each.since);
         std::ranges::sort(allowed.because);
         losses_.push_back(allowed);

@@ -116,15 +116,19 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
     Replica& replica = replica_of(replica_ref);
     check_leader_of_epoch(replica_ref, epoch, replica_ref.broker);
     check_epoch_goes_up(replica_ref, replica, epoch);
+    const bool is_overlooked = losses_.may_lead_tainted(replica_ref.partition, replica_ref.broker);
     if (epoch > replica_ref.ghost.latest_epoch) {
         check_new_leader(replica_ref, epoch);
         replica_ref.ghost.latest_epoch = epoch;
         replica_ref.ghost.latest_leader = replica_ref.broker;
-    } else if (replica.role == Role::kNone && losses_.is_loss_legal(replica_ref.partition)) {
-        // After the controllers lost their log, a broker that restarts leads in its old epoch
-        // again. One that has not applied the later metadata yet is not the leader.
+    } else if (replica.role == Role::kNone &&
+               (is_overlooked || losses_.is_loss_legal(replica_ref.partition))) {
+        // A broker that restarts leads in its old epoch again, if the controllers lost their log or
+        // overlooked the restart. One that has not applied the later metadata yet is not the
+        // leader, unless it stays so.
         const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
-        const bool is_replaced = in_force && in_force->leader_epoch > epoch;
+        const bool is_replaced = in_force && in_force->leader_epoch > epoch &&
+                                 !(is_overlooked && in_force->leader == replica_ref.broker);
         if (!is_replaced &&
             losses_.first_committed_missing(replica_ref.partition, replica_ref.broker)) {
             check_new_leader(replica_ref, replica_ref.ghost.latest_epoch + 1);

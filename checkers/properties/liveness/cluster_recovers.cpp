@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "checkers/core/field.h"
@@ -9,6 +10,13 @@
 #include "checkers/properties/loss_witness.h"
 
 namespace assize::checkers {
+
+namespace {
+
+/// The time for a change of the znodes to reach all brokers, without faults.
+constexpr sim::Duration kTimeToAgree = sim::Duration::seconds(5);
+
+}  // namespace
 
 void ClusterRecovers::on_event(const Events& event) {
     if (const auto* ended = event.as<model::HealingEnded>()) {
@@ -57,6 +65,22 @@ Violation ClusterRecovers::violation_of(Scope scope, sim::EventId at) const {
         .anomaly = Anomaly::kNoRecovery, .scope = std::move(scope), .at = at, .describe = describe};
 }
 
+/// Returns nothing unless the cluster has ZooKeeper, and seemed to have recovered.
+std::vector<ControlChecker::Disagreement> ClusterRecovers::disagreements() const {
+    const ZooKeeperChecker* zookeeper = run_.white_box().zookeeper();
+    if (!zookeeper || !run_.healing().ended || run_.healing().has_failed()) return {};
+    return zookeeper->control().disagreements();
+}
+
+Violation ClusterRecovers::violation_of(const ControlChecker::Disagreement& disagreement) const {
+    const auto describe = [this, disagreement](PropertyVerdict& verdict) {
+        tell(verdict, disagreement.scope);
+        verdict.summary = "the cluster violates Z11: " + disagreement.text;
+        verdict.observed = fmt::format("at {}: {}", in_ms(run_.now()), disagreement.text);
+    };
+    return {Anomaly::kNoRecovery, disagreement.scope, run_.last_event(), describe};
+}
+
 Findings ClusterRecovers::finish(const RunState& run) {
     const Healing& healing = run.healing();
     Findings findings{.property = Property::kClusterRecovers,
@@ -83,6 +107,10 @@ Findings ClusterRecovers::finish(const RunState& run) {
             run.losses().in_force(name)->leader && !leaderless_.contains(name);
         if (is_too_early || partitions_.contains(name)) continue;
         found.push_back(violation_of({.partition = name}, run.last_event()));
+    }
+    for (const ControlChecker::Disagreement& each : disagreements()) {
+        if (run.now() - std::max(each.since, healing.ended_at) < kTimeToAgree) continue;
+        found.push_back(violation_of(each));
     }
     // Without a controller there is no metadata that could name the impaired parts.
     if (healing.has_failed() && found.empty()) {

@@ -4,6 +4,7 @@
 #include <functional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/properties/property.h"
@@ -12,7 +13,8 @@
 namespace assize::checkers {
 
 /// liveness.cluster-recovers: after healing, all nodes that should run serve again, and each
-/// partition has a leader and all its running replicas in sync.
+/// partition has a leader and all its running replicas in sync. With ZooKeeper, the brokers
+/// also come to agree with the znodes (Z11).
 /// Vacuous if no fault occurred. Undecided if the run ended before the healing did.
 class ClusterRecovers final : public PropertyChecker {
 public:
@@ -23,11 +25,14 @@ public:
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
+    bool is_pending(const RunState&) const override { return !disagreements().empty(); }
 
 private:
     using Names = std::set<std::string, std::less<>>;
 
     Names leaderless() const;
+    std::vector<ControlChecker::Disagreement> disagreements() const;
+    Violation violation_of(const ControlChecker::Disagreement& disagreement) const;
     Violation violation_of(Scope scope, sim::EventId at) const;
     void tell(PropertyVerdict& verdict, const Scope& scope) const;
 

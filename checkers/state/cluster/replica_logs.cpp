@@ -86,14 +86,29 @@ const EpochRuns& Shadows::log_of_leader(std::string_view label, std::int32_t epo
     return log_of(label, partition->leaders.at(epoch));
 }
 
+PartitionShadow& Shadows::find_by_label(const std::string& label, std::string_view topic_id) {
+    const auto name = names_.find(label);
+    return *(name == names_.end() ? find_in(unnamed_[label], label, topic_id)
+                                  : find(name->second, topic_id));
+}
+
 PartitionShadow* Shadows::find(sim::NameId name, std::string_view topic_id) {
     const std::size_t index = name.value();
     if (index >= by_name_.size()) by_name_.resize(index + 1);
     auto& incarnations = by_name_[index];
+    if (incarnations.empty()) {
+        const std::string& label = names_.emplace(trace_.name(name), name).first->first;
+        if (auto known = unnamed_.extract(label)) incarnations = std::move(known.mapped());
+    }
     // Facts without a topic id are about the latest topic of that name.
     if (!incarnations.empty() && (topic_id.empty() || incarnations.back()->topic_id == topic_id)) {
         return incarnations.back().get();
     }
+    return find_in(incarnations, trace_.name(name), topic_id);
+}
+
+PartitionShadow* Shadows::find_in(Incarnations& incarnations, std::string_view label,
+                                  std::string_view topic_id) {
     for (const auto& partition : incarnations) {
         if (partition->topic_id == topic_id) return partition.get();
         if (partition->topic_id.empty()) {
@@ -101,10 +116,8 @@ PartitionShadow* Shadows::find(sim::NameId name, std::string_view topic_id) {
             return partition.get();
         }
     }
-    incarnations.push_back(std::make_unique<PartitionShadow>(
-        PartitionShadow{.number = count_++,
-                        .topic_id = std::string(topic_id),
-                        .label = std::string(trace_.name(name))}));
+    incarnations.push_back(std::make_unique<PartitionShadow>(PartitionShadow{
+        .number = count_++, .topic_id = std::string(topic_id), .label = std::string(label)}));
     return incarnations.back().get();
 }
 

@@ -136,6 +136,8 @@ public:
     PartitionShadow* find(const sim::Event& event, std::string_view topic_id);
     /// Returns the same for a decision, whose subjects are metadata records and a leader epoch.
     PartitionShadow* find_decided(const sim::Event& event, std::string_view topic_id);
+    /// Returns the partition "orders-0" of a topic. No fact need have named it yet.
+    PartitionShadow& find_by_label(const std::string& label, std::string_view topic_id);
     /// Returns the records of "orders-0" that a broker has now; none if unknown.
     const EpochRuns& log_of(std::string_view label, std::int32_t broker) const;
     /// Returns the same for the leader of an epoch.
@@ -149,13 +151,20 @@ public:
     }
 
 private:
+    using Incarnations = std::vector<std::unique_ptr<PartitionShadow>>;
+
     PartitionShadow* find(sim::NameId name, std::string_view topic_id);
+    PartitionShadow* find_in(Incarnations& incarnations, std::string_view label,
+                             std::string_view topic_id);
     const PartitionShadow* latest(std::string_view label) const;
 
     const sim::Trace& trace_;
     EpochRuns unknown_;  // Always empty.
     std::size_t count_ = 0;
-    std::vector<std::vector<std::unique_ptr<PartitionShadow>>> by_name_;  // By NameId.
+    std::vector<Incarnations> by_name_;  // By NameId.
+    std::map<std::string, sim::NameId, std::less<>> names_;
+    /// Those that no fact has named yet. To intern a name here would change the hash of the trace.
+    std::map<std::string, Incarnations, std::less<>> unnamed_;
 };
 
 /// Calls `on(fact, partition)` if the event has one of `Facts` and its partition is known. Returns

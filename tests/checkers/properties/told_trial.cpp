@@ -41,8 +41,10 @@ RunConfig ToldTrial::usual() {
 
 ToldTrial::ToldTrial(RunConfig setup, CheckerSetOptions options)
     : judge_(std::move(setup), trace_, std::move(options)) {
-    for (const char* name : {"broker-1", "broker-2", "broker-3", "producer-1", "producer-2",
-                             "consumer-1", "consumer-2", "reader-1"}) {
+    std::vector<std::string> names{"broker-1",   "broker-2",   "broker-3",   "producer-1",
+                                   "producer-2", "consumer-1", "consumer-2", "reader-1"};
+    for (const ZooKeeperSetup& server : judge_.setup().zookeepers) names.push_back(server.name);
+    for (const std::string& name : names) {
         processes_[name] = static_cast<std::uint32_t>(processes_.size());
         trace_.add_process(name);
         start(name);

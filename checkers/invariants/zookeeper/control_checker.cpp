@@ -1,0 +1,219 @@
+#include "checkers/invariants/zookeeper/control_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+using namespace model;
+
+namespace {
+
+template <class Fact>
+std::string label_in_request(const Fact& fact) {
+    return fmt::format("{}-{}", fact.topic, fact.partition);
+}
+
+}  // namespace
+
+void ControlChecker::on_event(const Events& event) {
+    if (!event.emitter) return;
+    Broker& broker = brokers_[event.emitter->process];
+    if (const auto* cached = event.as<PartitionMetadataCached>()) {
+        broker.partitions[label_in_request(*cached)].cached_leader = cached->leader;
+    } else if (const auto* sent = event.as<LeaderAndIsrSent>()) {
+        on(*sent);
+    } else if (const auto* handled = event.as<ControlRequestHandled>()) {
+        on(*handled, broker);
+    } else if (const auto* applied = event.as<LeaderAndIsrHandled>()) {
+        if (applied->error != "NONE") return;
+        Replica& replica = broker.partitions[label_in_request(*applied)];
+        replica.version = applied->partition_epoch;
+        replica.applied_at = event.id;
+    } else if (const auto* stopped = event.as<StopReplicaHandled>()) {
+        auto* partition = znodes_.find(stopped->topic, stopped->partition);
+        if (partition && stopped->deletes && stopped->error == "NONE")
+            partition->deleted_by.insert(stopped->broker);
+    } else if (const auto* requested = event.as<UncleanElectionRequested>()) {
+        if (auto* partition = znodes_.find(requested->topic, requested->partition))
+            partition->is_unclean_election_requested = true;
+    } else if (const auto* write = event.as<ZnodeWriteSent>()) {
+        if (write->op != "setData" || write->version != -1 ||
+            !write->path.starts_with("/brokers/topics/") || !write->path.ends_with("/state"))
+            return;
+        violations_.add(Invariant::kZ3, {.about = write->path,
+                                         .expected = "a write that names the expected version",
+                                         .observed = "one for any version"});
+    } else {
+        on_replica(event, broker);
+        on_process(event, broker);
+    }
+}
+
+void ControlChecker::on_process(const Events& event, Broker& broker) {
+    if (const auto* activated = event.as<ControllerActivated>()) {
+        on(*activated, broker);
+    } else if (event.as<ControllerResigned>()) {
+        broker.active_in.reset();
+    } else if (const auto* created = event.as<BrokerZnodeCreated>()) {
+        on(*created, broker);
+    } else if (const auto* changed = event.as<BrokerStateChanged>()) {
+        broker.id = changed->broker;
+        broker.is_running = changed->to == BrokerState::kRunning;
+    } else if (event.name() == "process_died") {
+        broker = {};
+    } else if (event.name() == "process_paused" || event.name() == "process_resumed") {
+        broker.is_paused = event.name() == "process_paused";
+    } else {
+        return;
+    }
+    changed_at_ = event.at;
+}
+
+void ControlChecker::on_replica(const Events& event, Broker& broker) {
+    const auto name = partition_of(event);
+    if (!name) return;
+    const auto replica = [&]() -> Replica& {
+        return broker.partitions[std::string(trace_.name(*name))];
+    };
+    if (const auto* leads = event.as<BecameLeader>()) {
+        replica().leader = leads->broker.value();
+    } else if (const auto* follows = event.as<BecameFollower>()) {
+        replica().leader = follows->leader ? std::optional(follows->leader->value()) : std::nullopt;
+    } else if (event.as<ReplicaStopped>()) {
+        replica().leader.reset();
+    } else if (const auto* proposed = event.as<IsrChangeProposed>()) {
+        if (proposed->partition_epoch.value() >= replica().version) return;
+        const std::string label(trace_.name(*name));
+        violations_.add(
+            Invariant::kZ3,
+            {.partition = label,
+             .about = fmt::format("{} at {}", label, proposed->broker.value()),
+             .expected = fmt::format("a change of version {} or a later one", replica().version),
+             .observed = fmt::format("one of version {}", proposed->partition_epoch.value()),
+             .witnesses = {replica().applied_at}});
+    }
+}
+
+void ControlChecker::on(const ControllerActivated& fact, Broker& broker) {
+    broker.active_in = fact.epoch;
+    const auto election = znodes_.elections().find(fact.epoch);
+    const bool is_known = election != znodes_.elections().end();
+    if (is_known && election->second.broker == fact.controller) return;
+    violations_.add(Invariant::kZ1,
+                    {.about = fmt::format("controller epoch {}", fact.epoch),
+                     .expected = is_known ? fmt::format("broker {}", election->second.broker)
+                                          : "no controller before an election",
+                     .observed = fmt::format("broker {} is active", fact.controller),
+                     .witnesses = {is_known ? election->second.won_at : sim::EventId(0)}});
+}
+
+/// The session may have ended by the time that the broker learns of its znode.
+void ControlChecker::on(const BrokerZnodeCreated& fact, Broker& broker) {
+    const auto znode = znodes_.registrations().find(fact.broker);
+    if (znode != znodes_.registrations().end() && znode->second != fact.broker_epoch) {
+        violations_.add(Invariant::kZ4,
+                        {.about = fmt::format("broker {}", fact.broker),
+                         .expected = fmt::format("the czxid of its znode, {}", znode->second),
+                         .observed = fmt::format("the broker epoch {}", fact.broker_epoch)});
+    }
+    broker.epoch = fact.broker_epoch;
+    broker.registered_at = violations_.event();
+}
+
+void ControlChecker::on(const ControlRequestHandled& fact, Broker& broker) {
+    if (fact.error != "NONE") return;
+    const auto check = [&](std::string_view what, std::int64_t epoch, std::int64_t known,
+                           sim::EventId since) {
+        if (epoch >= known) return;
+        violations_.add(
+            Invariant::kZ2,
+            {.about = fmt::format("broker {}", fact.broker),
+             .expected = fmt::format("no request below {} epoch {}", what, known),
+             .observed = fmt::format("it applies {} of broker {} with {} epoch {}",
+                                     to_string(fact.kind), fact.controller, what, epoch),
+             .witnesses = {since}});
+    };
+    check("controller", fact.controller_epoch, broker.controller_epoch, broker.obeyed_at);
+    check("broker", fact.broker_epoch, broker.epoch, broker.registered_at);
+    if (fact.controller_epoch <= broker.controller_epoch) return;
+    broker.controller_epoch = fact.controller_epoch;
+    broker.obeyed_at = violations_.event();
+}
+
+void ControlChecker::on(const LeaderAndIsrSent& fact) {
+    const KafkaZnodes::Partition* partition = znodes_.find(fact.topic, fact.partition);
+    // A replaced controller may still know a topic that its successor has deleted.
+    const bool is_replaced = znodes_.elections().contains(fact.controller_epoch + 1);
+    if (is_replaced && (!partition || partition->topic_id != fact.topic_id)) return;
+    const auto version = static_cast<std::size_t>(fact.partition_epoch);
+    const KafkaZnodes::State* state =
+        partition && version < partition->states.size() ? &partition->states[version] : nullptr;
+    const auto text = [](const auto& of) {
+        return fmt::format("leader {} in epoch {}, ISR {}", of.leader.value_or(-1), of.leader_epoch,
+                           broker_lists::list(of.isr));
+    };
+    if (state && state->leader == fact.leader && state->leader_epoch == fact.leader_epoch &&
+        std::ranges::is_permutation(state->isr, fact.isr))
+        return;
+    violations_.add(Invariant::kZ8,
+                    {.partition = label_in_request(fact),
+                     .about = label_in_request(fact),
+                     .expected = state ? text(*state) : "a version that is committed",
+                     .observed = fmt::format("version {}: {}", fact.partition_epoch, text(fact)),
+                     .witnesses = {state ? state->written_at : sim::EventId(0)}});
+}
+
+// --- After the faults ----------------------------------------------------------------------
+
+std::vector<ControlChecker::Disagreement> ControlChecker::disagreements() const {
+    std::vector<Disagreement> all;
+    bool has_controller = false;
+    bool has_broker = false;
+    for (const auto& [process, broker] : brokers_) {
+        if (!broker.is_running || broker.is_paused) continue;
+        has_broker = true;
+        has_controller |= broker.active_in && broker.active_in == znodes_.controller_epoch();
+        add_disagreements(std::string(trace_.name(process)), broker, all);
+    }
+    if (has_broker && !has_controller) {
+        all.insert(all.begin(), {{.partition = std::string(kMetadataLabel)},
+                                 znodes_.controller_epoch()
+                                     ? "the owner of /controller is not an active controller"
+                                     : "no broker owns /controller",
+                                 std::max(changed_at_, znodes_.members_changed_at())});
+    }
+    return all;
+}
+
+void ControlChecker::add_disagreements(const std::string& name, const Broker& broker,
+                                       std::vector<Disagreement>& all) const {
+    const sim::Instant since = std::max(changed_at_, znodes_.members_changed_at());
+    if (!znodes_.registrations().contains(broker.id)) {
+        return all.push_back({{.node = name}, name + " runs, but is not registered", since});
+    }
+    for (const auto& [topic_name, topic] : znodes_.topics()) {
+        for (const auto& [index, partition] : topic.partitions) {
+            if (topic.deleted_at || partition.states.empty()) continue;
+            const std::optional<std::int32_t> leader = partition.states.back().leader;
+            if (!leader) continue;
+            const std::string label = fmt::format("{}-{}", topic_name, index);
+            const auto found = broker.partitions.find(label);
+            const Replica replica = found == broker.partitions.end() ? Replica() : found->second;
+            const bool has_role = broker_lists::contains(partition.replicas, broker.id);
+            const bool is_role_wrong = has_role && replica.leader != leader;
+            if (!is_role_wrong && replica.cached_leader == *leader) continue;
+            all.push_back(
+                {{.partition = label},
+                 fmt::format("broker {} leads {}, but the {} of {} has the leader {}", *leader,
+                             label, is_role_wrong ? "replica" : "metadata cache", name,
+                             is_role_wrong ? replica.leader.value_or(-1) : replica.cached_leader),
+                 std::max(since, partition.changed_at)});
+        }
+    }
+}
+
+}  // namespace assize::checkers

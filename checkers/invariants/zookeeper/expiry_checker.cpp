@@ -1,0 +1,82 @@
+#include "checkers/invariants/zookeeper/expiry_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace assize::checkers {
+
+using namespace model;
+
+namespace {
+
+std::string session_time_text(sim::Duration duration) {
+    return fmt::format("{} ms", duration / sim::Duration::milliseconds(1));
+}
+
+}  // namespace
+
+void ExpiryChecker::on_event(const Events& event) {
+    const auto end = [&](std::int64_t id) {
+        if (const auto found = sessions_.find(id); found != sessions_.end())
+            found->second.is_ending = true;
+    };
+    if (const auto* touched = event.as<ZkSessionTouched>()) {
+        contacts_[touched->server].insert_or_assign(touched->session,
+                                                    Contact{touched->clock_ns, event.id});
+        const auto resumed = resumed_at_.find(event.emitter->process);
+        if (resumed == resumed_at_.end() ||
+            event.at - resumed->second > setup_.cluster.zookeeper_tick)
+            check_overdue(*touched);
+    } else if (const auto* expired = event.as<ZkSessionExpired>()) {
+        on(*expired);
+    } else if (const auto* opened = event.as<ZkSessionOpened>()) {
+        sessions_.try_emplace(opened->session, Session{opened->timeout_ns});
+    } else if (const auto* closed = event.as<ZkSessionClosed>()) {
+        end(closed->session);
+        contacts_[closed->server].erase(closed->session);
+    } else if (const auto* sent = event.as<ZnodeWriteSent>()) {
+        if (sent->op == "closeSession") end(sent->session);
+    } else if (const auto* changed = event.as<ZabStateChanged>()) {
+        if (changed->phase != ZabPhase::kBroadcast) contacts_.erase(changed->server);
+    } else if (event.name() == "process_resumed" && event.emitter) {
+        resumed_at_.insert_or_assign(event.emitter->process, event.at);
+    }
+}
+
+void ExpiryChecker::on(const ZkSessionExpired& fact) {
+    const auto contact = contacts_[fact.server].extract(fact.session);
+    const auto session = sessions_.find(fact.session);
+    if (fact.forced || session == sessions_.end()) return;
+    const sim::Duration silence =
+        contact ? fact.clock_ns - contact.mapped().clock : sim::Duration::zero();
+    if (silence >= session->second.timeout) return;
+    violations_.add(Invariant::kZ7,
+                    {.about = fmt::format("session {:#x}", fact.session),
+                     .expected = "no expiry within " + session_time_text(session->second.timeout),
+                     .observed = contact ? "one after " + session_time_text(silence)
+                                         : "one by a leader that never gave it its timeout",
+                     .witnesses = {contact ? contact.mapped().event : sim::EventId(0)}});
+}
+
+/// A deadline is rounded up to a tick. A second tick is the tolerance.
+void ExpiryChecker::check_overdue(const ZkSessionTouched& fact) {
+    const auto server = std::ranges::find(setup_.zookeepers, fact.server, &ZooKeeperSetup::id);
+    if (server == setup_.zookeepers.end() || !server->keeps_time) return;
+    std::erase_if(contacts_[fact.server], [&](const auto& contact) {
+        const auto session = sessions_.find(contact.first);
+        if (session == sessions_.end() || session->second.is_ending) return false;
+        const sim::Duration silence = fact.clock_ns - contact.second.clock;
+        if (silence <= session->second.timeout + setup_.cluster.zookeeper_tick * 2) return false;
+        violations_.add(
+            Invariant::kZ12,
+            {.about = server->name,
+             .expected = fmt::format("the expiry of session {:#x} after {}", contact.first,
+                                     session_time_text(session->second.timeout)),
+             .observed = "none after " + session_time_text(silence),
+             .causes = {{contact.second.event, "the session is renewed for the last time"}}});
+        return true;
+    });
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,50 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+
+#include "checkers/core/event_of.h"
+#include "checkers/core/run_config.h"
+#include "checkers/invariants/violation.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Checks Z7 and Z12: ZooKeeper's leader ends a silent session after its timeout, and not before.
+/// Times are readings of the leader's own clock. It is checked when it renews another session,
+/// which shows that it runs.
+class ExpiryChecker {
+public:
+    using Events =
+        EventOf<WorldFacts, model::ZabStateChanged, model::ZkSessionOpened, model::ZkSessionClosed,
+                model::ZkSessionTouched, model::ZkSessionExpired, model::ZnodeWriteSent>;
+
+    /// Requires: both outlive this.
+    ExpiryChecker(const RunConfig& setup, Violations& violations)
+        : setup_(setup), violations_(violations) {}
+
+    void on_event(const Events& event);
+
+private:
+    struct Contact {
+        sim::MonotonicInstant clock;
+        sim::EventId event;
+    };
+    struct Session {
+        sim::Duration timeout;
+        bool is_ending = false;  // Its client or a leader has asked for that.
+    };
+
+    void on(const model::ZkSessionExpired& fact);
+    void check_overdue(const model::ZkSessionTouched& fact);
+
+    const RunConfig& setup_;
+    Violations& violations_;
+    std::map<std::int64_t, Session> sessions_;
+    /// By server and session, since that server began to lead.
+    std::map<std::int32_t, std::map<std::int64_t, Contact>> contacts_;
+    std::map<sim::ProcessId, sim::Instant> resumed_at_;
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,352 @@
+#include "checkers/invariants/zookeeper/kafka_znodes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+namespace assize::checkers {
+
+using namespace model;
+
+namespace {
+
+// A real client may write anything, so a missing or malformed value counts as absent.
+
+nlohmann::json json_of_znode(const ZnodeChange& change) {
+    return nlohmann::json::parse(change.data.value_or(""), nullptr, false);
+}
+
+const nlohmann::json& member_of_znode(const nlohmann::json& object, const std::string& key) {
+    static const nlohmann::json kAbsent;
+    const auto found = object.find(key);
+    return found == object.end() ? kAbsent : *found;
+}
+
+template <class Number = std::int32_t>
+Number number_of_znode(std::string_view text) {
+    Number number = -1;
+    std::from_chars(text.data(), text.data() + text.size(), number);
+    return number;
+}
+
+std::string text_of_json(const nlohmann::json& value) {
+    return value.is_string() ? value.get<std::string>() : std::string();
+}
+
+std::int32_t number_of_json(const nlohmann::json& value) {
+    return value.is_number_integer() ? value.get<std::int32_t>() : -1;
+}
+
+std::vector<std::int32_t> brokers_of_json(const nlohmann::json& list) {
+    std::vector<std::int32_t> brokers;
+    for (const nlohmann::json& each : list) brokers.push_back(number_of_json(each));
+    return brokers;
+}
+
+/// Returns {"brokers", "ids", "1"} for "/brokers/ids/1".
+std::vector<std::string> parts_of_znode(std::string_view path) {
+    std::vector<std::string> parts;
+    for (const char each : path) {
+        if (each == '/') {
+            parts.emplace_back();
+        } else if (!parts.empty()) {
+            parts.back() += each;
+        }
+    }
+    return parts;
+}
+
+}  // namespace
+
+bool KafkaZnodes::is_restated(const sim::Event& event) {
+    return event.as<PartitionChanged>() || event.as<TopicDeleted>() || event.as<ConfigChanged>() ||
+           event.as<BrokerRegistrationAccepted>() || event.as<BrokerFencingChanged>();
+}
+
+template <class Fact>
+void KafkaZnodes::restate(const Write& write, Fact fact) {
+    fact.controller = controller_ ? controller_->broker : -1;
+    fact.epoch = epoch_;
+    fact.offset = write.transaction.fact.zxid;
+    const sim::About about{.changed = sim::Changed::kYes};
+    const sim::Event& now = write.event;
+    restate_({now.id, now.at, now.emitter, about, sim::kFactKind<Fact>, &fact});
+}
+
+KafkaZnodes::Partition* KafkaZnodes::find(std::string_view topic, std::int32_t partition) {
+    const auto known = topics_.find(topic);
+    if (known == topics_.end()) return nullptr;
+    const auto found = known->second.partitions.find(partition);
+    return found == known->second.partitions.end() ? nullptr : &found->second;
+}
+
+void KafkaZnodes::on_committed(const ZkTransaction& transaction, const sim::Event& event) {
+    const std::int32_t epoch_before = epoch_;
+    for (const ZnodeChange& change : transaction.changes) {
+        const Write write{change, transaction, event};
+        const bool deletes = change.kind == ZnodeChange::Kind::kDelete;
+        const std::string_view parent = parent_of_znode(change.path);
+        const std::vector<std::string> parts = parts_of_znode(change.path);
+        if (change.path == "/controller") {
+            on_controller(write);
+        } else if (parent == "/brokers/ids") {
+            on_registration(write, number_of_znode(parts[2]));
+        } else if (parent == "/brokers/topics") {
+            deletes ? on_topic_removed(write, parts[2]) : on_topic(write, parts[2]);
+        } else if (parent == "/config/topics" || parent == "/config/brokers") {
+            on_config(write, parts[1] == "topics" ? "topic" : "broker", parts[2]);
+        } else if (deletes) {
+            continue;
+        } else if (change.path == "/controller_epoch") {
+            on_controller_epoch(write);
+        } else if (change.path == "/latest_producer_id_block") {
+            on_producer_ids(write);
+        } else if (parent == "/admin/delete_topics") {
+            on_deletion_requested(write, parts[2]);
+        } else if (parts.size() == 6 && parent.starts_with("/brokers/topics/")) {
+            on_state(write, parts[2], number_of_znode(parts[4]));
+        }
+    }
+    const bool elects = controller_ && controller_->won_at == transaction.changed_at;
+    if (epoch_ != epoch_before + (elects ? 1 : 0)) {
+        violations_.add(Invariant::kZ1,
+                        {.about = "/controller_epoch",
+                         .expected = fmt::format("{} after {} election", epoch_before + elects,
+                                                 elects ? "an" : "no"),
+                         .observed = std::to_string(epoch_),
+                         .witnesses = {transaction.changed_at}});
+    }
+    if (elects) elections_.insert_or_assign(epoch_, *controller_);
+}
+
+// --- Controllers and brokers ---------------------------------------------------------------
+
+void KafkaZnodes::on_controller(const Write& write) {
+    members_changed_at_ = write.event.at;
+    if (write.change.kind == ZnodeChange::Kind::kDelete) controller_.reset();
+    if (write.change.kind != ZnodeChange::Kind::kCreate) return;
+    controller_ = {number_of_json(member_of_znode(json_of_znode(write.change), "brokerid")),
+                   write.change.owner, write.transaction.changed_at};
+}
+
+void KafkaZnodes::on_controller_epoch(const Write& write) {
+    epoch_ = number_of_znode(write.change.data.value_or(""));
+}
+
+void KafkaZnodes::on_registration(const Write& write, std::int32_t broker) {
+    members_changed_at_ = write.event.at;
+    if (write.change.kind == ZnodeChange::Kind::kCreate) {
+        BrokerRegistrationAccepted fact{};
+        fact.broker = broker;
+        fact.broker_epoch = registrations_[broker] = write.transaction.fact.zxid;
+        sessions_of_brokers_.insert(write.change.owner);
+        restate(write, std::move(fact));
+    } else if (write.change.kind == ZnodeChange::Kind::kDelete) {
+        BrokerFencingChanged fact{};
+        fact.broker = broker;
+        fact.broker_epoch = registrations_[broker];
+        fact.fenced = true;
+        fact.in_controlled_shutdown = !write.transaction.has_expired.value_or(false);
+        fact.reason = fact.in_controlled_shutdown ? "session_closed" : "session_expired";
+        registrations_.erase(broker);
+        restate(write, fact);
+    }
+}
+
+void KafkaZnodes::on_producer_ids(const Write& write) {
+    const nlohmann::json block = json_of_znode(write.change);
+    const auto id = [&](const std::string& key) {
+        return number_of_znode<std::int64_t>(text_of_json(member_of_znode(block, key)));
+    };
+    if (!block.is_object()) return;
+    if (id("block_start") <= last_producer_id_) {
+        violations_.add(Invariant::kZ10,
+                        {.about = write.change.path,
+                         .expected = fmt::format("a block after the id {}", last_producer_id_),
+                         .observed = fmt::format("one from {}", id("block_start")),
+                         .witnesses = {write.transaction.changed_at}});
+    }
+    last_producer_id_ = id("block_end");
+}
+
+// --- Topics --------------------------------------------------------------------------------
+
+void KafkaZnodes::on_topic(const Write& write, const std::string& name) {
+    const nlohmann::json json = json_of_znode(write.change);
+    Topic& topic = topics_[name];
+    if (write.change.kind == ZnodeChange::Kind::kCreate) topic = {};
+    const std::string id = text_of_json(member_of_znode(json, "topic_id"));
+    if (!topic.id.empty() && id != topic.id) {
+        if (id.empty() && !sessions_of_brokers_.contains(write.transaction.fact.session)) {
+            topic.id_dropped_at = topic.id_dropped_at.value_or(write.transaction.changed_at);
+        }
+        violations_.add(Invariant::kZ10, {.partition = name + "-0",
+                                          .about = "topic " + name,
+                                          .expected = "the id " + topic.id,
+                                          .observed = id.empty() ? "no id" : "the id " + id,
+                                          .witnesses = {write.transaction.changed_at}});
+    }
+    if (!id.empty()) topic.id = id;
+    for (const auto& entry : member_of_znode(json, "partitions").items()) {
+        const auto listed_in = [&](const std::string& key) {
+            return brokers_of_json(member_of_znode(member_of_znode(json, key), entry.key()));
+        };
+        const std::int32_t index = number_of_znode(entry.key());
+        Partition& partition = topic.partitions[index];
+        auto lists = std::tie(partition.replicas, partition.adding, partition.removing);
+        const auto now = std::tuple(listed_in("partitions"), listed_in("adding_replicas"),
+                                    listed_in("removing_replicas"));
+        if (lists == now) continue;
+        lists = now;
+        if (!partition.states.empty()) commit(write, name, index);
+    }
+}
+
+/// Replicas delete their logs, and clients lose the topic, long before its znode may go.
+void KafkaZnodes::on_deletion_requested(const Write& write, const std::string& name) {
+    const auto topic = topics_.find(name);
+    if (topic == topics_.end() || topic->second.deleted_at) return;
+    topic->second.deleted_at = write.transaction.changed_at;
+    std::set<std::string> ids{topic->second.id};
+    for (const auto& [index, partition] : topic->second.partitions) {
+        if (!partition.states.empty()) ids.insert(partition.topic_id);
+    }
+    for (const std::string& id : ids) restate(write, TopicDeleted{0, 0, 0, name, id});
+}
+
+void KafkaZnodes::on_topic_removed(const Write& write, const std::string& name) {
+    on_deletion_requested(write, name);
+    const auto topic = topics_.extract(name);
+    if (!topic || !sessions_of_brokers_.contains(write.transaction.fact.session)) return;
+    for (const auto& [index, partition] : topic.mapped().partitions) {
+        for (const std::int32_t broker : partition.replicas) {
+            if (partition.deleted_by.contains(broker)) continue;
+            const std::string label = fmt::format("{}-{}", name, index);
+            violations_.add(Invariant::kZ10,
+                            {.partition = label,
+                             .about = label,
+                             .expected = fmt::format("broker {} to delete its log first", broker),
+                             .observed = "the znode of the topic is deleted",
+                             .witnesses = {write.transaction.changed_at}});
+        }
+    }
+}
+
+void KafkaZnodes::on_config(const Write& write, std::string_view type, const std::string& name) {
+    const nlohmann::json json = json_of_znode(write.change);
+    Settings now;
+    for (const auto& entry : member_of_znode(json, "config").items()) {
+        now.emplace(entry.key(), text_of_json(entry.value()));
+    }
+    const Settings before = std::exchange(configs_[write.change.path], now);
+    // The settings of a deleted topic hold until its logs are gone.
+    if (write.change.kind == ZnodeChange::Kind::kDelete) return;
+    const std::string resource = name == "<default>" ? "" : name;
+    for (const auto& [key, value] : before) {
+        if (!now.contains(key)) restate(write, ConfigChanged{0, 0, 0, type, resource, key, {}});
+    }
+    for (const auto& [key, value] : now) {
+        const auto old = before.find(key);
+        if (old != before.end() && old->second == value) continue;
+        restate(write, ConfigChanged{0, 0, 0, type, resource, key, value});
+    }
+}
+
+std::int32_t KafkaZnodes::min_isr_of(const std::string& topic) const {
+    for (const std::string& path : {"/config/topics/" + topic, {"/config/brokers/<default>"}}) {
+        const auto settings = configs_.find(path);
+        if (settings == configs_.end()) continue;
+        const auto found = settings->second.find("min.insync.replicas");
+        if (found != settings->second.end()) return number_of_znode(found->second);
+    }
+    const TopicSetup* setup = setup_.topic(topic);
+    return setup ? setup->min_insync_replicas : 1;
+}
+
+// --- Partitions ----------------------------------------------------------------------------
+
+void KafkaZnodes::on_state(const Write& write, const std::string& topic, std::int32_t index) {
+    Partition* partition = find(topic, index);
+    if (!partition) return;
+    const nlohmann::json json = json_of_znode(write.change);
+    const std::int32_t leader = number_of_json(member_of_znode(json, "leader"));
+    State state{.leader = leader < 0 ? std::nullopt : std::optional(leader),
+                .leader_epoch = number_of_json(member_of_znode(json, "leader_epoch")),
+                .controller_epoch = number_of_json(member_of_znode(json, "controller_epoch")),
+                .isr = brokers_of_json(member_of_znode(json, "isr")),
+                .is_recovering = number_of_json(member_of_znode(json, "leader_recovery_state")) > 0,
+                .written_at = write.transaction.changed_at};
+    check_writer(write, fmt::format("{}-{}", topic, index), state);
+    if (partition->states.empty()) partition->topic_id = topics_.at(topic).id;
+    // Only a loss of committed transactions takes versions back.
+    partition->states.resize(static_cast<std::size_t>(write.change.version), state);
+    partition->states.push_back(std::move(state));
+    commit(write, topic, index);
+}
+
+void KafkaZnodes::check_writer(const Write& write, const std::string& label, const State& state) {
+    const auto violate = [&](Invariant invariant, std::string expected, std::string observed) {
+        const auto election = elections_.find(epoch_);
+        violations_.add(
+            invariant,
+            {.partition = label,
+             .about = label,
+             .expected = std::move(expected),
+             .observed = std::move(observed),
+             .witnesses = {election == elections_.end() ? sim::EventId(0) : election->second.won_at,
+                           state.written_at}});
+    };
+    const auto election = elections_.find(epoch_);
+    const std::int64_t session = write.transaction.fact.session;
+    if (election == elections_.end() || election->second.session != session) {
+        violate(Invariant::kZ1, fmt::format("writes of the controller of epoch {} only", epoch_),
+                fmt::format("one of session {:#x}", session));
+    } else if (state.controller_epoch != epoch_ || state.isr.empty()) {
+        violate(Invariant::kZ9, fmt::format("controller_epoch {}, and an ISR", epoch_),
+                fmt::format("controller_epoch {}, and the ISR {}", state.controller_epoch,
+                            broker_lists::list(state.isr)));
+    }
+}
+
+void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int32_t index) {
+    using broker_lists::contains;
+    Partition& partition = *find(topic, index);
+    const State& state = partition.states.back();
+    partition.changed_at = write.event.at;
+    PartitionChanged fact{};
+    fact.topic = topic;
+    fact.topic_id = partition.topic_id;
+    fact.partition = index;
+    fact.leader = state.leader;
+    fact.leader_epoch = state.leader_epoch;
+    fact.partition_epoch = static_cast<std::int32_t>(partition.states.size()) - 1;
+    fact.replicas = partition.replicas;
+    fact.isr = state.isr;
+    fact.adding = partition.adding;
+    fact.removing = partition.removing;
+    fact.min_isr = std::min(min_isr_of(topic), static_cast<std::int32_t>(fact.replicas.size()));
+    fact.recovering = state.is_recovering;
+    const PartitionChanged* before = partitions_.before(fact);
+    // The assignment is another znode, so a replica may leave it before it leaves the ISR.
+    for (const std::int32_t broker : before ? before->isr : std::vector<std::int32_t>()) {
+        if (contains(fact.isr, broker) && !contains(fact.replicas, broker))
+            fact.replicas.push_back(broker);
+    }
+    fact.leader_elected = fact.leader && (!before || before->leader != fact.leader);
+    fact.unclean = before && fact.leader && !contains(before->isr, *fact.leader);
+    if (fact.leader_elected && std::exchange(partition.is_unclean_election_requested, false)) {
+        fact.reason = kElectedByOperator;
+    }
+    // A later decision would count as one about a new topic of the same name.
+    const auto deleted_at = topics_.at(topic).deleted_at;
+    partitions_.commit({.state = fact,
+                        .logs = &shadows_.find_by_label(name_of(fact), fact.topic_id),
+                        .decided_at = deleted_at.value_or(write.transaction.changed_at),
+                        .is_of_assignment = state.written_at != write.transaction.changed_at});
+    if (!deleted_at) restate(write, std::move(fact));
+}
+
+}  // namespace assize::checkers

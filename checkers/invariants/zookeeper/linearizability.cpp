@@ -1,0 +1,231 @@
+#include "checkers/invariants/zookeeper/linearizability.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "checkers/invariants/zookeeper/zab_checker.h"
+
+namespace assize::checkers {
+
+using namespace model;
+
+namespace {
+
+/// Errors that say nothing about the tree.
+constexpr auto kErrorsOfRequests = std::to_array<std::string_view>(
+    {"SESSIONMOVED", "SESSIONEXPIRED", "BADARGUMENTS", "INVALIDACL", "UNIMPLEMENTED"});
+
+std::string outcome_text(std::string_view error, const std::vector<ZnodeChange>& changes) {
+    std::string text(error);
+    for (const ZnodeChange& each : changes) text += fmt::format(", {}", to_string(each));
+    return text;
+}
+
+std::string state_text(bool exists, std::int32_t version, std::int64_t mzxid,
+                       std::int32_t children) {
+    if (!exists) return "no znode";
+    return fmt::format("the data of {}, v{}, {} children", zxid_text(mzxid), version, children);
+}
+
+/// Returns the operations of a request that would make these changes.
+std::vector<ZnodeWriteSent> operations_for(const ZkTransaction& transaction) {
+    using enum ZnodeChange::Kind;
+    std::vector<ZnodeWriteSent> operations;
+    for (const ZnodeChange& each : transaction.changes) {
+        const std::string_view op = each.kind == kCreate   ? "create"
+                                    : each.kind == kDelete ? "delete"
+                                                           : "setData";
+        operations.push_back({transaction.fact.session, transaction.fact.xid, 0, 0, op, each.path,
+                              each.data, -1, each.owner != 0, false});
+    }
+    return operations;
+}
+
+}  // namespace
+
+void Linearizability::violate(Invariant invariant, std::int64_t session, std::string expected,
+                              std::string observed, std::vector<sim::EventId> witnesses) {
+    violations_.add(invariant, {.about = fmt::format("session {:#x}", session),
+                                .expected = std::move(expected),
+                                .observed = std::move(observed),
+                                .witnesses = std::move(witnesses)});
+}
+
+// --- Transactions --------------------------------------------------------------------------
+
+void Linearizability::on_committed(const ZkTransaction& transaction) {
+    const ZkTransactionApplied& fact = transaction.fact;
+    Session& session = sessions_[fact.session];
+    if (transaction.has_expired) {
+        check_close(transaction);
+        session.is_open = false;
+    } else if (fact.op == "createSession") {
+        session.is_open = true;
+    } else if (fact.op != "closeSession") {
+        check_write(transaction, session);
+    }
+    last_zxid_ = fact.zxid;
+    for (const ZnodeChange& change : transaction.changes) {
+        tree_.apply(change, fact.zxid);
+        if (change.kind == ZnodeChange::Kind::kDelete) {
+            // A client that is not connected misses a znode that is created and deleted again.
+            for (auto& [id, each] : sessions_) {
+                const auto due = each.due.find({change.path, Watched::kData});
+                if (due != each.due.end() && !tree_.at(change.path, due->second - 1).exists)
+                    each.due.erase(due);
+            }
+            fire({change.path, Watched::kChildren}, fact.zxid);
+        }
+        fire({change.path, Watched::kData}, fact.zxid);
+        if (change.kind == ZnodeChange::Kind::kSetData) continue;
+        fire({std::string(parent_of_znode(change.path)), Watched::kChildren}, fact.zxid);
+    }
+}
+
+void Linearizability::check_close(const ZkTransaction& transaction) {
+    std::vector<ZnodeChange> deleted = transaction.changes;
+    std::ranges::sort(deleted, {}, &ZnodeChange::path);
+    const std::vector<ZnodeChange> owned = tree_.deletions_for(transaction.fact.session);
+    if (deleted == owned) return;
+    violate(Invariant::kZ4, transaction.fact.session, outcome_text("its end", owned),
+            outcome_text("its end", deleted));
+}
+
+void Linearizability::check_write(const ZkTransaction& transaction, Session& session) {
+    const ZkTransactionApplied& fact = transaction.fact;
+    const bool is_ok = fact.error == "OK";
+    const auto sent = session.writes.find(fact.xid);
+    const bool is_sent = sent != session.writes.end() && sent->second.zxid == 0;
+    if (is_ok && !session.is_open) {
+        violate(Invariant::kZ4, fact.session, "no write of a session that is not open",
+                outcome_text(fact.error, transaction.changes));
+    }
+    if (is_ok && session.is_simulated && (!is_sent || fact.xid <= session.last_applied_xid)) {
+        violate(Invariant::kZ5, fact.session,
+                fmt::format("a request that it sent after xid {}", session.last_applied_xid),
+                fmt::format("xid {} is applied", fact.xid));
+    }
+    if (is_ok) session.last_applied_xid = fact.xid;
+    ZnodeTree::Outcome expected{.error = std::string(fact.error)};
+    if (is_sent && std::ranges::count(kErrorsOfRequests, fact.error) == 0) {
+        expected = tree_.try_out(sent->second.operations);
+    } else if (is_ok) {
+        expected = tree_.try_out(operations_for(transaction));
+    }
+    if (expected.error != fact.error || expected.changes != transaction.changes) {
+        violate(Invariant::kZ5, fact.session, outcome_text(expected.error, expected.changes),
+                outcome_text(fact.error, transaction.changes),
+                {is_sent ? sent->second.sent_at : transaction.changed_at});
+    }
+    if (is_sent) sent->second = {{}, sent->second.sent_at, fact.zxid, std::move(expected)};
+}
+
+// --- Clients -------------------------------------------------------------------------------
+
+void Linearizability::on_event(const Events& event) {
+    if (const auto* sent = event.as<ZnodeWriteSent>()) {
+        if (sent->op == "closeSession") return;
+        Write& write = sessions_[sent->session].writes[sent->xid];
+        if (sent->index == 0) write = {.sent_at = event.id};
+        write.operations.push_back(*sent);
+    } else if (const auto* answered = event.as<ZnodeWriteAnswered>()) {
+        on(*answered, sessions_[answered->session]);
+    } else if (const auto* read = event.as<ZnodeRead>()) {
+        on(*read, sessions_[read->session]);
+    } else if (const auto* notified = event.as<WatchNotified>()) {
+        auto& due = sessions_[notified->session].due;
+        const bool is_of_children = notified->type == "NodeChildrenChanged";
+        if (!is_of_children) due.erase({notified->path, Watched::kData});
+        if (is_of_children || notified->type == "NodeDeleted")
+            due.erase({notified->path, Watched::kChildren});
+    } else if (const auto* changed = event.as<ZkClientStateChanged>()) {
+        sessions_[changed->session].is_simulated = true;
+    }
+}
+
+void Linearizability::on(const ZnodeWriteAnswered& fact, Session& session) {
+    const auto found = session.writes.find(fact.xid);
+    // Without an answer the write may still take effect.
+    if (found == session.writes.end() || (fact.zxid == 0 && fact.error != "OK")) return;
+    const Write write = std::move(session.writes.extract(found).mapped());
+    if (write.zxid == 0 && std::ranges::count(kErrorsOfRequests, fact.error) > 0) return;
+    std::vector<std::int32_t> versions;
+    std::string created;
+    for (const ZnodeChange& each : write.outcome.changes) {
+        if (each.kind == ZnodeChange::Kind::kSetData) versions.push_back(each.version);
+        if (each.kind == ZnodeChange::Kind::kCreate) created = each.path;
+    }
+    if (write.zxid == 0 || fact.zxid != write.zxid || fact.error != write.outcome.error ||
+        fact.versions != versions || fact.created != created) {
+        violate(
+            Invariant::kZ5, fact.session,
+            write.zxid == 0 ? "no answer before the write is committed"
+                            : fmt::format("the answer of {}: {}", zxid_text(write.zxid),
+                                          outcome_text(write.outcome.error, write.outcome.changes)),
+            fmt::format("an answer of {}: {}", zxid_text(fact.zxid), fact.error), {write.sent_at});
+    }
+    see(fact.session, session, fact.zxid);
+}
+
+void Linearizability::on(const ZnodeRead& fact, Session& session) {
+    see(fact.session, session, fact.zxid);
+    const ZnodeTree::State& state = tree_.at(fact.path, fact.zxid);
+    const bool is_same_znode =
+        fact.op == "getChildren"  // Its answer has no Stat.
+            ? state.children == fact.children
+            : std::tie(state.children, state.version, state.mzxid, state.pzxid) ==
+                      std::tie(fact.children, fact.version, fact.mzxid, fact.pzxid) &&
+                  (fact.op != "getData" || state.data.value_or("") == fact.data.value_or(""));
+    if (fact.zxid > last_zxid_ || state.exists != fact.found || (fact.found && !is_same_znode)) {
+        violate(
+            Invariant::kZ5, fact.session,
+            fmt::format("{} as of {}: {}", fact.path, zxid_text(std::min(fact.zxid, last_zxid_)),
+                        state_text(state.exists, state.version, state.mzxid, state.children)),
+            fmt::format("as of {}: {}", zxid_text(fact.zxid),
+                        state_text(fact.found, fact.version, fact.mzxid, fact.children)));
+    }
+    if (fact.watch) set_watch(fact, session);
+}
+
+/// Checks that a client does not go back in time, and has the events of its watches up to then.
+void Linearizability::see(std::int64_t id, Session& session, std::int64_t zxid) {
+    if (zxid < session.seen) {
+        violate(Invariant::kZ5, id, fmt::format("a zxid of at least {}", zxid_text(session.seen)),
+                fmt::format("an answer of {}", zxid_text(zxid)), {session.seen_at});
+    }
+    session.seen = zxid;
+    session.seen_at = violations_.event();
+    std::erase_if(session.due, [&](const auto& due) {
+        if (due.second > zxid) return false;
+        violate(Invariant::kZ5, id,
+                fmt::format("the event of its watch of {} first, which {} fired", due.first.first,
+                            zxid_text(due.second)),
+                fmt::format("an answer of {}", zxid_text(zxid)));
+        return true;
+    });
+}
+
+/// After a stale read the transaction that fires the watch may be committed already.
+void Linearizability::set_watch(const ZnodeRead& fact, Session& session) {
+    const Watched what = fact.op.starts_with("getChildren") ? Watched::kChildren : Watched::kData;
+    const Watch watch(fact.path, what);
+    const auto later = tree_.after(fact.path, fact.zxid);
+    const auto change = std::ranges::find_if(later, [&](const ZnodeTree::State& each) {
+        return !each.exists || (what == Watched::kData ? each.mzxid : each.pzxid) > fact.zxid;
+    });
+    if (change == later.end()) {
+        watches_[watch].insert(fact.session);
+    } else if (fact.found || later.back().exists) {
+        session.due.emplace(watch, change->zxid);
+    }
+}
+
+void Linearizability::fire(const Watch& watch, std::int64_t zxid) {
+    const auto fired = watches_.extract(watch);
+    if (fired.empty()) return;
+    for (const std::int64_t id : fired.mapped()) sessions_[id].due.emplace(watch, zxid);
+}
+
+}  // namespace assize::checkers

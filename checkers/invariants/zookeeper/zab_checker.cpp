@@ -1,0 +1,274 @@
+#include "checkers/invariants/zookeeper/zab_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace assize::checkers {
+
+using namespace model;
+
+namespace {
+
+std::int32_t epoch_of_zxid(std::int64_t zxid) {
+    return static_cast<std::int32_t>(zxid >> 32);
+}
+std::size_t counter_of_zxid(std::int64_t zxid) {
+    return static_cast<std::uint32_t>(zxid);
+}
+
+}  // namespace
+
+std::string zxid_text(std::int64_t zxid) {
+    return fmt::format("{:#x}", zxid);
+}
+
+void ZabChecker::on_event(const Events& event) {
+    const auto handle = [&]<class... Facts>() {
+        const auto one = [&](const auto* fact) {
+            if (fact) on(*fact, servers_[fact->server]);
+            return fact != nullptr;
+        };
+        return (one(event.as<Facts>()) || ...);
+    };
+    if (const auto* started = event.as<ZabStarted>()) disks_.note(started->server, event);
+    const bool is_of_zab =
+        handle.operator()<ZabLogged, ZabLogSynced, ZabAcknowledged, ZabApplied, ZabProposed,
+                          ZabCommitted, ZabStateChanged, ZabEpochStored, ZabTruncated,
+                          ZabSnapshotInstalled, ZabStarted>();
+    if (!is_of_zab) disks_.on_event(event);
+}
+
+void ZabChecker::violate(Invariant invariant, std::int32_t id, std::string expected,
+                         std::string observed, std::vector<sim::EventId> witnesses) {
+    if (metadata_lost_) return;
+    violations_.add(invariant, {.about = fmt::format("zookeeper-{}", id),
+                                .expected = std::move(expected),
+                                .observed = std::move(observed),
+                                .witnesses = std::move(witnesses)});
+}
+
+bool ZabChecker::includes(std::int64_t history, std::int64_t zxid) const {
+    while (epoch_of_zxid(history) > epoch_of_zxid(zxid)) {
+        const auto epoch = epochs_.find(epoch_of_zxid(history));
+        if (epoch == epochs_.end() || epoch->second.base >= history) return zxid == 0;
+        history = epoch->second.base;
+    }
+    return zxid <= history;
+}
+
+bool ZabChecker::is_excused(std::int32_t leader) {
+    const auto forgetful =
+        std::ranges::find_if(servers_, [](const auto& each) { return each.second.is_forgetful; });
+    if (!metadata_lost_ && forgetful != servers_.end()) {
+        metadata_lost_ = FatalElection{.voter = forgetful->first,
+                                       .leader = leader,
+                                       .epoch = servers_[leader].accepted_epoch,
+                                       .won_at = servers_[leader].elected_at,
+                                       .seen_at = violations_.event()};
+    }
+    return metadata_lost_.has_value();
+}
+
+// --- Disks ---------------------------------------------------------------------------------
+
+void ZabChecker::on(const ZabStarted& fact, Server& server) {
+    size_ = fact.servers;
+    const bool has_all = includes(fact.last_zxid, server.durable) &&
+                         fact.accepted_epoch >= server.accepted_epoch &&
+                         fact.current_epoch >= server.current_epoch;
+    const NodeTracker::Node& disk = disks_.node(fact.server);
+    if (!has_all && (disk.wiped_at > server.started_at || disk.disk_erred_at > 0)) {
+        server.is_forgetful = true;
+    } else if (!has_all) {
+        violate(Invariant::kB7, fact.server,
+                fmt::format("a history up to {}, and epochs {} and {}", zxid_text(server.durable),
+                            server.accepted_epoch, server.current_epoch),
+                fmt::format("one up to {}, and epochs {} and {}", zxid_text(fact.last_zxid),
+                            fact.accepted_epoch, fact.current_epoch),
+                {server.logged_at});
+    }
+    server.last = server.durable = fact.last_zxid;
+    server.applied = fact.snapshot_zxid;
+    server.accepted_epoch = fact.accepted_epoch;
+    server.current_epoch = fact.current_epoch;
+    server.started_at = violations_.event().value();
+}
+
+void ZabChecker::on(const ZabEpochStored& fact, Server& server) {
+    if (fact.accepted_epoch < server.accepted_epoch || fact.current_epoch < server.current_epoch) {
+        violate(Invariant::kB7, fact.server,
+                fmt::format("epochs of at least {} and {}", server.accepted_epoch,
+                            server.current_epoch),
+                fmt::format("{} and {}", fact.accepted_epoch, fact.current_epoch));
+    }
+    // A server with a later currentEpoch wins elections, so it must have that epoch's history.
+    if (fact.current_epoch > server.current_epoch) {
+        check_durable(fact.server, server.last, "stores currentEpoch");
+    }
+    server.accepted_epoch = fact.accepted_epoch;
+    server.current_epoch = fact.current_epoch;
+}
+
+void ZabChecker::on(const ZabLogSynced& fact, Server& server) {
+    server.durable = std::min(fact.zxid, server.last);
+}
+
+void ZabChecker::check_durable(std::int32_t id, std::int64_t zxid, std::string_view action) {
+    const Server& server = servers_[id];
+    if (zxid <= server.durable) return;
+    violate(Invariant::kB3, id, fmt::format("a log that is synced up to {}", zxid_text(zxid)),
+            fmt::format("it {} with one synced up to {}", action, zxid_text(server.durable)),
+            {server.logged_at});
+}
+
+// --- Histories -----------------------------------------------------------------------------
+
+void ZabChecker::on(const ZabStateChanged& fact, Server& server) {
+    server.leader = fact.leader;
+    if (fact.phase == ZabPhase::kDiscovery) server.elected_at = violations_.event();
+    if (fact.state == ZabState::kFollowing && fact.phase == ZabPhase::kBroadcast) {
+        server.is_forgetful = false;
+    }
+}
+
+/// Checks that a transaction was proposed with these bytes, and directly after `last`.
+void ZabChecker::check_next(Invariant invariant, std::int32_t id, std::int64_t last,
+                            std::int64_t zxid, std::uint32_t digest) {
+    const auto epoch = epochs_.find(epoch_of_zxid(zxid));
+    const std::size_t counter = counter_of_zxid(zxid);
+    const bool is_proposed = epoch != epochs_.end() && counter >= 1 &&
+                             counter <= epoch->second.digests.size() &&
+                             epoch->second.digests[counter - 1] == digest;
+    if (!is_proposed) {
+        return violate(invariant, id, "a transaction that a leader proposed",
+                       fmt::format("{} with checksum {}", zxid_text(zxid), digest));
+    }
+    const std::int64_t before = counter == 1 ? epoch->second.base : zxid - 1;
+    if (last == before) return;
+    violate(invariant, id, fmt::format("{} after {}", zxid_text(zxid), zxid_text(before)),
+            fmt::format("after {}", zxid_text(last)));
+}
+
+void ZabChecker::on(const ZabLogged& fact, Server& server) {
+    check_next(Invariant::kB2, fact.server, server.last, fact.zxid, fact.digest);
+    server.last = fact.zxid;
+    server.logged_at = violations_.event();
+}
+
+/// Checks that a server whose history now ends at `zxid` has dropped no committed transaction.
+void ZabChecker::check_kept(std::int32_t id, std::int64_t zxid) {
+    const Server& server = servers_[id];
+    if (!includes(server.last, committed_) || includes(zxid, committed_)) return;
+    if (is_excused(server.leader.value_or(id))) return;
+    violate(Invariant::kB5, id, fmt::format("to keep the committed {}", zxid_text(committed_)),
+            fmt::format("its history is cut to {}", zxid_text(zxid)), {committed_at_});
+}
+
+void ZabChecker::on(const ZabTruncated& fact, Server& server) {
+    check_kept(fact.server, fact.zxid);
+    server.last = fact.zxid;
+    server.durable = std::min(server.durable, fact.zxid);
+}
+
+/// The snapshot may be older than the history that it replaces; the leader sends the rest.
+void ZabChecker::on(const ZabSnapshotInstalled& fact, Server& server) {
+    if (!includes(committed_, fact.zxid) && !is_excused(fact.leader)) {
+        violate(Invariant::kB6, fact.server, "a snapshot of committed transactions",
+                fmt::format("one up to {}", zxid_text(fact.zxid)), {committed_at_});
+    }
+    server.last = server.durable = server.applied = fact.zxid;
+}
+
+void ZabChecker::on(const ZabApplied& fact, Server& server) {
+    check_next(Invariant::kB6, fact.server, server.applied, fact.zxid, fact.digest);
+    if (!includes(committed_, fact.zxid)) {
+        violate(Invariant::kB6, fact.server,
+                fmt::format("committed transactions, up to {}", zxid_text(committed_)),
+                fmt::format("it applies {}", zxid_text(fact.zxid)), {committed_at_});
+    }
+    server.applied = fact.zxid;
+}
+
+// --- Leaders -------------------------------------------------------------------------------
+
+void ZabChecker::on(const ZabProposed& fact, Server& server) {
+    const auto found = epochs_.find(epoch_of_zxid(fact.zxid));
+    if (found == epochs_.end() || found->second.leader != fact.server ||
+        counter_of_zxid(fact.zxid) != found->second.digests.size() + 1) {
+        return violate(Invariant::kB1, fact.server,
+                       "the next zxid of an epoch of which it is the established leader",
+                       fmt::format("it proposes {}", zxid_text(fact.zxid)));
+    }
+    Epoch& epoch = found->second;
+    if (server.applied < epoch.base) {
+        violate(Invariant::kB6, fact.server,
+                fmt::format("all up to {} applied before it proposes", zxid_text(epoch.base)),
+                fmt::format("applied up to {}", zxid_text(server.applied)), {epoch.established_at});
+    }
+    epoch.digests.push_back(fact.digest);
+}
+
+void ZabChecker::on(const ZabAcknowledged& fact, Server& server) {
+    check_durable(fact.server, fact.zxid,
+                  fact.new_leader ? "acknowledges NEWLEADER" : "acknowledges it");
+    if (fact.epoch < server.accepted_epoch) {
+        violate(Invariant::kB1, fact.server,
+                fmt::format("no leader before epoch {}, which it accepted", server.accepted_epoch),
+                fmt::format("it acknowledges to that of epoch {}", fact.epoch));
+    }
+    server.acknowledged_epoch = fact.epoch;
+    server.acknowledged = fact.zxid;
+}
+
+void ZabChecker::establish(const ZabCommitted& fact) {
+    const auto same = epochs_.find(fact.epoch);
+    if (same != epochs_.end() && !is_excused(fact.server)) {
+        violate(Invariant::kB1, fact.server,
+                fmt::format("zookeeper-{} alone to lead in epoch {}, and once", same->second.leader,
+                            fact.epoch),
+                "it is established in that epoch", {same->second.established_at});
+    }
+    // A leader may be established by late acknowledgements, after its successor.
+    const bool is_replaced = !metadata_lost_ && epochs_.upper_bound(fact.epoch) != epochs_.end() &&
+                             !servers_[fact.server].is_forgetful;
+    if (!is_replaced && !includes(fact.zxid, committed_)) {
+        if (!is_excused(fact.server)) {
+            violate(Invariant::kB5, fact.server,
+                    fmt::format("a leader with the committed {}", zxid_text(committed_)),
+                    fmt::format("its history ends at {}", zxid_text(fact.zxid)), {committed_at_});
+        }
+        setbacks_ += 1;
+        committed_ = restart_ = fact.zxid;
+        epochs_.erase(epochs_.upper_bound(fact.epoch), epochs_.end());
+    }
+    epochs_.insert_or_assign(fact.epoch, Epoch{fact.server, fact.zxid, violations_.event()});
+    servers_[fact.server].is_forgetful = false;
+}
+
+void ZabChecker::on(const ZabCommitted& fact, Server& server) {
+    if (epoch_of_zxid(fact.zxid) < fact.epoch) establish(fact);
+    const auto has_it = [&](const auto& each) {
+        const Server& other = each.second;
+        if (&other == &server) return server.durable >= fact.zxid;
+        // A follower may have gone on to a later leader while its acknowledgement was under way.
+        return other.acknowledged_epoch > fact.epoch ||
+               (other.acknowledged_epoch == fact.epoch && other.acknowledged >= fact.zxid);
+    };
+    if (const auto copies = std::ranges::count_if(servers_, has_it); copies * 2 <= size_) {
+        violate(Invariant::kB4, fact.server,
+                fmt::format("{} synced by most of {} servers", zxid_text(fact.zxid), size_),
+                fmt::format("it is committed with {}", copies));
+    }
+    if (includes(fact.zxid, committed_)) {
+        committed_ = fact.zxid;
+        committed_at_ = violations_.event();
+    } else if (!includes(committed_, fact.zxid) && !is_excused(fact.server)) {
+        violate(Invariant::kB5, fact.server,
+                fmt::format("a commit in the history of {}", zxid_text(committed_)),
+                fmt::format("one of {}", zxid_text(fact.zxid)), {committed_at_});
+    }
+}
+
+}  // namespace assize::checkers

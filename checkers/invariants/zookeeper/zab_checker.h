@@ -1,0 +1,102 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/invariants/replication/loss.h"
+#include "checkers/invariants/violation.h"
+#include "checkers/state/cluster/node_tracker.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// Checks B1 to B7: the servers of ZooKeeper agree on one sequence of transactions, and keep it.
+///
+/// A history is named by its last zxid: each epoch continues one earlier history. A server whose
+/// disk lost synced data by a fault is *forgetful* until it serves again. ZooKeeper does not
+/// guarantee that commits survive an election with such a server. That is not reported as a
+/// violation, nor is anything later, but metadata_lost() returns the election.
+/// Source: Junqueira, Reed and Serafini, "Zab: High-performance broadcast for primary-backup
+/// systems"; ZooKeeper's Zab.tla.
+class ZabChecker {
+public:
+    using Events = EventOfAll<model::ZabFacts, EventOf<WorldFacts>>;
+
+    explicit ZabChecker(Violations& violations) : violations_(violations) {}
+
+    void on_event(const Events& event);
+
+    /// Returns the number of leaders that were established without all committed transactions.
+    std::int32_t setbacks() const { return setbacks_; }
+    /// Returns the history of the last of these.
+    std::int64_t restart() const { return restart_; }
+    /// Returns nothing unless a fault made the ensemble lose committed transactions.
+    const std::optional<FatalElection>& metadata_lost() const { return metadata_lost_; }
+
+private:
+    struct Epoch {
+        std::int32_t leader;
+        std::int64_t base;  // The history that it continues.
+        sim::EventId established_at;
+        std::vector<std::uint32_t> digests = {};  // Of its proposals, by counter - 1.
+    };
+    struct Server {
+        std::int64_t last = 0;  // Its history ...
+        std::int64_t durable = 0;
+        std::int64_t applied = 0;
+        sim::EventId logged_at{0};
+        std::int32_t accepted_epoch = 0;
+        std::int32_t current_epoch = 0;
+        std::optional<std::int32_t> leader = std::nullopt;
+        sim::EventId elected_at{0};  // The end of its last election.
+        /// Its last acknowledgement, which counts even if it fails afterwards.
+        std::int32_t acknowledged_epoch = 0;
+        std::int64_t acknowledged = 0;
+        std::uint64_t started_at = 0;
+        bool is_forgetful = false;
+    };
+
+    void on(const model::ZabStarted& fact, Server& server);
+    void on(const model::ZabStateChanged& fact, Server& server);
+    void on(const model::ZabEpochStored& fact, Server& server);
+    void on(const model::ZabProposed& fact, Server& server);
+    void on(const model::ZabLogged& fact, Server& server);
+    void on(const model::ZabLogSynced& fact, Server& server);
+    void on(const model::ZabAcknowledged& fact, Server& server);
+    void on(const model::ZabTruncated& fact, Server& server);
+    void on(const model::ZabSnapshotInstalled& fact, Server& server);
+    void on(const model::ZabCommitted& fact, Server& server);
+    void on(const model::ZabApplied& fact, Server& server);
+
+    void establish(const model::ZabCommitted& fact);
+    void check_durable(std::int32_t id, std::int64_t zxid, std::string_view action);
+    void check_next(Invariant invariant, std::int32_t id, std::int64_t last, std::int64_t zxid,
+                    std::uint32_t digest);
+    void check_kept(std::int32_t id, std::int64_t zxid);
+    /// Returns true if a history contains a transaction.
+    bool includes(std::int64_t history, std::int64_t zxid) const;
+    /// Returns true if a forgetful server explains what a leader has done, and notes the loss.
+    bool is_excused(std::int32_t leader);
+    void violate(Invariant invariant, std::int32_t id, std::string expected, std::string observed,
+                 std::vector<sim::EventId> witnesses = {});
+
+    Violations& violations_;
+    NodeTracker disks_;
+    std::map<std::int32_t, Server> servers_;
+    std::int32_t size_ = 0;
+    std::map<std::int32_t, Epoch> epochs_;  // The established ones.
+    std::int64_t committed_ = 0;
+    sim::EventId committed_at_{0};
+    std::int32_t setbacks_ = 0;
+    std::int64_t restart_ = 0;
+    std::optional<FatalElection> metadata_lost_;
+};
+
+/// Returns a zxid as ZooKeeper writes it: "0x100000003".
+std::string zxid_text(std::int64_t zxid);
+
+}  // namespace assize::checkers

@@ -1,0 +1,97 @@
+#include <gtest/gtest.h>
+
+#include "tests/checkers/invariants/zookeeper/told_znodes.h"
+#include "tests/checkers/properties/told_trial.h"
+
+namespace assize::checkers {
+namespace {
+
+using namespace sim::literals;
+
+RunConfig usual_with_zookeeper() {
+    RunConfig setup = ToldTrial::usual();
+    for (NodeSetup& node : setup.nodes) node.is_voter = false;
+    setup.zookeepers = {{1, "zookeeper-1"}};
+    return setup;
+}
+
+/// Broker 1 is the controller, and leads orders-0. Record 0 is on all replicas.
+class CaveatsWithZooKeeper : public testing::Test {
+protected:
+    CaveatsWithZooKeeper() {
+        znodes.start_kafka();
+        trial.begin();
+        trial.write(0);
+    }
+
+    void change_controller() {
+        znodes.elect(3);
+        trial.tell("broker-3", model::ControllerActivated{3, 2, 0, 0});
+    }
+    /// Returns the caveats that explain the loss of record 0 when broker 2 leads next.
+    std::string after_election_of_broker_2(std::int32_t epoch) {
+        znodes.decide(2, epoch, {2, 3});
+        trial.lead(2, epoch, {2, 3});
+        return trial.caveats_of_loss(0, 0);
+    }
+
+    ToldTrial trial{usual_with_zookeeper()};
+    ToldZnodes znodes{[this](const auto& fact) { trial.tell("zookeeper-1", fact); }};
+};
+
+TEST_F(CaveatsWithZooKeeper, a_controller_that_leaves_a_restarted_broker_in_the_isr_is_wrong) {
+    change_controller();
+    trial.lose_from("broker-2", 0);
+    EXPECT_EQ(after_election_of_broker_2(1), "");
+    EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kViolated);
+}
+
+TEST_F(CaveatsWithZooKeeper, a_later_controller_cannot_know_of_the_restart) {
+    trial.lose_from("broker-2", 0);
+    change_controller();
+    EXPECT_EQ(after_election_of_broker_2(1), "restart-unnoticed");
+    EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kHeld);
+}
+
+TEST_F(CaveatsWithZooKeeper, a_leader_whose_restart_is_unnoticed_loses_records_in_its_own_epoch) {
+    trial.lose_from("broker-1", 0);
+    change_controller();
+    trial.lead(1, 0);
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "restart-unnoticed");
+    EXPECT_EQ(trial.caveats_of_loss(0, 0, "orders-1"), "");
+}
+
+TEST_F(CaveatsWithZooKeeper, a_replica_that_joins_the_isr_after_its_loss_is_a_stale_expansion) {
+    znodes.decide(1, 0, {1, 3});
+    trial.lose_from("broker-2", 0);
+    znodes.decide(1, 0, {1, 3, 2});
+    EXPECT_EQ(after_election_of_broker_2(1), "stale-isr-expansion");
+}
+
+TEST_F(CaveatsWithZooKeeper, only_a_topic_id_that_a_tool_dropped_is_explained) {
+    znodes.assign({1, 2, 3}, "", 9);
+    znodes.assign({1, 2, 3}, "another-id");
+    EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0"}), "topic-id-dropped");
+    EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.partition = "other-0"}), "");
+}
+
+TEST_F(CaveatsWithZooKeeper, a_topic_id_that_a_broker_dropped_is_not_explained) {
+    znodes.assign({1, 2, 3}, "", 2);
+    znodes.assign({1, 2, 3}, "another-id");
+    EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0"}), "");
+}
+
+TEST_F(CaveatsWithZooKeeper, an_ensemble_without_a_majority_explains_that_nothing_recovers) {
+    trial.crash("zookeeper-1");
+    EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "quorum-stays-down");
+}
+
+TEST(CaveatsOfKraft, explain_nothing_with_zookeeper) {
+    RunConfig setup = usual_with_zookeeper();
+    setup.cluster.heartbeat_interval = 1000_s;
+    ToldTrial trial(setup);
+    EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "");
+}
+
+}  // namespace
+}  // namespace assize::checkers

@@ -1,0 +1,187 @@
+#include "checkers/invariants/zookeeper/kafka_znodes.h"
+
+#include <gtest/gtest.h>
+
+#include "tests/checkers/invariants/told.h"
+#include "tests/checkers/invariants/zookeeper/told_znodes.h"
+
+namespace assize::checkers {
+namespace {
+
+using namespace model;
+
+/// The cluster of ToldZnodes::start_kafka(). Broker n is process bn.
+class KafkaZnodesTest : public testing::Test {
+protected:
+    KafkaZnodesTest() {
+        told.box().use_zookeeper(setup_, [this](const sim::Event& event) {
+            restated += std::string(event.kind.name) + " ";
+        });
+        znodes.start_kafka();
+        restated.clear();
+    }
+
+    void obey(std::int32_t controller_epoch, std::int64_t broker_epoch,
+              std::string_view error = "NONE") {
+        told.tell(2, ControlRequestHandled{2, ControlRequest::kLeaderAndIsr, 1, controller_epoch,
+                                           broker_epoch, error});
+    }
+    void send_state(std::int32_t leader, std::int32_t version) {
+        told.tell(
+            1, LeaderAndIsrSent{
+                   1, 1, 2, "orders", 0, Told::kTopicId, leader, 0, version, {1, 2, 3}, {1, 2, 3}});
+    }
+    const LossOracle::PartitionState* in_force() {
+        return told.box().losses().in_force("orders-0");
+    }
+    std::string disagreement() {
+        const auto all = told.box().zookeeper()->control().disagreements();
+        return all.empty() ? "" : all.front().text;
+    }
+
+    RunConfig setup_;
+    Told told;
+    ToldZnodes znodes{[this](const auto& fact) { told.tell(4, fact); }};
+    std::string restated;
+};
+
+TEST_F(KafkaZnodesTest, a_state_is_in_force_when_its_znode_is_written_whatever_a_controller_says) {
+    znodes.decide(2, 1, {2, 3});
+    PartitionChanged claim{};
+    claim.topic = "orders";
+    claim.topic_id = Told::kTopicId;
+    told.tell(1, claim);
+    EXPECT_EQ(in_force()->leader, 2);
+    EXPECT_EQ(in_force()->partition_epoch, 1);
+    EXPECT_EQ(restated, "partition_changed ");
+    EXPECT_EQ(told.violated(), "");
+}
+
+TEST_F(KafkaZnodesTest, the_invariants_of_replication_are_checked_in_the_znodes) {
+    znodes.decide(2, 0, {1, 2, 3});
+    znodes.decide(2, 1, {1, 3});
+    znodes.decide(1, 2, {1, 4});
+    EXPECT_EQ(told.violated(), "R2 R3 R3");
+}
+
+TEST_F(KafkaZnodesTest, a_replica_may_leave_the_assignment_before_it_leaves_the_isr) {
+    znodes.assign({1, 2});
+    znodes.decide(1, 1, {1, 2});
+    EXPECT_EQ(in_force()->replicas, (LossOracle::Brokers{1, 2}));
+    EXPECT_EQ(told.violated(), "");
+}
+
+TEST_F(KafkaZnodesTest, registrations_settings_and_deletions_are_restated) {
+    znodes.remove("/brokers/ids/3").expire(3);
+    znodes.put("/config/topics/orders", R"({"config":{"min.insync.replicas":"2"}})").commit(1);
+    znodes.decide(1, 1, {1, 2});
+    EXPECT_EQ(in_force()->min_isr, 2);
+    znodes.put("/admin/delete_topics/orders").commit(1);
+    znodes.decide(-1, 2, {1});
+    EXPECT_EQ(restated, "broker_fencing_changed config_changed partition_changed topic_deleted ");
+    EXPECT_EQ(in_force(), nullptr);
+}
+
+TEST_F(KafkaZnodesTest, malformed_znodes_of_a_real_client_are_tolerated) {
+    znodes.put("/brokers/topics/a", "[1").put("/config/topics/a", R"({"config":3})").commit(9);
+    znodes.put("/brokers/topics/b", R"({"partitions":{"x":"y"},"topic_id":4})").commit(9);
+    EXPECT_EQ(told.violated(), "");
+}
+
+TEST_F(KafkaZnodesTest, a_write_of_a_replaced_controller_violates_z1) {
+    znodes.elect(2);
+    znodes.controller = 1;
+    znodes.decide(1, 1, {1});
+    EXPECT_EQ(told.violated(), "Z1");
+}
+
+TEST_F(KafkaZnodesTest, an_election_that_skips_an_epoch_or_a_second_controller_violates_z1) {
+    told.tell(1, ControllerActivated{1, 1, 0, 0});
+    told.tell(2, ControllerActivated{2, 1, 0, 0});
+    znodes.epoch += 1;
+    znodes.elect(2);
+    EXPECT_EQ(told.violated(), "Z1 Z1");
+}
+
+TEST_F(KafkaZnodesTest, a_broker_that_applies_a_request_with_an_old_epoch_violates_z2) {
+    told.tell(2, BrokerZnodeCreated{2, 7, 2});
+    obey(2, 7);
+    obey(1, 6, "STALE_BROKER_EPOCH");
+    EXPECT_EQ(told.violated(), "");
+    obey(1, 7);
+    obey(2, 6);
+    EXPECT_EQ(told.violated(), "Z2 Z2");
+}
+
+TEST_F(KafkaZnodesTest, a_change_of_any_version_or_of_an_old_one_violates_z3) {
+    told.tell(1, ZnodeWriteSent{1, 1, 0, 1, "setData", ToldZnodes::kState, "", -1, false, false});
+    told.tell(1, LeaderAndIsrHandled{1, 1, "orders", 0, Told::kTopicId, 1, 1, 1, {1}, "NONE"});
+    told.tell(1, IsrChangeProposed{BrokerId(1),
+                                   Told::kTopicId,
+                                   LeaderEpoch(1),
+                                   PartitionEpoch(0),
+                                   {},
+                                   {},
+                                   {},
+                                   {},
+                                   {},
+                                   {},
+                                   Offset(0),
+                                   Offset(0)});
+    EXPECT_EQ(told.violated(), "Z3 Z3");
+}
+
+TEST_F(KafkaZnodesTest, a_broker_epoch_that_is_not_the_czxid_violates_z4) {
+    told.tell(2, BrokerZnodeCreated{2, 6, 2});
+    EXPECT_EQ(told.violated(), "Z4");
+}
+
+TEST_F(KafkaZnodesTest, a_state_that_was_sent_but_never_committed_violates_z8) {
+    send_state(1, 0);
+    EXPECT_EQ(told.violated(), "");
+    send_state(2, 0);
+    send_state(1, 1);
+    EXPECT_EQ(told.violated(), "Z8 Z8");
+}
+
+TEST_F(KafkaZnodesTest, a_state_without_an_isr_or_with_an_old_controller_epoch_violates_z9) {
+    znodes.epoch = 0;
+    znodes.decide(1, 1, {1});
+    znodes.epoch = 1;
+    znodes.decide(-1, 2, {});
+    EXPECT_EQ(told.violated(), "Z9 Z9");
+}
+
+TEST_F(KafkaZnodesTest, overlapping_producer_ids_and_a_new_topic_id_violate_z10) {
+    znodes.put("/latest_producer_id_block", R"({"block_start":"0","block_end":"999"})").commit(1);
+    znodes.put("/latest_producer_id_block", R"({"block_start":"999","block_end":"9"})").commit(1);
+    znodes.assign({1, 2, 3}, "another-id");
+    EXPECT_EQ(told.violated(), "Z10 Z10");
+}
+
+TEST_F(KafkaZnodesTest, a_topic_that_goes_before_one_of_its_logs_violates_z10) {
+    for (const std::int32_t id : {1, 2})
+        told.tell(id, StopReplicaHandled{id, 1, "orders", 0, -2, true, "NONE"});
+    const std::string topic = ToldZnodes::kTopic;
+    znodes.remove(ToldZnodes::kState).remove(topic + "/partitions/0");
+    znodes.remove(topic + "/partitions").remove(topic).commit(1);
+    EXPECT_EQ(told.violated(), "Z10");
+}
+
+TEST_F(KafkaZnodesTest, controller_roles_caches_and_registrations_are_compared_for_z11) {
+    told.tell(1, BrokerStateChanged{1, BrokerState::kRecovery, BrokerState::kRunning});
+    EXPECT_EQ(disagreement(), "the owner of /controller is not an active controller");
+    told.tell(1, ControllerActivated{1, 1, 0, 0});
+    znodes.decide(2, 1, {2, 1});
+    EXPECT_EQ(disagreement(), "broker 2 leads orders-0, but the replica of b1 has the leader -1");
+    told.tell(1, BecameFollower{BrokerId(1), Told::kTopicId, LeaderEpoch(1), PartitionEpoch(1),
+                                BrokerId(2), Offset(0)});
+    EXPECT_NE(disagreement().find("metadata cache"), std::string::npos);
+    told.tell(1, PartitionMetadataCached{1, 1, "orders", 0, 2, 1, {2, 1}});
+    EXPECT_EQ(disagreement(), "");
+    znodes.remove("/brokers/ids/1").commit(9);
+    EXPECT_EQ(disagreement(), "b1 runs, but is not registered");
+}
+
+}  // namespace
+}  // namespace assize::checkers

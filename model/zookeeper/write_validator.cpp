@@ -9,6 +9,11 @@ namespace assize::model::zookeeper {
 
 namespace {
 
+// ZooKeeper checks only this before it looks for the parent.
+bool has_parent(std::string_view path) {
+    return path.find('/') != path.npos && path.find('\0') == path.npos;
+}
+
 std::vector<Change> results_of_failure(std::size_t count, std::size_t failed, Error error) {
     std::vector<Change> changes(failed, Change{.op = OpCode::kError});
     changes.push_back({.op = OpCode::kError, .error = error});
@@ -62,9 +67,9 @@ WriteValidator::Outcome WriteValidator::validate_operation(std::int64_t session,
     const OpCode op = operation.op;
     const std::string& path = operation.path;
     if (op == OpCode::kCreate || op == OpCode::kCreate2) return create(session, operation);
-    if (!is_valid_path(path) || (op == OpCode::kDelete && is_reserved_path(path))) {
-        return sim::Failure(Error::kBadArguments);
-    }
+    const bool is_valid =
+        op == OpCode::kDelete ? has_parent(path) && !is_reserved_path(path) : is_valid_path(path);
+    if (!is_valid) return sim::Failure(Error::kBadArguments);
     std::optional<Summary> znode = find(path);
     if (!znode) return sim::Failure(Error::kNoNode);
     if (operation.version != kAnyVersion && operation.version != znode->version) {
@@ -85,15 +90,13 @@ WriteValidator::Outcome WriteValidator::create(std::int64_t session, const Reque
     const CreateMode mode = operation.mode;
     const bool is_known =
         mode == CreateMode::kPersistent || is_ephemeral(mode) || is_sequential(mode);
-    // The prefix of a sequential znode may end with a slash.
-    if (!is_known || !is_valid_path(is_sequential(mode) ? operation.path + "0" : operation.path)) {
-        return sim::Failure(Error::kBadArguments);
-    }
+    if (!is_known || !has_parent(operation.path)) return sim::Failure(Error::kBadArguments);
     if (operation.acl.empty()) return sim::Failure(Error::kInvalidAcl);
     std::optional<Summary> parent = find(parent_of(operation.path));
     if (!parent) return sim::Failure(Error::kNoNode);
     std::string path = operation.path;
     if (is_sequential(mode)) path += fmt::format("{:010}", parent->children_created);
+    if (!is_valid_path(path)) return sim::Failure(Error::kBadArguments);
     if (find(path)) return sim::Failure(Error::kNodeExists);
     if (parent->owner != 0) return sim::Failure(Error::kNoChildrenForEphemerals);
 

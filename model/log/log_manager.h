@@ -76,6 +76,9 @@ public:
     LogManager(const LogManager&) = delete;
     LogManager& operator=(const LogManager&) = delete;
 
+    /// Returns a cluster id in the meta.properties of a directory that differs from this broker's.
+    /// Changes nothing, and skips directories that cannot be read.
+    std::optional<std::string> find_other_cluster_id(sim::Fiber& fiber) const;
     /// Reads meta.properties of all directories, and formats those that have none: call it
     /// before the broker registers, which tells the directory ids. A directory that cannot be
     /// read is offline from then on. Fails: kKafkaStorageError when all are.

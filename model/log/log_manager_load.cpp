@@ -67,6 +67,15 @@ LogManager::Result<void> LogManager::open_directories(sim::Fiber& fiber) {
     return {};
 }
 
+std::optional<std::string> LogManager::find_other_cluster_id(sim::Fiber& fiber) const {
+    for (const auto& directory : directories_) {
+        const auto text = text_or_nothing(fiber, *directory, kMetaPropertiesFile);
+        const auto found = text ? read_meta_properties(*text) : std::nullopt;
+        if (found && found->cluster_id != options_.cluster_id) return found->cluster_id;
+    }
+    return std::nullopt;
+}
+
 DiskResult<void> LogManager::open_directory(sim::Fiber& fiber, LogDirectory& directory,
                                             DirectoryState& ledger,
                                             std::vector<CleanShutdown>& marks) {

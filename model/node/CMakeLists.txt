@@ -10,6 +10,8 @@ assize_sources(
   quorum_changes.h
   quorum_listeners.h
   raft_transport.h
+  zookeeper/server_node.h
+  zookeeper/zk_node.h
   SOURCES
   controller_node.cpp
   controller_requests.cpp
@@ -17,4 +19,6 @@ assize_sources(
   metadata_feed.cpp
   node.cpp
   quorum_changes.cpp
-  raft_transport.cpp)
+  raft_transport.cpp
+  zookeeper/server_node.cpp
+  zookeeper/zk_node.cpp)

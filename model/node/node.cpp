@@ -76,6 +76,9 @@ public:
     BrokerState broker_state() const override {
         return broker_ ? broker_->state() : BrokerState::kNotRunning;
     }
+    std::optional<BrokerEpoch> broker_epoch() const override {
+        return broker_ ? broker_->epoch() : std::nullopt;
+    }
 
 private:
     void run_with(sim::Fiber& fiber, log::LogManager& logs, log::LogDirectory& metadata_directory);
@@ -191,6 +194,19 @@ bool NodeControls::start_up(sim::Fiber& fiber, sim::Duration time) {
     shutdown_requested_ = false;
     if (time == sim::Duration::zero()) return true;
     return !changed_.wait_until(fiber, fiber.after(time), [this] { return shutdown_requested_; });
+}
+
+void NodeControls::run_until_shutdown(sim::Fiber& fiber, const sim::FiberBody& body,
+                                      const std::function<bool()>& ends_by_itself) {
+    bool ended = false;
+    sim::TaskGroup tasks(fiber);
+    tasks.spawn([&](sim::Fiber& task) {
+        body(task);
+        ended = true;
+        changed_.notify_all();
+    });
+    changed_.wait_until(fiber, sim::Deadline::never(), [&] { return ended || shutdown_requested_; });
+    if (!ended && ends_by_itself && ends_by_itself()) tasks.wait(fiber);
 }
 
 void run_node(sim::Fiber& fiber, const NodeSetup& setup, NodeControls& controls) {

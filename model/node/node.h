@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,12 +24,15 @@ public:
 
     /// Returns the metadata image of this node.
     virtual const metadata::MetadataImage& image() const = 0;
-    /// Returns the leader of the quorum, as known to this node.
+    /// Returns the leader of the quorum, as known to this node. With ZooKeeper: the controller and
+    /// its epoch.
     virtual kraft::LeaderAndEpoch quorum_leader() const = 0;
     /// Returns true if its controller is active, as far as it knows.
     virtual bool is_active_controller() const = 0;
     /// Returns kNotRunning for a controller without a broker.
     virtual BrokerState broker_state() const = 0;
+    /// Returns the epoch of its broker's last registration, if any.
+    virtual std::optional<BrokerEpoch> broker_epoch() const = 0;
 };
 
 /// Controls of a node's process, through all its incarnations, similar to
@@ -48,16 +52,21 @@ public:
     /// Returns false if a shutdown was requested meanwhile: the process then ends at once, like a
     /// JVM without a signal handler.
     bool start_up(sim::Fiber& fiber, sim::Duration time);
+    /// Runs `body` in a fiber of its own until it returns or a shutdown is requested. Then it is
+    /// killed, unless `ends_by_itself` is given and returns true.
+    void run_until_shutdown(sim::Fiber& fiber, const sim::FiberBody& body,
+                            const std::function<bool()>& ends_by_itself = {});
 
 private:
     friend class Node;
+    friend class ZkNode;
 
     bool shutdown_requested_ = false;
     sim::Condition changed_;
     const NodeView* view_ = nullptr;
 };
 
-/// Runs a process of the cluster: a broker, a controller, or both.
+/// Runs a process of a KRaft cluster: a broker, a controller, or both.
 /// The body of a sim::Process.
 void run_node(sim::Fiber& fiber, const NodeSetup& setup, NodeControls& controls);
 

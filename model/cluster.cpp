@@ -8,6 +8,8 @@
 #include <utility>
 
 #include "model/config/release.h"
+#include "model/node/zookeeper/server_node.h"
+#include "model/node/zookeeper/zk_node.h"
 #include "model/rpc/resolve.h"
 #include "sim/host.h"
 #include "sim/invariant.h"
@@ -110,6 +112,15 @@ std::string voters_text(const ClusterConfig& config) {
     return text;
 }
 
+std::string ensemble_text(const ClusterConfig& config) {
+    std::string text;
+    for (std::int32_t id = 1; id <= config.zookeepers; ++id) {
+        text += fmt::format("{}{}:{}", id > 1 ? "," : "", zookeeper_name(id),
+                            zookeeper::kClientPort.value());
+    }
+    return text;
+}
+
 }  // namespace
 
 std::string zookeeper_name(std::int32_t server) {
@@ -150,11 +161,20 @@ config::Settings server_properties(const ClusterConfig& cluster, const NodeConfi
         listeners += listener("CONTROLLER", rpc::kControllerPort);
     }
     file["listeners"] = listeners;
-    file["controller.listener.names"] = "CONTROLLER";
-    file["listener.security.protocol.map"] = "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT";
+    if (cluster.zookeepers > 0) {
+        for (const char* key :
+             {"controller.listener.names", "controller.quorum.voters", "process.roles"}) {
+            file.erase(key);
+        }
+        file["listener.security.protocol.map"] = "PLAINTEXT:PLAINTEXT";
+        file["zookeeper.connect"] = ensemble_text(cluster);
+    } else {
+        file["controller.listener.names"] = "CONTROLLER";
+        file["listener.security.protocol.map"] = "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT";
+        file["controller.quorum.voters"] = voters_text(cluster);
+        file["process.roles"] = roles_text(node.roles);
+    }
     if (node.is_broker()) take_own_listeners(node, file);
-    file["controller.quorum.voters"] = voters_text(cluster);
-    file["process.roles"] = roles_text(node.roles);
     file["node.id"] = std::to_string(node.id.value());
     file["broker.id"] = file["node.id"];  // Kafka sets it when it reads the file.
     if (!file.contains("log.dir")) {
@@ -259,12 +279,43 @@ sim::Result<std::unique_ptr<Cluster>, ClusterError> Cluster::make(sim::Simulatio
                                            .controls = std::make_shared<broker::NodeControls>(),
                                            .host = &host});
     }
+    cluster->add_ensemble(simulation, config);
     for (auto& [name, node] : cluster->nodes_) {
         node.setup.voters = voters;
-        if (!node.setup.is_broker()) continue;
+        if (!node.is_broker()) continue;
+        node.setup.zookeepers = cluster->zookeeper_addresses_;
         node.setup.listeners = *broker::listeners_of(node.setup.config.settings_of_file(), name);
     }
     return cluster;
+}
+
+void Cluster::add_ensemble(sim::Simulation& simulation, const ClusterConfig& config) {
+    const EnsembleConfig& ensemble = config.ensemble;
+    std::vector<ZooKeeperNodeConfig> servers = ensemble.nodes;
+    servers.resize(static_cast<std::size_t>(config.zookeepers));
+    std::vector<sim::HostId> hosts;
+    for (const ZooKeeperNodeConfig& server : servers) {
+        const auto id = static_cast<std::int32_t>(hosts.size()) + 1;
+        const std::string name = zookeeper_name(id);
+        sim::Host& host =
+            simulation.add_host({.name = name, .clock = server.clock, .disk = server.disk});
+        if (server.bandwidth) simulation.network().limit_host(host.id(), *server.bandwidth);
+        hosts.push_back(host.id());
+        zookeeper_addresses_.push_back({host.id(), zookeeper::kClientPort});
+        const broker::ZooKeeperNode node{.options = {.id = zookeeper::ServerId(id),
+                                                     .tick_time = ensemble.tick_time,
+                                                     .init_limit = ensemble.init_limit,
+                                                     .sync_limit = ensemble.sync_limit,
+                                                     .snap_count = ensemble.snap_count,
+                                                     .commit_log_count = ensemble.commit_log_count,
+                                                     .bug = config.bug},
+                                         .start_up = server.start_up};
+        nodes_.emplace(name, Node{.setup = {},
+                                  .controls = std::make_shared<broker::NodeControls>(),
+                                  .host = &host,
+                                  .zookeeper = std::make_shared<broker::ZooKeeperNode>(node)});
+    }
+    for (const std::string& name : zookeeper_names()) node(name).zookeeper->options.servers = hosts;
 }
 
 void Cluster::start() {
@@ -276,10 +327,11 @@ void Cluster::start() {
 
 void Cluster::begin(Node& node) {
     if (node.process) return node.process->start();
-    node.process = &node.host->start(
-        node.host->name(), [setup = node.setup, controls = node.controls](sim::Fiber& fiber) {
-            broker::run_node(fiber, setup, *controls);
-        });
+    node.process = &node.host->start(node.host->name(), [node](sim::Fiber& fiber) {
+        if (node.zookeeper) return node.zookeeper->run(fiber, *node.controls);
+        const auto run = node.setup.zookeepers.empty() ? broker::run_node : broker::run_zk_node;
+        run(fiber, node.setup, *node.controls);
+    });
 }
 
 void Cluster::restart(std::string_view name) {
@@ -292,12 +344,21 @@ void Cluster::shut_down(std::string_view name) {
     node(name).controls->request_shutdown();
 }
 
-bool Cluster::expire_session(std::string_view) {
-    return false;
+bool Cluster::expire_session(std::string_view broker) {
+    const std::optional<std::string> leader = zookeeper_leader();
+    return leader && node(*leader).zookeeper->expire_session(config_of(broker).node_id);
 }
 
 std::optional<std::string> Cluster::zookeeper_leader() const {
-    return std::nullopt;
+    std::optional<std::string> leader;
+    std::int64_t zxid = -1;
+    for (const auto& [name, node] : nodes_) {
+        const zookeeper::ServerView* view = node.zookeeper ? node.zookeeper->view : nullptr;
+        if (!view || !view->is_leader() || view->zxid() <= zxid) continue;
+        leader = name;
+        zxid = view->zxid();
+    }
+    return leader;
 }
 
 std::vector<std::string> Cluster::zookeeper_names() const {
@@ -309,7 +370,8 @@ std::vector<std::string> Cluster::zookeeper_names() const {
 }
 
 bool Cluster::is_zookeeper(std::string_view name) const {
-    return name.starts_with("zookeeper-");
+    const auto found = nodes_.find(name);
+    return found != nodes_.end() && found->second.zookeeper;
 }
 
 std::vector<std::string> Cluster::names() const {
@@ -335,6 +397,7 @@ sim::Process& Cluster::process(std::string_view name) const {
 }
 
 const config::BrokerConfig& Cluster::config_of(std::string_view name) const {
+    INVARIANT(!node(name).zookeeper, "only a node of Kafka has its configuration");
     return node(name).setup.config;
 }
 
@@ -379,13 +442,25 @@ std::optional<BrokerId> Cluster::leader_of(const TopicPartition& partition) cons
 
 bool Cluster::is_up() const {
     const metadata::MetadataImage* known = image();
-    if (!known) return false;
+    if (!known || (has_zookeeper() && !zookeeper_leader())) return false;
     return std::ranges::all_of(nodes_, [&](const auto& entry) {
         const auto& [name, node] = entry;
-        if (!node.setup.is_broker()) return true;
-        return known->is_active(node.setup.config.node_id) && node.controls->view() &&
-               node.controls->view()->broker_state() == BrokerState::kRunning;
+        if (!node.is_broker()) return true;
+        const BrokerId id = node.setup.config.node_id;
+        const broker::NodeView* view = node.controls->view();
+        if (!known->is_active(id) || !view || view->broker_state() != BrokerState::kRunning) {
+            return false;
+        }
+        return !has_zookeeper() ||
+               (view->broker_epoch() == known->broker(id)->epoch && knows_controller(*view));
     });
+}
+
+// Returns true if the broker has heard of all brokers from the active controller.
+bool Cluster::knows_controller(const broker::NodeView& broker) const {
+    const broker::NodeView& controller = *view(name_of(*active_controller()));
+    return broker.quorum_leader().epoch == controller.quorum_leader().epoch &&
+           broker.image().brokers->size() == names_.size();
 }
 
 }  // namespace assize::model

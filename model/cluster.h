@@ -26,6 +26,10 @@
 
 namespace assize::model {
 
+namespace broker {
+struct ZooKeeperNode;
+}
+
 /// A node of a cluster: a host with one process.
 struct NodeConfig {
     BrokerId id;
@@ -78,7 +82,7 @@ std::string zookeeper_name(std::int32_t server);
 
 /// The configuration of a cluster.
 struct ClusterConfig {
-    std::string cluster_id = "assize-cluster-0000001";
+    std::string cluster_id = "assize-cluster-0000001";  // With ZooKeeper, a broker draws the id.
     std::vector<NodeConfig> nodes;
     config::Settings settings = {};                // Kafka's keys for all nodes.
     metadata::FeatureLevels features = {};         // Different from the defaults of Kafka 4.4.
@@ -185,7 +189,7 @@ public:
     const metadata::MetadataImage* image() const;
     std::optional<BrokerId> leader_of(const TopicPartition& partition) const;
     /// Returns true if there is an active controller and all brokers are unfenced. With
-    /// ZooKeeper: and each broker has heard from that controller since its last registration.
+    /// ZooKeeper: the ensemble has a leader, and the controller and each broker know each other.
     bool is_up() const;
     /// Returns the name of the ZooKeeper server that leads in the greatest epoch and serves
     /// clients. None in KRaft.
@@ -197,11 +201,17 @@ private:
         std::shared_ptr<broker::NodeControls> controls;
         sim::Host* host;
         sim::Process* process = nullptr;  // Null before its first start.
+        /// Null for a node of Kafka. A ZooKeeper server does not use `setup`.
+        std::shared_ptr<broker::ZooKeeperNode> zookeeper = nullptr;
+
+        bool is_broker() const { return !zookeeper && setup.is_broker(); }
     };
 
     Cluster() = default;
     const Node& node(std::string_view name) const;
+    void add_ensemble(sim::Simulation& simulation, const ClusterConfig& config);
     void begin(Node& node);
+    bool knows_controller(const broker::NodeView& broker) const;
 
     std::map<std::string, Node, std::less<>> nodes_;
     std::map<BrokerId, std::string> names_;

@@ -26,7 +26,7 @@ struct NodeSetup {
     metadata::FeatureLevels features = metadata::initial_levels({});  // For a new cluster.
     sim::Duration start_up = sim::Duration::zero();                   // Of the process.
     std::vector<BrokerListener> listeners = {};  // Of a broker: see listeners_of().
-    std::vector<sim::Address> zookeepers = {};  // Empty in KRaft.
+    std::vector<sim::Address> zookeepers = {};   // Empty in KRaft.
 
     bool is_broker() const { return config.process_roles != config::ProcessRoles::kController; }
     bool is_controller() const { return config.process_roles != config::ProcessRoles::kBroker; }

@@ -205,7 +205,8 @@ void NodeControls::run_until_shutdown(sim::Fiber& fiber, const sim::FiberBody& b
         ended = true;
         changed_.notify_all();
     });
-    changed_.wait_until(fiber, sim::Deadline::never(), [&] { return ended || shutdown_requested_; });
+    changed_.wait_until(fiber, sim::Deadline::never(),
+                        [&] { return ended || shutdown_requested_; });
     if (!ended && ends_by_itself && ends_by_itself()) tasks.wait(fiber);
 }
 

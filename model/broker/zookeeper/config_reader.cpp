@@ -65,7 +65,8 @@ bool ConfigReader::read(sim::Fiber& fiber, const std::vector<metadata::ConfigRes
     if (resources.empty()) return true;
     const auto turn = reading_.lock(fiber);
     std::vector<zk::Request> requests;
-    for (const auto& each : resources) requests.push_back(zk::Request::get_data(settings_path(each)));
+    for (const auto& each : resources)
+        requests.push_back(zk::Request::get_data(settings_path(each)));
     const std::vector<zk::Reply> replies = zookeeper_.call(fiber, std::move(requests));
     if (has_expired(replies)) return false;
     for (std::size_t i = 0; i < replies.size(); ++i) {

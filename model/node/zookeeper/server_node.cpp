@@ -6,7 +6,8 @@ namespace assize::model::broker {
 
 void ZooKeeperNode::run(sim::Fiber& fiber, NodeControls& controls) {
     if (!controls.start_up(fiber, start_up)) return;
-    controls.run_until_shutdown(fiber, [this](sim::Fiber& task) { zookeeper::run_server(task, options, view); });
+    controls.run_until_shutdown(
+        fiber, [this](sim::Fiber& task) { zookeeper::run_server(task, options, view); });
 }
 
 bool ZooKeeperNode::expire_session(BrokerId broker) const {

@@ -57,11 +57,13 @@ private:
 };
 
 void ZkNode::run(sim::Fiber& fiber) {
-    controls_.run_until_shutdown(fiber, [this](sim::Fiber& task) { run_broker(task); }, [this] {
-        if (broker_state() < BrokerState::kRunning) return false;
-        broker_->begin_controlled_shutdown();
-        return true;
-    });
+    controls_.run_until_shutdown(
+        fiber, [this](sim::Fiber& task) { run_broker(task); },
+        [this] {
+            if (broker_state() < BrokerState::kRunning) return false;
+            broker_->begin_controlled_shutdown();
+            return true;
+        });
 }
 
 void ZkNode::run_broker(sim::Fiber& fiber) {
@@ -94,22 +96,22 @@ std::optional<NodeFailed> ZkNode::join_cluster(sim::Fiber& fiber, zk::KafkaZkCli
         return failure("it cannot connect to ZooKeeper");
     }
     if (const auto created = zookeeper.create_top_level_paths(fiber); !created) {
-        return failure(fmt::format("it cannot create Kafka's znodes: {}", to_string(created.error())));
+        return failure(
+            fmt::format("it cannot create Kafka's znodes: {}", to_string(created.error())));
     }
     sim::Random random = random_of(fiber.incarnation(), "broker.cluster_id");
     auto id = zookeeper.create_or_get_cluster_id(fiber, to_string(zk::random_uuid(random)));
-    if (!id) return failure(fmt::format("it cannot read the cluster id: {}", to_string(id.error())));
+    if (!id)
+        return failure(fmt::format("it cannot read the cluster id: {}", to_string(id.error())));
     setup_.cluster_id = std::move(*id);
     return std::nullopt;
 }
 
 std::optional<NodeFailed> ZkNode::open(sim::Fiber& fiber, log::LogManager& logs) const {
     if (const auto other = logs.find_other_cluster_id(fiber)) {
-        NodeFailed failed = failure(
+        return failure(
             fmt::format("its log directories are of the cluster {}, but ZooKeeper has the id {}",
                         *other, setup_.cluster_id));
-        failed.has_other_cluster_id = true;
-        return failed;
     }
     if (!logs.open_directories(fiber)) return failure("no log directory can be used");
     return std::nullopt;

@@ -6,6 +6,7 @@
 
 #include "model/facts/zk.h"
 #include "model/zk/paths.h"
+#include "sim/process.h"
 #include "sim/sync/condition.h"
 
 namespace assize::model::broker {

@@ -28,8 +28,8 @@ public:
     kraft::LeaderAndEpoch quorum_leader() const override {
         if (!broker_) return {.epoch = LeaderEpoch(0)};
         const std::optional<std::int32_t> own = broker_->controller().epoch();
-        return {.leader = own ? setup_.config.node_id : broker_->cache().controller(),
-                .epoch = LeaderEpoch(own.value_or(broker_->controller_epoch()))};
+        return {.epoch = LeaderEpoch(own.value_or(broker_->controller_epoch())),
+                .leader = own ? setup_.config.node_id : broker_->cache().controller()};
     }
     bool is_active_controller() const override {
         return broker_ && broker_->controller().is_active();

@@ -45,16 +45,21 @@ private:
 /// A cluster, and a host that sends requests to it.
 class ClusterWorld {
 public:
-    explicit ClusterWorld(const ClusterConfig& config, std::uint64_t seed = 1)
+    /// kNone is for tests that forge the requests of a controller.
+    enum class Checks : bool { kNone, kAll };
+
+    explicit ClusterWorld(const ClusterConfig& config, std::uint64_t seed = 1,
+                          Checks checks = Checks::kAll)
         : sim_({.seed = seed}), outside_(sim_.add_host({.name = "outside"})) {
         sim_.trace().subscribe(facts_);
-        white_box_ = std::make_unique<checkers::WhiteBox>(sim_.trace());
+        if (checks == Checks::kAll) white_box_ = std::make_unique<checkers::WhiteBox>(sim_.trace());
         auto made = Cluster::make(sim_, config);
         EXPECT_TRUE(made) << (made ? "" : made.error().message);
         cluster_ = std::move(*made);
     }
 
     ~ClusterWorld() {
+        if (!white_box_) return;
         for (const checkers::InvariantViolation& violation : white_box_->violations()) {
             ADD_FAILURE() << to_string(violation);
         }
@@ -131,7 +136,11 @@ public:
             config.name = key;
             config.value = value;
         }
-        const auto response = ask(some_broker(), request);
+        // With ZooKeeper only the controller creates topics.
+        const auto controller =
+            cluster_->has_zookeeper() ? cluster_->active_controller() : std::nullopt;
+        const auto response =
+            ask(controller ? cluster_->name_of(*controller) : some_broker(), request);
         return response.topics.empty() ? wire::ErrorCode::kUnknownServerError
                                        : response.topics.front().error_code;
     }

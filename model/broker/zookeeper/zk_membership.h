@@ -20,7 +20,8 @@ namespace assize::model::broker {
 ///
 /// run() returns early, after a NodeFailed, if the znode of the broker's last incarnation still
 /// exists. If all log directories fail, it returns without closing the session.
-/// Source: Kafka 3.9, KafkaServer.
+/// Source: Kafka 3.9, KafkaServer. Departs: it also exits if its session expires while it loads its
+/// logs.
 class ZkMembership final : public Membership, private metadata::MetadataPublisher {
 public:
     /// Requires: the arguments outlive this object; the directories of `logs` are open;

@@ -32,7 +32,7 @@ public:
                 .leader = own ? setup_.config.node_id : broker_->cache().controller()};
     }
     bool is_active_controller() const override {
-        return broker_ && broker_->controller().is_active();
+        return broker_ && broker_->controller().is_ready();
     }
     BrokerState broker_state() const override {
         return broker_ ? broker_->state() : BrokerState::kStarting;

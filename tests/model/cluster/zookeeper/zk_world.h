@@ -15,7 +15,8 @@ inline const TopicPartition kOrders{"orders", 0};
 /// Three brokers and three ZooKeeper servers with short timeouts, and the topic "orders" with one
 /// partition on all brokers.
 struct ZkWorld : ClusterWorld {
-    explicit ZkWorld(const ClusterConfig& config = short_timeouts(),
+    ZkWorld() : ZkWorld(short_timeouts()) {}
+    explicit ZkWorld(const ClusterConfig& config,
                      ClusterWorld::Checks checks = Checks::kAll)
         : ClusterWorld(config, 1, checks) {
         EXPECT_TRUE(start());

@@ -29,6 +29,7 @@
 #include "model/broker/handlers/scram_credentials.h"
 #include "model/broker/handlers/transactions.h"
 #include "model/broker/handlers/write_txn_markers.h"
+#include "model/broker/zookeeper/control_handlers.h"
 #include "model/broker/zookeeper/handlers/admin_requests.h"
 #include "model/config/release.h"
 
@@ -101,8 +102,9 @@ RequestTable<BrokerServices> make_broker_table() {
 
 RequestTable<BrokerServices> make_table_of_3_9() {
     RequestTable<BrokerServices> all = broker_requests();
-    for (const auto& rows : {zookeeper_topic_requests(), zookeeper_config_requests(),
-                             zookeeper_offset_requests(), zookeeper_refused_requests()}) {
+    for (const auto& rows :
+         {zookeeper_topic_requests(), zookeeper_config_requests(), zookeeper_offset_requests(),
+          zookeeper_refused_requests(), zookeeper_control_requests()}) {
         all = with_rows(std::move(all), rows);
     }
     RequestTable<BrokerServices> table;

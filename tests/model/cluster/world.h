@@ -53,6 +53,13 @@ public:
         : sim_({.seed = seed}), outside_(sim_.add_host({.name = "outside"})) {
         sim_.trace().subscribe(facts_);
         if (checks == Checks::kAll) white_box_ = std::make_unique<checkers::WhiteBox>(sim_.trace());
+        if (white_box_ && config.zookeepers > 0) {
+            checked_.cluster.zookeeper_tick = config.ensemble.tick_time;
+            for (std::int32_t id = 1; id <= config.zookeepers; ++id) {
+                checked_.zookeepers.push_back({.id = id, .name = zookeeper_name(id)});
+            }
+            white_box_->use_zookeeper(checked_);
+        }
         auto made = Cluster::make(sim_, config);
         EXPECT_TRUE(made) << (made ? "" : made.error().message);
         cluster_ = std::move(*made);
@@ -218,6 +225,7 @@ public:
 
 private:
     FactCounts facts_;  // Outlives the trace.
+    checkers::RunConfig checked_;
     sim::Simulation sim_;
     std::unique_ptr<checkers::WhiteBox> white_box_;
     sim::Host& outside_;

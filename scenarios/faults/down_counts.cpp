@@ -11,6 +11,8 @@ namespace {
 
 /// The interval at which the end of an orderly shutdown is checked.
 constexpr sim::Duration kLookAgainAfter = sim::Duration::milliseconds(10);
+constexpr sim::Duration kFirstRestartAfter = sim::Duration::milliseconds(300);
+constexpr sim::Duration kLongestRestartAfter = sim::Duration::seconds(5);
 
 }  // namespace
 
@@ -30,7 +32,7 @@ void DownCounts::bring_down(const std::string& name, Death death) {
 void DownCounts::bring_up(const std::string& name) {
     int& reasons = reasons_to_be_dead_[name];
     if (reasons > 0) reasons -= 1;
-    if (reasons == 0 && !world_.is_alive(name)) world_.revive(name);
+    revive_if_dead(name);
     await_shutdowns();
 }
 
@@ -46,7 +48,24 @@ void DownCounts::thaw(const std::string& name) {
 }
 
 void DownCounts::revive_if_dead(const std::string& name) {
-    if (should_be_running(name) && !world_.is_alive(name)) world_.revive(name);
+    if (should_be_running(name) && !world_.is_alive(name)) start(name);
+}
+
+void DownCounts::start(const std::string& name) {
+    world_.revive(name);
+    if (world_.zookeepers().empty() || !world_.is_broker(name)) return;
+    if (supervised_.insert(name).second) supervise(name, kFirstRestartAfter);
+}
+
+void DownCounts::supervise(const std::string& name, sim::Duration pause) {
+    sim::Simulation& simulation = world_.simulation();
+    simulation.at(simulation.now() + pause, [this, name, pause] {
+        const auto* view = world_.cluster().view(name);
+        const bool runs = view && view->broker_state() == model::BrokerState::kRunning;
+        if (runs || !should_be_running(name)) return static_cast<void>(supervised_.erase(name));
+        revive_if_dead(name);
+        supervise(name, std::min(pause * 3 / 2, kLongestRestartAfter));
+    });
 }
 
 void DownCounts::restart(const std::string& name) {

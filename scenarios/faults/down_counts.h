@@ -43,11 +43,17 @@ private:
     /// Calls tend() until each node that is to run again has ended its orderly shutdown and
     /// restarted.
     void await_shutdowns();
+    /// Starts a process that is down. With ZooKeeper, a broker exits at its start while the session
+    /// of its last process exists, or while the ensemble is down. It is then started again, as a
+    /// service manager does, until it runs.
+    void start(const std::string& name);
+    void supervise(const std::string& name, sim::Duration pause);
     bool should_be_running(const std::string& name) const;
 
     World& world_;
     std::map<std::string, int> reasons_to_be_dead_;
     std::map<std::string, int> reasons_to_be_frozen_;
+    std::set<std::string> supervised_;     // Started, and not running yet.
     std::set<std::string> shutting_down_;  // To be restarted after their shutdown.
 };
 

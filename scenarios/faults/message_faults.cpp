@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -61,7 +62,7 @@ sim::Result<Names, std::string> anybody_or(const World& world, const std::vector
 }
 
 struct Picked {
-    model::wire::ApiKey api;
+    std::string api;
     Side side;
     std::optional<std::string> transactional_id;  // Unset: any.
     std::optional<sim::HostSet> from;             // Unset: any host.
@@ -72,21 +73,22 @@ struct Picked {
         if (from && !from->contains(frame.from.host)) return false;
         if (to && !to->contains(frame.to.host)) return false;
         const auto asked = side == Side::kRequest ? asked_by(frame) : answers->answered_by(frame);
-        if (!asked || asked->api != api) return false;
+        if (!asked || !asked->is(api)) return false;
         return !transactional_id || asked->transactional_id == transactional_id;
     }
 };
 
 EffectResult make_effect(const fault::Message& message, const FaultTools& tools) {
     const World& world = tools.world;
-    const auto api = api_named(message.api);
-    if (!api) return sim::Failure(fmt::format("Kafka has no API '{}'", message.api));
+    if (std::ranges::count(fault::api_names(), message.api) == 0) {
+        return sim::Failure(fmt::format("Kafka has no API '{}'", message.api));
+    }
     const auto from = anybody_or(world, message.from);
     if (!from) return sim::Failure(from.error());
     const auto to = anybody_or(world, message.to);
     if (!to) return sim::Failure(to.error());
 
-    Picked picked{.api = *api,
+    Picked picked{.api = message.api,
                   .side = message.side,
                   .transactional_id = message.transactional_id,
                   .from = std::nullopt,

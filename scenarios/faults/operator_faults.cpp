@@ -9,6 +9,9 @@
 #include <string>
 #include <utility>
 
+#include "model/zk/data.h"
+#include "model/zk/paths.h"
+#include "model/zookeeper/client.h"
 #include "scenarios/faults/effect.h"
 #include "scenarios/plan/topology.h"
 
@@ -18,6 +21,8 @@ namespace {
 
 using model::client::Admin;
 using model::client::ConfigResource;
+
+constexpr sim::Duration kWaitForZooKeeper = sim::Duration::seconds(30);
 
 template <class T>
 Effect::Answer answer_of(const model::client::AdminResult<T>& result) {
@@ -105,11 +110,44 @@ EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools&) {
                   }};
 }
 
-EffectResult make_effect(const fault::AddPartitions& add, const FaultTools&) {
+/// Rewrites the znode of a topic like a tool that knows no topic ids.
+/// Source: Kafka 2.7, AdminZkClient.addPartitions. Departs: new partitions get the replicas of the
+/// partition before them, rotated by one.
+Effect::Answer add_partitions_in_znode(sim::Fiber& fiber, model::zookeeper::Client& client,
+                                       const fault::AddPartitions& add) {
+    using model::zookeeper::Request;
+    const std::string path = model::zk::topic_path(add.topic);
+    client.wait_until_connected(fiber, fiber.after(kWaitForZooKeeper));
+    const auto read = client.call(fiber, Request::get_data(path));
+    if (!read.ok()) return {std::string(to_string(read.error)), path};
+    auto topic = model::zk::decode_topic(read.data);
+    if (!topic || topic->partitions.empty() || std::ssize(topic->partitions) >= add.count) {
+        return {"INVALID_PARTITIONS", "the number of partitions can only be increased"};
+    }
+    topic->id.reset();
+    while (std::ssize(topic->partitions) < add.count) {
+        model::zk::BrokerIds replicas = topic->partitions.back().target();
+        std::rotate(replicas.begin(), replicas.begin() + 1, replicas.end());
+        topic->partitions.push_back({.replicas = std::move(replicas)});
+    }
+    const auto written = client.call(fiber, Request::set_data(path, encode_topic(*topic)));
+    if (!written.ok()) return {std::string(to_string(written.error)), path};
+    return {};
+}
+
+EffectResult make_effect(const fault::AddPartitions& add, const FaultTools& tools) {
     return Effect{.targets = {},
-                  .what = fmt::format("extend {} to {} partitions", add.topic, add.count),
-                  .ask = [add](sim::Fiber& fiber, Admin& admin) {
-                      return answer_of(admin.create_partitions(fiber, add.topic, add.count));
+                  .what = fmt::format("extend {} to {} partitions{}", add.topic, add.count,
+                                      add.zookeeper ? " in its znode" : ""),
+                  .ask = [add, &cluster = tools.world.cluster()](sim::Fiber& fiber, Admin& admin) {
+                      if (!add.zookeeper) {
+                          return answer_of(admin.create_partitions(fiber, add.topic, add.count));
+                      }
+                      model::zookeeper::Client client(fiber,
+                                                      {.servers = cluster.zookeeper_addresses()});
+                      Effect::Answer answer = add_partitions_in_znode(fiber, client, add);
+                      client.close(fiber);
+                      return answer;
                   }};
 }
 

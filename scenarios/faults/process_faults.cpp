@@ -1,6 +1,8 @@
-// Crashes, shutdowns and pauses of processes.
+// Crashes, shutdowns and pauses of processes, and the end of their sessions.
 
 #include <fmt/format.h>
+
+#include <memory>
 
 #include "scenarios/faults/effect.h"
 #include "sim/host.h"
@@ -56,6 +58,28 @@ EffectResult make_effect(const fault::Pause& pause, const FaultTools& tools) {
                       [&down_counts, names = *names] {
                           for (const std::string& name : names) down_counts.thaw(name);
                       }};
+}
+
+EffectResult make_effect(const fault::ExpireSession& expire, const FaultTools& tools) {
+    const World& world = tools.world;
+    const auto names = resolve(world, expire.target);
+    if (!names) return sim::Failure(names.error());
+    for (const std::string& name : *names) {
+        if (!world.is_broker(name)) return sim::Failure(name + " is not a broker");
+    }
+    if (!world.cluster().zookeeper_leader()) {
+        return sim::Failure(std::string("ZooKeeper has no leader"));
+    }
+    const auto expired = std::make_shared<std::uint64_t>(0);
+    return Effect{.targets = *names,
+                  .what = fmt::format("expire the session of {}", in_words(*names)),
+                  .act =
+                      [&world, names = *names, expired] {
+                          for (const std::string& name : names) {
+                              *expired += world.cluster().expire_session(name);
+                          }
+                      },
+                  .hits = [expired] { return *expired; }};
 }
 
 }  // namespace

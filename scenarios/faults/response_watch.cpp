@@ -1,12 +1,51 @@
 #include "scenarios/faults/response_watch.h"
 
 #include "model/wire/frame.h"
+#include "model/zookeeper/jute.h"
+#include "model/zookeeper/zab/options.h"
+#include "model/zookeeper/zab/packet.h"
 #include "scenarios/faults/transactional_id.h"
+#include "scenarios/plan/faults/message_faults.h"
 
 namespace assize::scenarios {
 
 namespace {
+
 constexpr std::uint16_t kFirstPortOfClients = 32768;
+
+// A frame of ZooKeeper has its xid where a response of Kafka has its correlation id. Both frames of
+// the handshake have a 0 there.
+constexpr std::int32_t kXidOfNotification = -1;
+
+/// Returns none unless the frame is between two of ZooKeeper's servers.
+std::optional<Asked> between_servers(const sim::FrameInTransit& frame) {
+    namespace zab = model::zookeeper::zab;
+    const sim::Port port = is_request(frame) ? frame.to.port : frame.from.port;
+    if (port == zab::kElectionPort) return Asked{fault::kZabElectionApi};
+    if (port != zab::kQuorumPort) return std::nullopt;
+    const auto type = zab::packet_type_of(frame.bytes);
+    return Asked{fault::kZabApi, type ? to_string(*type) : ""};
+}
+
+Asked asked_of_zookeeper(const sim::FrameInTransit& frame) {
+    const auto op = model::zookeeper::op_of_request(frame.bytes);
+    return {fault::kZooKeeperApi, op ? to_string(*op) : ""};
+}
+
+std::optional<std::int32_t> id_of_request(const sim::FrameInTransit& frame) {
+    if (between_servers(frame)) return std::nullopt;
+    if (frame.to.port == model::zookeeper::kClientPort) {
+        return model::wire::peek_correlation_id(frame.bytes);
+    }
+    const auto request = model::wire::peek_request(frame.bytes);
+    return request ? std::optional(request->correlation_id) : std::nullopt;
+}
+
+}  // namespace
+
+bool Asked::is(std::string_view name) const {
+    const std::size_t dot = name.find('.');
+    return name.substr(0, dot) == api && (dot == name.npos || name.substr(dot + 1) == operation);
 }
 
 bool is_request(const sim::FrameInTransit& frame) {
@@ -15,16 +54,18 @@ bool is_request(const sim::FrameInTransit& frame) {
 
 std::optional<Asked> asked_by(const sim::FrameInTransit& frame) {
     if (!is_request(frame)) return std::nullopt;
+    if (auto asked = between_servers(frame)) return asked;
+    if (frame.to.port == model::zookeeper::kClientPort) return asked_of_zookeeper(frame);
     const auto request = model::wire::peek_request(frame.bytes);
     if (!request) return std::nullopt;
-    return Asked{request->api_key, transactional_id_in(frame.bytes)};
+    return Asked{.api = model::wire::find_api(request->api_key)->name,
+                 .transactional_id = transactional_id_in(frame.bytes)};
 }
 
 sim::Verdict ResponseWatch::on_frame(const sim::FrameInTransit& frame, sim::Random&) {
     if (is_request(frame)) {
-        if (const auto request = model::wire::peek_request(frame.bytes)) {
-            under_way_.insert_or_assign({frame.connection, request->correlation_id},
-                                        Asked{request->api_key, transactional_id_in(frame.bytes)});
+        if (const auto id = id_of_request(frame)) {
+            under_way_.insert_or_assign({frame.connection, *id}, *asked_by(frame));
         }
         return sim::Verdict::pass();
     }
@@ -38,15 +79,11 @@ sim::Verdict ResponseWatch::on_frame(const sim::FrameInTransit& frame, sim::Rand
 }
 
 std::optional<Asked> ResponseWatch::answered_by(const sim::FrameInTransit& frame) const {
-    if (!answer_ || answer_->first != frame.message || is_request(frame)) return std::nullopt;
-    return answer_->second;
-}
-
-std::optional<model::wire::ApiKey> api_named(std::string_view name) {
-    for (const model::wire::Api& api : model::wire::all_apis()) {
-        if (api.name == name) return api.key;
-    }
-    return std::nullopt;
+    if (is_request(frame)) return std::nullopt;
+    if (answer_ && answer_->first == frame.message) return answer_->second;
+    if (frame.from.port != model::zookeeper::kClientPort) return between_servers(frame);
+    const bool is_event = model::wire::peek_correlation_id(frame.bytes) == kXidOfNotification;
+    return Asked{fault::kZooKeeperApi, is_event ? fault::kZooKeeperNotification : ""};
 }
 
 }  // namespace assize::scenarios

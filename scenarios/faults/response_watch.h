@@ -3,17 +3,21 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
-#include "model/wire/api_key.h"
 #include "sim/network/rule.h"
 
 namespace assize::scenarios {
 
 /// The properties of a request that rules about messages can match.
 struct Asked {
-    model::wire::ApiKey api;
-    std::optional<std::string> transactional_id;
+    std::string_view api;             // "Produce", "ZooKeeper": see fault::Message.
+    std::string_view operation = {};  // Of ZooKeeper: "setData", "PROPOSAL".
+    std::optional<std::string> transactional_id = std::nullopt;
+
+    /// Returns true if a value of fault::Message::api selects it.
+    bool is(std::string_view name) const;
 };
 
 /// Records the API of each request and response after its installation. Must be installed before
@@ -27,7 +31,7 @@ public:
     std::optional<Asked> answered_by(const sim::FrameInTransit& frame) const;
 
 private:
-    using Call = std::pair<sim::ConnectionId, std::int32_t>;  // The connection and correlation id.
+    using Call = std::pair<sim::ConnectionId, std::int32_t>;  // With a correlation id or xid.
 
     std::map<Call, Asked> under_way_;
     std::optional<std::pair<sim::MessageId, Asked>> answer_;  // The last response.
@@ -37,8 +41,5 @@ private:
 bool is_request(const sim::FrameInTransit& frame);
 /// Returns the matchable properties of a request.
 std::optional<Asked> asked_by(const sim::FrameInTransit& frame);
-
-/// Returns the API with a name such as "Produce", or nothing if Kafka has none.
-std::optional<model::wire::ApiKey> api_named(std::string_view name);
 
 }  // namespace assize::scenarios

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <type_traits>
 
-#include "model/wire/api_key.h"
 #include "scenarios/format/fault_tables.h"
 #include "scenarios/format/member_codecs.h"
 #include "scenarios/format/settings_codec.h"
@@ -12,16 +11,7 @@ namespace assize::scenarios::file {
 
 namespace {
 
-const std::vector<std::string>& api_names() {
-    static const std::vector<std::string> kNames = [] {
-        std::vector<std::string> names;
-        for (const model::wire::Api& api : model::wire::all_apis()) {
-            if (api.known) names.emplace_back(api.name);
-        }
-        return names;
-    }();
-    return kNames;
-}
+using fault::api_names;
 
 struct ApiCodec {
     using type = std::string;

@@ -4,6 +4,7 @@
 #include "scenarios/format/features_codec.h"
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
+#include "scenarios/plan/cluster_mode.h"
 #include "scenarios/plan/topology.h"
 #include "sim/clock.h"
 
@@ -11,6 +12,7 @@ namespace assize::scenarios::file {
 
 namespace {
 
+using model::EnsembleConfig;
 using model::broker::CpuProfile;
 using model::config::BrokerConfig;
 using model::config::ProcessRoles;
@@ -73,23 +75,68 @@ struct RoleWords {
     }
 };
 
-/// Named sets of Kafka's keys. With the short timeouts the cluster reacts to a fault within seconds
-/// instead of half a minute.
-struct TimeoutWords {
-    using type = model::config::Settings;
-    static std::vector<std::pair<std::string_view, type>> all() {
-        const type short_timeouts{{"broker.heartbeat.interval.ms", "500"},
-                                  {"broker.session.timeout.ms", "2000"},
-                                  {"replica.fetch.wait.max.ms", "200"},
-                                  {"replica.lag.time.max.ms", "2500"},
-                                  {"replica.socket.timeout.ms", "2000"}};
-        return {{"default", type()}, {"short", short_timeouts}};
+struct EnsembleSizeCodec : NumberCodec<std::int32_t, 0, 5> {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const std::int64_t* size = value.number();
+        if (size && is_ensemble_size(*size)) return static_cast<type>(*size);
+        context.expect(value, "1, 3 or 5 ZooKeeper servers, or 0 for KRaft");
+        return std::nullopt;
+    }
+    static Table schema(Language) {
+        Array sizes;
+        for (const std::int64_t size : kEnsembleSizes) sizes.push_back(Value::of(size));
+        Table schema;
+        schema.add("enum", Value::of(std::move(sizes)));
+        return schema;
     }
 };
 
-// Requires that 'config' was read before: its keys take precedence.
+/// With the short timeouts the cluster reacts to a fault within seconds instead of half a minute.
+enum class Timeouts : std::uint8_t { kDefault, kShort };
+struct TimeoutWords {
+    using type = Timeouts;
+    static auto all() {
+        return std::array{std::pair{std::string_view("default"), Timeouts::kDefault},
+                          std::pair{std::string_view("short"), Timeouts::kShort}};
+    }
+};
+
+// Requires that 'zookeepers' and 'config' were read before: the keys of 'config' take precedence.
 void read_timeouts(ParseContext& context, const Value& value, ClusterScenario& cluster) {
-    if (auto keys = WordCodec<TimeoutWords>::read(context, value)) cluster.config.merge(*keys);
+    if (WordCodec<TimeoutWords>::read(context, value) != Timeouts::kShort) return;
+    cluster.config.insert({{"replica.fetch.wait.max.ms", "200"},
+                           {"replica.lag.time.max.ms", "2500"},
+                           {"replica.socket.timeout.ms", "2000"}});
+    if (!cluster.has_zookeeper()) {
+        return cluster.config.insert(
+            {{"broker.heartbeat.interval.ms", "500"}, {"broker.session.timeout.ms", "2000"}});
+    }
+    cluster.config.insert({{"zookeeper.session.timeout.ms", "2000"},
+                           {"zookeeper.connection.timeout.ms", "18000"},
+                           {"controller.socket.timeout.ms", "2000"},
+                           {"controlled.shutdown.retry.backoff.ms", "500"}});
+    cluster.ensemble.tick_time = sim::Duration::milliseconds(500);
+}
+
+Field<ClusterScenario> written_by(Field<ClusterScenario> made,
+                                  std::optional<Value> (*write)(const ClusterScenario&,
+                                                                const ClusterScenario*)) {
+    made.write = write;
+    return made;
+}
+
+// Plans of KRaft have neither of the next two keys.
+
+std::optional<Value> write_zookeepers(const ClusterScenario& cluster, const ClusterScenario*) {
+    if (!cluster.has_zookeeper()) return std::nullopt;
+    return EnsembleSizeCodec::write(cluster.zookeepers);
+}
+
+std::optional<Value> write_ensemble(const ClusterScenario& cluster, const ClusterScenario* base) {
+    if (!cluster.has_zookeeper()) return std::nullopt;
+    Table table = write_fields(cluster.ensemble, base ? &base->ensemble : nullptr);
+    if (table.entries.empty()) return std::nullopt;
+    return Value::of(std::move(table));
 }
 
 using StartUp = DurationCodec<0, kHour>;
@@ -103,8 +150,12 @@ NodeScenario base_of(const ClusterScenario& cluster) {
 
 void validate_name(ParseContext& context, const Entry& entry, const NodeScenario& node,
                    const ClusterScenario& cluster) {
+    const std::string what = fmt::format("the node '{}'", entry.key);
+    if (auto wrong = validate_mode(what, need_of_node(entry.key), cluster); !wrong.empty()) {
+        return context.refuse(entry.location, std::move(wrong));
+    }
     const auto name = parse_node_name(entry.key);
-    if (context.is_plan()) {
+    if (context.is_plan() && !parse_zookeeper_name(entry.key)) {
         const bool is_broker = node.roles != ProcessRoles::kController;
         if (name && name->is_broker == is_broker) return;
         context.refuse(
@@ -113,13 +164,29 @@ void validate_name(ParseContext& context, const Entry& entry, const NodeScenario
                         is_broker ? "broker-N for a broker" : "controller-N", entry.key));
         return;
     }
-    std::vector<std::string> names;
     ClusterScenario counted = cluster;
     counted.nodes.clear();
-    for (const model::NodeConfig& each : cluster_of(counted).nodes) names.push_back(each.name());
+    const std::vector<std::string> names = context.is_plan()
+                                               ? names_of_zookeepers(cluster.zookeepers)
+                                               : names_of_nodes(cluster_of(counted));
     if (std::ranges::find(names, entry.key) != names.end()) return;
     context.refuse(entry.location, fmt::format("there is no node '{}'; there are {}", entry.key,
                                                fmt::join(names, ", ")));
+}
+
+void validate_keys_of_node(ParseContext& context, const Entry& entry) {
+    const Table* table = entry.value.table();
+    if (!table) return;
+    if (!parse_zookeeper_name(entry.key)) {
+        if (!context.is_plan() || table->find("roles")) return;
+        return context.refuse(entry.value.location,
+                              "the key 'roles' is missing: the roles of the node");
+    }
+    for (const std::string_view key : {"roles", "rack", "config", "cpu"}) {
+        if (!table->find(key)) continue;
+        context.refuse(location_of(entry.value, key),
+                       fmt::format("a ZooKeeper server has no '{}'", key));
+    }
 }
 
 // Nodes start with the settings of the cluster.
@@ -131,6 +198,7 @@ void read_nodes(ParseContext& context, const Value& value, ClusterScenario& clus
         context.node = each.key;
         read_onto(context, each.value, node);
         context.node = "";
+        validate_keys_of_node(context, each);
         validate_name(context, each, node, cluster);
         cluster.nodes.insert_or_assign(each.key, std::move(node));
     }
@@ -249,11 +317,35 @@ const std::vector<Field<ClockOptions>>& fields() {
 }
 
 template <>
+const std::vector<Field<EnsembleConfig>>& fields() {
+    using E = EnsembleConfig;
+    using Ticks = NumberCodec<std::int32_t, 1, 1000>;
+    static const std::vector<Field<E>> kFields{
+        field<&E::tick_time, DurationCodec<10'000'000, kHour>>(
+            "tick_time", "tickTime; a session lasts from 2 to 20 ticks; default: 2s"),
+        field<&E::init_limit, Ticks>(
+            "init_limit", "initLimit: the ticks in which a follower must synchronize; default: 10"),
+        field<&E::sync_limit, Ticks>(
+            "sync_limit",
+            "syncLimit: the ticks of silence after which leader and follower part; default: 5"),
+        field<&E::snap_count, NumberCodec<std::int32_t, 2, 1'000'000'000>>(
+            "snap_count",
+            "snapCount: the most transactions between two snapshots; default: 100000"),
+        field<&E::commit_log_count, NumberCodec<std::int32_t, 1, 1'000'000>>(
+            "commit_log_count",
+            "commitLogCount: the transactions that a follower may lack without getting a "
+            "snapshot; default: 500"),
+    };
+    return kFields;
+}
+
+template <>
 const std::vector<Field<NodeScenario>>& fields() {
     using N = NodeScenario;
     static const std::vector<Field<N>> kFields{
-        field<&N::roles, WordCodec<RoleWords>>("roles", "the roles of the node",
-                                               Presence::kRequired, In::kPlans),
+        field<&N::roles, WordCodec<RoleWords>>("roles",
+                                               "the roles of a broker or controller; required",
+                                               Presence::kOptional, In::kPlans),
         field<&N::rack, TextCodec>("rack", "Kafka's broker.rack"),
         field<&N::config, SettingsCodec<BrokerConfig>>("config", "Kafka's keys for this node only"),
         field_onto<&N::clock>("clock", "its clocks"),
@@ -284,6 +376,12 @@ const std::vector<Field<ClusterScenario>>& fields() {
         field<&C::roles, WordCodec<LayoutWords>>("roles",
                                                  "\"combined\": each broker is also a controller",
                                                  Presence::kOptional, In::kScenarios),
+        written_by(
+            field<&C::zookeepers, EnsembleSizeCodec>(
+                "zookeepers",
+                "the number of ZooKeeper servers: zookeeper-1 ...; the cluster is then Kafka 3.9, "
+                "and a broker is its controller; default: 0, KRaft"),
+            write_zookeepers),
         field<&C::racks, ListCodec<TextCodec, 1>>("racks",
                                                   "the racks, assigned to the brokers in turn",
                                                   Presence::kOptional, In::kScenarios),
@@ -292,11 +390,14 @@ const std::vector<Field<ClusterScenario>>& fields() {
                  .documentation =
                      "\"short\": broker.heartbeat.interval.ms=500, broker.session.timeout.ms=2000, "
                      "replica.fetch.wait.max.ms=200, replica.lag.time.max.ms=2500 and "
-                     "replica.socket.timeout.ms=2000, unless 'config' sets them",
+                     "replica.socket.timeout.ms=2000, unless 'config' sets them; with ZooKeeper, "
+                     "a session of 2s and a tick of 500ms",
                  .in = In::kScenarios,
                  .read = read_timeouts,
                  .write = nullptr,  // Plans have the keys in 'config'.
                  .schema = WordCodec<TimeoutWords>::schema},
+        written_by(field_onto<&C::ensemble>("zookeeper", "the settings of zoo.cfg"),
+                   write_ensemble),
         field<&C::features, FeaturesCodec>("features", "levels of Kafka's features (KIP-584)"),
         field_onto<&C::link>("link", "the network between any two hosts"),
         field_onto<&C::disk>("disk", "the disk of each node"),
@@ -320,11 +421,31 @@ const std::vector<Field<ClusterScenario>>& fields() {
     return kFields;
 }
 
+namespace {
+
+// An option may replace the mode of a file. The keys of the other mode then have no effect.
+void validate_keys_of_mode(ParseContext& context, const Value& value,
+                           const ClusterScenario& cluster) {
+    const bool has_mode = value.table()->find("zookeepers") != nullptr;
+    const int option_of_mode = has_mode ? location_of(value, "zookeepers").option : 0;
+    for (const auto& [key, need] :
+         {std::pair{"controllers", ModeNeed::kKraft}, std::pair{"roles", ModeNeed::kKraft},
+          std::pair{"zookeeper", ModeNeed::kZooKeeper}}) {
+        const SourceLocation location = location_of(value, key);
+        if (!value.table()->find(key) || (option_of_mode > 0 && location.option == 0)) continue;
+        std::string wrong = validate_mode(fmt::format("the key '{}'", key), need, cluster);
+        if (!wrong.empty()) context.refuse(location, std::move(wrong));
+    }
+}
+
+}  // namespace
+
 void StructValidator<ClusterScenario>::validate(ParseContext& context, const Value& value,
                                                 ClusterScenario& cluster) {
     if (context.is_plan() && cluster.nodes.empty()) {
         context.refuse(value.location, "the key 'nodes' is missing: a plan lists all nodes");
     }
+    validate_keys_of_mode(context, value, cluster);
     if (cluster.roles == Layout::kCombined && cluster.controllers) {
         context.refuse(location_of(value, "controllers"),
                        "'controllers' and roles = \"combined\" contradict each other: there each "
@@ -342,6 +463,10 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
         }
         return location_of(file, "cluster");
     };
+    if (std::string wrong = scenario.bug ? validate_bug(*scenario.bug, cluster.zookeepers) : "";
+        !wrong.empty()) {
+        context.refuse(location_of(file, "variant"), std::move(wrong));
+    }
     if (context.has_discounted_errors()) return;  // These errors were already reported.
     for (const model::NodeConfig& node : cluster.nodes) {
         if (const auto config = model::config_of(cluster, node); !config) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "scenarios/format/units.h"
+#include "scenarios/plan/cluster_mode.h"
 #include "scenarios/plan/event_kinds.h"
 
 namespace assize::scenarios::file {
@@ -144,12 +145,32 @@ Value DiskCodec::write(const fault::Disk& from) {
 
 namespace {
 
+void require_mode(ParseContext& context, SourceLocation location, std::string what, ModeNeed need) {
+    if (need == ModeNeed::kNone) return;
+    context.validate_later(location, [what = std::move(what), need](const Scenario& scenario) {
+        return validate_mode(what, need, scenario.cluster);
+    });
+}
+
+void require_mode(ParseContext& context, const Value& fault, const FaultAction& action) {
+    std::string what = fmt::format("this '{}'", name_of(action));
+    if (const auto* message = std::get_if<fault::Message>(&action)) {
+        what = fmt::format("a message of {}", message->api);
+    } else if (const auto* disk = std::get_if<fault::Disk>(&action)) {
+        what = fmt::format("the path '{}'", disk->fault.path);
+    }
+    require_mode(context, location_of(fault, name_of(action)), std::move(what), need_of(action));
+}
+
 struct EventNameCodec {
     using type = std::string;
     static std::optional<type> read(ParseContext& context, const Value& value) {
         auto name = TextCodec::read(context, value);
         if (!name) return std::nullopt;
-        if (find_event_kind(*name)) return name;
+        if (find_event_kind(*name)) {
+            require_mode(context, value.location, "the event " + *name, need_of_event(*name));
+            return name;
+        }
         const std::string meant = did_you_mean(*name, names_of_event_kinds());
         context.refuse(value.location,
                        fmt::format("there is no event '{}'{}", *name,
@@ -292,6 +313,7 @@ void StructValidator<FaultTable>::validate(ParseContext& context, const Value& v
 std::optional<FaultPlan> FaultCodec::read(ParseContext& context, const Value& value) {
     auto table = StructCodec<FaultTable>::read(context, value);
     if (!table || !table->action) return std::nullopt;
+    require_mode(context, value, *table->action);
     FaultPlan fault{.action = std::move(*table->action),
                     .begins = AtTime{table->at.value_or(sim::Duration::zero())},
                     .lasts = table->lasts,

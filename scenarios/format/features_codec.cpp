@@ -6,7 +6,9 @@
 #include <array>
 #include <charconv>
 
+#include "model/config/release.h"
 #include "scenarios/format/settings_codec.h"
+#include "scenarios/plan/cluster_mode.h"
 
 namespace assize::scenarios::file {
 
@@ -41,6 +43,15 @@ sim::Result<std::int16_t, std::string> read_level(const std::string& name,
     return level;
 }
 
+void refuse_if_unavailable(ParseContext& context, SourceLocation location, const std::string& name,
+                           std::int16_t level) {
+    context.validate_later(location, [name, level](const Scenario& scenario) -> std::string {
+        const auto release = release_of(scenario.cluster.zookeepers);
+        const auto why = model::config::why_feature_unavailable(release, name, level);
+        return why ? fmt::format("{}={} is not possible: {}", name, level, *why) : "";
+    });
+}
+
 }  // namespace
 
 std::optional<FeaturesCodec::type> FeaturesCodec::read(ParseContext& context, const Value& value) {
@@ -51,6 +62,7 @@ std::optional<FeaturesCodec::type> FeaturesCodec::read(ParseContext& context, co
         const auto level = read_level(name, text);
         if (level) {
             levels.emplace(name, *level);
+            refuse_if_unavailable(context, flat->locations.find(name)->second, name, *level);
         } else {
             context.refuse(flat->locations.find(name)->second, level.error());
         }

@@ -13,8 +13,27 @@ namespace assize::scenarios {
 
 namespace {
 
+// Moves the servers that differ from the cluster's settings from the ensemble to the nodes.
+void add_zookeepers(ClusterScenario& cluster) {
+    auto servers = std::exchange(cluster.ensemble.nodes, {});
+    servers.resize(static_cast<std::size_t>(cluster.zookeepers));
+    const model::ZooKeeperNodeConfig usual{.disk = cluster.disk, .start_up = cluster.start_up};
+    std::int32_t id = 0;
+    for (const model::ZooKeeperNodeConfig& server : servers) {
+        id += 1;
+        if (server == usual) continue;
+        cluster.nodes.emplace(model::zookeeper_name(id), NodeScenario{.clock = server.clock,
+                                                                      .disk = server.disk,
+                                                                      .cpu = cluster.cpu,
+                                                                      .bandwidth = server.bandwidth,
+                                                                      .start_up = server.start_up});
+    }
+}
+
 ClusterScenario cluster_of(const Plan& plan) {
     ClusterScenario cluster{.cluster_id = plan.cluster.cluster_id,
+                            .zookeepers = plan.cluster.zookeepers,
+                            .ensemble = plan.cluster.ensemble,
                             .config = plan.cluster.settings,
                             .features = plan.cluster.features,
                             .link = plan.link};
@@ -35,6 +54,7 @@ ClusterScenario cluster_of(const Plan& plan) {
                                                         .bandwidth = node.bandwidth,
                                                         .start_up = node.start_up});
     }
+    add_zookeepers(cluster);
     return cluster;
 }
 

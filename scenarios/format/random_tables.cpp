@@ -77,7 +77,7 @@ void validate_random_kinds(ParseContext& context, SourceLocation location,
     context.validate_later(location, [kinds](const Scenario& scenario) -> std::string {
         return scenario.topics.empty() && need_a_topic(kinds)
                    ? "some of these kinds need a [[topic]]"
-                   : "";
+                   : validate_mode_of(kinds, scenario.cluster);
     });
 }
 
@@ -117,6 +117,10 @@ void StructValidator<RandomFaults>::validate(ParseContext& context, const Value&
                                                   count, kRandomFaultsMost);
                            });
     validate_random_kinds(context, location_of(value, "kinds"), faults.kinds);
+    context.validate_later(location_of(value, "moments"),
+                           [moments = faults.moments](const Scenario& scenario) {
+                               return validate_mode_of(moments, scenario.cluster);
+                           });
 }
 
 template <>

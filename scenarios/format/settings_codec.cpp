@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "model/config/key_text.h"
+#include "model/config/release.h"
 #include "model/config/unsupported.h"
 #include "scenarios/format/tables.h"
+#include "scenarios/plan/cluster_mode.h"
 
 namespace assize::scenarios::file {
 
@@ -141,6 +143,21 @@ void refuse_unsupported_keys(ParseContext& context, const FlatSettings& flat) {
         if (auto refusal = model::config::refusal_of(key)) {
             context.refuse(flat.locations.find(key)->second, std::move(*refusal));
         }
+    }
+}
+
+void refuse_unavailable_keys(ParseContext& context, model::config::Scope scope,
+                             const FlatSettings& flat) {
+    for (const auto& setting : flat.settings) {
+        const auto validate = [scope, setting](const Scenario& scenario) -> std::string {
+            const auto& [key, value] = setting;
+            const auto release = release_of(scenario.cluster.zookeepers);
+            const auto why = model::config::why_unavailable(release, scope, key, value);
+            // A key that has no effect with any value asks for no feature, and only gets a note.
+            if (!why || model::config::why_unavailable(release, scope, key, "")) return "";
+            return fmt::format("{}={} is not possible: {}", key, value, *why);
+        };
+        context.validate_later(flat.locations.find(setting.first)->second, validate);
     }
 }
 

@@ -89,9 +89,13 @@ private:
 /// refuse_unsupported_keys() rejects unsupported client keys.
 void note_node_keys(ParseContext& context, const FlatSettings& flat);
 void refuse_unsupported_keys(ParseContext& context, const FlatSettings& flat);
+/// Rejects the settings that turn on a feature of the other mode of the cluster.
+void refuse_unavailable_keys(ParseContext& context, model::config::Scope scope,
+                             const FlatSettings& flat);
 
 template <class C>
 void SettingsCodec<C>::note_locations(ParseContext& context, const FlatSettings& flat) {
+    refuse_unavailable_keys(context, model::config::kScope<C>, flat);
     if constexpr (std::is_same_v<C, model::config::BrokerConfig>) {
         note_node_keys(context, flat);
     } else {

@@ -90,6 +90,8 @@ const std::vector<Field<sim::ClockOptions>>& fields();
 template <>
 const std::vector<Field<ClientHost>>& fields();
 template <>
+const std::vector<Field<model::EnsembleConfig>>& fields();
+template <>
 const std::vector<Field<NodeScenario>>& fields();
 template <>
 const std::vector<Field<ClusterScenario>>& fields();

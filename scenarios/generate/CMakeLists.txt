@@ -26,4 +26,5 @@ assize_sources(
   swarm/draw_workload.cpp
   swarm/episode.cpp
   swarm/features.cpp
-  swarm/swarm.cpp)
+  swarm/swarm.cpp
+  swarm/zookeeper_episodes.cpp)

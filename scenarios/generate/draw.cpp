@@ -42,7 +42,8 @@ Target random_follower(const TargetText& target, const Scenario& scenario, sim::
 Target drawn(const TargetText& target, const Scenario& scenario, sim::Random& random) {
     switch (target.kind) {
         case Kind::kRandomBroker: return one_of(names_of_brokers(scenario), random);
-        case Kind::kRandomController: return one_of(names_of_controllers(scenario), random);
+        case Kind::kRandomController:
+        case Kind::kRandomZooKeeper: return one_of(names_of_voters(scenario), random);
         case Kind::kRandomNode: return one_of(names_of_nodes(scenario), random);
         case Kind::kRandomProducer: return one_of(names_of_producers(scenario), random);
         case Kind::kRandomConsumer: return one_of(names_of_consumers(scenario), random);
@@ -149,7 +150,7 @@ void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& rando
 }
 
 std::vector<Target> draw_core(const Scenario& scenario, sim::Random& random) {
-    std::vector<std::string> controllers = names_of_controllers(scenario);
+    std::vector<std::string> controllers = names_of_voters(scenario);
     std::vector<std::string> brokers = names_of_brokers(scenario);
     const std::size_t majority = controllers.size() / 2 + 1;
     const std::size_t needed = brokers_of_core(scenario);

@@ -50,6 +50,17 @@ bool need_a_topic(const std::vector<std::string>& kinds) {
                                [](const auto& name) { return random_kind_of(name).needs_topic; });
 }
 
+std::string validate_mode_of(const std::vector<std::string>& names,
+                             const ClusterScenario& cluster) {
+    for (const std::string& name : names) {
+        const auto moment = std::ranges::find(random_moments(), name, &RandomMoment::name);
+        const ModeNeed need =
+            moment == random_moments().end() ? random_kind_of(name).mode : moment->mode;
+        if (!is_met(need, cluster)) return validate_mode("'" + name + "'", need, cluster);
+    }
+    return "";
+}
+
 std::vector<FaultPlan> draw_faults(const RandomFaults& process, const Scenario& scenario,
                                    sim::Random& random) {
     sim::Random times = random.split("times");
@@ -73,7 +84,7 @@ std::vector<FaultPlan> draw_faults(const RandomFaults& process, const Scenario& 
         FaultPlan fault{.action = drawn.draw(scene), .begins = AtTime{at}, .drawn = true};
         if (!process.moments.empty()) {
             sim::Random moment = own.split("moment");
-            fault.begins = draw_moment(process.moments, at, scene.target, moment);
+            fault.begins = draw_moment(process.moments, at, scene.target, scenario.cluster, moment);
         }
         if (kind_of(fault.action).lasting == model::Lasting::kUntilEnd) {
             fault.lasts = lasts;

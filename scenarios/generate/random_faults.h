@@ -18,6 +18,8 @@ const std::vector<std::string>& random_fault_kinds();
 /// Returns the moments at which random faults can begin.
 const std::vector<std::string>& random_moment_names();
 bool need_a_topic(const std::vector<std::string>& kinds);
+/// Returns an error message if one of these kinds or moments needs the other mode of the cluster.
+std::string validate_mode_of(const std::vector<std::string>& names, const ClusterScenario& cluster);
 
 /// Draws the faults of one [[random_faults]] table, ordered by time. Their targets can still be
 /// random.

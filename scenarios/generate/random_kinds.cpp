@@ -17,13 +17,17 @@ using sim::Chance;
 using sim::Duration;
 using sim::operator""_ms;
 
+Target peers_of_role(const TargetText& role, const Scenario& scenario) {
+    return role.kind == TargetText::Kind::kZooKeepers ? "brokers" : target_of_voters(scenario);
+}
+
 // All nodes but the target, or some of them. The only node of a cluster talks to clients only.
 std::vector<Target> others_of(const RandomScene& scene) {
     const auto target = parse_target(scene.target);
     if (target->kind == TargetText::Kind::kLeader) {
         return {"followers(" + to_string(*target->partition) + ")"};
     }
-    if (target->kind != TargetText::Kind::kName) return {"controllers"};
+    if (target->kind != TargetText::Kind::kName) return {peers_of_role(*target, scene.scenario)};
     std::vector<Target> others = names_of_nodes(scene.scenario);
     std::erase(others, scene.target);
     if (others.empty()) return {"clients"};
@@ -38,6 +42,15 @@ std::vector<Target> others_of(const RandomScene& scene) {
 template <class A>
 FaultAction one_target(RandomScene& scene) {
     return A{.target = scene.target};
+}
+
+// Only brokers have sessions.
+FaultAction expire_session(RandomScene& scene) {
+    const TargetText target = *parse_target(scene.target);
+    const bool is_broker = target.partition || target.kind == TargetText::Kind::kCoordinator ||
+                           target.kind == TargetText::Kind::kBrokers ||
+                           parse_node_name(scene.target);
+    return fault::ExpireSession{is_broker ? scene.target : "controller"};
 }
 
 // --- Network
@@ -86,6 +99,12 @@ FaultAction corrupt(RandomScene& scene) {
 std::vector<std::string> apis_of(const Scenario& scenario) {
     std::vector<std::string> apis{"Produce",        "Fetch",           "Metadata",
                                   "AlterPartition", "BrokerHeartbeat", "ListOffsets"};
+    if (scenario.cluster.has_zookeeper()) {
+        std::erase(apis, "BrokerHeartbeat");
+        std::ranges::copy(std::array{"LeaderAndIsr", "UpdateMetadata", "StopReplica",
+                                     "ControlledShutdown", "ZooKeeper", "ZooKeeper.multi", "Zab"},
+                          std::back_inserter(apis));
+    }
     if (!names_of_groups(scenario).empty()) {
         std::ranges::copy(std::array{"JoinGroup", "SyncGroup", "Heartbeat", "OffsetCommit",
                                      "OffsetFetch", "FindCoordinator"},
@@ -211,6 +230,7 @@ constexpr std::array kRandomKinds = {
     RandomKind{.name = "wipe", .draw = one_target<fault::Wipe>},
     RandomKind{.name = "pause", .draw = one_target<fault::Pause>},
     RandomKind{.name = "shut_down", .draw = one_target<fault::ShutDown>},
+    RandomKind{.name = "expire_session", .draw = expire_session, .mode = ModeNeed::kZooKeeper},
     RandomKind{.name = "cut", .draw = cut},
     RandomKind{.name = "partition", .draw = split},
     RandomKind{.name = "slow_link", .draw = slow_link},

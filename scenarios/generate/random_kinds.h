@@ -3,6 +3,7 @@
 #include <span>
 #include <string_view>
 
+#include "scenarios/plan/cluster_mode.h"
 #include "scenarios/plan/fault.h"
 #include "scenarios/plan/scenario.h"
 #include "sim/random.h"
@@ -22,6 +23,7 @@ struct RandomKind {
     /// The result may still contain random partitions.
     FaultAction (*draw)(RandomScene& scene);
     bool needs_topic = false;
+    ModeNeed mode = ModeNeed::kNone;
 };
 
 std::span<const RandomKind> random_kinds();

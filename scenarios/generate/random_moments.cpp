@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <vector>
 
 #include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
@@ -23,6 +24,7 @@ constexpr std::array kControllerElectionEvents{
     MomentEvent{.event = "kraft_election_won", .by = By::kController},
     MomentEvent{.event = "kraft_leadership_claimed", .by = By::kController},
     MomentEvent{.event = "controller_activated", .by = By::kController},
+    MomentEvent{.event = "controller_failover_completed", .by = By::kController},
 };
 constexpr std::array kIsrChangeEvents{
     MomentEvent{.event = "isr_change_proposed", .has_partition = true},
@@ -72,6 +74,20 @@ constexpr std::array kCleaningEvents{
     MomentEvent{.event = "log_cleaned", .has_partition = true},
     MomentEvent{.event = "log_start_moved", .has_partition = true},
 };
+constexpr std::array kSessionEvents{
+    MomentEvent{.event = "zk_session_expired", .by = By::kZooKeeper},
+    MomentEvent{.event = "zk_client_state_changed"},
+    MomentEvent{.event = "watch_notified"},
+    MomentEvent{.event = "znode_write_sent"},
+    MomentEvent{.event = "broker_znode_created"},
+    MomentEvent{.event = "control_request_sent"},
+};
+constexpr std::array kSynchronizationEvents{
+    MomentEvent{.event = "zab_state_changed", .by = By::kZooKeeper},
+    MomentEvent{.event = "zab_epoch_stored", .by = By::kZooKeeper},
+    MomentEvent{.event = "zab_sync_began", .by = By::kZooKeeper},
+    MomentEvent{.event = "zab_proposed", .by = By::kZooKeeper},
+};
 
 constexpr std::array kMoments{
     RandomMoment{"election", kElectionEvents},
@@ -85,7 +101,15 @@ constexpr std::array kMoments{
     RandomMoment{"coordinator_change", kCoordinatorChangeEvents},
     RandomMoment{"transaction", kTransactionEvents},
     RandomMoment{"cleaning", kCleaningEvents},
+    RandomMoment{"session", kSessionEvents, ModeNeed::kZooKeeper},
+    RandomMoment{"synchronization", kSynchronizationEvents, ModeNeed::kZooKeeper},
 };
+
+By type_of_process(std::string_view name) {
+    if (parse_zookeeper_name(name)) return By::kZooKeeper;
+    const auto node = parse_node_name(name);
+    return !node ? By::kClient : node->is_broker ? By::kBroker : By::kController;
+}
 
 // Restricts the pattern to events of the target, if it can emit them.
 void relate(EventPattern& pattern, const MomentEvent& event, const Target& target) {
@@ -95,9 +119,7 @@ void relate(EventPattern& pattern, const MomentEvent& event, const Target& targe
         pattern.partition = to_string(*parsed->partition);
     }
     if (parsed->kind != TargetText::Kind::kName) return;
-    const auto node = parse_node_name(parsed->name);
-    const By by = !node ? By::kClient : node->is_broker ? By::kBroker : By::kController;
-    if (by == event.by) pattern.by = target;
+    if (type_of_process(parsed->name) == event.by) pattern.by = target;
 }
 
 // Most delays are shorter than a round trip, so that the fault hits the middle of a change.
@@ -117,9 +139,13 @@ std::span<const RandomMoment> random_moments() {
 }
 
 AtEvent draw_moment(std::span<const std::string> moments, Duration since, const Target& target,
-                    sim::Random& random) {
+                    const ClusterScenario& cluster, sim::Random& random) {
     const std::string& name = moments[random.below(moments.size())];
-    const auto events = std::ranges::find(kMoments, name, &RandomMoment::name)->events;
+    std::vector<MomentEvent> events;
+    for (MomentEvent each : std::ranges::find(kMoments, name, &RandomMoment::name)->events) {
+        if (each.by == By::kController && cluster.has_zookeeper()) each.by = By::kBroker;
+        if (is_met(need_of_event(each.event), cluster)) events.push_back(each);
+    }
     const MomentEvent& event = events[random.below(events.size())];
     AtEvent begins{.when = {.event = std::string(event.event)}, .since = since};
     if (random.happens(Chance::percent(60))) relate(begins.when, event, target);

@@ -52,6 +52,7 @@ assize_sources(
   probes/probe_state.cpp
   probes/replication.cpp
   probes/transactions.cpp
+  probes/zookeeper.cpp
   results/corpus.cpp
   results/findings.cpp
   results/hunt_json.cpp

@@ -7,8 +7,9 @@ namespace assize::scenarios {
 namespace {
 
 constexpr std::span<const probes::Rule> (*kAreas[])() = {
-    probes::client_rules, probes::controller_rules,  probes::group_rules,
-    probes::log_rules,    probes::replication_rules, probes::transaction_rules,
+    probes::client_rules,    probes::controller_rules,  probes::group_rules,
+    probes::log_rules,       probes::replication_rules, probes::transaction_rules,
+    probes::zookeeper_rules,
 };
 
 }  // namespace

@@ -3,6 +3,7 @@ assize_sources(
   scenarios
   HEADERS
   caveat_names.h
+  cluster_mode.h
   consumer_defaults.h
   event_kinds.h
   fault.h
@@ -26,6 +27,7 @@ assize_sources(
   topology.h
   SOURCES
   caveat_names.cpp
+  cluster_mode.cpp
   event_kinds.cpp
   fault.cpp
   faults/message_faults.cpp

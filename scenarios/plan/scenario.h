@@ -46,6 +46,8 @@ struct ClusterScenario {
     std::int32_t brokers = 3;
     std::optional<std::int32_t> controllers = std::nullopt;  // Default: 3, or the brokers.
     Layout roles = Layout::kSeparate;
+    std::int32_t zookeepers = 0;          // Not 0: `controllers` and `roles` have no effect.
+    model::EnsembleConfig ensemble = {};  // Without its nodes, which are in `nodes`.
     std::vector<std::string> racks = {};  // Assigned to the brokers in turn.
     model::config::Settings config = {};
     model::metadata::FeatureLevels features = {};  // Only those in the file.
@@ -54,9 +56,11 @@ struct ClusterScenario {
     model::broker::CpuProfile cpu = {};
     std::optional<std::int64_t> bandwidth = std::nullopt;  // Default for all nodes.
     sim::Duration start_up = sim::Duration::zero();        // Default for all nodes.
-    /// By name. In a scenario: nodes with different settings. In a plan: all nodes.
+    /// By name. In a scenario: nodes with different settings. In a plan: all brokers and
+    /// controllers, and the ZooKeeper servers with different settings.
     std::map<std::string, NodeScenario> nodes = {};
 
+    bool has_zookeeper() const { return zookeepers > 0; }
     bool operator==(const ClusterScenario&) const = default;
 };
 

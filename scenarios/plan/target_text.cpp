@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/plan/cluster_mode.h"
 #include "scenarios/plan/suggest.h"
 #include "scenarios/plan/topology.h"
 
@@ -21,11 +22,15 @@ using Kind = TargetText::Kind;
 constexpr std::array kWords = {
     std::pair{std::string_view("brokers"), Kind::kBrokers},
     std::pair{std::string_view("controllers"), Kind::kControllers},
+    std::pair{std::string_view("zookeepers"), Kind::kZooKeepers},
     std::pair{std::string_view("nodes"), Kind::kNodes},
     std::pair{std::string_view("clients"), Kind::kClients},
     std::pair{std::string_view("controller"), Kind::kController},
+    std::pair{std::string_view("zookeeper leader"), Kind::kZooKeeperLeader},
+    std::pair{std::string_view("zookeeper followers"), Kind::kZooKeeperFollowers},
     std::pair{std::string_view("random broker"), Kind::kRandomBroker},
     std::pair{std::string_view("random controller"), Kind::kRandomController},
+    std::pair{std::string_view("random zookeeper"), Kind::kRandomZooKeeper},
     std::pair{std::string_view("random node"), Kind::kRandomNode},
     std::pair{std::string_view("random producer"), Kind::kRandomProducer},
     std::pair{std::string_view("random consumer"), Kind::kRandomConsumer},
@@ -153,10 +158,24 @@ std::string no_such_target(std::string_view text, const Scenario& scenario) {
     if (!meant.empty()) return fmt::format("there is no target '{}'{}", text, meant);
     return fmt::format(
         "there is no target '{}'; targets are names ({}), brokers, controllers, nodes, clients, "
-        "controller, leader(PARTITION), followers(PARTITION), follower(PARTITION, N), "
+        "controller, zookeepers, zookeeper leader, leader(PARTITION), followers(PARTITION), "
+        "follower(PARTITION, N), "
         "isr(PARTITION), coordinator(GROUP or TRANSACTIONAL-ID), member(GROUP, N), and in "
         "scenarios 'random broker' and the like",
         text, fmt::join(names_of_all(scenario), ", "));
+}
+
+ModeNeed need_of_target(const TargetText& target) {
+    switch (target.kind) {
+        case Kind::kControllers:
+        case Kind::kRandomController: return ModeNeed::kKraft;
+        case Kind::kZooKeepers:
+        case Kind::kZooKeeperLeader:
+        case Kind::kZooKeeperFollowers:
+        case Kind::kRandomZooKeeper: return ModeNeed::kZooKeeper;
+        case Kind::kName: return need_of_node(target.name);
+        default: return ModeNeed::kNone;
+    }
 }
 
 // Groups and transactional ids have coordinators; a name used for both is ambiguous.
@@ -199,6 +218,12 @@ std::optional<TargetText> parse_target(std::string_view text) {
 std::string validate_target(std::string_view text, const Scenario& scenario) {
     const auto target = parse_target(text);
     if (!target) return no_such_target(text, scenario);
+    const std::string what = fmt::format("the target '{}'", text);
+    if (auto wrong = validate_mode(what, need_of_target(*target), scenario.cluster);
+        !wrong.empty()) {
+        if (!scenario.cluster.has_zookeeper()) return wrong;
+        return wrong + "; 'controller' is the broker that was elected";
+    }
     if (target->kind == Kind::kName) {
         const std::vector<std::string> names = names_of_all(scenario);
         const bool there = std::ranges::find(names, target->name) != names.end();

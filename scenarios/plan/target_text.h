@@ -18,10 +18,13 @@ struct TargetText {
         kName,         // "broker-1", "producer-2": of one node or client.
         kBrokers,      // All nodes of a type.
         kControllers,  //
+        kZooKeepers,   //
         kNodes,        //
         kClients,      //
         kController,   // The active controller.
-        kLeader,       // Of a partition.
+        kZooKeeperLeader,
+        kZooKeeperFollowers,  // All servers but the leader.
+        kLeader,              // Of a partition.
         kFollowers,
         kFollower,  // The nth, from 0.
         kIsr,
@@ -30,6 +33,7 @@ struct TargetText {
         // Only in scenarios: drawn by the seed.
         kRandomBroker,
         kRandomController,
+        kRandomZooKeeper,
         kRandomNode,
         kRandomProducer,
         kRandomConsumer,

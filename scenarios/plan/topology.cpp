@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <iterator>
 #include <tuple>
 
 #include "model/config/unsupported.h"
@@ -43,11 +44,10 @@ model::NodeConfig node_of(std::string_view name, const NodeScenario& from) {
 }
 
 std::vector<model::NodeConfig> counted_nodes(const ClusterScenario& cluster) {
-    const bool combined = cluster.roles == Layout::kCombined;
-    auto nodes =
-        combined ? model::ClusterConfig::combined(cluster.brokers).nodes
-                 : model::ClusterConfig::separate(cluster.brokers, cluster.controllers.value_or(3))
-                       .nodes;
+    const bool combined = cluster.roles == Layout::kCombined && !cluster.has_zookeeper();
+    const std::int32_t controllers = cluster.has_zookeeper() ? 0 : cluster.controllers.value_or(3);
+    auto nodes = combined ? model::ClusterConfig::combined(cluster.brokers).nodes
+                          : model::ClusterConfig::separate(cluster.brokers, controllers).nodes;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         model::NodeConfig& node = nodes[i];
         if (node.is_broker() && !cluster.racks.empty()) {
@@ -68,6 +68,21 @@ std::vector<model::NodeConfig> counted_nodes(const ClusterScenario& cluster) {
         node.start_up = own->second.start_up;
     }
     return nodes;
+}
+
+model::EnsembleConfig ensemble_of(const ClusterScenario& cluster) {
+    model::EnsembleConfig ensemble = cluster.ensemble;
+    const NodeScenario usual{
+        .disk = cluster.disk, .bandwidth = cluster.bandwidth, .start_up = cluster.start_up};
+    for (const std::string& name : names_of_zookeepers(cluster.zookeepers)) {
+        const auto own = cluster.nodes.find(name);
+        const NodeScenario& node = own == cluster.nodes.end() ? usual : own->second;
+        ensemble.nodes.push_back({.clock = node.clock,
+                                  .disk = node.disk,
+                                  .bandwidth = node.bandwidth,
+                                  .start_up = node.start_up});
+    }
+    return ensemble;
 }
 
 std::optional<model::config::BrokerConfig> broker_config(const Scenario& scenario) {
@@ -126,15 +141,23 @@ model::ClusterConfig cluster_of(const ClusterScenario& cluster) {
     model::ClusterConfig config;
     config.cluster_id = cluster.cluster_id;
     config.settings = with_defaults(Scope::kBroker, cluster.defaults, cluster.config);
-    config.features = cluster.features;
-    if (cluster.defaults == Release::k3_9) {
+    config.zookeepers = cluster.zookeepers;
+    // The only levels that a file with ZooKeeper can have are those that Kafka 3.9 has anyway.
+    if (cluster.has_zookeeper()) {
+        config.ensemble = ensemble_of(cluster);
+    } else {
+        config.features = cluster.features;
+    }
+    if (cluster.defaults == Release::k3_9 && !cluster.has_zookeeper()) {
         config.features.emplace(model::metadata::kEligibleLeaderReplicasVersion, std::int16_t{0});
         config.features.emplace(model::metadata::kTransactionVersion, std::int16_t{0});
     }
     const bool listed = std::ranges::any_of(
         cluster.nodes, [](const auto& node) { return node.second.roles.has_value(); });
     if (listed) {
-        for (const auto& [name, node] : cluster.nodes) config.nodes.push_back(node_of(name, node));
+        for (const auto& [name, node] : cluster.nodes) {
+            if (!parse_zookeeper_name(name)) config.nodes.push_back(node_of(name, node));
+        }
         std::ranges::sort(config.nodes, {}, [](const model::NodeConfig& node) {
             return std::tuple(!node.is_broker(), node.id);
         });
@@ -154,6 +177,24 @@ std::optional<NodeName> parse_node_name(std::string_view name) {
     return NodeName{.is_broker = kind == "broker", .id = *id};
 }
 
+std::optional<std::int32_t> parse_zookeeper_name(std::string_view name) {
+    constexpr std::string_view kPrefix = "zookeeper-";
+    return name.starts_with(kPrefix) ? parse_count(name.substr(kPrefix.size())) : std::nullopt;
+}
+
+std::vector<std::string> names_of_zookeepers(std::int32_t zookeepers) {
+    std::vector<std::string> names;
+    for (std::int32_t id = 1; id <= zookeepers; ++id) names.push_back(model::zookeeper_name(id));
+    return names;
+}
+
+std::vector<std::string> names_of_nodes(const model::ClusterConfig& cluster) {
+    std::vector<std::string> names;
+    for (const model::NodeConfig& node : cluster.nodes) names.push_back(node.name());
+    std::ranges::move(names_of_zookeepers(cluster.zookeepers), std::back_inserter(names));
+    return names;
+}
+
 std::vector<std::string> names_of_brokers(const Scenario& scenario) {
     std::vector<std::string> names;
     for (const model::NodeConfig& node : cluster_of(scenario.cluster).nodes) {
@@ -162,20 +203,20 @@ std::vector<std::string> names_of_brokers(const Scenario& scenario) {
     return names;
 }
 
-std::vector<std::string> names_of_controllers(const Scenario& scenario) {
-    std::vector<std::string> names;
+std::vector<std::string> names_of_voters(const Scenario& scenario) {
+    std::vector<std::string> names = names_of_zookeepers(scenario.cluster.zookeepers);
     for (const model::NodeConfig& node : cluster_of(scenario.cluster).nodes) {
         if (node.is_controller()) names.push_back(node.name());
     }
     return names;
 }
 
+Target target_of_voters(const Scenario& scenario) {
+    return scenario.cluster.has_zookeeper() ? "zookeepers" : "controllers";
+}
+
 std::vector<std::string> names_of_nodes(const Scenario& scenario) {
-    std::vector<std::string> names;
-    for (const model::NodeConfig& node : cluster_of(scenario.cluster).nodes) {
-        names.push_back(node.name());
-    }
-    return names;
+    return names_of_nodes(cluster_of(scenario.cluster));
 }
 
 std::vector<std::string> names_of_producers(const Scenario& scenario) {

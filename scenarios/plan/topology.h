@@ -29,8 +29,18 @@ struct NodeName {
 };
 std::optional<NodeName> parse_node_name(std::string_view name);
 
+/// Returns the number of a server such as "zookeeper-1"; none if the text is not such a name.
+std::optional<std::int32_t> parse_zookeeper_name(std::string_view name);
+
+/// Returns "zookeeper-1" ... for an ensemble of that size.
+std::vector<std::string> names_of_zookeepers(std::int32_t zookeepers);
+/// Returns the brokers, the controllers and the ZooKeeper servers.
+std::vector<std::string> names_of_nodes(const model::ClusterConfig& cluster);
 std::vector<std::string> names_of_brokers(const Scenario& scenario);
-std::vector<std::string> names_of_controllers(const Scenario& scenario);
+/// Returns the nodes of which a majority stores the metadata: controllers, or ZooKeeper servers.
+std::vector<std::string> names_of_voters(const Scenario& scenario);
+/// Returns the target that selects these.
+Target target_of_voters(const Scenario& scenario);
 std::vector<std::string> names_of_nodes(const Scenario& scenario);
 std::vector<std::string> names_of_producers(const Scenario& scenario);
 std::vector<std::string> names_of_consumers(const Scenario& scenario);

@@ -92,11 +92,12 @@ std::vector<std::string> notes_on_heartbeats(const checkers::ClusterSetup& clust
 
 std::vector<std::string> config_notes(const Plan& plan) {
     const checkers::RunConfig setup = run_config(plan);
-    std::vector<std::string> notes = notes_on_heartbeats(setup.cluster);
+    std::vector<std::string> notes;
+    if (!setup.has_zookeeper()) notes = notes_on_heartbeats(setup.cluster);
     std::ranges::move(notes_on_replicas(setup), std::back_inserter(notes));
     const SettingsByScope settings = settings_in(plan);
     for (const auto& [scope, of_scope] : settings.all()) {
-        for (std::string& note : notes_on(scope, of_scope)) {
+        for (std::string& note : notes_on(scope, of_scope, plan.cluster.release())) {
             if (std::ranges::find(notes, note) == notes.end()) notes.push_back(std::move(note));
         }
     }

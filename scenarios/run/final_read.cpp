@@ -15,8 +15,10 @@ namespace {
 
 /// Returns the configuration of both readers. Their responses are small, so that they arrive within
 /// request.timeout.ms on slow links, too.
-model::config::ConsumerConfig reader_config(model::config::IsolationLevel isolation) {
+model::config::ConsumerConfig reader_config(const World& world,
+                                            model::config::IsolationLevel isolation) {
     model::config::ConsumerConfig config;
+    config.release = world.cluster().release();
     config.auto_offset_reset = model::config::AutoOffsetReset::kEarliest;
     config.isolation_level = isolation;
     config.fetch_max_bytes = 256 * 1024;
@@ -37,6 +39,7 @@ void FinalRead::read(sim::Fiber& fiber) {
 
 FinalRead::Spans FinalRead::ask_leaders(sim::Fiber& fiber) {
     model::config::AdminConfig config;
+    config.release = world_.cluster().release();
     config.request_timeout = 5_s;
     config.default_api_timeout = 15_s;
     model::client::Admin admin(fiber, world_.cluster().bootstrap(), config);
@@ -56,7 +59,7 @@ FinalRead::Spans FinalRead::ask_leaders(sim::Fiber& fiber) {
 void FinalRead::read(sim::Fiber& fiber, Spans spans) {
     model::client::Consumer consumer(
         fiber, world_.cluster().bootstrap(),
-        reader_config(model::config::IsolationLevel::kReadUncommitted));
+        reader_config(world_, model::config::IsolationLevel::kReadUncommitted));
     std::vector<model::TopicPartition> partitions;
     for (const auto& [partition, span] : spans) partitions.push_back(partition);
     consumer.assign(partitions);
@@ -109,7 +112,7 @@ void FinalRead::drop_finished_spans(sim::Fiber& fiber, model::client::Consumer& 
 // --- CommittedRead
 
 CommittedRead::CommittedRead(World& world)
-    : user_(world.partitions(), reader_config(model::config::IsolationLevel::kReadCommitted),
+    : user_(world.partitions(), reader_config(world, model::config::IsolationLevel::kReadCommitted),
             world.cluster().bootstrap()) {
     world.add_helper(std::string(kCommittedReader),
                      [this](sim::Fiber& fiber) { user_.run(fiber); });

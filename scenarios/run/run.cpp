@@ -72,7 +72,10 @@ sim::Duration longest_transaction(const checkers::RunConfig& setup) {
 }
 
 sim::Duration longest_start_up(const model::ClusterConfig& cluster) {
-    return std::ranges::max(cluster.nodes, {}, &model::NodeConfig::start_up).start_up;
+    sim::Duration longest = sim::Duration::zero();
+    for (const auto& node : cluster.nodes) longest = std::max(longest, node.start_up);
+    for (const auto& node : cluster.ensemble.nodes) longest = std::max(longest, node.start_up);
+    return longest;
 }
 
 /// A run, from phase to phase. Each phase returns false if the run cannot continue.

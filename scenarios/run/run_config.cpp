@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "model/config/parse.h"
+#include "model/config/release.h"
 #include "model/metadata/features.h"
 #include "model/metadata/topic_name.h"
 #include "scenarios/run/final_read.h"
@@ -21,9 +22,9 @@ using model::config::ProcessRoles;
 /// Returns the configuration of a broker with these settings of its own.
 model::config::BrokerConfig broker_config(const Plan& plan, model::config::Settings settings = {}) {
     settings.insert(plan.cluster.settings.begin(), plan.cluster.settings.end());
-    return model::config::parse<model::config::BrokerConfig>(settings,
-                                                             model::config::UnknownKeys::kIgnored)
-        .value_or(model::config::BrokerConfig());
+    const auto defaults = model::config::broker_defaults(plan.cluster.release());
+    return model::config::parse_onto(defaults, settings, model::config::UnknownKeys::kIgnored)
+        .value_or(defaults);
 }
 
 std::optional<std::int64_t> unless_unlimited(std::int64_t number) {
@@ -115,9 +116,15 @@ checkers::ProducerSetup producer_setup(const std::string& name,
             .max_request_size = config.max_request_size};
 }
 
+/// Returns the time after which a silent broker loses its session.
+sim::Duration session_timeout(const model::config::BrokerConfig& broker) {
+    const bool has_zookeeper = broker.release == model::config::Release::k3_9;
+    return has_zookeeper ? broker.zookeeper_session_timeout : broker.broker_session_timeout;
+}
+
 checkers::ClusterSetup cluster_setup(const model::config::BrokerConfig& broker) {
     return {.heartbeat_interval = broker.broker_heartbeat_interval,
-            .session_timeout = broker.broker_session_timeout,
+            .session_timeout = session_timeout(broker),
             .replica_lag_time_max = broker.replica_lag_time_max,
             .retention_check_interval = broker.log_retention_check_interval,
             .retention_ms = in_ms_or_unlimited(broker.log_retention),
@@ -230,19 +237,21 @@ checkers::ConsumerSetup committed_reader(const Plan& plan) {
     return reader;
 }
 
+bool has_usual_speed(const sim::DiskProfile& disk) {
+    const sim::DiskProfile usual;
+    return disk.read_latency == usual.read_latency && disk.sync_latency == usual.sync_latency &&
+           disk.bytes_per_second >= usual.bytes_per_second;
+}
+
 std::optional<checkers::NodeTimeouts> timeouts_of(const model::NodeConfig& node,
                                                   const model::config::BrokerConfig& broker) {
     const model::NodeConfig usual{.id = node.id};
-    if (node.cpu != usual.cpu || node.disk.read_latency != usual.disk.read_latency ||
-        node.disk.sync_latency != usual.disk.sync_latency ||
-        node.disk.bytes_per_second < usual.disk.bytes_per_second) {
-        return std::nullopt;
-    }
+    if (node.cpu != usual.cpu || !has_usual_speed(node.disk)) return std::nullopt;
     const sim::Drift slowest =
         std::min({node.clock.wall_drift, node.clock.monotonic_drift, sim::Drift::none()});
     return checkers::NodeTimeouts{
         .replica_lag_time_max = broker.replica_lag_time_max,
-        .broker_session_timeout = broker.broker_session_timeout,
+        .broker_session_timeout = session_timeout(broker),
         .consumer_session_timeout = broker.group_consumer_session_timeout,
         .transaction_check_interval = broker.transaction_abort_timed_out_interval,
         .slowest_drift_ppb = slowest.parts_per_billion()};
@@ -259,6 +268,23 @@ checkers::NodeSetup node_setup(const model::NodeConfig& node) {
             .rack = node.rack.value_or("")};
 }
 
+/// Replaces the features of KRaft by an ensemble.
+void add_zookeepers(checkers::RunConfig& setup, const model::ClusterConfig& cluster) {
+    setup.elr = false;
+    setup.transaction_version = 1;
+    setup.cluster.zookeeper_tick = cluster.ensemble.tick_time;
+    auto servers = cluster.ensemble.nodes;
+    servers.resize(static_cast<std::size_t>(cluster.zookeepers));
+    for (const model::ZooKeeperNodeConfig& server : servers) {
+        const auto id = static_cast<std::int32_t>(setup.zookeepers.size() + 1);
+        setup.zookeepers.push_back(
+            {.id = id,
+             .name = model::zookeeper_name(id),
+             .keeps_time = has_usual_speed(server.disk) &&
+                           server.clock.monotonic_drift == sim::Drift::none()});
+    }
+}
+
 }  // namespace
 
 checkers::RunConfig run_config(const Plan& plan) {
@@ -271,6 +297,7 @@ checkers::RunConfig run_config(const Plan& plan) {
         .transaction_version =
             transaction_version == features.end() ? 0 : transaction_version->second,
         .verifies_transactions = broker.transaction_partition_verification_enable};
+    if (plan.cluster.zookeepers > 0) add_zookeepers(setup, plan.cluster);
     setup.topics = topic_setups(plan, broker);
     for (const ProducerPlan& producer : plan.producers) {
         setup.producers.push_back(producer_setup(producer.name, settings_of(producer)));

@@ -73,12 +73,20 @@ NamesResult selected_by(const World& world, const file::TargetText& target, cons
     switch (target.kind) {
         case kBrokers: return world.brokers();
         case kControllers: return world.controllers();
+        case kZooKeepers: return world.zookeepers();
         case kNodes: return world.nodes();
         case kClients: return world.clients();
         case kController: {
             const auto active = world.cluster().active_controller();
             if (!active) return nobody("there is no active controller");
             return Names{world.name_of(*active)};
+        }
+        case kZooKeeperLeader:
+        case kZooKeeperFollowers: {
+            const auto leader = world.cluster().zookeeper_leader();
+            if (!leader) return nobody("ZooKeeper has no leader");
+            if (target.kind == kZooKeeperLeader) return Names{*leader};
+            return without(world.zookeepers(), {*leader});
         }
         case kLeader:
         case kFollowers:

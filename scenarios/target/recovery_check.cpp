@@ -34,17 +34,27 @@ bool RecoveryCheck::must_be_alive(model::BrokerId broker) const {
 }
 
 bool RecoveryCheck::has_a_quorum() const {
-    const auto& controllers = world_.controllers();
+    const auto& voters = has_zookeeper() ? world_.zookeepers() : world_.controllers();
     const auto living = std::ranges::count_if(
-        controllers, [&](const std::string& name) { return living_.contains(name); });
-    return static_cast<std::size_t>(living) > controllers.size() / 2;
+        voters, [&](const std::string& name) { return living_.contains(name); });
+    return static_cast<std::size_t>(living) > voters.size() / 2;
+}
+
+std::string_view RecoveryCheck::missing_in_control_plane() const {
+    // A leader without a majority may not have noticed yet that it cannot commit.
+    if (!has_a_quorum()) {
+        return has_zookeeper() ? "most of the ZooKeeper servers are down"
+                               : "most of the controllers are down";
+    }
+    if (has_zookeeper() && !world_.cluster().zookeeper_leader()) return "ZooKeeper has no leader";
+    return world_.cluster().image() ? "" : "there is no controller";
 }
 
 // Asked every few milliseconds, so it stops at the first lack.
 bool RecoveryCheck::is_whole() const {
     const auto* image = world_.cluster().image();
     const auto runs = [&](const std::string& broker) { return missing_in(broker, *image).empty(); };
-    return has_a_quorum() && image && std::ranges::all_of(world_.brokers(), runs) &&
+    return missing_in_control_plane().empty() && std::ranges::all_of(world_.brokers(), runs) &&
            std::ranges::all_of(all_partitions(world_), [&](const auto& partition) {
                return missing_in(partition).empty();
            });
@@ -52,10 +62,10 @@ bool RecoveryCheck::is_whole() const {
 
 model::HealingEnded RecoveryCheck::result() const {
     if (is_whole()) return {.whole = true, .lacks = stuck_moves()};
-    // A controller without a majority may not have noticed yet that it cannot commit.
-    if (!has_a_quorum()) return {.whole = false, .lacks = "most of the controllers are down"};
+    if (const std::string_view lack = missing_in_control_plane(); !lack.empty()) {
+        return {.whole = false, .lacks = std::string(lack)};
+    }
     const auto* image = world_.cluster().image();
-    if (!image) return {.whole = false, .lacks = "there is no controller"};
     std::vector<std::string> lacks, brokers, partitions;
     const auto add = [&](std::string lack, std::vector<std::string>& names, std::string name) {
         if (lack.empty()) return;

@@ -2,6 +2,7 @@
 
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/facts.h"
@@ -26,7 +27,9 @@ private:
     /// Empty if there are none. The cluster may have recovered all the same.
     std::string stuck_moves() const;
     bool must_be_alive(model::BrokerId broker) const;
+    bool has_zookeeper() const { return !world_.zookeepers().empty(); }
     bool has_a_quorum() const;
+    std::string_view missing_in_control_plane() const;
     std::string missing_in(const std::string& broker,
                            const model::metadata::MetadataImage& image) const;
     std::string missing_in(const model::TopicPartition& partition) const;

@@ -6,6 +6,7 @@
 
 #include "model/coordinator/java_text.h"
 #include "model/metadata/topic_name.h"
+#include "scenarios/plan/topology.h"
 #include "scenarios/target/external_clients.h"
 #include "sim/invariant.h"
 #include "sim/network/network.h"
@@ -21,10 +22,11 @@ sim::Result<std::unique_ptr<World>, std::string> World::make(sim::Simulation& si
     for (const model::NodeConfig& node : plan.cluster.nodes) {
         using model::config::ProcessRoles;
         const std::string& name = world->cluster_->name_of(node.id);
-        world->nodes_.push_back(name);
         if (node.roles != ProcessRoles::kController) world->brokers_.push_back(name);
         if (node.roles != ProcessRoles::kBroker) world->controllers_.push_back(name);
     }
+    world->zookeepers_ = file::names_of_zookeepers(plan.cluster.zookeepers);
+    world->nodes_ = file::names_of_nodes(plan.cluster);
     for (const FaultPlan& fault : plan.faults) {
         auto topic = topic_changed_by(fault.action);
         if (topic) world->changed_topics_.insert(std::move(*topic));
@@ -39,6 +41,10 @@ sim::Result<std::unique_ptr<World>, std::string> World::make(sim::Simulation& si
 
 bool World::is_node(std::string_view name) const {
     return std::ranges::find(nodes_, name) != nodes_.end();
+}
+
+bool World::is_broker(std::string_view name) const {
+    return std::ranges::find(brokers_, name) != brokers_.end();
 }
 
 bool World::is_client(std::string_view name) const {
@@ -82,9 +88,14 @@ sim::HostSet World::hosts(const std::vector<std::string>& names) const {
     return sim::HostSet(std::move(ids));
 }
 
-const sim::ClockOptions& World::clock_of(std::string_view name) const {
+sim::ClockOptions World::clock_of(std::string_view name) const {
     for (const model::NodeConfig& node : plan_.cluster.nodes) {
         if (name_of(node.id) == name) return node.clock;
+    }
+    if (const auto id = file::parse_zookeeper_name(name)) {
+        const auto& servers = plan_.cluster.ensemble.nodes;
+        if (*id > std::ssize(servers)) return {};
+        return servers[static_cast<std::size_t>(*id - 1)].clock;
     }
     const auto client = clocks_.find(name);
     INVARIANT(client != clocks_.end(), "no node or client has that name");

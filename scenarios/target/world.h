@@ -40,11 +40,13 @@ public:
 
     const std::vector<std::string>& brokers() const { return brokers_; }
     const std::vector<std::string>& controllers() const { return controllers_; }
-    /// Brokers and controllers, each once.
+    const std::vector<std::string>& zookeepers() const { return zookeepers_; }
+    /// Brokers, controllers and ZooKeeper servers, each once.
     const std::vector<std::string>& nodes() const { return nodes_; }
     /// Returns the clients of the plan that were added.
     const std::vector<std::string>& clients() const { return clients_; }
     bool is_node(std::string_view name) const;
+    bool is_broker(std::string_view name) const;
     bool is_client(std::string_view name) const;
     std::string name_of(model::BrokerId broker) const { return cluster_->name_of(broker); }
 
@@ -65,7 +67,7 @@ public:
     sim::Host& host(std::string_view name) const { return process(name).host(); }
     sim::HostSet hosts(const std::vector<std::string>& names) const;
     /// Returns the clock of a node or client in the plan.
-    const sim::ClockOptions& clock_of(std::string_view name) const;
+    sim::ClockOptions clock_of(std::string_view name) const;
     bool is_alive(std::string_view name) const { return process(name).alive(); }
     /// Restores the power of its host and starts it, if it is down.
     void revive(std::string_view name);
@@ -103,6 +105,7 @@ private:
     std::unique_ptr<model::Cluster> cluster_;
     std::vector<std::string> brokers_;
     std::vector<std::string> controllers_;
+    std::vector<std::string> zookeepers_;
     std::vector<std::string> nodes_;
     std::vector<std::string> clients_;
     std::vector<model::TopicPartition> fixed_partitions_;           // Of all other topics.

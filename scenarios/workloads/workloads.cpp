@@ -15,10 +15,11 @@ namespace assize::scenarios {
 namespace {
 
 template <class Config>
-sim::Result<Config, std::string> config_of(const std::string& client,
+sim::Result<Config, std::string> config_of(const World& world, const std::string& client,
                                            const model::config::Settings& settings) {
     auto config = model::config::parse<Config>(settings);
     if (!config) return sim::Failure(fmt::format("{}: {}", client, config.error().message));
+    config->release = world.cluster().release();
     return *config;
 }
 
@@ -51,7 +52,7 @@ sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& wor
 }
 
 Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
-    auto config = config_of<model::config::ConsumerConfig>(plan.name, settings_of(plan));
+    auto config = config_of<model::config::ConsumerConfig>(world_, plan.name, settings_of(plan));
     if (!config) return sim::Failure(std::move(config.error()));
     const auto bootstrap = world_.cluster().bootstrap();
     if (!plan.membership) {
@@ -68,7 +69,7 @@ Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
 }
 
 Workloads::Status Workloads::add_producer(const ProducerPlan& plan) {
-    auto config = config_of<model::config::ProducerConfig>(plan.name, settings_of(plan));
+    auto config = config_of<model::config::ProducerConfig>(world_, plan.name, settings_of(plan));
     if (!config) return sim::Failure(std::move(config.error()));
     const auto bootstrap = world_.cluster().bootstrap();
     config->bug = world_.plan().cluster.bug;
@@ -88,9 +89,11 @@ Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
     group.is_of_pipeline = true;
     std::ranges::copy(plan.from, std::back_inserter(group.topics));
     for (const WorkerPlan& worker : workers_of(plan)) {
-        auto consumer = config_of<model::config::ConsumerConfig>(worker.name, worker.consumer);
+        auto consumer =
+            config_of<model::config::ConsumerConfig>(world_, worker.name, worker.consumer);
         if (!consumer) return sim::Failure(std::move(consumer.error()));
-        auto producer = config_of<model::config::ProducerConfig>(worker.name, worker.producer);
+        auto producer =
+            config_of<model::config::ProducerConfig>(world_, worker.name, worker.producer);
         if (!producer) return sim::Failure(std::move(producer.error()));
         producer->bug = world_.plan().cluster.bug;
         workers_.push_back(std::make_unique<PipelineWorkload>(

@@ -6,6 +6,7 @@ assize_program(
   cluster_bench.cpp
   cluster_report.cpp
   cluster_world.cpp
+  failover_world.cpp
   fiber_ring.cpp
   group_world.cpp
   hunt_report.cpp
@@ -18,6 +19,7 @@ assize_program(
   resident.cpp
   rounds.cpp
   serve_report.cpp
+  swarm_pace.cpp
   timeline_report.cpp
   transaction_world.cpp
   DEPENDS

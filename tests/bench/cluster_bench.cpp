@@ -29,13 +29,13 @@ void write_and_read(benchmark::State& state, ClusterWorld& world, std::int64_t r
     state.SetItemsProcessed(state.iterations() * records);
 }
 
-void cluster_single(benchmark::State& state) {
-    ClusterWorld world(Writing::kOneByOne);
+void cluster_single(benchmark::State& state, Mode mode) {
+    ClusterWorld world(Writing::kOneByOne, mode);
     write_and_read(state, world, kSingleRecords);
 }
 
-void cluster_batched(benchmark::State& state) {
-    ClusterWorld world(Writing::kBatched);
+void cluster_batched(benchmark::State& state, Mode mode) {
+    ClusterWorld world(Writing::kBatched, mode);
     write_and_read(state, world, kBatchedRecords);
 }
 
@@ -65,8 +65,10 @@ void cluster_exactly_once(benchmark::State& state) {
 
 void register_cluster_benchmarks() {
     benchmark::RegisterBenchmark("cluster_idle", cluster_idle);
-    benchmark::RegisterBenchmark("cluster_single", cluster_single);
-    benchmark::RegisterBenchmark("cluster_batched", cluster_batched);
+    benchmark::RegisterBenchmark("cluster_single", cluster_single, Mode::kKraft);
+    benchmark::RegisterBenchmark("cluster_batched", cluster_batched, Mode::kKraft);
+    benchmark::RegisterBenchmark("zookeeper_single", cluster_single, Mode::kZooKeeper);
+    benchmark::RegisterBenchmark("zookeeper_batched", cluster_batched, Mode::kZooKeeper);
     benchmark::RegisterBenchmark("cluster_transactions", cluster_transactions);
     benchmark::RegisterBenchmark("cluster_exactly_once", cluster_exactly_once);
     for (const std::int64_t records : kRecordsBefore) {

@@ -25,14 +25,17 @@ client::ProducerRecord record() {
     return {.topic = "orders", .value = value};
 }
 
-std::unique_ptr<Cluster> make_cluster(sim::Simulation& simulation) {
-    auto cluster = Cluster::make(simulation, ClusterConfig::separate(3, 3));
+std::unique_ptr<Cluster> make_cluster(sim::Simulation& simulation, Mode mode) {
+    auto cluster =
+        Cluster::make(simulation, mode == Mode::kKraft ? ClusterConfig::separate(3, 3)
+                                                       : ClusterConfig::with_zookeeper(3, 3));
     INVARIANT(cluster, "the cluster to be measured is a possible one");
     return std::move(*cluster);
 }
 
-config::ProducerConfig producer_config() {
+config::ProducerConfig producer_config(config::Release release) {
     config::ProducerConfig config;
+    config.release = release;
     config.acks = config::Acks::kAll;
     config.linger = 0_ms;  // A record alone does not wait for others.
     return config;
@@ -40,8 +43,8 @@ config::ProducerConfig producer_config() {
 
 }  // namespace
 
-ClusterWorld::ClusterWorld(Writing writing)
-    : writing_(writing), simulation_({.seed = 1}), cluster_(make_cluster(simulation_)) {
+ClusterWorld::ClusterWorld(Writing writing, Mode mode)
+    : writing_(writing), simulation_({.seed = 1}), cluster_(make_cluster(simulation_, mode)) {
     cluster_->start();
     while (!cluster_->is_up()) simulation_.run_for(100_ms);
     create_topic();
@@ -51,7 +54,7 @@ ClusterWorld::ClusterWorld(Writing writing)
 
 void ClusterWorld::create_topic() {
     simulation_.add_host({.name = "admin"}).start("admin", [this](sim::Fiber& fiber) {
-        client::Admin admin(fiber, cluster_->bootstrap(), {});
+        client::Admin admin(fiber, cluster_->bootstrap(), {.release = cluster_->release()});
         const auto created = admin.create_topic(fiber, {.name = "orders",
                                                         .partitions = kPartitions,
                                                         .replication_factor = 3,
@@ -78,7 +81,7 @@ void ClusterWorld::start_clients() {
 }
 
 void ClusterWorld::write(sim::Fiber& fiber) {
-    client::Producer producer(fiber, cluster_->bootstrap(), producer_config());
+    client::Producer producer(fiber, cluster_->bootstrap(), producer_config(cluster_->release()));
     const client::ProducerRecord one = record();
     for (;;) {
         more_.wait_until(fiber, sim::Deadline::never(), [this] { return to_write_ > 0; });
@@ -95,8 +98,9 @@ void ClusterWorld::write(sim::Fiber& fiber) {
 }
 
 void ClusterWorld::read(sim::Fiber& fiber, std::uint64_t& count) {
-    client::Consumer consumer(fiber, cluster_->bootstrap(),
-                              {.auto_offset_reset = config::AutoOffsetReset::kEarliest});
+    client::Consumer consumer(
+        fiber, cluster_->bootstrap(),
+        {.auto_offset_reset = config::AutoOffsetReset::kEarliest, .release = cluster_->release()});
     std::vector<TopicPartition> all;
     for (std::int32_t i = 0; i < kPartitions; ++i) all.push_back({"orders", i});
     consumer.assign(all);

@@ -18,12 +18,15 @@ enum class Writing : std::uint8_t {
     kBatched,   // As fast as they can, in batches of 16 KiB.
 };
 
-/// 3 brokers and 3 controllers; a topic of 6 partitions on 3 replicas with min.insync.replicas 2;
-/// 4 producers with acks=all and values of 100 bytes; 2 consumers, each of which reads all.
+enum class Mode : std::uint8_t { kKraft, kZooKeeper };
+
+/// 3 brokers and 3 controllers or ZooKeeper servers; a topic of 6 partitions on 3 replicas with
+/// min.insync.replicas 2; 4 producers with acks=all and values of 100 bytes; 2 consumers, each of
+/// which reads all.
 class ClusterWorld {
 public:
     /// Returns when the topic exists and the clients wait for work.
-    explicit ClusterWorld(Writing writing);
+    explicit ClusterWorld(Writing writing, Mode mode = Mode::kKraft);
 
     /// Changes the way in which producers write. Requires: all requested records are written.
     void write_from_now_on(Writing writing) { writing_ = writing; }

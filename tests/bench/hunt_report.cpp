@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <numeric>
 #include <vector>
 
-#include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/hunt/shrink/shrink.h"
-#include "scenarios/hunt/workers/workers.h"
 #include "scenarios/os/stopwatch.h"
 #include "tests/bench/reports.h"
+#include "tests/bench/swarm_pace.h"
 #include "tests/scenarios/hunt/swarm/planted.h"
 
 namespace assize::bench {
@@ -20,27 +20,11 @@ namespace {
 constexpr std::uint64_t kRunsOfRound = 200;
 constexpr std::size_t kHuntRounds = 5;
 
-struct Pace {
-    double runs_per_s;
-    double virtual_s_per_wall_s;
-};
-
 /// Runs the same seeds of the default swarm with so many workers.
 Pace pace_with(int workers) {
-    scenarios::Workers pool({.count = workers},
-                            [](std::uint64_t seed) { return scenarios::draw_plan(seed); });
-    const scenarios::Stopwatch stopwatch;
-    sim::Duration virtual_time = sim::Duration::zero();
-    const auto take = [&] { virtual_time += pool.take()->outcome.stats.virtual_time; };
-    for (std::uint64_t seed = 1; seed <= kRunsOfRound; ++seed) {
-        if (!pool.has_room()) take();
-        pool.give(seed);
-    }
-    for (int i = 0; i < std::min<int>(workers, kRunsOfRound); ++i) take();
-    const double seconds = static_cast<double>(stopwatch.elapsed_ns()) / 1e9;
-    return {
-        .runs_per_s = kRunsOfRound / seconds,
-        .virtual_s_per_wall_s = static_cast<double>(virtual_time.nanoseconds()) / 1e9 / seconds};
+    std::array<std::uint64_t, kRunsOfRound> seeds{};
+    std::iota(seeds.begin(), seeds.end(), 1);
+    return pace_of_swarm(seeds, workers);
 }
 
 double median_of(std::array<double, kHuntRounds> values) {
@@ -109,6 +93,9 @@ std::optional<Figures> measure_hunt() {
     figures["rss_mib"] = rss_mib_of_largest_worker();
     figures["scaling_2"] = median_of(scaling);
     for (const model::PlantedBug bug : scenarios::kHistoricalBugs) {
+        figures["planted"].push_back(planted_figures(bug));
+    }
+    for (const model::PlantedBug bug : scenarios::kZooKeeperBugs) {
         figures["planted"].push_back(planted_figures(bug));
     }
     return figures;

@@ -100,6 +100,9 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
     for (const std::string& path : choice.paths) {
         auto file = read_hunted(path, choice);
         if (!file) return sim::Failure(file.error());
+        if (auto plan = with_bug(plan_with_seed(*file, 1), choice.bug); !plan) {
+            return sim::Failure(plan.error());
+        }
         files->push_back(std::move(*file));
     }
     const auto file_of = [paths = choice.paths](std::uint64_t seed) {

@@ -15,6 +15,7 @@
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/cluster_mode.h"
 
 namespace assize::scenarios {
 
@@ -37,9 +38,16 @@ std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings
         swarm.faults = *length;
         return std::nullopt;
     }
+    if (key == "cluster.zookeepers") {
+        const auto is_it = [&](std::int32_t size) { return std::to_string(size) == value; };
+        const auto size = std::ranges::find_if(kEnsembleSizes, is_it);
+        if (size == kEnsembleSizes.end()) return "expected 1, 3 or 5 servers, or 0 for KRaft";
+        swarm.zookeepers = *size;
+        return std::nullopt;
+    }
     if (!key.starts_with(kFeature)) {
-        return "the swarm is drawn, and takes only phases.faults and features.NAME; other settings "
-               "need a scenario";
+        return "the swarm is drawn, and takes only phases.faults, cluster.zookeepers and "
+               "features.NAME; other settings need a scenario";
     }
     const std::string_view name = key.substr(kFeature.size());
     if (const auto names = feature_names(); std::ranges::count(names, name) == 0) {
@@ -82,15 +90,21 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
         return sim::Failure(
             LoadError{ExitCode::kUsage, "--broker-config needs a scenario: the swarm is drawn"});
     }
-    SwarmSettings swarm;
+    SwarmSettings swarm{.bug = choice.bug};
     for (const std::string& setting : choice.settings) {
         if (const auto expected = apply_setting(setting, swarm)) {
             return sim::Failure(
                 LoadError{ExitCode::kUsage, fmt::format("--set {}: {}", setting, *expected)});
         }
     }
-    Plan plan = draw_plan(choice.seed.value_or(1), swarm);
-    if (choice.bug) plan.cluster.bug = choice.bug;
+    return with_bug(draw_plan(choice.seed.value_or(1), swarm), choice.bug);
+}
+
+sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug> bug) {
+    if (!bug) return plan;
+    std::string wrong = validate_bug(*bug, plan.cluster.zookeepers);
+    if (!wrong.empty()) return sim::Failure(bad_input("--bug: " + std::move(wrong)));
+    plan.cluster.bug = bug;
     return plan;
 }
 
@@ -108,14 +122,12 @@ sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_vie
         auto plan = read_plan(text, choice.path, choice.settings, *broker_file);
         if (!plan) return sim::Failure(bad_input(to_string(plan.error())));
         if (choice.seed) plan->seed = *choice.seed;
-        if (choice.bug) plan->cluster.bug = choice.bug;
-        return std::move(*plan);
+        return with_bug(std::move(*plan), choice.bug);
     }
     const auto scenario = read_scenario(text, choice.path, choice.settings, *broker_file);
     if (!scenario) return sim::Failure(bad_input(to_string(scenario.error())));
-    Plan plan = plan_of_single_run(*scenario, choice.seed.value_or(scenario->seed));
-    if (choice.bug) plan.cluster.bug = choice.bug;
-    return plan;
+    return with_bug(plan_of_single_run(*scenario, choice.seed.value_or(scenario->seed)),
+                    choice.bug);
 }
 
 std::string command_for(const PlanChoice& choice, std::uint64_t seed) {

@@ -39,8 +39,12 @@ sim::Result<std::string, LoadError> read_text(const std::string& path);
 /// Returns the content of a file, or of the library's scenario of that name. Fails: kBadInput.
 sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_or_path);
 
-/// Draws the plan of a seed of the default swarm. Fails: kUsage for any setting but phases.faults.
+/// Draws the plan of a seed of the default swarm. Fails: kUsage for a setting that it does not
+/// take.
 sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice);
+
+/// Plants the bug of `--bug`, if any. Fails: kBadInput if it needs the other mode of the cluster.
+sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug> bug);
 
 /// Reads the file and draws the random parts of a scenario. The seed and planted bug of a plan are
 /// kept unless others are given.

@@ -38,6 +38,9 @@ std::string cluster_words(const Plan& plan) {
     if (const auto controllers = count(ProcessRoles::kController); controllers > 0) {
         words.push_back(counted(controllers, "controller"));
     }
+    if (plan.cluster.zookeepers > 0) {
+        words.push_back(counted(plan.cluster.zookeepers, "ZooKeeper server"));
+    }
     return fmt::format("{}", fmt::join(words, ", "));
 }
 

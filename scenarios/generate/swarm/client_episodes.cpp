@@ -1,5 +1,4 @@
 #include <string>
-#include <utility>
 
 #include "scenarios/generate/random_kinds.h"
 #include "scenarios/generate/swarm/episode.h"
@@ -7,14 +6,6 @@
 namespace assize::scenarios::episodes {
 
 using namespace sim::literals;
-
-namespace {
-
-fault::Message delayed_requests(std::string api, sim::Duration by) {
-    return {.api = std::move(api), .fate = fault::Message::Fate::kDelay, .by = by};
-}
-
-}  // namespace
 
 void producer_is_late(Episode& episode, Draws& draws) {
     ProducerScenario& producer = episode.scenario().producers.back();

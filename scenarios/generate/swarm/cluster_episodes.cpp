@@ -5,6 +5,7 @@
 
 #include "scenarios/generate/swarm/episode.h"
 #include "scenarios/generate/swarm/features.h"
+#include "scenarios/plan/topology.h"
 
 namespace assize::scenarios::episodes {
 
@@ -41,16 +42,6 @@ std::vector<Target> follower_targets(const ReplicaIds& replicas) {
     return followers;
 }
 
-/// Returns the time after which the controller has fenced a silent broker.
-sim::Duration time_to_fence(Episode& episode) {
-    return timeout_in(episode.scenario().cluster.config, "broker.session.timeout.ms") * 5 / 4;
-}
-
-/// Returns the time after which a leader wants to remove a silent follower from the ISR.
-sim::Duration time_to_shrink(Episode& episode) {
-    return timeout_in(episode.scenario().cluster.config, "replica.lag.time.max.ms") * 3 / 2;
-}
-
 /// Makes the second replica the leader. Returns the new order.
 ReplicaIds hand_over(ReplicaIds replicas, Episode& episode, Draws& draws) {
     const Target leader = broker_target(replicas.front());
@@ -84,7 +75,8 @@ void replace_members(Scenario& scenario, sim::Duration leave, sim::Duration join
 void leadership_moves(Episode& episode, Draws& draws) {
     ReplicaIds replicas = assign_replicas(episode.scenario(), draws);
     if (draws.percent(50)) {
-        episode.add(fault::Cut{.from = {broker_target(replicas.back())}, .to = {"controllers"}});
+        episode.add(fault::Cut{.from = {broker_target(replicas.back())},
+                               .to = {file::target_of_voters(episode.scenario())}});
     }
     for (std::int32_t moves = draws.number(2, 4); moves > 0; --moves) {
         const sim::Duration before = draws.duration(100_ms, 500_ms);
@@ -148,7 +140,8 @@ void replicas_fail_in_turn(Episode& episode, Draws& draws) {
 }
 
 void nodes_fail_together(Episode& episode, Draws& draws) {
-    const auto nodes = draws.one_of<Target>({"controllers", "controllers", "brokers", "nodes"});
+    const Target voters = file::target_of_voters(episode.scenario());
+    const auto nodes = draws.one_of<Target>({voters, voters, "brokers", "nodes"});
     const sim::Duration outage = draws.duration(50_ms, 2_s);
     episode.wait(draws.duration(0_ms, 2_s));
     episode.add(draws.percent(50) ? fault::PowerLoss{nodes} : draw_stop(nodes, draws), outage);
@@ -203,7 +196,7 @@ void disk_is_behind(Episode& episode, Draws& draws) {
 
 void absence_is_long(Episode& episode, Draws& draws) {
     Scenario& scenario = episode.scenario();
-    keep_little_metadata(scenario.cluster.config);
+    keep_little_metadata(scenario.cluster);
     scenario.cluster.config["offsets.retention.minutes"] = "1";
     scenario.cluster.config["offsets.retention.check.interval.ms"] = "1000";
     for (ProducerScenario& producer : scenario.producers) producer.records = 50;

@@ -15,7 +15,9 @@ void set_ms(Settings& config, const std::string& key, std::int32_t milliseconds)
 
 void draw_nodes(const Features& features, Draws& draws, ClusterScenario& cluster) {
     cluster.brokers = draws.one_of({3, 3, 3, 3, 4, 5});
-    if (draws.percent(20)) {
+    if (features.has_zookeeper()) {
+        cluster.zookeepers = features.zookeepers;
+    } else if (draws.percent(20)) {
         cluster.roles = Layout::kCombined;
     } else {
         cluster.controllers = draws.one_of({1, 1, 1, 1, 3, 3, 3, 5});
@@ -28,6 +30,7 @@ void draw_nodes(const Features& features, Draws& draws, ClusterScenario& cluster
     if (draws.percent(40)) cluster.disk.nothing_unsynced_survives = sim::Chance::percent(80);
     if (!features.old_protocols) return;
     if (draws.percent(30)) cluster.defaults = Release::k3_9;
+    if (features.has_zookeeper()) return;
     if (draws.percent(50)) {
         cluster.features[std::string(model::metadata::kEligibleLeaderReplicasVersion)] = 0;
     }
@@ -37,15 +40,20 @@ void draw_nodes(const Features& features, Draws& draws, ClusterScenario& cluster
     }
 }
 
-/// Short timeouts: the cluster reacts within one or two seconds instead of half a minute.
-void draw_timeouts(Draws& draws, Settings& config) {
-    const std::int32_t session = draws.one_of({900, 1200, 2000});
+void draw_zookeeper_timeouts(std::int32_t session, Draws& draws, ClusterScenario& cluster) {
+    set_ms(cluster.config, "zookeeper.session.timeout.ms", session);
+    // By default a broker waits only one session for the first election of the ensemble.
+    set_ms(cluster.config, "zookeeper.connection.timeout.ms", 18'000);
+    set_ms(cluster.config, "controller.socket.timeout.ms", draws.one_of({1000, 5000}));
+    set_ms(cluster.config, "controlled.shutdown.retry.backoff.ms", 300);
+    cluster.ensemble.tick_time = sim::Duration::milliseconds(session / 2);
+    cluster.ensemble.init_limit = 5;
+    cluster.ensemble.sync_limit = draws.one_of({2, 3});
+}
+
+void draw_kraft_timeouts(std::int32_t session, Draws& draws, Settings& config) {
     set_ms(config, "broker.session.timeout.ms", session);
     set_ms(config, "broker.heartbeat.interval.ms", session / 4);
-    const std::int32_t lag = draws.one_of({500, 1000, 2000});
-    set_ms(config, "replica.lag.time.max.ms", lag);
-    set_ms(config, "replica.fetch.wait.max.ms", std::min(lag / 2, 400));
-    set_ms(config, "replica.socket.timeout.ms", 1000);
     // Before the first election each node asks each controller after this time: Kafka's 20 ms would
     // cost a quarter of a short run.
     set_ms(config, "controller.quorum.retry.backoff.ms", 100);
@@ -58,14 +66,27 @@ void draw_timeouts(Draws& draws, Settings& config) {
     if (draws.percent(75)) set_ms(config, "metadata.max.idle.interval.ms", 5000);
 }
 
+/// Short timeouts: the cluster reacts within one or two seconds instead of half a minute.
+void draw_timeouts(Draws& draws, ClusterScenario& cluster) {
+    const std::int32_t session = draws.one_of({900, 1200, 2000});
+    const std::int32_t lag = draws.one_of({500, 1000, 2000});
+    set_ms(cluster.config, "replica.lag.time.max.ms", lag);
+    set_ms(cluster.config, "replica.fetch.wait.max.ms", std::min(lag / 2, 400));
+    set_ms(cluster.config, "replica.socket.timeout.ms", 1000);
+    if (cluster.has_zookeeper()) return draw_zookeeper_timeouts(session, draws, cluster);
+    draw_kraft_timeouts(session, draws, cluster.config);
+}
+
 void draw_coordinators(const Features& features, Draws& draws, Settings& config) {
     if (features.has_groups()) {
         set_ms(config, "group.initial.rebalance.delay.ms", draws.one_of({0, 200}));
         set_ms(config, "group.min.session.timeout.ms", 500);
-        set_ms(config, "group.consumer.min.session.timeout.ms", 500);
-        set_ms(config, "group.consumer.session.timeout.ms", draws.one_of({1000, 2000}));
-        set_ms(config, "group.consumer.min.heartbeat.interval.ms", 100);
-        set_ms(config, "group.consumer.heartbeat.interval.ms", 300);
+        if (!features.has_zookeeper()) {
+            set_ms(config, "group.consumer.min.session.timeout.ms", 500);
+            set_ms(config, "group.consumer.session.timeout.ms", draws.one_of({1000, 2000}));
+            set_ms(config, "group.consumer.min.heartbeat.interval.ms", 100);
+            set_ms(config, "group.consumer.heartbeat.interval.ms", 300);
+        }
         config["offsets.topic.num.partitions"] = std::to_string(draws.one_of({1, 1, 2}));
     }
     if (features.has_transactions()) {
@@ -79,7 +100,8 @@ void draw_coordinators(const Features& features, Draws& draws, Settings& config)
     }
 }
 
-void draw_storage(const Features& features, Draws& draws, Settings& config) {
+void draw_storage(const Features& features, Draws& draws, ClusterScenario& cluster) {
+    Settings& config = cluster.config;
     if (features.compaction) set_ms(config, "log.cleaner.backoff.ms", 300);
     if (features.retention || draws.percent(20)) {
         set_ms(config, "log.retention.check.interval.ms", 500);
@@ -88,14 +110,14 @@ void draw_storage(const Features& features, Draws& draws, Settings& config) {
         set_ms(config, "log.flush.offset.checkpoint.interval.ms", 1000);
         set_ms(config, "replica.high.watermark.checkpoint.interval.ms", 1000);
     }
-    if (draws.percent(15)) keep_little_metadata(config);
+    if (draws.percent(15)) keep_little_metadata(cluster);
     if (features.unsafe_cluster && draws.percent(15)) {
         set_ms(config, "producer.id.expiration.ms", 2000);
         set_ms(config, "producer.id.expiration.check.interval.ms", 500);
     }
     if (features.bad_disks && draws.percent(50)) {
         config["log.dirs"] = "/data-a,/data-b";
-        config["metadata.log.dir"] = "/metadata";
+        if (!features.has_zookeeper()) config["metadata.log.dir"] = "/metadata";
     }
 }
 
@@ -109,7 +131,13 @@ void draw_replication(const Features& features, Draws& draws, Settings& config) 
 
 }  // namespace
 
-void keep_little_metadata(Settings& config) {
+void keep_little_metadata(ClusterScenario& cluster) {
+    if (cluster.has_zookeeper()) {
+        cluster.ensemble.snap_count = 20;
+        cluster.ensemble.commit_log_count = 3;
+        return;
+    }
+    Settings& config = cluster.config;
     config["metadata.log.max.record.bytes.between.snapshots"] = "2000";
     config["metadata.max.retention.bytes"] = "4000";
     config["internal.metadata.log.segment.bytes"] = "1000";
@@ -117,9 +145,9 @@ void keep_little_metadata(Settings& config) {
 
 void draw_cluster(const Features& features, Draws draws, ClusterScenario& cluster) {
     draw_nodes(features, draws, cluster);
-    draw_timeouts(draws, cluster.config);
+    draw_timeouts(draws, cluster);
     draw_coordinators(features, draws, cluster.config);
-    draw_storage(features, draws, cluster.config);
+    draw_storage(features, draws, cluster);
     draw_replication(features, draws, cluster.config);
 }
 

@@ -26,6 +26,7 @@ NameList node_faults(const Features& features, Draws& draws) {
         {"crash", "pause", "cut", "partition", "reset", "message", "message", "shut_down",
          "slow_link", "stall", "refuse", "power_loss"},
         35);
+    add(kinds, features.has_zookeeper() && draws.percent(50), {"expire_session"});
     add(kinds, features.bad_clocks, {"clock_jump", "clock_drift"});
     return kinds;
 }
@@ -36,9 +37,11 @@ NameList disk_faults(Draws& draws) {
 }
 
 NameList targets_of(const Features& features, Draws& draws) {
-    NameList targets{"random broker",    "random leader",    "random leader", "random follower",
-                     "leader(orders-0)", "leader(orders-0)", "isr(orders-0)", "followers(orders-0)",
-                     "controller",       "random controller"};
+    NameList targets{"random broker",   "random leader",       "random leader",
+                     "random follower", "leader(orders-0)",    "leader(orders-0)",
+                     "isr(orders-0)",   "followers(orders-0)", "controller"};
+    add(targets, !features.has_zookeeper(), {"random controller"});
+    add(targets, features.has_zookeeper(), {"controller", "random zookeeper", "zookeeper leader"});
     add(targets, features.groups,
         {"coordinator(billing)", "random member of billing", "random member of billing"});
     add(targets, features.transactions, {"random producer", "leader(__transaction_state-0)"});
@@ -54,6 +57,7 @@ NameList moments_of(const Features& features, Draws& draws) {
     add(moments, features.has_groups(), {"rebalance", "commit", "coordinator_change"});
     add(moments, features.has_transactions(), {"transaction", "coordinator_change"});
     add(moments, features.compaction || features.retention, {"cleaning"});
+    add(moments, features.has_zookeeper(), {"session", "synchronization"});
     return draws.some_of(moments, 40);
 }
 
@@ -123,6 +127,10 @@ void end_faults(Scenario& scenario, sim::Duration end) {
 
 auto draw_episode_kind(const Features& features, Draws& draws) {
     using namespace episodes;
+    if (features.has_zookeeper() && draws.percent(50)) {
+        if (features.zookeepers > 1 && draws.percent(30)) return &ensemble_synchronizes;
+        return draws.one_of({&controller_is_replaced, &broker_bounces, &sessions_expire});
+    }
     if (features.pipeline && draws.percent(30)) return &commit_is_late;
     if (features.transactions && draws.percent(70)) return &producer_is_late;
     if (features.groups && draws.percent(60)) return &member_is_late;

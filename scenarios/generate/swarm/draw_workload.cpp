@@ -127,8 +127,8 @@ void add_readers(const Features& features, Draws draws, Scenario& scenario) {
         {.topics = {std::string(kInput)}, .config = consumer_config(features, draws)});
 }
 
-void draw_protocol(Draws& draws, model::config::Settings& config) {
-    if (draws.percent(40)) {
+void draw_protocol(const Features& features, Draws& draws, model::config::Settings& config) {
+    if (!features.has_zookeeper() && draws.percent(40)) {
         config["group.protocol"] = "consumer";
         return;
     }
@@ -147,7 +147,7 @@ void add_group(const Features& features, Draws draws, Scenario& scenario) {
                                  Commits::kAsync, Commits::kAuto, Commits::kAuto}),
         .processing = draws.one_of({0_ms, 1_ms, 10_ms}),
         .config = consumer_config(features, draws)};
-    draw_protocol(draws, members.config);
+    draw_protocol(features, draws, members.config);
     if (members.commits == Commits::kAuto) {
         members.config["auto.commit.interval.ms"] = draws.one_of<std::string>({"200", "1000"});
     }

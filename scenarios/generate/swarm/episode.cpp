@@ -9,8 +9,32 @@ void Episode::add(FaultAction action, std::optional<sim::Duration> lasts) {
         {.action = std::move(action), .begins = AtTime{now_}, .lasts = lasts, .drawn = true});
 }
 
+void Episode::add_after(EventPattern event, sim::Duration delay, FaultAction action,
+                        sim::Duration lasts) {
+    add(std::move(action), lasts);
+    scenario_.faults.back().begins =
+        AtEvent{.when = std::move(event), .then = delay, .since = now_};
+}
+
 sim::Duration timeout_in(const model::config::Settings& config, const std::string& key) {
     return sim::Duration::milliseconds(std::stoll(config.at(key)));
+}
+
+sim::Duration time_to_fence(Episode& episode) {
+    const ClusterScenario& cluster = episode.scenario().cluster;
+    if (cluster.has_zookeeper()) {
+        return timeout_in(cluster.config, "zookeeper.session.timeout.ms") +
+               cluster.ensemble.tick_time;
+    }
+    return timeout_in(cluster.config, "broker.session.timeout.ms") * 5 / 4;
+}
+
+sim::Duration time_to_shrink(Episode& episode) {
+    return timeout_in(episode.scenario().cluster.config, "replica.lag.time.max.ms") * 3 / 2;
+}
+
+fault::Message delayed_requests(std::string api, sim::Duration by) {
+    return {.api = std::move(api), .fate = fault::Message::Fate::kDelay, .by = by};
 }
 
 FaultAction draw_stop(const Target& target, Draws& draws) {

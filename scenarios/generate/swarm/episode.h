@@ -21,6 +21,9 @@ public:
 
     /// Adds a fault that begins at the current time of the episode.
     void add(FaultAction action, std::optional<sim::Duration> lasts = std::nullopt);
+    /// Adds a fault that begins after the first such event from the current time on.
+    void add_after(EventPattern event, sim::Duration delay, FaultAction action,
+                   sim::Duration lasts);
     /// Advances the current time.
     void wait(sim::Duration duration) { now_ += duration; }
     /// Returns the current time, since the start of the faults phase.
@@ -36,6 +39,12 @@ private:
 /// Returns the value of a key in milliseconds. Requires: the swarm has set the key.
 sim::Duration timeout_in(const model::config::Settings& config, const std::string& key);
 
+/// Returns the time after which a silent broker is fenced, or has lost its session.
+sim::Duration time_to_fence(Episode& episode);
+/// Returns the time after which a leader wants to remove a silent follower from the ISR.
+sim::Duration time_to_shrink(Episode& episode);
+
+fault::Message delayed_requests(std::string api, sim::Duration by);
 /// Returns a crash, a power loss, a shutdown or a pause.
 FaultAction draw_stop(const Target& target, Draws& draws);
 
@@ -60,6 +69,17 @@ void disk_is_behind(Episode& episode, Draws& draws);
 /// For about a minute a broker is down and groups have no members. That is the shortest time after
 /// which Kafka deletes offsets and old metadata.
 void absence_is_long(Episode& episode, Draws& draws);
+
+// Episodes of a cluster with ZooKeeper.
+
+/// The controller loses its session while it has work, or while its requests are late.
+void controller_is_replaced(Episode& episode, Draws& draws);
+/// A broker registers again so soon that requests for its last registration are still in flight.
+void broker_bounces(Episode& episode, Draws& draws);
+/// Several brokers lose their sessions in a row. Then an ISR has to change.
+void sessions_expire(Episode& episode, Draws& draws);
+/// A server misses writes, and servers fail while it catches up. Requires: more than one server.
+void ensemble_synchronizes(Episode& episode, Draws& draws);
 
 // Episodes of clients.
 

@@ -56,6 +56,7 @@ Features draw_features(const FeatureChances& chances, Draws draws) {
 
 std::string to_words(const Features& features) {
     std::vector<std::string_view> words;
+    if (features.has_zookeeper()) words.emplace_back("ZooKeeper");
     for (const Feature& each : kFeatures) {
         if (features.*each.is_used) words.push_back(each.words);
     }

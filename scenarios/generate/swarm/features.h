@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <string>
@@ -23,9 +24,11 @@ struct Features {
     bool old_protocols = false;   // Defaults and features of older releases.
     bool bad_disks = false;       // Disks that fail, lie or rot.
     bool bad_clocks = false;
+    std::int32_t zookeepers = 0;  // 0: KRaft.
 
     bool has_transactions() const { return transactions || pipeline; }
     bool has_groups() const { return groups || pipeline; }
+    bool has_zookeeper() const { return zookeepers > 0; }
 };
 
 /// The shares of the runs that use features, by their names: "bad_disks". Others have their
@@ -48,7 +51,7 @@ void draw_faults(const Features& features, sim::Duration length, const Draws& so
                  Scenario& scenario);
 
 /// Makes nodes write snapshots of the metadata often, and delete the log before them.
-void keep_little_metadata(model::config::Settings& config);
+void keep_little_metadata(ClusterScenario& cluster);
 
 SchedulePlan draw_schedule(Draws draws);
 

@@ -1,20 +1,35 @@
 #include "scenarios/generate/swarm/swarm.h"
 
 #include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/cluster_mode.h"
 
 namespace assize::scenarios {
+
+namespace {
+
+std::int32_t draw_zookeepers(const SwarmSettings& settings, Draws draws) {
+    if (settings.zookeepers) return *settings.zookeepers;
+    const bool is_drawn = draws.percent(20);
+    const ModeNeed need = settings.bug ? need_of(*settings.bug) : ModeNeed::kNone;
+    if (need == ModeNeed::kNone ? !is_drawn : need == ModeNeed::kKraft) return 0;
+    return draws.one_of({1, 1, 1, 3, 3, 3, 3, 5});
+}
+
+}  // namespace
 
 Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings) {
     return draw_swarm(seed, settings, Draws(sim::Random(seed).split("swarm")));
 }
 
 Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Draws& source) {
-    const Features features = draw_features(settings.features, source.split("features"));
+    Features features = draw_features(settings.features, source.split("features"));
+    features.zookeepers = draw_zookeepers(settings, source.split("zookeeper"));
     const std::string words = to_words(features);
     Scenario scenario{
         .name = "swarm",
         .title = words.empty() ? "A random plan" : "A random plan with " + words,
         .seed = seed,
+        .bug = settings.bug,
     };
     draw_cluster(features, source.split("cluster"), scenario.cluster);
     draw_workload(features, source.split("workload"), scenario);
@@ -25,6 +40,7 @@ Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Dra
 
 Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) {
     Features features = draw_features({}, source.split("features"));
+    features.zookeepers = cluster.zookeepers;
     // Internal topics have three replicas, and the drawn members have short sessions.
     const auto session = cluster.config.find("group.min.session.timeout.ms");
     if (cluster.brokers < 3) features.transactions = false;

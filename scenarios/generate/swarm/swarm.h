@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,11 @@ struct SwarmSettings {
     /// its first episode does.
     sim::Duration faults = sim::Duration::seconds(20);
     FeatureChances features = {};
+    /// The size of the ensemble in all runs; 0 for KRaft. None: a fifth of the runs have one.
+    std::optional<std::int32_t> zookeepers = std::nullopt;
+    /// Planted in all runs. If it needs KRaft or ZooKeeper, all runs have that mode.
+    /// Requires: `zookeepers` does not contradict it.
+    std::optional<model::PlantedBug> bug = std::nullopt;
 };
 
 /// Draws a random scenario: topology, configuration, topics, clients and kinds of faults. Each seed

@@ -44,5 +44,6 @@ std::span<const Rule> group_rules();
 std::span<const Rule> log_rules();
 std::span<const Rule> replication_rules();
 std::span<const Rule> transaction_rules();
+std::span<const Rule> zookeeper_rules();
 
 }  // namespace assize::scenarios::probes

@@ -62,8 +62,7 @@ private:
 
 bool Defined::has_process(const std::string& name) const {
     const auto is_it = [&](const auto& each) { return each.name == name; };
-    return std::ranges::any_of(plan_.cluster.nodes,
-                               [&](const auto& node) { return node.name() == name; }) ||
+    return std::ranges::count(file::names_of_nodes(plan_.cluster), name) > 0 ||
            std::ranges::any_of(plan_.producers, is_it) ||
            std::ranges::any_of(plan_.consumers, is_it) ||
            std::ranges::any_of(plan_.pipelines, [&](const PipelinePlan& pipeline) {

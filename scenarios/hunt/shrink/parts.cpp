@@ -62,6 +62,18 @@ constexpr Parts node_parts(std::string_view name) {
                 }};
 }
 
+// An ensemble loses its last two servers at a time: from five to three to one.
+
+std::size_t count_pairs_of_zookeepers(const Plan& plan) {
+    return static_cast<std::size_t>(plan.cluster.zookeepers / 2);
+}
+
+void remove_pairs_of_zookeepers(Plan& plan, std::size_t begin, std::size_t end) {
+    const std::size_t pairs = std::min(end, count_pairs_of_zookeepers(plan)) - begin;
+    plan.cluster.zookeepers -= 2 * static_cast<std::int32_t>(pairs);
+    plan.cluster.ensemble.nodes.resize(static_cast<std::size_t>(plan.cluster.zookeepers));
+}
+
 // --- Kafka's keys, wherever the plan sets them.
 
 using SettingsVisitor = std::function<void(model::config::Settings&)>;
@@ -129,6 +141,9 @@ constexpr std::array kAllParts{
     Parts{.name = "records", .count = count_records, .remove = remove_records},
     node_parts<&model::NodeConfig::is_broker>("brokers"),
     node_parts<&model::NodeConfig::is_controller>("controllers"),
+    Parts{.name = "zookeepers",
+          .count = count_pairs_of_zookeepers,
+          .remove = remove_pairs_of_zookeepers},
     Parts{.name = "settings", .count = count_settings, .remove = remove_settings},
 };
 

@@ -109,12 +109,15 @@ Plan with_only(Plan plan, std::size_t number, std::int32_t partition, const Choi
 
 // --- Defaults.
 
-void reset_hardware(model::NodeConfig& node) {
-    const model::NodeConfig fresh{.id = node.id};
-    node.disk = fresh.disk;
-    node.cpu = fresh.cpu;
-    node.bandwidth = fresh.bandwidth;
-    node.start_up = fresh.start_up;
+void reset_hardware(Plan& plan) {
+    for (model::NodeConfig& node : plan.cluster.nodes) {
+        const model::NodeConfig fresh{.id = node.id};
+        node.disk = fresh.disk;
+        node.cpu = fresh.cpu;
+        node.bandwidth = fresh.bandwidth;
+        node.start_up = fresh.start_up;
+    }
+    for (auto& server : plan.cluster.ensemble.nodes) server = {.clock = server.clock};
 }
 
 /// Changes that make a cluster simpler. Those that change nothing are left out later.
@@ -122,14 +125,17 @@ using ClusterChange = void (*)(Plan& plan);
 constexpr ClusterChange kClusterChanges[] = {
     [](Plan& plan) {
         plan.link = {};
-        for (model::NodeConfig& node : plan.cluster.nodes) reset_hardware(node);
+        reset_hardware(plan);
     },
     [](Plan& plan) { plan.link = {}; },
-    [](Plan& plan) {
-        for (model::NodeConfig& node : plan.cluster.nodes) reset_hardware(node);
-    },
+    reset_hardware,
     [](Plan& plan) {
         for (model::NodeConfig& node : plan.cluster.nodes) node.clock = {};
+        for (auto& server : plan.cluster.ensemble.nodes) server.clock = {};
+    },
+    [](Plan& plan) {
+        plan.cluster.ensemble.snap_count = model::EnsembleConfig().snap_count;
+        plan.cluster.ensemble.commit_log_count = model::EnsembleConfig().commit_log_count;
     },
     [](Plan& plan) {
         for (model::NodeConfig& node : plan.cluster.nodes) node.rack.reset();

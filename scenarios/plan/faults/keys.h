@@ -22,7 +22,8 @@ struct FaultKind {
 };
 
 /// The processes or hosts that a fault affects: "broker-1", "producer-1", "brokers", "controllers",
-/// "clients", "nodes", "controller" (the active one), "leader(orders-0)", "followers(orders-0)",
+/// "clients", "nodes", "controller" (the active one), "zookeepers", "zookeeper leader",
+/// "zookeeper followers", "leader(orders-0)", "followers(orders-0)",
 /// "isr(orders-0)", "follower(orders-0, 1)" (the nth by id, from 0), "coordinator(billing)" (of a
 /// group or a transactional id), "member(billing, 0)" (the nth consumer of the group). A role is
 /// resolved when the fault begins. Scenarios can also have "random broker", "random follower of

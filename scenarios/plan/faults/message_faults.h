@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -13,6 +14,19 @@
 #include "sim/time.h"
 
 namespace assize::scenarios::fault {
+
+// Names of ZooKeeper's messages in Message::api.
+
+/// The client protocol. "ZooKeeper.setData" etc. select one operation.
+inline constexpr std::string_view kZooKeeperApi = "ZooKeeper";
+inline constexpr std::string_view kZooKeeperNotification = "notification";  // Only responses.
+/// Requests are the packets of a follower, responses those of its leader. "Zab.PROPOSAL" etc.
+/// select one type.
+inline constexpr std::string_view kZabApi = "Zab";
+inline constexpr std::string_view kZabElectionApi = "ZabElection";
+
+/// Returns all values of Message::api.
+const std::vector<std::string>& api_names();
 
 struct Message {
     static constexpr FaultKind kKind{
@@ -34,8 +48,9 @@ struct Message {
     Fate fate = Fate::kDrop;
     sim::Duration by = sim::Duration::zero();  // The delay of Fate::kDelay.
     static void keys(auto add) {
-        add(Key<&Message::api, as::Api>{"api", "Kafka's name for the request: Produce, Fetch ...",
-                                        kRequired});
+        add(Key<&Message::api, as::Api>{
+            "api", "Kafka's name for the request: Produce, Fetch ...; or a message of ZooKeeper",
+            kRequired});
         add(Key<&Message::side, as::Word<Side, kSides>>{
             "side", "the type of the message; default: \"request\""});
         add(Key<&Message::from, as::Targets>{"from", "the sender; default: any"});

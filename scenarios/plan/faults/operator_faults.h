@@ -93,10 +93,15 @@ struct AddPartitions {
         .lasting = Lasting::kAtOnce};
     std::string topic;
     std::int32_t count = 1;
+    bool zookeeper = false;
     static void keys(auto add) {
         add(Key<&AddPartitions::topic, as::Topic>{"topic", "the topic", kRequired});
         add(Key<&AddPartitions::count, as::PartitionCount>{"count", "the new number of partitions",
                                                            kRequired});
+        add(Key<&AddPartitions::zookeeper, as::Flag>{
+            "zookeeper",
+            "writes the topic's znode without its id, like kafka-topics --zookeeper before 2.8; "
+            "default: false"});
     }
     bool operator==(const AddPartitions&) const = default;
 };

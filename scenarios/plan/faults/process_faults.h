@@ -1,6 +1,6 @@
 #pragma once
 
-// Crashes, shutdowns and pauses of processes.
+// Crashes, shutdowns and pauses of processes, and the end of their sessions.
 
 #include <variant>
 
@@ -83,6 +83,21 @@ struct ShutDown {
     bool operator==(const ShutDown&) const = default;
 };
 
-using ProcessFault = std::variant<Crash, PowerLoss, Wipe, Pause, ShutDown>;
+struct ExpireSession {
+    static constexpr FaultKind kKind{
+        .name = "expire_session",
+        .meaning = "ZooKeeper ends the session of a broker, which keeps running",
+        .example = R"(expire_session = "controller")",
+        .area = FaultArea::kPause,
+        .lasting = Lasting::kAtOnce};
+    Target target;
+    static void keys(auto add) {
+        add(Key<&ExpireSession::target, as::Target>{"target", "the broker with that session",
+                                                    kRequired});
+    }
+    bool operator==(const ExpireSession&) const = default;
+};
+
+using ProcessFault = std::variant<Crash, PowerLoss, Wipe, Pause, ShutDown, ExpireSession>;
 
 }  // namespace assize::scenarios::fault

@@ -46,6 +46,7 @@ void StateRestorer::restore(sim::Fiber& fiber, const std::vector<model::TopicPar
     Ends ends = high_watermarks(fiber, epochs);
     if (ends.empty()) return;
     model::config::ConsumerConfig config;
+    config.release = release_;
     config.isolation_level = model::config::IsolationLevel::kReadCommitted;
     config.auto_offset_reset = model::config::AutoOffsetReset::kEarliest;
     config.request_timeout = 5_s;
@@ -72,6 +73,7 @@ void StateRestorer::restore(sim::Fiber& fiber, const std::vector<model::TopicPar
 /// Returns the high watermarks of the partitions that are not empty.
 StateRestorer::Ends StateRestorer::high_watermarks(sim::Fiber& fiber, OutputEpochs& epochs) const {
     model::config::AdminConfig config;
+    config.release = release_;
     config.request_timeout = 5_s;
     config.default_api_timeout = 15_s;
     std::vector<sim::Address> bootstrap = bootstrap_;

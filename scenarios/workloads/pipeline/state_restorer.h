@@ -24,9 +24,10 @@ class StateRestorer {
 public:
     using Ends = std::map<model::TopicPartition, model::Offset>;
 
-    /// `topic`: the topic with the outputs.
-    StateRestorer(std::vector<sim::Address> bootstrap, std::string topic)
-        : bootstrap_(std::move(bootstrap)), topic_(std::move(topic)) {}
+    /// `release`: of the brokers. `topic`: the topic with the outputs.
+    StateRestorer(std::vector<sim::Address> bootstrap, model::config::Release release,
+                  std::string topic)
+        : bootstrap_(std::move(bootstrap)), release_(release), topic_(std::move(topic)) {}
 
     /// Restores the states of the keys in these input partitions. `epochs` has the checkpoints
     /// of their last owners: end offsets of older leaders are not accepted. Afterwards it has the
@@ -38,6 +39,7 @@ private:
     Ends high_watermarks(sim::Fiber& fiber, OutputEpochs& epochs) const;
 
     const std::vector<sim::Address> bootstrap_;
+    const model::config::Release release_;
     const std::string topic_;
 };
 

@@ -13,6 +13,7 @@ assize_test(
   schema_test.cpp
   settings_test.cpp
   transactions_test.cpp
+  zookeeper_test.cpp
   DEPENDS
   assize::scenarios
   nlohmann_json::nlohmann_json)

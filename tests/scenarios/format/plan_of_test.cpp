@@ -135,10 +135,19 @@ void expect_readable(const Plan& plan) {
     EXPECT_TRUE(back) << to_string(back.error());
 }
 
+/// Returns the kinds of random faults, or the moments, that a cluster can have.
+std::vector<std::string> possible_in(std::string_view cluster, std::vector<std::string> names) {
+    const ClusterScenario mode{.zookeepers = cluster.find("zookeepers") == cluster.npos ? 0 : 1};
+    std::erase_if(names, [&](const std::string& name) {
+        return !file::validate_mode_of({name}, mode).empty();
+    });
+    return names;
+}
+
 TEST(PlanOfAScenario, CanBeReadWithAnyRandomFaultInAnyCluster) {
     for (const char* cluster :
          {"brokers = 1, roles = 'combined'", "brokers = 2, roles = 'combined'",
-          "brokers = 1, controllers = 1"}) {
+          "brokers = 1, controllers = 1", "brokers = 1, zookeepers = 1"}) {
         for (const char* target :
              {"random node", "random client", "random leader", "random follower",
               "random member of g", "controller", "coordinator(g)", "nodes"}) {
@@ -150,8 +159,9 @@ TEST(PlanOfAScenario, CanBeReadWithAnyRandomFaultInAnyCluster) {
                 "consumer = [{{ topics = ['t'], group = 'g' }}]\n"
                 "random_faults = [{{ every = '100ms', at_once = 100, targets = ['{}'], "
                 "kinds = ['{}'], moments = ['{}'] }}]\n",
-                cluster, target, fmt::join(file::random_fault_kinds(), "', '"),
-                fmt::join(file::random_moment_names(), "', '")));
+                cluster, target,
+                fmt::join(possible_in(cluster, file::random_fault_kinds()), "', '"),
+                fmt::join(possible_in(cluster, file::random_moment_names()), "', '")));
             expect_readable(plan_of(scenario, 1));
         }
     }

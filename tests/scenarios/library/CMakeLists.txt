@@ -6,6 +6,7 @@ assize_test(
   caveat_scope_test.cpp
   library_file.cpp
   library_test.cpp
+  with_zookeeper_test.cpp
   DEPENDS
   assize::scenarios)
 target_compile_definitions(

@@ -16,6 +16,7 @@ assize_test(
   transactional_workload_test.cpp
   transactional_id_test.cpp
   pipeline_workload_test.cpp
+  zookeeper_fault_test.cpp
   DEPENDS
   assize::scenarios)
 

@@ -92,6 +92,18 @@ Plan plan_with_transactions(std::uint64_t seed) {
     return plan;
 }
 
+Plan plan_with_zookeeper(std::uint64_t seed) {
+    Plan plan = small_plan(seed);
+    plan.cluster = model::ClusterConfig::with_zookeeper(3, 3);
+    plan.cluster.settings = hasty_settings();
+    std::erase_if(plan.cluster.settings,
+                  [](const auto& setting) { return setting.first.starts_with("broker."); });
+    plan.cluster.settings["zookeeper.session.timeout.ms"] = "2000";
+    plan.cluster.settings["zookeeper.connection.timeout.ms"] = "18000";
+    plan.cluster.ensemble.tick_time = 500_ms;
+    return plan;
+}
+
 FaultPlan fault_at(sim::Duration at, FaultAction action, std::optional<sim::Duration> lasts) {
     return {.action = std::move(action), .begins = AtTime{at}, .lasts = lasts};
 }

@@ -18,6 +18,9 @@ Plan plan_with_pipeline(std::uint64_t seed = 1);
 /// "payments-2".
 Plan plan_with_transactions(std::uint64_t seed = 1);
 
+/// The small plan with three ZooKeeper servers instead of the controllers, and sessions of 2 s.
+Plan plan_with_zookeeper(std::uint64_t seed = 1);
+
 /// A fault of that phase, so long after it began; until all is healed unless it `lasts`.
 FaultPlan fault_at(sim::Duration at, FaultAction action,
                    std::optional<sim::Duration> lasts = std::nullopt);

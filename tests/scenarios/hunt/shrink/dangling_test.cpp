@@ -40,6 +40,21 @@ TEST(Dangling, RemovesTheFaultsOfANodeThatIsGone) {
     EXPECT_EQ(plan.topics.front().replication_factor, 2);
 }
 
+TEST(Parts, OfAnEnsembleArePairsOfServersWithTheirFaults) {
+    Plan plan = plan_with_zookeeper();
+    plan.cluster.zookeepers = 5;
+    plan.faults = {fault_at(1_s, fault::Crash{"zookeeper-4"}),
+                   fault_at(2_s, fault::Crash{"zookeeper-3"})};
+    const Parts& servers = *std::ranges::find(all_parts(), "zookeepers", &Parts::name);
+    const Plan three = without(plan, servers, 0, 1);
+    EXPECT_EQ(three.cluster.zookeepers, 3);
+    EXPECT_EQ(three.faults, std::vector{plan.faults[1]});
+    const Plan one = without(three, servers, 0, 1);
+    EXPECT_EQ(one.cluster.zookeepers, 1);
+    EXPECT_TRUE(one.faults.empty());
+    EXPECT_EQ(servers.count(one), 0u);
+}
+
 TEST(Dangling, RemovesWhatUsedATopicThatIsGone) {
     Plan plan = plan_with_pipeline();
     plan.faults = {fault_at(1_s, fault::Crash{"leader(totals-1)"}),

@@ -7,18 +7,16 @@
 namespace assize::scenarios {
 
 std::optional<FoundBug> find_planted(model::PlantedBug bug, std::uint64_t first_seed) {
-    const auto with_bug = [bug](std::uint64_t seed) {
-        Plan plan = draw_plan(seed);
-        plan.cluster.bug = bug;
-        return plan;
-    };
+    const auto with_bug = [bug](std::uint64_t seed) { return draw_plan(seed, {.bug = bug}); };
     Workers worker({}, with_bug);
     for (std::uint64_t runs = 1; runs <= kRunsToFindMost; ++runs) {
         const std::uint64_t seed = first_seed + runs - 1;
         worker.give(seed);
         const Outcome outcome = worker.take()->outcome;
         if (outcome.ending != Outcome::Ending::kViolated) continue;
-        if (run_in_worker(draw_plan(seed), {}).ending != Outcome::Ending::kHeld) continue;
+        Plan sound = with_bug(seed);
+        sound.cluster.bug.reset();
+        if (run_in_worker(sound, {}).ending != Outcome::Ending::kHeld) continue;
         return FoundBug{.runs = runs, .plan = with_bug(seed), .failure = outcome.failures.front()};
     }
     return std::nullopt;

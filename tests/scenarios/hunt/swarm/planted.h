@@ -22,6 +22,12 @@ inline constexpr std::array kHistoricalBugs{model::PlantedBug::kTruncateToHighWa
                                             model::PlantedBug::kOwnedPartitionsWithoutGeneration,
                                             model::PlantedBug::kMetadataNotFlushed};
 
+/// The bugs that need a cluster with ZooKeeper.
+inline constexpr std::array kZooKeeperBugs{
+    model::PlantedBug::kNoControllerEpochFencing, model::PlantedBug::kNoBrokerEpochs,
+    model::PlantedBug::kStaleZkVersion, model::PlantedBug::kResignKeepsControllerZnode,
+    model::PlantedBug::kAckNewleaderBeforeSync};
+
 /// The number of runs within which the default swarm has to find each of them.
 inline constexpr std::uint64_t kRunsToFindMost = 5'000;
 

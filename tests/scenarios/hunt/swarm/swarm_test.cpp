@@ -20,6 +20,7 @@
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/hunt/attempt.h"
+#include "scenarios/hunt/shrink/shrink.h"
 #include "scenarios/run/run.h"
 #include "scenarios/testing/any_plan.h"
 #include "tests/scenarios/hunt/swarm/planted.h"
@@ -59,6 +60,24 @@ TEST(Swarm, UsesAFeatureInTheGivenShareOfItsRuns) {
         bad_disks += title.find("bad disks") != std::string::npos ? 1 : 0;
     }
     EXPECT_NEAR(bad_disks, 50, 15);
+}
+
+TEST(Swarm, UsesZooKeeperInAFifthOfItsRunsAndLeavesTheOthersAlone) {
+    int with_zookeeper = 0;
+    for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+        const Scenario scenario = draw_swarm(seed);
+        with_zookeeper += scenario.cluster.has_zookeeper() ? 1 : 0;
+        EXPECT_EQ(scenario == draw_swarm(seed, {.zookeepers = 0}),
+                  !scenario.cluster.has_zookeeper());
+    }
+    EXPECT_NEAR(with_zookeeper, 40, 15);
+}
+
+TEST(Swarm, HasTheModeThatItsPlantedBugNeeds) {
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+        EXPECT_GT(draw_swarm(seed, {.bug = kZooKeeperBugs.front()}).cluster.zookeepers, 0);
+        EXPECT_EQ(draw_swarm(seed, {.bug = kHistoricalBugs.back()}).cluster.zookeepers, 0);
+    }
 }
 
 TEST(Swarm, HasFaultsInTheSecondHalfOfItsTwentySeconds) {
@@ -137,8 +156,7 @@ TEST(Swarm, TheUnmodifiedModelKeepsItsPromises) {
     const char* bug = std::getenv("ASSIZE_BUG");
     std::map<std::string_view, int> endings;
     for (std::uint64_t seed = first; seed < first + count; ++seed) {
-        Plan plan = draw_plan(seed);
-        if (bug) plan.cluster.bug = model::planted_bug_of(bug);
+        const Plan plan = draw_plan(seed, {.bug = model::planted_bug_of(bug ? bug : "")});
         const Outcome outcome = attempt(plan);
         const std::string text = describe(seed, plan, outcome);
         if (verbose) fmt::print("{}", text);
@@ -186,6 +204,17 @@ TEST_P(HistoricalBug, IsFoundByTheSwarmWithItsCauseInEachWitness) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Each, HistoricalBug, ::testing::ValuesIn(kHistoricalBugs),
+                         [](const auto& each) { return std::string(to_string(each.param)); });
+
+class BugWithZooKeeper : public ::testing::TestWithParam<model::PlantedBug> {};
+
+TEST_P(BugWithZooKeeper, IsFoundByTheSwarmAndShrunkToAtMostSixFaults) {
+    const auto found = find_planted(GetParam(), 1);
+    ASSERT_TRUE(found);
+    EXPECT_LE(shrink(found->plan, found->failure, {.workers = 1}).plan.faults.size(), 6u);
+}
+
+INSTANTIATE_TEST_SUITE_P(Each, BugWithZooKeeper, ::testing::ValuesIn(kZooKeeperBugs),
                          [](const auto& each) { return std::string(to_string(each.param)); });
 
 }  // namespace

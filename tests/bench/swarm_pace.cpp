@@ -1,0 +1,30 @@
+#include "tests/bench/swarm_pace.h"
+
+#include "scenarios/generate/swarm/swarm.h"
+#include "scenarios/hunt/workers/workers.h"
+#include "scenarios/os/stopwatch.h"
+
+namespace assize::bench {
+
+Pace pace_of_swarm(std::span<const std::uint64_t> seeds, int workers) {
+    scenarios::Workers pool({.count = workers},
+                            [](std::uint64_t seed) { return scenarios::draw_plan(seed); });
+    const scenarios::Stopwatch stopwatch;
+    sim::Duration virtual_time = sim::Duration::zero();
+    std::size_t taken = 0;
+    const auto take = [&] {
+        virtual_time += pool.take()->outcome.stats.virtual_time;
+        taken += 1;
+    };
+    for (const std::uint64_t seed : seeds) {
+        if (!pool.has_room()) take();
+        pool.give(seed);
+    }
+    while (taken < seeds.size()) take();
+    const double seconds = static_cast<double>(stopwatch.elapsed_ns()) / 1e9;
+    return {
+        .runs_per_s = static_cast<double>(seeds.size()) / seconds,
+        .virtual_s_per_wall_s = static_cast<double>(virtual_time.nanoseconds()) / 1e9 / seconds};
+}
+
+}  // namespace assize::bench

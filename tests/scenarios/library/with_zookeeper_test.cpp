@@ -1,0 +1,56 @@
+// Each scenario of the library that was written for KRaft also runs with ZooKeeper, or is refused
+// with the reason. Its [expect] table is about KRaft, and does not apply.
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include "scenarios/generate/plan_of.h"
+#include "scenarios/hunt/attempt.h"
+#include "tests/scenarios/library/library_file.h"
+
+namespace assize::scenarios {
+namespace {
+
+std::vector<std::string> scenarios_of_kraft() {
+    std::vector<std::string> names;
+    for (const auto& entry :
+         std::filesystem::recursive_directory_iterator(ASSIZE_SCENARIO_FOLDER)) {
+        const auto subject = entry.path().parent_path().filename();
+        if (subject == "zookeeper" || subject == "open") continue;
+        if (entry.path().extension() == ".toml") names.push_back(entry.path().stem());
+    }
+    std::ranges::sort(names);
+    return names;
+}
+
+class WithZooKeeper : public testing::TestWithParam<std::string> {};
+
+TEST_P(WithZooKeeper, HasNoUnexplainedViolationOrIsRefusedWithTheReason) {
+    Scenario scenario;
+    try {
+        scenario = read_library_file(GetParam(), std::vector<std::string>{"cluster.zookeepers=3"});
+    } catch (const std::invalid_argument& refusal) {
+        const std::string reason = refusal.what();
+        EXPECT_NE(reason.find(GetParam() + ".toml:"), std::string::npos) << reason;
+        EXPECT_NE(reason.find("ZooKeeper"), std::string::npos) << reason;
+        return;
+    }
+    scenario.expect.clear();
+    scenario.expected_caveats.clear();
+    const Outcome outcome = attempt(plan_of(scenario, scenario.seed));
+    using enum Outcome::Ending;
+    EXPECT_TRUE(outcome.ending == kHeld || outcome.ending == kUndecided)
+        << to_string(outcome.ending) << ": " << outcome.why
+        << (outcome.failures.empty() ? "" : outcome.failures.front().summary);
+}
+
+INSTANTIATE_TEST_SUITE_P(Scenarios, WithZooKeeper, testing::ValuesIn(scenarios_of_kraft()),
+                         [](const auto& test) { return test.param; });
+
+}  // namespace
+}  // namespace assize::scenarios

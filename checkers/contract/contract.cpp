@@ -28,7 +28,10 @@ Guarantee Contract::of(Property property) const {
         // A pipeline, or a group that hands partitions over, is the subject of its property.
         const bool is_subject =
             property == Property::kExactlyOnce || property == Property::kOrderlyHandover;
-        if (of_group && (is_subject || !guarantee.is_promised())) guarantee = std::move(*of_group);
+        const bool is_of_offsets =
+            property == Property::kCommitMonotonic || property == Property::kOffsetsSurvive;
+        if (of_group && (is_subject || is_of_offsets || !guarantee.is_promised()))
+            guarantee = std::move(*of_group);
     }
     return guarantee;
 }

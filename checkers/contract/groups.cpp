@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <set>
 #include <string>
 #include <utility>
@@ -67,6 +68,24 @@ Guarantee orderly_handover(const ConsumerSetup& consumer, const std::string& gro
     return promised(group + " commits what it has processed before it gives a partition back");
 }
 
+/// Any broker writes such an offset for any client, and reads it from its own server of ZooKeeper.
+std::optional<Guarantee> limit_of_offsets_in_zookeeper(Property property, const RunConfig& setup,
+                                                       std::string_view group) {
+    const bool needs_order =
+        property == Property::kCommitMonotonic || property == Property::kOffsetsSurvive ||
+        property == Property::kAtMostOnce || property == Property::kOrderlyHandover;
+    const auto keeps_them_there = [&](const ConsumerSetup& each) {
+        return each.membership && each.membership->group == group &&
+               each.membership->offsets_in_zookeeper;
+    };
+    if (!needs_order || std::ranges::none_of(setup.consumers, keeps_them_there))
+        return std::nullopt;
+    return not_promised(fmt::format(
+        "group {} keeps its offsets in ZooKeeper, where a former member is not fenced, and a read "
+        "may be stale",
+        group));
+}
+
 /// Returns why a worker of the pipeline is not promised exactly once; none if it is.
 std::optional<std::string> lack_of_worker(const RunConfig& setup, const std::string& worker) {
     const ProducerSetup* producer = setup.producer(worker);
@@ -113,6 +132,7 @@ Guarantee guarantee_for_pipeline(const RunConfig& setup, const PipelineSetup& pi
 
 std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig& setup,
                                              std::string_view group) {
+    if (auto limit = limit_of_offsets_in_zookeeper(property, setup, group)) return limit;
     if (const PipelineSetup* pipeline = setup.pipeline(group)) {
         if (property != Property::kExactlyOnce) return std::nullopt;
         return guarantee_for_pipeline(setup, *pipeline);

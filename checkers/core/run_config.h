@@ -81,6 +81,7 @@ struct MembershipSetup {
     /// False if the application commits offsets without their leader epoch (KIP-320). A worker of
     /// a pipeline then also keeps no leader epochs of its outputs for the next owner's restore.
     bool commits_leader_epoch = true;
+    bool offsets_in_zookeeper = false;  // offsets.storage
 
     bool operator==(const MembershipSetup&) const = default;
 };

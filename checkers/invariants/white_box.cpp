@@ -43,7 +43,8 @@ WhiteBox::~WhiteBox() {
 void WhiteBox::use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restate) {
     zookeeper_.emplace(setup, trace_, shadows_, partitions_, violations_,
                        [this, restate = std::move(restate)](const sim::Event& event) {
-                           router_.on_event(event);
+                           // No coordinator knows of the offsets in znodes.
+                           if (KafkaZnodes::is_decision(event)) router_.on_event(event);
                            if (restate) restate(event);
                        });
     losses_.use_zookeeper();

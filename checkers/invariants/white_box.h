@@ -62,7 +62,7 @@ public:
     void use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restate = {});
     /// Returns true if the checkers get this fact from the znodes, and must ignore the event.
     bool is_superseded(const sim::Event& event) const {
-        return zookeeper_ && KafkaZnodes::is_restated(event);
+        return zookeeper_ && KafkaZnodes::is_decision(event);
     }
 
     /// Sets the rule for allowed unclean elections. Without one, all are allowed.

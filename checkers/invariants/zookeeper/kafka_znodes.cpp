@@ -59,11 +59,24 @@ std::vector<std::string> parts_of_znode(std::string_view path) {
     return parts;
 }
 
+/// Returns the group and the partition of "/consumers/billing/offsets/orders/0".
+std::optional<std::pair<std::string, std::string>> owner_of_offset_znode(std::string_view path) {
+    const std::vector<std::string> parts = parts_of_znode(path);
+    if (parts.size() != 5 || parts[0] != "consumers" || parts[2] != "offsets") return std::nullopt;
+    return std::pair(parts[1], parts[3] + "-" + parts[4]);
+}
+
 }  // namespace
 
-bool KafkaZnodes::is_restated(const sim::Event& event) {
+bool KafkaZnodes::is_decision(const sim::Event& event) {
     return event.as<PartitionChanged>() || event.as<TopicDeleted>() || event.as<ConfigChanged>() ||
            event.as<BrokerRegistrationAccepted>() || event.as<BrokerFencingChanged>();
+}
+
+template <class Fact>
+void KafkaZnodes::pass_on(const sim::Event& now, const Fact& fact) {
+    const sim::About about{.changed = sim::Changed::kYes};
+    restate_({now.id, now.at, now.emitter, about, sim::kFactKind<Fact>, &fact});
 }
 
 template <class Fact>
@@ -71,9 +84,7 @@ void KafkaZnodes::restate(const Write& write, Fact fact) {
     fact.controller = controller_ ? controller_->broker : -1;
     fact.epoch = epoch_;
     fact.offset = write.transaction.fact.zxid;
-    const sim::About about{.changed = sim::Changed::kYes};
-    const sim::Event& now = write.event;
-    restate_({now.id, now.at, now.emitter, about, sim::kFactKind<Fact>, &fact});
+    pass_on(write.event, fact);
 }
 
 KafkaZnodes::Partition* KafkaZnodes::find(std::string_view topic, std::int32_t partition) {
@@ -108,6 +119,8 @@ void KafkaZnodes::on_committed(const ZkTransaction& transaction, const sim::Even
             on_deletion_requested(write, parts[2]);
         } else if (parts.size() == 6 && parent.starts_with("/brokers/topics/")) {
             on_state(write, parts[2], number_of_znode(parts[4]));
+        } else if (parent.starts_with("/consumers/")) {
+            on_offset(write);
         }
     }
     const bool elects = controller_ && controller_->won_at == transaction.changed_at;
@@ -170,6 +183,25 @@ void KafkaZnodes::on_producer_ids(const Write& write) {
                          .witnesses = {write.transaction.changed_at}});
     }
     last_producer_id_ = id("block_end");
+}
+
+// --- Offsets of groups ---------------------------------------------------------------------
+
+void KafkaZnodes::on_offset(const Write& write) {
+    const auto owner = owner_of_offset_znode(write.change.path);
+    const auto offset = number_of_znode<std::int64_t>(write.change.data.value_or(""));
+    if (!owner || offset < 0) return;
+    pass_on(write.event, OffsetCommitted{owner->first, owner->second, offset, "", 0, 0, 0});
+}
+
+void KafkaZnodes::on_event(const EventOf<ZnodeRead>& event) {
+    const ZnodeRead& read = *event.as<ZnodeRead>();
+    const auto owner = read.op == "getData" ? owner_of_offset_znode(read.path) : std::nullopt;
+    if (!owner) return;
+    const auto offset = number_of_znode<std::int64_t>(read.data.value_or(""));
+    pass_on(event,
+            CommittedOffsetFetched{owner->first, owner->second,
+                                   offset < 0 ? std::nullopt : std::optional(offset), 0, false});
 }
 
 // --- Topics --------------------------------------------------------------------------------

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/replication/committed_partitions.h"
 #include "checkers/invariants/violation.h"
@@ -22,14 +23,15 @@ namespace assize::checkers {
 ///
 /// A controller reports a decision only when ZooKeeper has answered, which may be late or never. So
 /// the checkers drop these reports, and get each committed change from here instead, restated as
-/// the fact that a controller of KRaft would emit, with the zxid as its offset.
-/// Source: Kafka 3.9, kafka.zk.ZkData.
+/// the fact that a controller of KRaft would emit, with the zxid as its offset. Offsets of groups
+/// in znodes are restated as facts of a coordinator, in generation and epoch 0. Source: Kafka 3.9,
+/// kafka.zk.ZkData.
 class KafkaZnodes {
 public:
     /// Called with a restated fact. It has the id of the current event, and no subjects.
     using Restate = std::function<void(const sim::Event&)>;
-    /// Returns true if facts of this kind are restated.
-    static bool is_restated(const sim::Event& event);
+    /// Returns true for the kinds of a controller's decisions that are restated.
+    static bool is_decision(const sim::Event& event);
 
     /// A version of the state znode of a partition.
     struct State {
@@ -75,6 +77,9 @@ public:
     /// Called with each transaction once, in order, during the event that completes it.
     void on_committed(const ZkTransaction& transaction, const sim::Event& event);
 
+    /// Restates the read of an offset of a group.
+    void on_event(const EventOf<model::ZnodeRead>& event);
+
     const std::map<std::string, Topic, std::less<>>& topics() const { return topics_; }
     /// Returns null if the assignment of the topic has no such partition.
     Partition* find(std::string_view topic, std::int32_t partition);
@@ -106,10 +111,13 @@ private:
     void on_state(const Write& write, const std::string& topic, std::int32_t index);
     void on_config(const Write& write, std::string_view type, const std::string& name);
     void on_producer_ids(const Write& write);
+    void on_offset(const Write& write);
 
     void check_writer(const Write& write, const std::string& label, const State& state);
     void commit(const Write& write, const std::string& topic, std::int32_t index);
     std::int32_t min_isr_of(const std::string& topic) const;
+    template <class Fact>
+    void pass_on(const sim::Event& now, const Fact& fact);
     /// Completes a fact with the controller and the zxid, and passes it on.
     template <class Fact>
     void restate(const Write& write, Fact fact);

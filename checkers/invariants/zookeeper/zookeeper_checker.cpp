@@ -13,6 +13,7 @@ void ZooKeeperChecker::add_to(Router& router) {
     router.add<&ZooKeeperChecker::on_server>(*this);
     router.add<&ZooKeeperChecker::on_client>(*this);
     router.add<&ZooKeeperChecker::on_session>(*this);
+    router.add(znodes_);
     router.add(control_);
 }
 

@@ -86,6 +86,21 @@ TEST_F(CaveatsWithZooKeeper, an_ensemble_without_a_majority_explains_that_nothin
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "quorum-stays-down");
 }
 
+TEST(OffsetsInZooKeeper, are_judged_from_their_znodes_and_may_go_back) {
+    RunConfig setup = usual_with_zookeeper();
+    setup.consumers[0].membership = {.group = "billing", .offsets_in_zookeeper = true};
+    ToldTrial trial(setup);
+    ToldZnodes znodes([&](const auto& fact) { trial.tell("zookeeper-1", fact); });
+    znodes.open(1);
+    std::string path;
+    for (const char* part : {"/consumers", "/billing", "/offsets", "/orders"})
+        znodes.put(path += part);
+    for (const char* offset : {"5", "3"}) znodes.put(path + "/0", offset).commit(1);
+    EXPECT_EQ(trial.status(Property::kCommitMonotonic), "violated");
+    EXPECT_EQ(trial.about(Property::kCommitMonotonic).exposure.at("offsets_committed"), 2);
+    EXPECT_EQ(trial.about(Property::kAtLeastOnce).promise, Promise::kPromised);
+}
+
 TEST(CaveatsOfKraft, explain_nothing_with_zookeeper) {
     RunConfig setup = usual_with_zookeeper();
     setup.cluster.heartbeat_interval = 1000_s;

@@ -111,9 +111,14 @@ const std::set<std::string_view> kInAnyPartition{"assignment-sent-once",
                                                  "static-member-skips-second-round",
                                                  "transaction-timeout-above-maximum"};
 /// The cause removes records of a partition, whoever has written or read them.
-const std::set<std::string_view> kForAnyClient{
-    "all-replicas-lose-data", "clock-jump",    "deleted-epochs-hide-divergence",
-    "ignored-sync",           "stale-min-isr", "unclean-leader-election"};
+const std::set<std::string_view> kForAnyClient{"all-replicas-lose-data",
+                                               "clock-jump",
+                                               "deleted-epochs-hide-divergence",
+                                               "ignored-sync",
+                                               "restart-unnoticed",
+                                               "stale-isr-expansion",
+                                               "stale-min-isr",
+                                               "unclean-leader-election"};
 
 Violation in_other_partition(Violation violation) {
     if (!violation.scope.partition.empty()) violation.scope.partition = "other-0";
@@ -274,14 +279,17 @@ const std::vector<Pairing> kPairings{
     {"repeated-marker-forgotten-producer", kAfter, {kStuckGroup}},
     {"replaced-coordinator-answers", kAfter, {kSkip}},
     {"reset-to-latest", kAfter, {kSkip}},
+    {"restart-unnoticed", kAfter, {kLoss, kSkip}},
     {"session-timeout-out-of-range", kAfter, {kStuckGroup}},
     {"single-controller-loses-metadata", kBefore, {kDirtyRead, kSkip}},
     {"split-batch-overtaken", kAfter, {kSkip}},
+    {"stale-isr-expansion", kAfter, {kLoss, kSkip}},
     {"stale-min-isr", kAfter, {kDirtyRead, kDuplicate, kLoss, kRepeat, kSkip, kStuckGroup}},
     {"static-leader-misses-partitions", kAfter, {kStuckGroup}},
     {"static-member-leaves-while-processing", kAfter, {kTwoOwners}},
     {"static-member-skips-second-round", kAfter, {kStuckGroup}},
     {"too-few-replicas", kDuring, {kSkip}},
+    {"topic-id-dropped", kAfter, {kSkip}},
     {"topic-recreated", kAfter, {kDuplicate}},
     {"transaction-timeout-above-maximum", kAfter, {kStuckGroup}},
     {"truncation-into-compacted-gap", kAfter, {kDirtyRead, kLoss, kSkip}},
@@ -290,6 +298,7 @@ const std::vector<Pairing> kPairings{
      {kDirtyRead, kDuplicate, kLoss, kRepeat, kSkip, kStuckGroup, kTwoOwners}},
     {"wiped-replica-not-elected", kAfter, {kSkip}},
     {"wiped-voter-votes", kBefore, {kDirtyRead, kSkip}},
+    {"zookeeper-data-lost", kBefore, {kSkip}},
 };
 
 /// Returns the scenario with the bug, the topic, the clients and the faults of the bystander. Its

@@ -145,7 +145,7 @@ BugScope scope_of(PlantedBug bug) {
     constexpr std::array kOfKraft{
         kElectOutsideIsr,          kCommitMetadataWithMinority, kAlterPartitionWithoutBrokerEpoch,
         kNoEligibleLeaderReplicas, kMetadataNotFlushed,         kElrForgetsMembers,
-        kSilentBrokerNotFenced};
+        kSilentBrokerNotFenced,    kMissedHighWatermark};
     constexpr std::array kOfZooKeeper{kNoControllerEpochFencing, kNoBrokerEpochs, kStaleZkVersion,
                                       kResignKeepsControllerZnode, kAckNewleaderBeforeSync};
     if (std::ranges::count(kOfKraft, bug) > 0) return BugScope::kKraft;

@@ -45,6 +45,8 @@ bool take_batch(const wire::RecordBatchView& batch, const ShardLog::Reader& read
 Offset ShardLog::committed() const {
     if (bug_ == PlantedBug::kOffsetsBeforeReplicated) return Offset(kMaxOffset);
     const Offset committed = partition_->visible_end(log::FetchIsolation::kHighWatermark);
+    // Source: Kafka 3.9, GroupMetadataManager.doLoadGroupsAndOffsets.
+    if (release_ == config::Release::k3_9) return std::max(committed, loaded_.end);
     const bool is_missed = bug_ == PlantedBug::kMissedHighWatermark && committed <= loaded_.end;
     return is_missed ? std::min(committed, loaded_.committed) : committed;
 }

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/config/values.h"
 #include "model/coordinator/outcome.h"
 #include "model/coordinator/record.h"
 #include "model/planted_bug.h"
@@ -29,11 +30,12 @@ public:
     using Result = replication::Partition::Result<T>;
 
     explicit ShardLog(std::shared_ptr<replication::Partition> partition,
-                      std::optional<PlantedBug> bug = std::nullopt)
-        : partition_(std::move(partition)), bug_(bug) {}
+                      std::optional<PlantedBug> bug = std::nullopt,
+                      config::Release release = config::Release::k4_4)
+        : partition_(std::move(partition)), bug_(bug), release_(release) {}
 
     const TopicPartition& partition() const { return partition_->partition(); }
-    /// Returns the high watermark of the leader.
+    /// Returns the high watermark of the leader. In Kafka 3.9, all that was loaded counts, too.
     Offset committed() const;
 
     /// Callbacks for the records of the log, in order and with their offsets.
@@ -68,6 +70,7 @@ private:
 
     const std::shared_ptr<replication::Partition> partition_;
     const std::optional<PlantedBug> bug_;
+    const config::Release release_;
     std::optional<Offset> last_written_;  // Or last read, when the state was loaded.
     /// Log end and high watermark when the state was loaded.
     struct Loaded {

@@ -39,7 +39,7 @@ void GroupCoordinator::on_elected(const std::shared_ptr<replication::Partition>&
     const auto trace = std::make_shared<GroupTrace>(options_.incarnation,
                                                     to_string(partition->partition()), epoch);
     const auto shard = std::make_shared<Shard>(
-        coordinator::ShardLog(partition, options_.config.bug),
+        coordinator::ShardLog(partition, options_.config.bug, options_.config.release),
         GroupShard(options_.config, options_.random.split("member ids", stream), trace),
         options_.config.offsets_commit_timeout, options_.tasks);
     shard->tell([&](GroupShard& groups) { groups.on_metadata(options_.controllers.image()); });

@@ -202,6 +202,8 @@ checkers::ConsumerSetup consumer_setup(const Plan& plan, const ConsumerPlan& con
     setup.membership->commits = commit_time(consumer.membership->commits);
     setup.membership->commits_leader_epoch =
         consumer.membership->commit_leader_epoch || consumer.membership->commits == Commits::kAuto;
+    setup.membership->offsets_in_zookeeper =
+        config.offsets_storage != model::config::OffsetsStorage::kKafka;
     setup.membership->processes_before_poll = !consumer.membership->concurrent;
     return setup;
 }

@@ -2,6 +2,7 @@ assize_test(
   scenarios_library_test
   LABEL scenarios
   SOURCES
+  both_modes_test.cpp
   clients_only_test.cpp
   caveat_scope_test.cpp
   library_file.cpp

@@ -36,7 +36,7 @@ void ZabChecker::on_event(const Events& event) {
     const bool is_of_zab =
         handle.operator()<ZabLogged, ZabLogSynced, ZabAcknowledged, ZabApplied, ZabProposed,
                           ZabCommitted, ZabStateChanged, ZabEpochStored, ZabTruncated,
-                          ZabSnapshotInstalled, ZabStarted>();
+                          ZabSnapshotInstalled, ZabSyncBegan, ZabStarted>();
     if (!is_of_zab) disks_.on_event(event);
 }
 
@@ -75,7 +75,9 @@ bool ZabChecker::is_excused(std::int32_t leader) {
 
 void ZabChecker::on(const ZabStarted& fact, Server& server) {
     size_ = fact.servers;
-    const bool has_all = includes(fact.last_zxid, server.durable) &&
+    const bool may_be_replaced =
+        std::exchange(server.awaits_snapshot, false) && !includes(committed_, server.durable);
+    const bool has_all = (may_be_replaced || includes(fact.last_zxid, server.durable)) &&
                          fact.accepted_epoch >= server.accepted_epoch &&
                          fact.current_epoch >= server.current_epoch;
     const NodeTracker::Node& disk = disks_.node(fact.server);
@@ -172,6 +174,10 @@ void ZabChecker::on(const ZabTruncated& fact, Server& server) {
     server.durable = std::min(server.durable, fact.zxid);
 }
 
+void ZabChecker::on(const ZabSyncBegan& fact, Server&) {
+    servers_[fact.follower].awaits_snapshot |= fact.kind == ZabSyncKind::kSnap;
+}
+
 /// The snapshot may be older than the history that it replaces; the leader sends the rest.
 void ZabChecker::on(const ZabSnapshotInstalled& fact, Server& server) {
     if (!includes(committed_, fact.zxid) && !is_excused(fact.leader)) {
@@ -179,6 +185,7 @@ void ZabChecker::on(const ZabSnapshotInstalled& fact, Server& server) {
                 fmt::format("one up to {}", zxid_text(fact.zxid)), {committed_at_});
     }
     server.last = server.durable = server.applied = fact.zxid;
+    server.awaits_snapshot = false;
 }
 
 void ZabChecker::on(const ZabApplied& fact, Server& server) {

@@ -58,11 +58,13 @@ private:
         std::int64_t acknowledged = 0;
         std::uint64_t started_at = 0;
         bool is_forgetful = false;
+        bool awaits_snapshot = false;  // It may replace its history before it says so.
     };
 
     void on(const model::ZabStarted& fact, Server& server);
     void on(const model::ZabStateChanged& fact, Server& server);
     void on(const model::ZabEpochStored& fact, Server& server);
+    void on(const model::ZabSyncBegan& fact, Server& server);
     void on(const model::ZabProposed& fact, Server& server);
     void on(const model::ZabLogged& fact, Server& server);
     void on(const model::ZabLogSynced& fact, Server& server);

@@ -41,20 +41,20 @@ protected:
 
 TEST_F(CaveatsWithZooKeeper, a_controller_that_leaves_a_restarted_broker_in_the_isr_is_wrong) {
     change_controller();
-    trial.lose_from("broker-2", 0);
+    trial.lose_from(2, 0);
     EXPECT_EQ(after_election_of_broker_2(1), "");
     EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kViolated);
 }
 
 TEST_F(CaveatsWithZooKeeper, a_later_controller_cannot_know_of_the_restart) {
-    trial.lose_from("broker-2", 0);
+    trial.lose_from(2, 0);
     change_controller();
     EXPECT_EQ(after_election_of_broker_2(1), "restart-unnoticed");
     EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kHeld);
 }
 
 TEST_F(CaveatsWithZooKeeper, a_leader_whose_restart_is_unnoticed_loses_records_in_its_own_epoch) {
-    trial.lose_from("broker-1", 0);
+    trial.lose_from(1, 0);
     change_controller();
     trial.lead(1, 0);
     EXPECT_EQ(trial.caveats_of_loss(0, 0), "restart-unnoticed");
@@ -63,7 +63,7 @@ TEST_F(CaveatsWithZooKeeper, a_leader_whose_restart_is_unnoticed_loses_records_i
 
 TEST_F(CaveatsWithZooKeeper, a_replica_that_joins_the_isr_after_its_loss_is_a_stale_expansion) {
     znodes.decide(1, 0, {1, 3});
-    trial.lose_from("broker-2", 0);
+    trial.lose_from(2, 0);
     znodes.decide(1, 0, {1, 3, 2});
     EXPECT_EQ(after_election_of_broker_2(1), "stale-isr-expansion");
 }

@@ -188,7 +188,8 @@ void Painter::heads(std::int32_t top) {
         Outline outline = Outline::kNone;
         switch (one.role) {
             case Timeline::Role::kClient: outline = Outline::kRounded; break;
-            case Timeline::Role::kController: outline = Outline::kHexagon; break;
+            case Timeline::Role::kController:
+            case Timeline::Role::kZooKeeper: outline = Outline::kHexagon; break;
             case Timeline::Role::kBroker:
             case Timeline::Role::kPartition: outline = Outline::kRectangle; break;
             case Timeline::Role::kGroup:

@@ -44,6 +44,7 @@ Paint paint_of(const Timeline::Period& period, std::size_t which) {
             return {.colour = kPurple, .percent = which % 2 == 0 ? 12 : 22};
         case Timeline::PeriodKind::kRebalance: return {.colour = kPurple, .percent = 55};
         case Timeline::PeriodKind::kPartitions: return {.colour = kPurple, .percent = 15};
+        case Timeline::PeriodKind::kController: return {.colour = kGreen, .percent = 25};
         case Timeline::PeriodKind::kOpen: return {.colour = kSkyBlue, .percent = 25};
         case Timeline::PeriodKind::kCommitted: return {.colour = kGreen, .percent = 30};
         case Timeline::PeriodKind::kCommitting: return {.colour = kGreen, .percent = 65};
@@ -58,6 +59,7 @@ std::string_view legend_text_of(Timeline::PeriodKind kind) {
         case Timeline::PeriodKind::kGeneration: return "generation of a group";
         case Timeline::PeriodKind::kRebalance: return "rebalance";
         case Timeline::PeriodKind::kPartitions: return "has partitions";
+        case Timeline::PeriodKind::kController: return "believes it is the controller";
         case Timeline::PeriodKind::kOpen: return "open transaction";
         case Timeline::PeriodKind::kCommitted: return "committed transaction";
         case Timeline::PeriodKind::kCommitting: return "being committed";

@@ -68,7 +68,7 @@ struct TransactionColumns {
 
 }  // namespace
 
-ordered_json periods_data(const EventLog& log) {
+ordered_json periods_data(const EventLog& log, const Describer& describer) {
     ordered_json all = ordered_json::array();
     const GroupHistory groups(log);
     for (const GroupHistory::Period& period : groups.periods()) {
@@ -85,6 +85,13 @@ ordered_json periods_data(const EventLog& log) {
                        {"kind", "partitions"},
                        {"text", partitions_in_words(holding.partitions)},
                        {"partitions", holding.partitions}});
+    }
+    for (const ZooKeeperHistory::ControllerPeriod& period : describer.zookeeper().controllers()) {
+        all.push_back({{"lane", period.process},
+                       {"from", period.from},
+                       {"to", period.to},
+                       {"kind", "controller"},
+                       {"text", period_in_words(period)}});
     }
     return all;
 }

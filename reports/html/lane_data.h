@@ -10,9 +10,9 @@ namespace assize::reports {
 
 // The lanes of the page. They are the same as in pictures.
 
-/// Returns the periods of lanes, by places in the log: the generations of groups and the partitions
-/// of consumers. Those of transactions are many, and come as columns (transactions_data).
-nlohmann::ordered_json periods_data(const EventLog& log);
+/// Returns the periods of lanes, by places in the log: generations, partitions of consumers, and
+/// controllers. Those of transactions are many, and come as columns (transactions_data).
+nlohmann::ordered_json periods_data(const EventLog& log, const Describer& describer);
 
 /// Returns the transactions in focus, by lane: columns of begins and numbers, as differences, and
 /// of lengths and kinds.

@@ -5,8 +5,8 @@
 // about transactions.
 
 const ROLES = [["producer", "p"], ["transaction ", "t "], ["partition ", ""], ["group ", "g "],
-               ["consumer", "k"], ["controller", "c"], ["broker", "b"], ["reader", "r"],
-               ["operator", "op"]];
+               ["consumer", "k"], ["controller", "c"], ["zookeeper", "z"], ["broker", "b"],
+               ["reader", "r"], ["operator", "op"]];
 const OTHERS = 4;  // The workers of a pipeline are beside the consumers.
 
 class Lanes {
@@ -64,18 +64,21 @@ class Lanes {
     let isr = [];
     let replicas = [];
     let active = null;
+    const inEnsemble = new Map();  // The state of each ZooKeeper server that runs.
     const partition = run.partition || this.firstPartition();
     this.partition = partition;
     const interesting = new Set(["process_started", "process_died", "process_paused",
-      "process_resumed", "partition_changed", "controller_activated", "controller_resigned"]
-      .map((kind) => events.kinds.indexOf(kind)));
+      "process_resumed", "partition_changed", "controller_activated", "controller_resigned",
+      "zab_state_changed"].map((kind) => events.kinds.indexOf(kind)));
     for (let i = 0; i < events.size; ++i) {
       if (!interesting.has(events.kindOf[i])) continue;
       const kind = events.kind(i);
       const lane = this.laneOf(i);
+      if (kind === "process_died") inEnsemble.delete(lane);
       if (kind === "process_started" || kind === "process_resumed") alive[lane] = "up";
       else if (kind === "process_died") alive[lane] = "down";
       else if (kind === "process_paused") alive[lane] = "paused";
+      else if (kind === "zab_state_changed") inEnsemble.set(lane, this.stateInEnsemble(i));
       else if (kind === "controller_activated") active = lane;
       else if (kind === "controller_resigned") active = active === lane ? null : active;
       else if (`${events.field(i, "topic")}-${events.field(i, "partition")}` === partition) {
@@ -87,7 +90,8 @@ class Lanes {
       this.names.forEach((_, each) => {
         let state = alive[each];
         if (state === "up") {
-          if (each === leader) state = "leader";
+          if (inEnsemble.has(each)) state = inEnsemble.get(each);
+          else if (each === leader) state = "leader";
           else if (isr.includes(each)) state = "in-sync";
           else if (replicas.includes(each)) state = "out-of-sync";
           else if (each === active) state = "active";
@@ -97,12 +101,17 @@ class Lanes {
     }
   }
 
+  stateInEnsemble(index) {
+    if (this.events.field(index, "phase") !== "broadcast") return "out-of-sync";
+    return this.events.field(index, "state") === "leading" ? "leader" : "in-sync";
+  }
+
   followGroups(run) {
     for (const {lane, events} of run.lanes) {
       if (!lane.startsWith("group ")) this.note(this.of.get(lane), events[0], "up");
     }
     for (const period of run.periods) {
-      if (period.kind === "partitions") continue;
+      if (period.kind === "partitions" || period.kind === "controller") continue;
       this.note(this.of.get(period.lane), period.from, period.kind === "gone" ? "down" : "up");
     }
   }

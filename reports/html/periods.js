@@ -1,6 +1,6 @@
 "use strict";
-// Periods of lanes, as bands behind them: generations of groups, partitions of consumers, and
-// transactions.
+// Periods of lanes, as bands behind them: generations of groups, partitions of consumers,
+// transactions, and brokers that believe that they are the controller.
 
 // The colour of transactions and its opacity, by the end that the lane knows.
 const TRANSACTIONS = {open: ["in-sync", 0.3], committed: ["good", 0.3], committing: ["good", 0.7],
@@ -25,6 +25,7 @@ function periodsOf(run) {
 function lookOfPeriod(period, which, partition) {
   const transaction = TRANSACTIONS[period.kind];
   if (transaction) return {hue: transaction[0], strength: transaction[1], narrow: true};
+  if (period.kind === "controller") return {hue: "good", strength: 0.25, narrow: false};
   const look = (strength) => ({hue: "group", strength, narrow: false});
   if (period.kind === "generation") return look(which % 2 ? 0.22 : 0.12);
   if (period.kind === "rebalance") return look(0.6);

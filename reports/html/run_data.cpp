@@ -176,7 +176,7 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
         {"errors", verdict.at("errors")},
         {"account", verdict.at("account")},
         {"advice", verdict.at("advice")},
-        {"periods", periods_data(log)},
+        {"periods", periods_data(log, describer)},
         {"transactions", transactions_data(log, describer, run.verdict)},
         {"lanes", lanes_data(log, describer, run.verdict)},
         {"nodes", names_of(describer.nodes())},

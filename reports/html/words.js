@@ -35,7 +35,8 @@ class Describer {
     const rows = this.run.words[this.events.kind(index)]?.rows ?? [];
     return rows.filter(([when]) => !when || when.split("&").every((condition) => {
       const [field, value] = condition.split("=");
-      return String(this.events.field(index, field) ?? "none") === value;
+      const text = String(this.events.field(index, field) ?? "none");
+      return value.endsWith("*") ? text.startsWith(value.slice(0, -1)) : text === value;
     }));
   }
   wordsFor(index) { return this.rowsFor(index).find(([, sentence]) => sentence)?.[1]; }
@@ -95,6 +96,7 @@ class Describer {
     if (form === "node") return this.node(value);
     if (form === "host") return this.host(value);
     if (form === "producer") return this.producer(value);
+    if (form === "zxid") return `0x${value.toString(16)}`;
     if (form === "acks") return value === -1 ? "all" : String(value);
     if (form === "time") return (value < 0 ? "-" : "") + lasting(Math.abs(value));
     if (form === "words") return value.replaceAll("_", " ");

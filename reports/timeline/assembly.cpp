@@ -76,6 +76,7 @@ Timeline Assembly::assemble() {
     timeline_.periods = periods_of({.log = parts_.log,
                                     .groups = parts_.groups,
                                     .transactions = parts_.transactions,
+                                    .zookeeper = parts_.describer.zookeeper(),
                                     .focus = parts_.focus},
                                    timeline_.lanes, last_of_row_);
     name_periods(timeline_);

@@ -40,7 +40,7 @@ void Assembly::add_arrow(const Shown& shown) {
                           .arrived_at = log[*message.received].at,
                           .sent = log[message.sent].id,
                           .arrived = log[*message.received].id,
-                          .message = message.id};
+                          .message = log[message.sent].message};
     const auto delay = parts_.messages.delay_of(message);
     if (delay || parts_.messages.was_held(message)) {
         arrow.fate = Timeline::Fate::kDelayed;

@@ -47,8 +47,9 @@ void FailedStarts::end_incarnation(std::uint32_t process, const Incarnation& inc
         return;
     }
     const auto role = LaneNames::role_of(log_.process_of(incarnation.started));
+    const bool is_of_quorum = role == Timeline::Role::kController || role == Timeline::Role::kZooKeeper;
     const bool is_failure = (role == Timeline::Role::kBroker && !incarnation.was_running) ||
-                            (role == Timeline::Role::kController && lasted < kShortAttempt);
+                            (is_of_quorum && lasted < kShortAttempt);
     if (is_failure && !all.empty() && all.back().kind == Kind::kAttempts) {
         all.back().last = incarnation;
         all.back().attempts += 1;

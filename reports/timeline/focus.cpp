@@ -20,6 +20,8 @@ std::string name_of(const checkers::SubjectRange& range) {
                    : fmt::format("{}@{}..{}", range.name, range.begin, range.end - 1);
     }
     if (range.kind == "send") return fmt::format("{}/{}", range.name, range.begin);
+    if (range.kind == "znode") return range.name;
+    if (range.kind == "zxids") return fmt::format("zxid {:#x}", range.begin);
     return fmt::format("{} of {}", range.kind, range.name);
 }
 

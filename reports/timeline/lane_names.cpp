@@ -30,6 +30,7 @@ std::string LaneNames::of_partition(std::string_view partition) {
 
 Timeline::Role LaneNames::role_of(std::string_view lane) {
     if (lane.starts_with("controller-")) return Timeline::Role::kController;
+    if (lane.starts_with("zookeeper-")) return Timeline::Role::kZooKeeper;
     if (is_broker(lane)) return Timeline::Role::kBroker;
     if (lane.starts_with(kGroupLane)) return Timeline::Role::kGroup;
     if (lane.starts_with(kTransactionLane)) return Timeline::Role::kTransaction;

@@ -57,7 +57,12 @@ public:
         LaneStatus* status = of(log_.process_of(index));
         if (!status) return;
         if (kind.starts_with("process_")) on_process(*status, kind.substr(8));
-        if (kind == "controller_activated") status->is_active = true;
+        if (kind == "process_died" && describer_.zookeeper().servers().contains(log_.process_of(index))) {
+            status->in_sync = false;
+        }
+        if (kind == "zab_state_changed") on_zab(*status, index);
+        // With ZooKeeper the controller is a broker, and a period shows it beside its other role.
+        if (kind == "controller_activated") status->is_active = describer_.zookeeper().servers().empty();
         if (kind == "controller_resigned") status->is_active = false;
         if (kind == "became_leader" || kind == "became_follower" || kind == "replica_stopped") {
             if (is_ours(index)) status->leads = kind == "became_leader";
@@ -75,6 +80,12 @@ private:
         if (what != "died") return;
         status.down = true;
         status.paused = status.leads = status.is_active = status.owns = false;
+    }
+
+    void on_zab(LaneStatus& status, std::size_t index) {
+        status.is_replica = true;
+        status.in_sync = log_.text(index, "phase") == "broadcast";
+        status.leads = status.in_sync && log_.text(index, "state") == "leading";
     }
 
     void on_groups(std::size_t index) {
@@ -112,7 +123,10 @@ private:
         const auto replicas = log_.numbers(index, "replicas");
         const auto isr = log_.numbers(index, "isr");
         if (!replicas || !isr) return;
-        for (LaneStatus& each : statuses_) each.is_replica = each.in_sync = false;
+        for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
+            if (lanes_[lane].role == Timeline::Role::kZooKeeper) continue;
+            statuses_[lane].is_replica = statuses_[lane].in_sync = false;
+        }
         for (const std::int64_t id : *replicas) {
             if (LaneStatus* status = of(describer_.node_name(id))) status->is_replica = true;
         }

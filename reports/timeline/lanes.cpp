@@ -19,7 +19,8 @@ using Uses = std::map<std::string, Use, std::less<>>;
 int place_of(std::string_view process) {
     switch (LaneNames::role_of(process)) {
         case Timeline::Role::kTransaction: return 2;
-        case Timeline::Role::kController: return 3;
+        case Timeline::Role::kController:
+        case Timeline::Role::kZooKeeper: return 3;
         case Timeline::Role::kBroker: return 4;
         case Timeline::Role::kPartition: return 5;
         case Timeline::Role::kGroup: return 6;
@@ -52,6 +53,11 @@ Uses uses_of(const EventLog& log, const LaneNames& names, const std::vector<RowP
                 count(uses, target, false);
             }
         }
+    }
+    // The state of one ZooKeeper server says little without that of the others.
+    const auto is_used = [&](std::string_view server) { return uses.contains(server); };
+    if (std::ranges::any_of(names.zookeepers(), is_used)) {
+        for (const std::string_view server : names.zookeepers()) count(uses, server, false);
     }
     return uses;
 }

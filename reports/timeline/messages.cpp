@@ -36,6 +36,9 @@ Messages::Messages(const EventLog& log, const Describer& describer)
         if (std::ranges::find(faults, kind) != faults.end()) learn_fault(i);
         if (std::ranges::find(leaders, kind) != leaders.end()) learn_leader(i);
     }
+    for (const auto& [arrival, sending] : describer.zookeeper().sendings()) {
+        learn_znode_message(sending, arrival);
+    }
 }
 
 // --- Learning.
@@ -79,11 +82,24 @@ void Messages::learn_batch(std::size_t index) {
     if (const auto crc = log_.number(index, "crc")) batches_[*crc].push_back(index);
 }
 
+// These facts name no frame.
+void Messages::learn_znode_message(std::size_t sent, std::size_t received) {
+    const std::string_view api = log_.text(sent, "op").value_or(log_.text(sent, "type").value_or(""));
+    znode_messages_.emplace(received, Message{.id = ~std::uint64_t{received},
+                                              .sent = sent,
+                                              .received = received,
+                                              .from = log_.process_of(sent),
+                                              .to = log_.process_of(received),
+                                              .api = api,
+                                              .is_request = true});
+}
+
 // Clients read from the leader of the partition; followers from the leader that they were given.
 void Messages::learn_leader(std::size_t index) {
     const std::string_view process = log_.process_of(index);
     if (log_.kind_of(index) == "controller_activated") {
-        controllers_.push_back({index, process});
+        // Only with KRaft do brokers fetch metadata from the controller.
+        if (describer_.zookeeper().servers().empty()) controllers_.push_back({index, process});
         return;
     }
     const std::string partition = describer_.partition_of(index);
@@ -149,6 +165,7 @@ std::string_view Messages::leader_for(std::size_t index) const {
 
 const Message* Messages::cause_of(std::size_t index) const {
     const std::string_view kind = log_.kind_of(index);
+    if (const auto found = znode_messages_.find(index); found != znode_messages_.end()) return &found->second;
     if (kind == "message_received") {
         const auto found = by_id_.find(log_[index].message.value_or(0));
         if (found == by_id_.end()) return nullptr;

@@ -17,7 +17,7 @@ namespace assize::reports {
 
 /// A request or a response, as the log has it.
 struct Message {
-    std::uint64_t id;                          // Of the frame.
+    std::uint64_t id;                          // Of the frame; any unique one to or from ZooKeeper.
     std::size_t sent;                          // Place in the log.
     std::optional<std::size_t> received = {};  // None: it never arrived.
     std::string_view from;                     // Processes; `to` is empty if unknown.
@@ -71,6 +71,7 @@ private:
     void learn_received(std::size_t index);
     void learn_fault(std::size_t index);
     void learn_batch(std::size_t index);
+    void learn_znode_message(std::size_t sent, std::size_t received);
     void learn_leader(std::size_t index);
     bool is_leader_now(std::size_t index) const;
     std::string_view leader_for(std::size_t index) const;
@@ -95,6 +96,8 @@ private:
     std::set<std::uint64_t> struck_;
     std::map<std::string, std::vector<std::size_t>, std::less<>>
         starts_and_deaths_;  // Deaths and starts.
+    /// Writes and watch events of ZooKeeper that arrived, by the event that they led to.
+    std::map<std::size_t, Message> znode_messages_;
     Leaders controllers_;
     /// By the process that believes it (empty: the leader itself) and partition.
     std::map<std::pair<std::string, std::string>, Leaders> leaders_;

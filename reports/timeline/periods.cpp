@@ -39,6 +39,9 @@ public:
         add(lane_of(period), period.from, period.to, kind_of(period.phase),
             period_in_words(period));
     }
+    void add(const ZooKeeperHistory::ControllerPeriod& period) {
+        add(period.process, period.from, period.to, PeriodKind::kController, period_in_words(period));
+    }
     std::vector<Timeline::Period> finish() {
         std::ranges::stable_sort(periods_, [](const auto& a, const auto& b) {
             return std::pair(a.lane, a.from) < std::pair(b.lane, b.from);
@@ -75,6 +78,7 @@ Timeline::MarkKind mark_of(PeriodKind kind) {
         case PeriodKind::kGeneration: return Timeline::MarkKind::kGroup;
         case PeriodKind::kRebalance: return Timeline::MarkKind::kRebalance;
         case PeriodKind::kPartitions: return Timeline::MarkKind::kAssignment;
+        case PeriodKind::kController: return Timeline::MarkKind::kElection;
         default: break;
     }
     return Timeline::MarkKind::kOther;
@@ -92,7 +96,7 @@ bool says_less(const Timeline::Mark& mark, const Timeline::Period& period) {
 std::vector<Timeline::Period> periods_of(const Histories& histories,
                                          const std::vector<Timeline::Lane>& lanes,
                                          const std::vector<std::size_t>& last_of_row) {
-    const auto& [log, groups, transactions, focus] = histories;
+    const auto& [log, groups, transactions, zookeeper, focus] = histories;
     PeriodMaker maker(log, lanes, last_of_row);
     for (const GroupHistory::Period& period : groups.periods()) {
         if (focus.has_group(period.group)) maker.add(period);
@@ -103,6 +107,7 @@ std::vector<Timeline::Period> periods_of(const Histories& histories,
     for (const TransactionHistory::Period& period : transactions.periods()) {
         if (focus.has_transaction(period.transactional_id)) maker.add(period);
     }
+    for (const ZooKeeperHistory::ControllerPeriod& period : zookeeper.controllers()) maker.add(period);
     return maker.finish();
 }
 

@@ -122,6 +122,7 @@ Weight Selector::weigh(std::size_t index) const {
     if (steps_.contains(index)) return Weight::kWitness;
     const EventWords* words = known_.words.find(index);
     if (!words || known_.starts.is_left_out(index)) return Weight::kNone;
+    if (known_.zookeeper.is_repeated(index)) return Weight::kNone;
     switch (words->scope) {
         case Scope::kNever: return Weight::kNone;
         case Scope::kAlways: return weight_always(index, words->weight);

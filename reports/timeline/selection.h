@@ -53,6 +53,7 @@ public:
         const EventWordsTable& words;
         const Messages& messages;
         const TransactionHistory& transactions;
+        const ZooKeeperHistory& zookeeper;
         const Focus& focus;
         const FailedStarts& starts;
         const checkers::PropertyVerdict* property;  // Null if no property leads the verdict.

@@ -12,6 +12,7 @@ assize_sources(
   timeline.h
   trace_reader.h
   transaction_history.h
+  zookeeper_history.h
   SOURCES
   event_filter.cpp
   event_log.cpp
@@ -20,4 +21,5 @@ assize_sources(
   replica_state.cpp
   timeline.cpp
   trace_reader.cpp
-  transaction_history.cpp)
+  transaction_history.cpp
+  zookeeper_history.cpp)

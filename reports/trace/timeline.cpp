@@ -10,6 +10,7 @@ std::string_view to_string(Timeline::Role role) {
     switch (role) {
         case Timeline::Role::kClient: return "client";
         case Timeline::Role::kController: return "controller";
+        case Timeline::Role::kZooKeeper: return "zookeeper";
         case Timeline::Role::kBroker: return "broker";
         case Timeline::Role::kGroup: return "group";
         case Timeline::Role::kTransaction: return "transaction";
@@ -95,6 +96,7 @@ std::string_view to_string(Timeline::PeriodKind kind) {
         case Timeline::PeriodKind::kGeneration: return "generation";
         case Timeline::PeriodKind::kRebalance: return "rebalance";
         case Timeline::PeriodKind::kPartitions: return "partitions";
+        case Timeline::PeriodKind::kController: return "controller";
         case Timeline::PeriodKind::kOpen: return "open";
         case Timeline::PeriodKind::kCommitted: return "committed";
         case Timeline::PeriodKind::kAborted: return "aborted";

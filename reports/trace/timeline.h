@@ -26,6 +26,7 @@ struct Timeline {
     enum class Role : std::uint8_t {
         kClient,
         kController,
+        kZooKeeper,
         kBroker,
         kGroup,
         kTransaction,  // The coordinator of a transactional id.
@@ -124,6 +125,7 @@ struct Timeline {
     };
 
     /// The state of a lane's process, with its role for the partition that the timeline is about.
+    /// A ZooKeeper server is kLeader or kInSync while it serves, and otherwise kOutOfSync.
     enum class LaneStateKind : std::uint8_t {
         kLeader,
         kInSync,
@@ -155,12 +157,13 @@ struct Timeline {
         std::optional<sim::EventId> ended;  // None: not before the end of the timeline.
     };
 
-    /// A period in the history of a group, a consumer or a transaction, drawn beside the state of
-    /// the lane.
+    /// A period in the history of a group, a consumer, a transaction or a broker, drawn beside the
+    /// state of the lane.
     enum class PeriodKind : std::uint8_t {
         kGeneration,  // A group is in a generation.
         kRebalance,   // A group changes to the next one.
         kPartitions,  // A consumer has partitions.
+        kController,  // A broker of a cluster with ZooKeeper believes that it is the controller.
         kOpen,        // A transaction whose end is not known on the lane.
         kCommitted,   // A transaction, until it is committed.
         kAborted,     // A transaction, until it is aborted.

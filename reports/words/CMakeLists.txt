@@ -17,6 +17,7 @@ assize_sources(
   replicas.h
   table.h
   transactions.h
+  zookeeper.h
   SOURCES
   describe.cpp
   event_words.cpp

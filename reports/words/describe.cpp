@@ -55,7 +55,7 @@ std::string role_beside(std::string_view role, std::string_view who, std::string
     return bare(line).find(bare(role)) == std::string::npos ? std::string(role) : "";
 }
 
-Describer::Describer(const EventLog& log) : log_(log), producers_(log), words_(log) {
+Describer::Describer(const EventLog& log) : log_(log), producers_(log), zookeeper_(log), words_(log) {
     learn_names();
     learn_changes();
 }
@@ -100,7 +100,8 @@ std::string Describer::line(std::size_t index) const {
 
 bool Describer::tells_of_history(std::size_t index) const {
     const std::string_view sentence = words_.sentence_of(index);
-    return sentence.find("was}") != sentence.npos || sentence.find("{moved}") != sentence.npos;
+    const auto has = [&](std::string_view place) { return sentence.find(place) != sentence.npos; };
+    return has("was}") || has("{moved}") || has(":session}");
 }
 
 // "some kind: field=1 other=[2 3]"
@@ -199,6 +200,8 @@ std::optional<std::string> Describer::shown(const EventLog::Value& value,
         if (form == "node") return node_name(value.number);
         if (form == "host") return host_name(value.number);
         if (form == "producer") return producers_.name(value.number);
+        if (form == "session") return zookeeper_.owner_of(value.number);
+        if (form == "zxid") return fmt::format("{:#x}", value.number);
         if (form == "acks" && value.number == -1) return "all";
         if (form == "time") return signed_duration(value.number);
     }

@@ -10,6 +10,7 @@
 
 #include "reports/trace/event_log.h"
 #include "reports/trace/producer_ids.h"
+#include "reports/trace/zookeeper_history.h"
 #include "reports/words/event_words.h"
 
 namespace assize::reports {
@@ -42,6 +43,7 @@ public:
     /// Returns "broker-2" for the number of its host; the number itself if no process ran there.
     std::string host_name(std::int64_t host) const;
     const ProducerIds& producers() const { return producers_; }
+    const ZooKeeperHistory& zookeeper() const { return zookeeper_; }
     const std::map<std::int64_t, std::string>& nodes() const { return nodes_; }
     const std::map<std::int64_t, std::string>& hosts() const { return hosts_; }
 
@@ -67,6 +69,7 @@ private:
 
     const EventLog& log_;
     const ProducerIds producers_;
+    const ZooKeeperHistory zookeeper_;
     std::map<std::int64_t, std::string> nodes_;
     std::map<std::int64_t, std::string> hosts_;
     const EventWordsTable words_;

@@ -13,6 +13,7 @@
 #include "reports/words/processes.h"
 #include "reports/words/replicas.h"
 #include "reports/words/transactions.h"
+#include "reports/words/zookeeper.h"
 
 namespace assize::reports {
 
@@ -27,6 +28,9 @@ std::span<const EventGroup> all_event_words() {
         {"transactions", words::kTransactionWords},
         {"messages", words::kMessageWords},
         {"controllers", words::kControllerWords},
+        {"control requests", words::kZkControllerWords},
+        {"znodes", words::kZnodeWords},
+        {"ensemble", words::kZabWords},
         {"network", words::kNetworkWords},
         {"disks", words::kDiskWords},
     };
@@ -74,7 +78,13 @@ bool EventWordsTable::applies(const EventWords& words, std::size_t index) const 
         const std::string_view condition = left.substr(0, end);
         const std::size_t equals = condition.find('=');
         const EventLog::Value* value = log_.value(index, condition.substr(0, equals));
-        if (!value || log_.to_text(*value) != condition.substr(equals + 1)) return false;
+        if (!value) return false;
+        const std::string text = log_.to_text(*value);
+        const std::string_view wanted = condition.substr(equals + 1);
+        if (wanted.ends_with('*') ? !text.starts_with(wanted.substr(0, wanted.size() - 1))
+                                  : text != wanted) {
+            return false;
+        }
         left.remove_prefix(std::min(end + 1, left.size()));
     }
     return true;

@@ -41,6 +41,8 @@ enum class Scope : std::uint8_t {
 ///     {leader:node}   a node's id as its name: broker-2
 ///     {host:host}     a host's number as its name
 ///     {producer_id:producer}  a producer id as the transactional id, or the process, that has it
+///     {session:session}  a ZooKeeper session as the process that opened it
+///     {zxid:zxid}     a zxid in hexadecimal: 0x100000001
 ///     {by_ns:ms}      nanoseconds as milliseconds
 ///     {acks:acks}     -1 as "all"
 ///     {reason:words}  an identifier as words: "session expired" of session_expired
@@ -55,6 +57,7 @@ enum class Scope : std::uint8_t {
 struct EventWords {
     std::string_view kind;
     std::string_view when;      // "field=value", several joined by "&". Empty: always.
+                                // A value that ends in "*" is a prefix.
     std::string_view sentence;  // After the name of the process. Empty: that of the next row that
                                 // applies.
     std::string_view lane;      // So few words that they fit on a lane. Empty: the kind's name.

@@ -50,14 +50,15 @@ std::optional<std::int64_t> number_in(std::string_view text) {
     return number;
 }
 
-// Parses "orders-0" (a partition), "orders-0@41" or "orders-0@41..43" (its records), or
-// "producer-1/41" (a send).
+// Parses "orders-0" (a partition), "orders-0@41" or "orders-0@41..43" (its records),
+// "producer-1/41" (a send), or "/controller" (a znode).
 std::optional<SubjectRange> slice_in(const std::string& text) {
+    if (text.starts_with('/')) return SubjectRange{"znode", text, 0, 1};
     const std::size_t slash = text.rfind('/');
     const std::size_t at = text.rfind('@');
     if (slash != text.npos) {
         const auto send = number_in(std::string_view(text).substr(slash + 1));
-        if (!send || slash == 0) return std::nullopt;
+        if (!send) return std::nullopt;
         return SubjectRange{"send", text.substr(0, slash), *send, *send + 1};
     }
     if (at == text.npos) {
@@ -251,7 +252,7 @@ Command add_timeline(CLI::App& line, const CommonOptions& common) {
         ->allow_extra_args(false);
     parser
         ->add_option("--slice", command->slices,
-                     "Only events about this: orders-0, orders-0@41, producer-1/41")
+                     "Only events about this: orders-0, orders-0@41, producer-1/41, /controller")
         ->type_name("WHAT")
         ->allow_extra_args(false);
     parser

@@ -13,6 +13,7 @@ assize_test(
   text_test.cpp
   timeline_test.cpp
   transaction_timeline_test.cpp
+  zookeeper_timeline_test.cpp
   DEPENDS
   assize_sample_run
   assize::reports)

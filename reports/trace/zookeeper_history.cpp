@@ -1,0 +1,69 @@
+#include "reports/trace/zookeeper_history.h"
+
+#include <fmt/format.h>
+
+#include <tuple>
+#include <utility>
+
+namespace assize::reports {
+
+namespace {
+
+/// A write or a watch event: its session, its path, and its operation or type.
+using ZnodeMessage = std::tuple<std::int64_t, std::string_view, std::string_view>;
+
+ZnodeMessage znode_message_at(const EventLog& log, std::size_t index) {
+    std::string_view what = log.text(index, "op").value_or(log.text(index, "type").value_or(""));
+    if (what == "create2") what = "create";
+    return {log.number(index, "session").value_or(0), log.text(index, "path").value_or(""), what};
+}
+
+}  // namespace
+
+ZooKeeperHistory::ZooKeeperHistory(const EventLog& log) : log_(log) {
+    if (!log.name_of("zab_started")) return;
+    std::map<ZnodeMessage, std::size_t> under_way;
+    std::set<std::pair<std::int64_t, ZnodeMessage>> applied;  // With the zxid.
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        const std::string_view kind = log.kind_of(i);
+        learn_controller(i, kind);
+        if (kind == "zab_started") {
+            servers_.insert(log.process_of(i));
+        } else if (kind == "zk_client_state_changed") {
+            const std::int64_t session = log.number(i, "session").value_or(0);
+            if (session != 0) owners_.emplace(session, log.process_of(i));
+        } else if (kind == "znode_write_sent" || kind == "watch_fired") {
+            under_way[znode_message_at(log, i)] = i;
+        } else if (kind == "znode_changed" || kind == "watch_notified") {
+            const ZnodeMessage message = znode_message_at(log, i);
+            const auto zxid = log.number(i, "zxid");
+            if (zxid && !applied.emplace(*zxid, message).second) {
+                repeated_.insert(i);
+            } else if (const auto sent = under_way.extract(message)) {
+                sendings_.emplace(i, sent.mapped());
+            }
+        }
+    }
+}
+
+void ZooKeeperHistory::learn_controller(std::size_t index, std::string_view kind) {
+    const bool begins = kind == "controller_activated";
+    if (!begins && kind != "controller_resigned" && kind != "process_died") return;
+    const std::string_view process = log_.process_of(index);
+    for (ControllerPeriod& period : controllers_) {
+        if (period.process == process && period.to > index) period.to = index;
+    }
+    if (!begins) return;
+    controllers_.push_back({process, log_.number(index, "epoch").value_or(0), index, log_.size()});
+}
+
+std::string ZooKeeperHistory::owner_of(std::int64_t session) const {
+    const auto owner = owners_.find(session);
+    return owner != owners_.end() ? std::string(owner->second) : fmt::format("{:#x}", session);
+}
+
+std::string period_in_words(const ZooKeeperHistory::ControllerPeriod& period) {
+    return fmt::format("controller e{}", period.epoch);
+}
+
+}  // namespace assize::reports

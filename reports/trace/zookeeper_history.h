@@ -1,0 +1,55 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "reports/trace/event_log.h"
+
+namespace assize::reports {
+
+/// The sessions, writes, watches and controllers of a cluster with ZooKeeper. Empty with KRaft.
+/// Requires: the log is complete, and outlives it.
+class ZooKeeperHistory {
+public:
+    /// The time in which a broker believes that it is the controller: [from, to) in the log.
+    /// Periods of different brokers may overlap.
+    struct ControllerPeriod {
+        std::string_view process;
+        std::int64_t epoch;
+        std::size_t from;
+        std::size_t to;
+    };
+
+    explicit ZooKeeperHistory(const EventLog& log);
+
+    /// Returns the processes of the ensemble.
+    const std::set<std::string_view>& servers() const { return servers_; }
+    const std::vector<ControllerPeriod>& controllers() const { return controllers_; }
+    /// Returns the process that opened a session, or else the id in hexadecimal.
+    std::string owner_of(std::int64_t session) const;
+    /// Returns true for a change of a znode that some server has applied before.
+    bool is_repeated(std::size_t index) const { return repeated_.contains(index); }
+    /// Maps each first change of a znode to the event that sent its write, and each notification of
+    /// a watch to the event that fired it.
+    const std::map<std::size_t, std::size_t>& sendings() const { return sendings_; }
+
+private:
+    void learn_controller(std::size_t index, std::string_view kind);
+
+    const EventLog& log_;
+    std::set<std::string_view> servers_;
+    std::vector<ControllerPeriod> controllers_;
+    std::map<std::int64_t, std::string_view> owners_;  // By session.
+    std::set<std::size_t> repeated_;
+    std::map<std::size_t, std::size_t> sendings_;
+};
+
+/// Returns "controller e2".
+std::string period_in_words(const ZooKeeperHistory::ControllerPeriod& period);
+
+}  // namespace assize::reports

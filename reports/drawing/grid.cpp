@@ -32,7 +32,8 @@ std::int32_t gap_for(sim::Duration time) {
 std::int32_t head_width(const Timeline::Lane& lane) {
     const std::int32_t text = width_of(clean(lane.name), 10, FontWeight::kBold);
     // The corners of a hexagon take a quarter of it on either side, but not at the text's height.
-    const bool is_hexagon = lane.role == Timeline::Role::kController || lane.role == Timeline::Role::kZooKeeper;
+    const bool is_hexagon =
+        lane.role == Timeline::Role::kController || lane.role == Timeline::Role::kZooKeeper;
     return is_hexagon ? (text + 6) * 4 / 3 : text + 16;
 }
 

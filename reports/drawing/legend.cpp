@@ -71,8 +71,8 @@ std::vector<Entry> entries_of(const Timeline& timeline) {
         entries.push_back({.stroke = {}, .says = "step of the explanation", .flag = style});
     }
     using enum Timeline::PeriodKind;
-    for (const Timeline::PeriodKind kind : {kController, kGeneration, kRebalance, kPartitions, kCommitted,
-                                            kCommitting, kAborted, kAborting, kOpen}) {
+    for (const Timeline::PeriodKind kind : {kController, kGeneration, kRebalance, kPartitions,
+                                            kCommitted, kCommitting, kAborted, kAborting, kOpen}) {
         const auto period = std::ranges::find(timeline.periods, kind, &Timeline::Period::kind);
         if (period == timeline.periods.end()) continue;
         FlagStyle style;

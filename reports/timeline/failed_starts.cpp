@@ -47,7 +47,8 @@ void FailedStarts::end_incarnation(std::uint32_t process, const Incarnation& inc
         return;
     }
     const auto role = LaneNames::role_of(log_.process_of(incarnation.started));
-    const bool is_of_quorum = role == Timeline::Role::kController || role == Timeline::Role::kZooKeeper;
+    const bool is_of_quorum =
+        role == Timeline::Role::kController || role == Timeline::Role::kZooKeeper;
     const bool is_failure = (role == Timeline::Role::kBroker && !incarnation.was_running) ||
                             (is_of_quorum && lasted < kShortAttempt);
     if (is_failure && !all.empty() && all.back().kind == Kind::kAttempts) {

@@ -38,7 +38,9 @@ public:
     /// Returns the name at the head of a lane.
     static std::string head_of(std::string_view lane);
 
-    const std::set<std::string_view>& zookeepers() const { return known_.describer.zookeeper().servers(); }
+    const std::set<std::string_view>& zookeepers() const {
+        return known_.describer.zookeeper().servers();
+    }
     /// Returns the lane of the event at that place; empty if it is on none.
     std::string of(std::size_t index) const;
     /// Returns the lane that the message comes from which led to the event at `index`.

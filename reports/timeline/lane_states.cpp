@@ -57,12 +57,14 @@ public:
         LaneStatus* status = of(log_.process_of(index));
         if (!status) return;
         if (kind.starts_with("process_")) on_process(*status, kind.substr(8));
-        if (kind == "process_died" && describer_.zookeeper().servers().contains(log_.process_of(index))) {
+        if (kind == "process_died" &&
+            describer_.zookeeper().servers().contains(log_.process_of(index))) {
             status->in_sync = false;
         }
         if (kind == "zab_state_changed") on_zab(*status, index);
         // With ZooKeeper the controller is a broker, and a period shows it beside its other role.
-        if (kind == "controller_activated") status->is_active = describer_.zookeeper().servers().empty();
+        if (kind == "controller_activated")
+            status->is_active = describer_.zookeeper().servers().empty();
         if (kind == "controller_resigned") status->is_active = false;
         if (kind == "became_leader" || kind == "became_follower" || kind == "replica_stopped") {
             if (is_ours(index)) status->leads = kind == "became_leader";

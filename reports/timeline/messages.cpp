@@ -84,7 +84,8 @@ void Messages::learn_batch(std::size_t index) {
 
 // These facts name no frame.
 void Messages::learn_znode_message(std::size_t sent, std::size_t received) {
-    const std::string_view api = log_.text(sent, "op").value_or(log_.text(sent, "type").value_or(""));
+    const std::string_view api =
+        log_.text(sent, "op").value_or(log_.text(sent, "type").value_or(""));
     znode_messages_.emplace(received, Message{.id = ~std::uint64_t{received},
                                               .sent = sent,
                                               .received = received,
@@ -165,7 +166,8 @@ std::string_view Messages::leader_for(std::size_t index) const {
 
 const Message* Messages::cause_of(std::size_t index) const {
     const std::string_view kind = log_.kind_of(index);
-    if (const auto found = znode_messages_.find(index); found != znode_messages_.end()) return &found->second;
+    if (const auto found = znode_messages_.find(index); found != znode_messages_.end())
+        return &found->second;
     if (kind == "message_received") {
         const auto found = by_id_.find(log_[index].message.value_or(0));
         if (found == by_id_.end()) return nullptr;

@@ -40,7 +40,8 @@ public:
             period_in_words(period));
     }
     void add(const ZooKeeperHistory::ControllerPeriod& period) {
-        add(period.process, period.from, period.to, PeriodKind::kController, period_in_words(period));
+        add(period.process, period.from, period.to, PeriodKind::kController,
+            period_in_words(period));
     }
     std::vector<Timeline::Period> finish() {
         std::ranges::stable_sort(periods_, [](const auto& a, const auto& b) {
@@ -107,7 +108,8 @@ std::vector<Timeline::Period> periods_of(const Histories& histories,
     for (const TransactionHistory::Period& period : transactions.periods()) {
         if (focus.has_transaction(period.transactional_id)) maker.add(period);
     }
-    for (const ZooKeeperHistory::ControllerPeriod& period : zookeeper.controllers()) maker.add(period);
+    for (const ZooKeeperHistory::ControllerPeriod& period : zookeeper.controllers())
+        maker.add(period);
     return maker.finish();
 }
 

@@ -23,7 +23,8 @@ struct Histories {
 };
 
 /// Returns the periods of groups in focus, of their consumers, of transactions in focus, and of
-/// controllers with ZooKeeper that touch the rows. `last_of_row` says where in the log each row ends.
+/// controllers with ZooKeeper that touch the rows. `last_of_row` says where in the log each row
+/// ends.
 std::vector<Timeline::Period> periods_of(const Histories& histories,
                                          const std::vector<Timeline::Lane>& lanes,
                                          const std::vector<std::size_t>& last_of_row);

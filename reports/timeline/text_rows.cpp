@@ -94,7 +94,9 @@ std::string TextRows::head_of(const Timeline::Lane& lane) const {
     if (fits || dash == std::string::npos) return lane.name;
     const std::string number = lane.name.substr(dash + 1);
     const std::string role = lane.name.substr(0, dash);
-    const std::string shorter = role == "controller" ? "ctrl" : role == "zookeeper" ? "zk" : role.substr(0, 4);
+    const std::string shorter = role == "controller"  ? "ctrl"
+                                : role == "zookeeper" ? "zk"
+                                                      : role.substr(0, 4);
     if (shorter.size() + 1 + number.size() <= room) return fmt::format("{}-{}", shorter, number);
     return fmt::format("{}{}", role == "consumer" ? 'k' : role.front(), number);
 }
@@ -282,7 +284,8 @@ void TextRows::draw_lanes(TextLine& line, std::size_t row) const {
     }
     for (const Timeline::Period& period : timeline_.periods) {
         if (period.kind != Timeline::PeriodKind::kController) continue;
-        if (period.from <= row && row < period.to) line.put(layout_.column(period.lane) - 1, glyphs_.active);
+        if (period.from <= row && row < period.to)
+            line.put(layout_.column(period.lane) - 1, glyphs_.active);
     }
 }
 

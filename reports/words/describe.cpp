@@ -55,7 +55,8 @@ std::string role_beside(std::string_view role, std::string_view who, std::string
     return bare(line).find(bare(role)) == std::string::npos ? std::string(role) : "";
 }
 
-Describer::Describer(const EventLog& log) : log_(log), producers_(log), zookeeper_(log), words_(log) {
+Describer::Describer(const EventLog& log)
+    : log_(log), producers_(log), zookeeper_(log), words_(log) {
     learn_names();
     learn_changes();
 }

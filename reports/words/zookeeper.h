@@ -74,8 +74,10 @@ inline constexpr EventWords kZnodeWords[] = {
     {"znode_write_sent", "", "asks ZooKeeper for {op}[ of {path}]", "{op}[ {path}]", Mark::kSend},
     {"znode_write_answered", "", "its write to ZooKeeper ended: {error}", "{error}",
      Mark::kMessage},
-    {"znode_read", "", "{op} of {path}: [?found version {version}][!found no znode]"
-     "[?watch , sets a watch]", "reads {path}", Mark::kMessage, kHigh, kRecords},
+    {"znode_read", "",
+     "{op} of {path}: [?found version {version}][!found no znode]"
+     "[?watch , sets a watch]",
+     "reads {path}", Mark::kMessage, kHigh, kRecords},
     {"znode_changed", "path=/controller", "", "{op} {path}", Mark::kElection, kHigh, kCluster},
     {"znode_changed", "path=/brokers/ids/*&op=delete", "", "{op} {path}", Mark::kController, kHigh,
      kCluster},
@@ -104,7 +106,8 @@ inline constexpr EventWords kZkControllerWords[] = {
      "fenced e{controller_epoch}", Mark::kRefusal, kMust, kCluster, "ZooKeeper refuses its write"},
     {"control_request_sent", "",
      "queued {kind} for {broker:node}: {partitions} partitions, controller epoch "
-     "{controller_epoch}", "{kind} to {broker}", Mark::kController},
+     "{controller_epoch}",
+     "{kind} to {broker}", Mark::kController},
     {"leader_and_isr_sent", "",
      "tells {broker:node} of {of}: leader {leader:node}, epoch {leader_epoch}, ISR {isr}",
      "tells {broker} e{leader_epoch}", Mark::kController},

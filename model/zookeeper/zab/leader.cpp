@@ -203,14 +203,20 @@ void Leader::on_request(ServerId from, const Packet& packet) {
 }
 
 void Leader::on_ack(ServerId from, Zxid zxid) {
-    acknowledged_.insert_or_assign(from, zxid);
+    acknowledged_.insert_or_assign(from, std::min(zxid, database_.last()));
     if (phase_ != ZabPhase::kBroadcast) return;
     std::vector<Zxid> zxids;
     for (const auto& [server, last] : acknowledged_) zxids.push_back(last);
     std::ranges::sort(zxids, std::greater());
     const Zxid committed = zxids[member_.quorum() - 1];
-    if (committed <= database_.last_applied()) return;
+    // The answer to a sync comes before the commits of later requests.
+    while (database_.last_applied() < committed) {
+        commit(pending_syncs_.empty() ? committed
+                                      : std::min(committed, pending_syncs_.front().after));
+    }
+}
 
+void Leader::commit(Zxid committed) {
     for (const Transaction& transaction : database_.between(database_.last_applied(), committed)) {
         emit_committed(transaction.zxid);
     }

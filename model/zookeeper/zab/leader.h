@@ -65,6 +65,7 @@ private:
     // --- Broadcast.
     void on_request(ServerId from, const Packet& packet);
     void on_ack(ServerId from, Zxid zxid);
+    void commit(Zxid committed);
     void emit_committed(Zxid zxid) const;
     void answer_syncs();
     void answer(ServerId server, const Packet& packet);

@@ -1,7 +1,6 @@
 #include <gtest/gtest.h>
 
 #include <string>
-#include <vector>
 
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/text.h"
@@ -29,25 +28,28 @@ protected:
         for (const int server : {kServer3, kServer2, kServer1}) {
             const ZabState state = server == kServer3 ? ZabState::kLeading : ZabState::kFollowing;
             run.tell(1, server, ZabStarted{server + 1, 3, 0, 0, 0, 0});
-            run.tell(1, server, ZabStateChanged{server + 1, state, ZabPhase::kBroadcast, 3, 1, 0,
-                                                ZabReason::kPhaseCompleted});
+            run.tell(1, server,
+                     ZabStateChanged{server + 1, state, ZabPhase::kBroadcast, 3, 1, 0,
+                                     ZabReason::kPhaseCompleted});
         }
         run.tell(2, kOld, ZkClientStateChanged{kOldSession, "connected", sim::HostId(kServer1)});
         run.tell(2, kNew, ZkClientStateChanged{kNewSession, "connected", sim::HostId(kServer2)});
-        run.tell(3, kOld, ControllerActivated{.controller = 1, .epoch = 1});
+        run.tell(3, kOld, ControllerActivated{1, 1, 0, 0});
         run.tell(10, kOld, sim::ProcessPaused{});
         run.tell(30, kServer3,
                  ZkSessionExpired{3, kOldSession, sim::MonotonicInstant::origin(), false});
         for (const int server : {kServer3, kServer2, kServer1}) {
-            run.tell(31, server, ZnodeChanged{server + 1, 0x100000009, kOldSession, "delete",
-                                              "/controller", std::nullopt, 0, kOldSession});
+            run.tell(31, server,
+                     ZnodeChanged{server + 1, 0x100000009, kOldSession, "delete", "/controller",
+                                  std::nullopt, 0, kOldSession});
         }
-        run.tell(31, kServer2, WatchFired{2, kNewSession, 0x100000009, "NodeDeleted", "/controller"});
+        run.tell(31, kServer2,
+                 WatchFired{2, kNewSession, 0x100000009, "NodeDeleted", "/controller"});
         run.tell(32, kNew, WatchNotified{kNewSession, "NodeDeleted", "/controller"});
-        run.tell(33, kNew, ControllerActivated{.controller = 2, .epoch = 2});
+        run.tell(33, kNew, ControllerActivated{2, 2, 0, 0});
         run.tell(40, kOld, sim::ProcessResumed{});
         run.tell(41, kOld, ZkClientStateChanged{kOldSession, "expired", std::nullopt});
-        run.tell(42, kOld, ControllerResigned{.controller = 1, .epoch = 1});
+        run.tell(42, kOld, ControllerResigned{1, 1, 0, 0});
     }
 
     EventLog log;

@@ -110,11 +110,14 @@ TEST_F(Zab, ConcurrentRequestsKeepTheirOrderAndShareSyncs) {
     EXPECT_LT(ensemble.log_syncs, 15);
 }
 
-TEST_F(Zab, SyncWaitsForOpenProposals) {
-    ensemble.submit(3, "a");
-    for (const int id : {1, 3}) ensemble.server(id)->peer.sync(RequestId(7));
-    ensemble.run_for(10_ms);
-    for (const int id : {1, 3}) EXPECT_EQ(ensemble.server(id)->words_at_sync, Words{"a"});
+TEST_F(Zab, SyncIsAnsweredAfterEarlierRequestsAndBeforeLaterOnes) {
+    for (const int id : {1, 3}) {
+        for (const char* word : {"a", "b", "c"}) ensemble.submit(id, word);
+        ensemble.server(id)->peer.sync(RequestId(7));
+        ensemble.write(id, {"d"});
+        EXPECT_EQ(ensemble.server(id)->words_at_sync.value().back(), "c");
+        EXPECT_EQ(words(id).back(), "d");
+    }
 }
 
 TEST_F(Zab, QuestionsAndPingRepliesReachTheLeader) {

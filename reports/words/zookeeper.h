@@ -15,7 +15,7 @@ inline constexpr EventWords kZabWords[] = {
      "is ZooKeeper's leader in epoch {epoch}, history up to {last_zxid:zxid}", "leads e{epoch}",
      Mark::kLeader, kMust, kCluster, "history up to {last_zxid:zxid}"},
     {"zab_state_changed", "phase=broadcast", "follows zookeeper-{leader} in epoch {epoch}",
-     "follows {leader} e{epoch}", Mark::kFollower, kHigh, kCluster},
+     "follows {leader} e{epoch}", Mark::kFollower, kMust, kCluster},
     {"zab_state_changed", "", "is {state}: {phase} under zookeeper-{leader}", "{phase}",
      Mark::kElection},
     {"zab_epoch_stored", "", "stored acceptedEpoch {accepted_epoch}, currentEpoch {current_epoch}",
@@ -78,7 +78,7 @@ inline constexpr EventWords kZnodeWords[] = {
      "{op} of {path}: [?found version {version}][!found no znode]"
      "[?watch , sets a watch]",
      "reads {path}", Mark::kMessage, kHigh, kRecords},
-    {"znode_changed", "path=/controller", "", "{op} {path}", Mark::kElection, kHigh, kCluster},
+    {"znode_changed", "path=/controller", "", "{op} {path}", Mark::kElection, kMust, kCluster},
     {"znode_changed", "path=/brokers/ids/*&op=delete", "", "{op} {path}", Mark::kController, kHigh,
      kCluster},
     {"znode_changed", "op=delete", "deleted {path} in {zxid:zxid}", "{op} {path}",
@@ -89,7 +89,9 @@ inline constexpr EventWords kZnodeWords[] = {
      Mark::kLog},
     {"watch_fired", "", "sent {type} of {path} to {session:session}", "fires {path}",
      Mark::kMessage},
-    {"watch_notified", "", "its watch fired: {type} of {path}", "watch {path}", Mark::kMessage,
+    {"watch_notified", "path=/controller&type=NodeDeleted", "", "watch {path}", Mark::kElection,
+     kMust, kCluster},
+    {"watch_notified", "", "its watch fired: {type} of {path}", "watch {path}", Mark::kController,
      kHigh, kCluster},
 };
 
@@ -98,7 +100,7 @@ inline constexpr EventWords kZkControllerWords[] = {
     {"broker_znode_created", "", "is registered in ZooKeeper, broker epoch {broker_epoch:zxid}",
      "registered", Mark::kController, kHigh, kCluster},
     {"controller_election_lost", "", "did not become the controller: another broker was first",
-     "not elected", Mark::kElection, kHigh, kCluster, "another broker created /controller first"},
+     "not elected", Mark::kElection, kHigh, kCluster, "another broker was first"},
     {"controller_failover_completed", "",
      "completed its failover as the controller: {partitions} partitions in {took_ns:time}",
      "failover done", Mark::kController, kMiddle, kCluster, "{took_ns:time}"},

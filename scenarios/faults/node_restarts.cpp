@@ -9,12 +9,30 @@ namespace {
 constexpr sim::Duration kFirstPause = sim::Duration::milliseconds(500);
 constexpr sim::Duration kLongestPause = sim::Duration::seconds(16);
 
+/// With ZooKeeper a registration names no directories, but brokers know the offline replicas.
+bool has_offline_replica(const model::metadata::MetadataImage& image, model::BrokerId broker) {
+    for (const auto& [id, topic] : image.topics.by_id()) {
+        for (const auto& partition : topic->partitions) {
+            for (std::size_t i = 0; i < partition->directories.size(); ++i) {
+                const bool is_lost = partition->directories[i] == model::metadata::kDirectoryLost;
+                if (is_lost && partition->replicas[i] == broker) return true;
+            }
+        }
+    }
+    return false;
+}
+
 /// Returns true if a broker runs without some of its log directories.
 bool has_given_up_a_disk(const World& world, const std::string& name) {
     const auto* view = world.cluster().view(name);
     const auto* image = world.cluster().image();
     if (!view || !image || view->broker_state() != model::BrokerState::kRunning) return false;
     const auto& config = world.cluster().config_of(name);
+    if (world.cluster().has_zookeeper()) {
+        // The replicas of a broker without a registration are offline, too.
+        return view->image().broker(config.node_id) &&
+               has_offline_replica(view->image(), config.node_id);
+    }
     const auto* registration = image->broker(config.node_id);
     return registration && registration->directories.size() < config.log_dirs.size();
 }

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "model/config/release.h"
 #include "model/node/controller_requests.h"
 #include "model/wire/api_key.h"
 
@@ -52,6 +53,14 @@ TEST(BrokerRequestsTest, neither_brokers_nor_controllers_offer_what_kafka_does_n
         const wire::Api& api = *wire::find_api(row.range.key);
         EXPECT_TRUE(api.listeners.controller) << api.name;
         EXPECT_EQ((wire::VersionRange{row.range.min, row.range.max}), *api.offered) << api.name;
+    }
+}
+
+TEST(BrokerRequestsTest, a_broker_with_zookeeper_has_a_handler_for_each_api_that_it_lists) {
+    const rpc::ApiVersionTable served = versions_of(broker_requests(config::Release::k3_9));
+    EXPECT_EQ(served.ranges().size(), config::apis_of_3_9().size());
+    for (const config::OfferedApi& api : config::apis_of_3_9()) {
+        EXPECT_TRUE(served.offers(api.key, api.max)) << to_string(api.key);
     }
 }
 

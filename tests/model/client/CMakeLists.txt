@@ -19,3 +19,6 @@ assize_test(
   assize::model)
 target_compile_definitions(model_client_test
                            PRIVATE "TRANSCRIPTS=\"${CMAKE_CURRENT_SOURCE_DIR}/transactions\"")
+
+assize_test(model_client_zookeeper_test LABEL model SOURCES zookeeper_test.cpp DEPENDS
+            assize::model)

@@ -6,6 +6,7 @@ assize_test(
   dynamic_settings_test.cpp
   key_text_test.cpp
   parse_test.cpp
+  release_test.cpp
   unsupported_test.cpp
   DEPENDS
   assize::model)

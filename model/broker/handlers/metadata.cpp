@@ -9,6 +9,8 @@
 #include "model/broker/handlers/authorized_operations.h"
 #include "model/broker/handlers/broker_list.h"
 #include "model/broker/handlers/partition_status.h"
+#include "model/broker/zookeeper/metadata_cache.h"
+#include "model/broker/zookeeper/services.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/error_code.h"
 
@@ -115,6 +117,8 @@ DescribedTopic describe_missing(sim::Fiber& fiber, BrokerServices& broker,
     topic.error_code = ErrorCode::kUnknownTopicOrPartition;
     if (request.allow_auto_topic_creation && broker.config.auto_create_topics_enable) {
         topic.error_code = broker.topic_creation.create(fiber, broker, name);
+    } else if (broker.zookeeper) {
+        topic.topic_id = broker.zookeeper->cache.leftover_id(name);
     }
     return topic;
 }

@@ -51,13 +51,22 @@ std::optional<BrokerId> broker_if_any(std::int32_t id) {
 
 metadata::MetadataDelta ZkMetadataCache::update(const wire::UpdateMetadataRequest& request) {
     controller_ = broker_if_any(request.controller_id);
-    for (const CachedTopic& topic : request.topic_states) adopt_id(topic);
+    for (const CachedTopic& topic : request.topic_states) {
+        adopt_id(topic);
+        leftover_ids_[topic.topic_name] =
+            image_.topics.find(topic.topic_name) ? Uuid() : topic.topic_id;
+    }
     metadata::MetadataImage next = image_;
     auto& brokers = next.brokers.edit();
     brokers.clear();
     for (const auto& live : request.live_brokers) brokers.emplace(live.id, registration_of(live));
     for (const CachedTopic& topic : request.topic_states) update(next.topics, topic);
     return replace_by(std::move(next));
+}
+
+Uuid ZkMetadataCache::leftover_id(const std::string& topic) const {
+    const auto found = leftover_ids_.find(topic);
+    return found == leftover_ids_.end() ? Uuid() : found->second;
 }
 
 // Precedes the delta, because groups would otherwise drop their offsets of the topic.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -35,6 +36,10 @@ public:
     /// Returns the sender of the last request.
     std::optional<BrokerId> controller() const { return controller_; }
 
+    /// Returns the id that Metadata shows for a topic that the image lacks: zero, unless the last
+    /// request with the topic deleted it when it was missing already. Kafka keeps that id.
+    Uuid leftover_id(const std::string& topic) const;
+
     /// Applies a request of version 5 or later. A topic that only gets another id does not count as
     /// deleted.
     metadata::MetadataDelta update(const wire::UpdateMetadataRequest& request);
@@ -52,6 +57,7 @@ private:
     const config::BrokerConfig& config_;
     metadata::MetadataImage image_;
     std::optional<BrokerId> controller_;
+    std::map<std::string, Uuid> leftover_ids_;
 };
 
 }  // namespace assize::model::broker

@@ -7,6 +7,7 @@
 namespace assize::model::broker {
 
 class ControlRequests;
+class ZkMetadataCache;
 
 /// The parts that only a broker with ZooKeeper has, for its handlers: BrokerServices::zookeeper.
 struct ZkServices {
@@ -14,6 +15,7 @@ struct ZkServices {
     zk_controller::KafkaController& controller;  // This broker's, active or not.
     sim::Condition& image_changed;               // Notified after each change of the cache.
     ControlRequests& control_requests;
+    const ZkMetadataCache& cache;
 };
 
 }  // namespace assize::model::broker

@@ -69,7 +69,8 @@ void on_topic_deletion(sim::Fiber& fiber, Term& term) {
             refused.push_back(topic);
             continue;
         }
-        context.to_be_deleted.insert(topic);
+        // Kafka marks only topics that are queued already, so a reassignment halts no new deletion.
+        if (context.to_be_deleted.insert(topic).second) continue;
         for (const Partition& partition : context.topics.at(topic).partitions)
             if (partition.assignment.is_reassigning())
                 context.ineligible_for_deletion.insert(topic);

@@ -5,6 +5,7 @@
 #include "model/broker/zookeeper/services.h"
 #include "model/zk/data.h"
 #include "model/zk/paths.h"
+#include "model/zookeeper/path.h"
 
 namespace assize::model::broker {
 
@@ -50,8 +51,9 @@ sim::Result<std::int64_t, ErrorCode> read_offset(sim::Fiber& fiber, BrokerServic
                                                  const TopicPartition& partition) {
     if (!broker.image().topics.find(partition))
         return sim::Failure(ErrorCode::kUnknownTopicOrPartition);
-    const zk::Reply reply = broker.zookeeper->client.call(
-        fiber, zk::Request::get_data(zk::consumer_offset_path(group, partition)));
+    const std::string path = zk::consumer_offset_path(group, partition);
+    if (!zookeeper::is_valid_path(path)) return sim::Failure(ErrorCode::kUnknownServerError);
+    const zk::Reply reply = broker.zookeeper->client.call(fiber, zk::Request::get_data(path));
     if (reply.error == zk::Error::kNoNode) return sim::Failure(ErrorCode::kUnknownTopicOrPartition);
     const auto offset = zk::decode_number(reply.data);
     if (!offset) return sim::Failure(ErrorCode::kUnknownServerError);

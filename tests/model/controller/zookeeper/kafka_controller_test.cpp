@@ -6,6 +6,7 @@
 
 #include "model/facts/zk.h"
 #include "model/facts/zookeeper.h"
+#include "model/wire/messages/alter_partition.h"
 #include "model/zk/kafka_zk_client.h"
 #include "model/zk/paths.h"
 #include "tests/model/cluster/world.h"
@@ -13,6 +14,7 @@
 namespace assize::model::zk_controller {
 namespace {
 
+using wire::ErrorCode;
 using zk::Reply;
 using zk::Request;
 
@@ -50,7 +52,8 @@ protected:
         config.settings = settings;
         config.settings.emplace("auto.leader.rebalance.enable", "false");
         config.nodes[1].start_up = config.nodes[2].start_up = 3_s;
-        world_.emplace(config);
+        config.bug = bug_;
+        world_.emplace(config, 1, checks_);
         world_->sim().trace().subscribe(sent_);
         ASSERT_TRUE(world_->start());
         ASSERT_EQ(cluster().active_controller(), BrokerId(1));
@@ -94,6 +97,34 @@ protected:
         run_for(21_s);
     }
 
+    /// Fails broker 2, and the server after it has committed the election but before its reply.
+    void lose_the_reply_to_an_election() {
+        sent_.then = [this, is_first = true](const sim::Event& event) mutable {
+            const auto* changed = event.as<ZnodeChanged>();
+            if (!changed || changed->path != zk::state_path({"t", 0})) return;
+            if (!std::exchange(is_first, false)) return;
+            world_->sim().at(event.at, [this] { cluster().lose_power("zookeeper-1"); });
+            world_->sim().at(event.at + 1_s, [this] { cluster().restart("zookeeper-1"); });
+        };
+        fail("broker-2");
+        run_for(20_s);
+    }
+    /// Sends the controller an AlterPartition of broker 2 for t-0, and returns the first error.
+    ErrorCode alter(std::int32_t leader_epoch, std::int32_t partition_epoch,
+                    std::vector<std::int32_t> isr, std::int64_t broker_epoch_error = 0) {
+        wire::AlterPartitionRequest request;
+        request.broker_id = 2;
+        request.broker_epoch =
+            tool(Request::exists(zk::broker_path(BrokerId(2)))).stat.czxid + broker_epoch_error;
+        request.topics.push_back({.topic_name = "t"});
+        request.topics[0].partitions.push_back({.leader_epoch = leader_epoch,
+                                                .new_isr = std::move(isr),
+                                                .partition_epoch = partition_epoch});
+        return first_error(world_->ask("broker-1", request, 1).value());
+    }
+
+    ClusterWorld::Checks checks_ = ClusterWorld::Checks::kAll;
+    std::optional<PlantedBug> bug_;
     SentRequests sent_;
     std::optional<ClusterWorld> world_;
 };
@@ -200,6 +231,7 @@ TEST_F(ZkController, PreferredLeaderReturnsAtTheNextCheckOfTheBalance) {
 }
 
 TEST_F(ZkController, NextControllerDrawsANewIdForATopicWhoseIdAToolDropped) {
+    checks_ = ClusterWorld::Checks::kNone;  // This bug of Kafka violates Z10.
     start();
     create(R"("0":[2])");
     const auto id = [&] {
@@ -250,20 +282,29 @@ TEST_F(ZkController, ControllerWhoseSessionExpiredResignsAndRegistersAgain) {
 TEST_F(ZkController, WriteWhoseReplyWasLostIsNotRepeatedWithAnotherEpoch) {
     start();
     create(R"("0":[2,3])");
-    // The server has logged the election when it crashes, and applies it after its restart.
-    bool crashed = false;
-    sent_.then = [&](const sim::Event& event) {
-        const auto* changed = event.as<ZnodeChanged>();
-        if (!changed || changed->path != zk::state_path({"t", 0}) || std::exchange(crashed, true))
-            return;
-        world_->sim().at(event.at, [&] { cluster().lose_power("zookeeper-1"); });
-        world_->sim().at(event.at + 1_s, [&] { cluster().restart("zookeeper-1"); });
-    };
-    fail("broker-2");
-    run_for(8_s);
-    sent_.then = nullptr;
-    EXPECT_TRUE(crashed);
+    lose_the_reply_to_an_election();
     EXPECT_EQ(state(), "3@1 3");
+}
+
+TEST_F(ZkController, WriteWhoseReplyWasLostIsRepeatedWithThePlantedBug) {
+    bug_ = PlantedBug::kStaleZkVersion;
+    start();
+    create(R"("0":[2,3])");
+    lose_the_reply_to_an_election();
+    EXPECT_EQ(state(), "3@2 3");
+}
+
+TEST_F(ZkController, AlterPartitionNeedsCurrentEpochsAndLiveReplicasUnlessItChangesNothing) {
+    start();
+    create(R"("0":[2,3])");
+    fail("broker-3");
+    EXPECT_EQ(alter(1, 1, {2}, -1), ErrorCode::kStaleBrokerEpoch);
+    EXPECT_EQ(alter(2, 1, {2}), ErrorCode::kNotController);
+    EXPECT_EQ(alter(0, 1, {2}), ErrorCode::kFencedLeaderEpoch);
+    EXPECT_EQ(alter(1, 0, {2, 3}), ErrorCode::kInvalidUpdateVersion);
+    EXPECT_EQ(alter(1, 1, {2, 3}), ErrorCode::kOperationNotAttempted);
+    EXPECT_EQ(alter(1, 0, {2}), ErrorCode::kNone);
+    EXPECT_EQ(state(), "2@1 2");
 }
 
 TEST_F(ZkController, FailoverTakesLongerWithMorePartitions) {

@@ -20,6 +20,7 @@ assize_sources(
   trackers/stale_partition_counts.h
   trackers/trackers.h
   trackers/transaction_requests.h
+  trackers/uncached_partitions.h
   trackers/unread_markers.h
   trackers/withdrawals.h
   transactions.h
@@ -39,6 +40,7 @@ assize_sources(
   trackers/stale_end_offsets.cpp
   trackers/stale_partition_counts.cpp
   trackers/trackers.cpp
+  trackers/uncached_partitions.cpp
   trackers/unread_markers.cpp
   trackers/withdrawals.cpp
   transactions.cpp)

@@ -44,6 +44,7 @@ assize_sources(
   log_start_inside_batch.cpp
   log_start_moves_back.cpp
   marker_compacted_before_copy.cpp
+  markers_skipped_at_failover.cpp
   more_than_five_batches.cpp
   offset_fetch_below_high_watermark.cpp
   offsets_removed.cpp

@@ -19,16 +19,17 @@ extern const Caveat kAcksZeroReconnects, kAllReplicasLoseData, kAssignmentSentOn
     kLateAttemptAfterLostWrite, kLateBrokerRegistration, kLateEndTxn, kLateJoinHeartbeat,
     kLateOffsetCommit, kLateWriteJoinsNextTransaction, kLeadershipReturnsInFlight,
     kLogInTwoDirectories, kLogStartInsideBatch, kLogStartMovesBack, kMarkerCompactedBeforeCopy,
-    kMoreThanFiveBatches, kOffsetFetchBelowHighWatermark, kOffsetsRemoved,
-    kOpenTransactionStartDeleted, kPipelineRecordsDeleted, kPositionSetByApplication,
-    kProcessingExceedsPollInterval, kProducerIdExpired, kProducerSnapshotKeepsOneBatch,
-    kProducerStateDeleted, kQuorumStaysDown, kRebootstrapDisabled, kRebootstrapReachesStaleLeader,
-    kRebootstrapWaitsForTrigger, kRepeatedMarkerForgottenProducer, kReplacedCoordinatorAnswers,
-    kResetToLatest, kRestartUnnoticed, kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata,
-    kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr, kStaticLeaderMissesPartitions,
-    kStaticMemberLeavesWhileProcessing, kStaticMemberSkipsSecondRound, kTooFewReplicas,
-    kTopicIdDropped, kTopicRecreated, kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap,
-    kUncleanLeaderElection, kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
+    kMarkersSkippedAtFailover, kMoreThanFiveBatches, kOffsetFetchBelowHighWatermark,
+    kOffsetsRemoved, kOpenTransactionStartDeleted, kPipelineRecordsDeleted,
+    kPositionSetByApplication, kProcessingExceedsPollInterval, kProducerIdExpired,
+    kProducerSnapshotKeepsOneBatch, kProducerStateDeleted, kQuorumStaysDown, kRebootstrapDisabled,
+    kRebootstrapReachesStaleLeader, kRebootstrapWaitsForTrigger, kRepeatedMarkerForgottenProducer,
+    kReplacedCoordinatorAnswers, kResetToLatest, kRestartUnnoticed, kSessionTimeoutOutOfRange,
+    kSingleControllerLosesMetadata, kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr,
+    kStaticLeaderMissesPartitions, kStaticMemberLeavesWhileProcessing,
+    kStaticMemberSkipsSecondRound, kTooFewReplicas, kTopicIdDropped, kTopicRecreated,
+    kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap, kUncleanLeaderElection,
+    kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
 
 /// Returns all caveats, sorted by id.
 std::span<const Caveat* const> caveat_catalogue();

@@ -9,6 +9,7 @@
 #include "checkers/attribution/trackers/stale_end_offsets.h"
 #include "checkers/attribution/trackers/stale_partition_counts.h"
 #include "checkers/attribution/trackers/transaction_requests.h"
+#include "checkers/attribution/trackers/uncached_partitions.h"
 #include "checkers/attribution/trackers/unread_markers.h"
 #include "checkers/attribution/trackers/withdrawals.h"
 #include "checkers/core/router.h"
@@ -33,6 +34,7 @@ struct Trackers {
     StalePartitionCounts stale_partition_counts = {};
     UnreadMarkers unread_markers{run.trace(), run.losses()};
     TransactionRequests transaction_requests = {};
+    UncachedPartitions uncached_partitions{run};
     StaleAssignments stale_assignments = {};
     LateHeartbeats late_heartbeats = {};
     Withdrawals withdrawals{run, late_heartbeats};

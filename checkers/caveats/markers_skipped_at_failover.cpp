@@ -1,0 +1,42 @@
+#include <fmt/format.h>
+
+#include "checkers/attribution/stalls.h"
+#include "checkers/attribution/transactions.h"
+#include "checkers/caveats/catalogue.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The transaction stays open in the partition, or gets the outcome of the next one there.
+void observe_markers_skipped_at_failover(Observation& seen) {
+    for (const UncachedPartitions::Marker& each : seen.trackers().uncached_partitions.markers()) {
+        const Cause cause{
+            each.due,
+            fmt::format("the coordinator of {} did not know {} yet, and took it for deleted",
+                        each.transactional_id, each.partition)};
+        seen.add(kTransactionInvariants, {.transactional_id = each.transactional_id}, cause);
+        add_broken_transactions(seen, each.transactional_id, each.decided, each.decided, cause);
+        add_stuck_transaction(seen, each.transactional_id, cause);
+    }
+}
+
+}  // namespace
+
+const Caveat kMarkersSkippedAtFailover{
+    .info = {.id = "markers-skipped-at-failover",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kSource,
+             .summary =
+                 "A broker that registered while there was no controller becomes a "
+                 "transaction coordinator before it knows the partitions, and skips their markers",
+             .reference = "KafkaController.onControllerFailover; "
+                          "TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue",
+             .versions = "3.9 with ZooKeeper",
+             .workaround = "end the transaction with kafka-transactions.sh abort; or use KRaft",
+             .scenario = "markers_skipped_at_failover"},
+    .explains = kOfBrokenTransactions | kTransactionInvariants | kStuckClients,
+    .observe = observe_markers_skipped_at_failover,
+    .release = CaveatRelease::kWithZooKeeper};
+
+}  // namespace assize::checkers

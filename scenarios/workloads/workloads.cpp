@@ -221,7 +221,8 @@ Topics::Topics(World& world, Operator& by) : world_(world) {
     for (const TopicPlan& plan : world.plan().topics) {
         by.begin([this, &plan](sim::Fiber& fiber, model::client::Admin& admin) {
             const auto made = admin.create_topic(fiber, new_topic(plan));
-            if (!made) {
+            // The client repeats a request that takes long, and then finds its own topic.
+            if (!made && made.error().code != model::wire::ErrorCode::kTopicAlreadyExists) {
                 errors_.push_back(fmt::format("topic '{}' cannot be created: {}: {}", plan.name,
                                               to_string(made.error().code), made.error().message));
             }

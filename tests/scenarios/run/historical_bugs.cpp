@@ -36,6 +36,27 @@ void lose_all_unsynced(Plan& plan) {
     }
 }
 
+void use_zookeeper(Plan& plan) {
+    const auto bug = plan.cluster.bug;
+    plan.cluster = plan_with_zookeeper().cluster;
+    plan.cluster.bug = bug;
+    place(plan, {1, 2, 3});
+    // A cluster that does not recover would keep its clients busy for a long time.
+    plan.phases.healing.within = 10_s;
+    plan.consumers.clear();
+}
+
+/// Makes the controller send requests, delays its UpdateMetadata, and expires a session meanwhile.
+void expire_while_requests_are_late(Plan& plan, const Target& broker) {
+    use_zookeeper(plan);
+    const fault::Message late{
+        .api = "UpdateMetadata", .fate = fault::Message::Fate::kDelay, .by = 1800_ms};
+    const sim::Duration begin = begin_of(plan);
+    plan.faults = {fault_at(begin, late, 50_ms),
+                   fault_at(begin, fault::Reassign{"orders-0", {1, 3, 2}}),
+                   fault_at(begin + 100_ms, fault::ExpireSession{broker})};
+}
+
 }  // namespace
 
 void leadership_returns_at_once(Plan& plan) {
@@ -91,6 +112,31 @@ void shrink_is_never_confirmed(Plan& plan) {
 void controllers_lose_power(Plan& plan) {
     lose_all_unsynced(plan);
     plan.faults = {fault_at(begin_of(plan), fault::PowerLoss{"controllers"}, 1_s)};
+}
+
+void request_of_replaced_controller_is_late(Plan& plan) {
+    expire_while_requests_are_late(plan, "controller");
+}
+
+void request_for_last_registration_is_late(Plan& plan) {
+    expire_while_requests_are_late(plan, "follower(orders-0, 0)");
+}
+
+void follower_loses_its_session(Plan& plan) {
+    use_zookeeper(plan);
+    plan.faults = {fault_at(begin_of(plan), fault::ExpireSession{"follower(orders-0, 0)"})};
+}
+
+void controller_reconnects(Plan& plan) {
+    use_zookeeper(plan);
+    plan.faults = {fault_at(begin_of(plan), fault::Reset{{"controller"}, {"zookeepers"}})};
+}
+
+void zookeeper_server_catches_up(Plan& plan) {
+    use_zookeeper(plan);
+    const sim::Duration begin = begin_of(plan);
+    plan.faults = {fault_at(begin, fault::Crash{"zookeeper-1"}, 2_s),
+                   fault_at(begin + 1_s, fault::ExpireSession{"broker-3"})};
 }
 
 }  // namespace assize::scenarios

@@ -20,4 +20,17 @@ void shrink_is_never_confirmed(Plan& plan);
 /// KAFKA-10533.
 void controllers_lose_power(Plan& plan);
 
+// These replace the cluster by that of plan_with_zookeeper().
+
+/// KAFKA-6082: an UpdateMetadata of the controller arrives after that of its successor.
+void request_of_replaced_controller_is_late(Plan& plan);
+/// KIP-380: an UpdateMetadata arrives after its receiver has registered again.
+void request_for_last_registration_is_late(Plan& plan);
+/// KAFKA-2729: the controller removes a follower from the ISR, and the leader wants to add it.
+void follower_loses_its_session(Plan& plan);
+/// KAFKA-13407: the controller loses its connection to ZooKeeper, but not its session.
+void controller_reconnects(Plan& plan);
+/// ZOOKEEPER-4646: a server returns that has missed transactions.
+void zookeeper_server_catches_up(Plan& plan);
+
 }  // namespace assize::scenarios

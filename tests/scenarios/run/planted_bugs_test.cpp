@@ -295,7 +295,16 @@ INSTANTIATE_TEST_SUITE_P(
         Case{PlantedBug::kSessionExpiresLate, Property::kTimeoutsEnforced, nothing_happens,
              "exactly_once_pipeline"},
         Case{PlantedBug::kTransactionNeverTimesOut, Property::kTimeoutsEnforced, nothing_happens,
-             "transaction_timeout"}),
+             "transaction_timeout"},
+        Case{PlantedBug::kNoControllerEpochFencing, Property::kBrokerLifecycle,
+             request_of_replaced_controller_is_late},
+        Case{PlantedBug::kNoBrokerEpochs, Property::kBrokerLifecycle,
+             request_for_last_registration_is_late},
+        Case{PlantedBug::kStaleZkVersion, Property::kClusterRecovers, follower_loses_its_session},
+        Case{PlantedBug::kResignKeepsControllerZnode, Property::kClusterRecovers,
+             controller_reconnects},
+        Case{PlantedBug::kAckNewleaderBeforeSync, Property::kQuorumProtocol,
+             zookeeper_server_catches_up}),
     [](const auto& one) { return std::string(to_string(one.param.bug)); });
 
 }  // namespace

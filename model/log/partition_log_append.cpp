@@ -129,7 +129,7 @@ PartitionLog::Result<std::optional<AppendInfo>> PartitionLog::find_duplicate(
                                 .base = original.first_offset.value(),
                                 .end = next(original.last_offset).value(),
                                 .producer_id = batch.producer_id()->value(),
-                                .producer_epoch = batch.producer_epoch()->value(),
+                                .producer_epoch = batch.producer()->epoch.value(),
                                 .base_sequence = original.first_sequence.value()},
             {.changed = sim::Changed::kNo,
              .subjects = {records(original.first_offset, next(original.last_offset))}});

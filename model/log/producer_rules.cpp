@@ -35,7 +35,7 @@ const ProducerBatch* find_original(const wire::RecordBatchView& batch,
 /// Returns true if a batch would begin a transaction of which the coordinator may not know.
 bool missing_verification(const wire::RecordBatchView& batch, const ProducerContext& context) {
     if (!context.config.verify_transactions || !batch.is_transactional()) return false;
-    if (has_open_transaction(context.known, *batch.producer_epoch())) return false;
+    if (has_open_transaction(context.known, batch.producer()->epoch)) return false;
     return !context.verification || context.terms.guard != context.verification->guard;
 }
 
@@ -78,7 +78,7 @@ bool has_open_transaction(const ProducerState* known, ProducerEpoch epoch) {
 Check check_producer(const wire::RecordBatchView& batch, const ProducerContext& context) {
     if (batch.is_control()) return check_marker(batch, context);
     const ProducerState* known = context.known;
-    const ProducerEpoch epoch = *batch.producer_epoch();
+    const ProducerEpoch epoch = batch.producer()->epoch;  // A client can send a negative one.
     if (known && epoch < known->epoch) {
         if (context.config.bug == PlantedBug::kNoEpochCheckOnAppend) return std::nullopt;
         return sim::Failure(ErrorCode::kInvalidProducerEpoch);

@@ -15,7 +15,7 @@ namespace {
 using namespace sim::literals;
 using wire::ErrorCode;
 
-const TopicPartition kOrders{"orders", 0};
+const TopicPartition kFirstOfOrders{"orders", 0};
 
 class ClientsWithZooKeeper : public testing::Test {
 protected:
@@ -28,7 +28,7 @@ protected:
         simulation_.run_for(5_s);
     }
 
-    /// Runs `body` to its end, after it has created the topic of kOrders.
+    /// Runs `body` to its end, after it has created the topic of kFirstOfOrders.
     void run(const std::function<void(sim::Fiber&, Admin&)>& body) {
         bool has_ended = false;
         simulation_.add_host({.name = "client"}).start("client", [&](sim::Fiber& fiber) {
@@ -99,7 +99,7 @@ TEST_F(ClientsWithZooKeeper, a_transaction_commits_its_records_and_offsets) {
         ASSERT_TRUE(producer.begin_transaction(fiber));
         ASSERT_TRUE(
             producer.send_and_wait(fiber, {.topic = "orders", .value = wire::Bytes::copy_of("a")}));
-        const Offsets offsets = {{kOrders, {.offset = Offset(7)}}};
+        const Offsets offsets = {{kFirstOfOrders, {.offset = Offset(7)}}};
         ASSERT_TRUE(producer.send_offsets_to_transaction(fiber, offsets, {.group_id = "other"}));
         ASSERT_TRUE(producer.commit_transaction(fiber));
         EXPECT_EQ(*admin.group_offsets(fiber, "other", RequireStable::kYes), offsets);
@@ -107,7 +107,7 @@ TEST_F(ClientsWithZooKeeper, a_transaction_commits_its_records_and_offsets) {
         config::ConsumerConfig config = consumer_config();
         config.isolation_level = config::IsolationLevel::kReadCommitted;
         Consumer consumer(fiber, cluster_->bootstrap(), config);
-        consumer.assign({kOrders});
+        consumer.assign({kFirstOfOrders});
         EXPECT_EQ(consumer.poll(fiber, 10_s)->size(), 1U);
     });
 }
@@ -117,14 +117,15 @@ TEST_F(ClientsWithZooKeeper, a_consumer_keeps_its_offsets_in_znodes_without_a_co
         config::ConsumerConfig config = consumer_config();
         config.offsets_storage = config::OffsetsStorage::kZooKeeper;
         Consumer first(fiber, cluster_->bootstrap(), config);
-        first.assign({kOrders});
-        EXPECT_EQ(first.committed(fiber, {kOrders})->at(kOrders), std::nullopt);
-        ASSERT_TRUE(first.commit_sync(fiber, {{kOrders, {.offset = Offset(5)}}}));
+        first.assign({kFirstOfOrders});
+        EXPECT_EQ(first.committed(fiber, {kFirstOfOrders})->at(kFirstOfOrders), std::nullopt);
+        ASSERT_TRUE(first.commit_sync(fiber, {{kFirstOfOrders, {.offset = Offset(5)}}}));
 
         const auto read = zookeeper::Request::get_data("/consumers/readers/offsets/orders/0");
         EXPECT_EQ(ask_zookeeper(fiber, read).data, "5");
         Consumer second(fiber, cluster_->bootstrap(), config);
-        EXPECT_EQ(second.committed(fiber, {kOrders})->at(kOrders), OffsetAndMetadata{Offset(5)});
+        EXPECT_EQ(second.committed(fiber, {kFirstOfOrders})->at(kFirstOfOrders),
+                  OffsetAndMetadata{Offset(5)});
         EXPECT_EQ(cluster_->image()->topics.find("__consumer_offsets"), nullptr);
     });
 }

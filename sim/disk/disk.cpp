@@ -168,7 +168,9 @@ Result<std::vector<std::string>, DiskError> Disk::list(Fiber& fiber, std::string
     return names;
 }
 
-Result<void, DiskError> Disk::sync_directory(Fiber& fiber, std::string_view path) {
+Result<void, DiskError> Disk::sync_directory(Fiber& fiber, std::string_view name) {
+    // Another fiber may rename the directory during the sync, and change the caller's string.
+    const std::string path(name);
     const auto admitted = admit(fiber, DiskOperation::kSyncDirectory, path);
     if (!admitted) return Failure(admitted.error());
     const DirectoryId* directory = directory_in(parts_.directories.tree().find(path));
@@ -187,7 +189,7 @@ Result<void, DiskError> Disk::sync_directory(Fiber& fiber, std::string_view path
     const std::size_t changes = parts_.directories.pending_through(*last);
     if (changes == 0) return {};  // A sync of another directory has committed them.
     fiber.incarnation().emit(
-        DirectorySynced{parts_.host.id(), std::string(path), changes},
+        DirectorySynced{parts_.host.id(), path, changes},
         {.changed = Changed::kYes, .subjects = {whole_file(parts_.host, path)}});
     parts_.directories.commit_through(*last);
     return {};

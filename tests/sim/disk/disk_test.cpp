@@ -194,11 +194,30 @@ struct Recorder : TraceSubscriber {
         if (event.kind.name.starts_with("process") || event.kind.name.starts_with("host")) return;
         kinds.emplace_back(event.kind.name);
         if (const auto* synced = event.as<FileSynced>()) bytes_synced += synced->bytes;
+        if (const auto* synced = event.as<DirectorySynced>()) directory_synced = synced->path;
         for (const Subject& subject : event.about.subjects) EXPECT_EQ(subject.kind, "file");
     }
     std::vector<std::string> kinds;
     std::int64_t bytes_synced = 0;
+    std::string directory_synced;
 };
+
+TEST(Disk, ASyncOfADirectoryDoesNotReadTheCallersPathAfterItHasWaited) {
+    DiskWorld world;
+    Recorder recorder;
+    world.simulation().trace().subscribe(recorder);
+    std::string path = "/d";
+    world.start([&](Fiber& fiber, Disk& disk) {
+        must(disk.create_directory(fiber, path));
+        open_or_die(fiber, disk, "/d/f");
+        must(disk.sync_directory(fiber, path));
+    });
+    world.simulation().run_for(100_us);
+    path[1] = 'e';
+    world.run_until_idle();
+    world.simulation().trace().unsubscribe(recorder);
+    EXPECT_EQ(recorder.directory_synced, "/d");
+}
 
 TEST(Disk, StatesWhatChangesItsStateAndNotEachWrite) {
     DiskWorld world(nothing_survives());

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -100,23 +101,39 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Regress& found) 
                         {"records", partition, found.after->offset, found.before->offset + 1}};
 }
 
+/// Returns true if the consumer got a record at or above `offset` between the two events.
+bool got_from(const ReadSpan& read_span, std::int64_t offset, sim::EventId after,
+              sim::EventId before) {
+    return std::ranges::any_of(read_span.deliveries, [&](const ledger::Delivery& each) {
+        return each.offset >= offset && after < each.event && each.event < before;
+    });
+}
+
 }  // namespace
 
 bool was_set_back(const Ledger& ledger, const CommitRequest* higher, const CommitRequest& request,
                   std::uint32_t partition) {
     const ReadSpan::Turn* last = nullptr;
+    const ReadSpan* span_of_last = nullptr;
     for (const ReadSpan& read_span : ledger.read_spans().all()) {
         const bool is_own =
             read_span.reader == request.reader && read_span.incarnation == request.incarnation;
         if (!is_own || read_span.partition != partition) continue;
         for (const ReadSpan::Turn& turn : read_span.turns) {
-            if (turn.event < request.began) last = &turn;
+            if (turn.event >= request.began) break;
+            last = &turn;
+            span_of_last = &read_span;
         }
     }
     if (!last || last->reason == PositionReason::kCommitted) return false;
     const bool is_own =
         higher && higher->reader == request.reader && higher->incarnation == request.incarnation;
-    return last->position <= request.offset && !(is_own && last->event < higher->began);
+    if (last->position > request.offset) return false;
+    if (!is_own || higher->began < last->event) return true;
+    // An application commits what it has processed, and so may commit an offset from before the
+    // change of the position after that change.
+    return got_from(*span_of_last, request.offset, span_of_last->assigned, last->event) &&
+           !got_from(*span_of_last, request.offset, last->event, higher->began);
 }
 
 std::vector<Regress> find_regressions(const RunState& run) {

@@ -18,7 +18,8 @@ struct Regress {
     const ledger::CommitRequest* request;  // Of `after`. Null: unknown.
 };
 /// Returns true if a seek, a reset or a truncation moved the consumer to a lower position before
-/// it committed `request`, and after it committed `higher` if that is its own. Null: unknown.
+/// it committed `request`, and after it read the records of `higher` if that is its own.
+/// Null: unknown.
 bool was_set_back(const ledger::Ledger& ledger, const ledger::CommitRequest* higher,
                   const ledger::CommitRequest& request, std::uint32_t partition);
 /// Returns those that no change of a position accounts for.

@@ -50,7 +50,8 @@ void PartitionState::on_leader(const PartitionLeader& leader) {
     if (leader == leader_) return;
     leader_ = leader;
     preferred_.reset();
-    if (state_ == FetchState::kFetching && position_epoch_ && leader.epoch) {
+    // Without a leader the position stays valid, and an automatic commit includes it.
+    if (state_ == FetchState::kFetching && position_epoch_ && leader.epoch && leader.broker) {
         state_ = FetchState::kAwaitValidation;
         version_ += 1;
         // The position must not move while it is validated. Source: Kafka, FetchCollector.

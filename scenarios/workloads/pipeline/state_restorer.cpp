@@ -16,6 +16,8 @@ namespace {
 constexpr sim::Duration kPauseBeforeRetry = 100_ms;
 /// The epochs of a topic that was created again may never reach those of a checkpoint.
 constexpr sim::Duration kWaitForEpochs = 30_s;
+/// An unclean election can remove the end that a restoration waits for.
+constexpr sim::Duration kWaitForEnds = 30_s;
 
 std::optional<StateRestorer::Ends> ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin,
                                                 const std::string& topic, OutputEpochs& epochs) {
@@ -53,7 +55,14 @@ void StateRestorer::restore(sim::Fiber& fiber, const std::vector<model::TopicPar
     std::vector<model::TopicPartition> partitions;
     for (const auto& [partition, end] : ends) partitions.push_back(partition);
     consumer.assign(partitions);
+    sim::MonotonicInstant ask_again = fiber.now() + kWaitForEnds;
     while (!ends.empty()) {
+        if (fiber.now() >= ask_again) {
+            Ends current = high_watermarks(fiber, epochs);
+            for (auto& [partition, end] : ends)
+                end = std::min(end, current.try_emplace(partition, 0).first->second);
+            ask_again = fiber.now() + kWaitForEnds;
+        }
         const auto polled = consumer.poll(fiber, 100_ms);
         if (!polled) {
             fiber.sleep(kPauseBeforeRetry);

@@ -29,6 +29,10 @@ void DamagedMessages::on_event(const Events& event) {
         for (const sim::Subject& subject : event.about.subjects) {
             if (subject.kind == "connection") connection = trace_.name(subject.name);
         }
+        // ZooKeeper's client protocol has no checksums, and no fact says that a frame was accepted.
+        if (!connection.ends_with(":2181")) return;
+        const std::string client = connection.substr(0, connection.find(':'));
+        all_.push_back({"ZooKeeper", "frame", client, other_end(connection, client), event.id});
         return;
     }
     if (under_way_.empty() || !event.emitter) return;
@@ -46,6 +50,10 @@ void DamagedMessages::on_event(const Events& event) {
 }
 
 std::string to_string(const DamagedMessages::Message& message) {
+    if (message.side == "frame") {
+        return fmt::format("bits flipped in a frame between {} and {}", message.sender,
+                           message.receiver);
+    }
     return fmt::format("bits flipped in a {} {} from {} to {}", message.api, message.side,
                        message.sender, message.receiver);
 }

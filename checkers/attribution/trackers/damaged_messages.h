@@ -23,7 +23,7 @@ public:
 
     struct Message {
         std::string api;       // "Fetch"
-        std::string side;      // "request" or "response"
+        std::string side;      // "request", "response", or "frame" in either direction
         std::string sender;    // The host.
         std::string receiver;  // The process.
         sim::EventId received_at;

@@ -60,6 +60,7 @@ void CommittedPartitions::commit(const Change& change) {
                               .min_isr = now.min_isr,
                               .by_operator = now.reason == kElectedByOperator,
                               .adds_removed_replica = !are_apart(now.adding, now.removing),
+                              .leaving = {change.leaving.begin(), change.leaving.end()},
                               .decided_at = at});
 }
 

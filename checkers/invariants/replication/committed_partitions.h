@@ -30,6 +30,8 @@ public:
         sim::EventId decided_at;
         /// True if only the replicas changed, and these are stored apart from the epochs.
         bool is_of_assignment = false;
+        /// Members of the ISR that a leader may be told to ignore. None with KRaft.
+        std::vector<std::int32_t> leaving = {};
     };
     void commit(const Change& change);
 

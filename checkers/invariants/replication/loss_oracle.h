@@ -65,6 +65,7 @@ public:
         std::int32_t min_isr = 1;
         bool by_operator = false;           // An operator asked for an unclean election.
         bool adds_removed_replica = false;  // A reassignment adds and removes the same replica.
+        Brokers leaving = {};  // The replicas that a reassignment removes, or has dropped.
         sim::EventId decided_at{0};
 
         /// Returns the members of ISR and ELR.

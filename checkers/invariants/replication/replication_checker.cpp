@@ -64,9 +64,10 @@ void ReplicationChecker::violate(Invariant invariant, const ReplicaRef& replica_
 void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::PartitionState state) {
     const LossOracle::PartitionState* old = losses_.in_force(partition);
     const auto with_elr = old && !old->elr.empty() ? std::optional(*old) : std::nullopt;
+    Ghost& ghost = ghost_of(partition);
+    ghost.ever_leaving.insert(state.leaving.begin(), state.leaving.end());
     losses_.on_in_force(partition, std::move(state));
     if (with_elr) check_elr(partition, *with_elr);
-    Ghost& ghost = ghost_of(partition);
     for (auto& [broker, replica] : ghost.replicas) {
         check_maximal({partition, ghost, broker}, replica);
     }
@@ -144,6 +145,13 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
                       .fetches_from = replica.fetches_from,
                       .fetches_since = replica.fetches_since};
     set_isr(replica_ref, replica, numbers_of(fact.isr));
+    // With ZooKeeper a reassignment ends by telling the leader the new replicas, and only then
+    // shrinks the ISR. Source: Kafka 3.9, KafkaController.onPartitionReassignment.
+    for (const std::int32_t broker : replica_ref.ghost.ever_leaving) {
+        if (replica.isr.contains(broker) &&
+            std::ranges::count(fact.replicas, BrokerId(broker)) == 0)
+            replica.unassigned.insert(broker);
+    }
     replica_ref.ghost.high_watermark_max =
         std::max(replica_ref.ghost.high_watermark_max, shadow.high_watermark);
     check_maximal(replica_ref, replica);
@@ -263,7 +271,7 @@ void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Repl
                                        std::int64_t from, std::int64_t to, const Brokers& except) {
     const EpochRuns& runs = replica_ref.partition.replicas[replica_ref.broker].runs;
     const auto check = [&](std::int32_t broker) {
-        if (except.contains(broker)) return;
+        if (except.contains(broker) || leader.unassigned.contains(broker)) return;
         if (broker == replica_ref.broker || losses_.is_tainted(replica_ref.partition, broker))
             return;
         const ReplicaShadow* shadow = replica_ref.partition.find(broker);

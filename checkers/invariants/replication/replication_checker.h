@@ -59,6 +59,7 @@ private:
         // As a leader.
         Brokers isr = {};
         Brokers maximal = {};
+        Brokers unassigned = {};  // Members of its first ISR that are no replicas any more.
         std::int32_t min_isr = 0;
         std::int64_t high_watermark = 0;
         std::uint64_t proposed_at = 0;
@@ -77,6 +78,7 @@ private:
         std::int32_t latest_epoch = -1;         // Of any leader.
         std::int32_t latest_leader = -1;
         std::int64_t high_watermark_max = -1;  // Of any leader; -1: none yet.
+        Brokers ever_leaving;                  // Of all PartitionState::leaving so far.
     };
     struct ReplicaRef {
         PartitionShadow& partition;

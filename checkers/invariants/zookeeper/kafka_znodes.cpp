@@ -363,9 +363,11 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     fact.recovering = state.is_recovering;
     const PartitionChanged* before = partitions_.before(fact);
     // The assignment is another znode, so a replica may leave it before it leaves the ISR.
+    std::vector<std::int32_t> leaving = fact.removing;
     for (const std::int32_t broker : before ? before->isr : std::vector<std::int32_t>()) {
-        if (contains(fact.isr, broker) && !contains(fact.replicas, broker))
-            fact.replicas.push_back(broker);
+        if (!contains(fact.isr, broker) || contains(fact.replicas, broker)) continue;
+        fact.replicas.push_back(broker);
+        leaving.push_back(broker);
     }
     fact.leader_elected = fact.leader && (!before || before->leader != fact.leader);
     fact.unclean = before && fact.leader && !contains(before->isr, *fact.leader);
@@ -377,7 +379,8 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     partitions_.commit({.state = fact,
                         .logs = &shadows_.find_by_label(name_of(fact), fact.topic_id),
                         .decided_at = deleted_at.value_or(write.transaction.changed_at),
-                        .is_of_assignment = state.written_at != write.transaction.changed_at});
+                        .is_of_assignment = state.written_at != write.transaction.changed_at,
+                        .leaving = std::move(leaving)});
     if (!deleted_at) restate(write, std::move(fact));
 }
 

@@ -115,8 +115,9 @@ void Linearizability::check_write(const ZkTransaction& transaction, Session& ses
         expected = tree_.try_out(operations_for(transaction));
     }
     if (expected.error != fact.error || expected.changes != transaction.changes) {
-        violate(Invariant::kZ5, fact.session, outcome_text(expected.error, expected.changes),
-                outcome_text(fact.error, transaction.changes),
+        const std::string wanted = outcome_text(expected.error, expected.changes);
+        const std::string found = outcome_text(fact.error, transaction.changes);
+        violate(Invariant::kZ5, fact.session, wanted, found == wanted ? "other data" : found,
                 {is_sent ? sent->second.sent_at : transaction.changed_at});
     }
     if (is_sent) sent->second = {{}, sent->second.sent_at, fact.zxid, std::move(expected)};

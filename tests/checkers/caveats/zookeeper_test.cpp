@@ -86,6 +86,28 @@ TEST_F(CaveatsWithZooKeeper, an_ensemble_without_a_majority_explains_that_nothin
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "quorum-stays-down");
 }
 
+TEST_F(CaveatsWithZooKeeper, a_leader_need_not_wait_for_a_replica_that_has_left_the_assignment) {
+    const auto commit_without_broker_3 = [&](std::int32_t epoch) {
+        using model::BrokerId;
+        znodes.decide(1, epoch, {1, 2, 3});
+        trial.tell("broker-1", model::BecameLeader{BrokerId(1),
+                                                   ToldTrial::kTopicId,
+                                                   model::LeaderEpoch(epoch),
+                                                   model::PartitionEpoch(epoch),
+                                                   model::Offset(epoch),
+                                                   {BrokerId(1), BrokerId(2)},
+                                                   {BrokerId(1), BrokerId(2), BrokerId(3)},
+                                                   2});
+        trial.append(1, epoch, epoch);
+        trial.copy(2, epoch, epoch);
+        trial.high_watermark(1, epoch + 1);
+        return trial.judge().white_box().violations().size();
+    };
+    EXPECT_EQ(commit_without_broker_3(1), 1u);
+    znodes.assign({1, 2});
+    EXPECT_EQ(commit_without_broker_3(2), 1u);
+}
+
 TEST(OffsetsInZooKeeper, are_judged_from_their_znodes_and_may_go_back) {
     RunConfig setup = usual_with_zookeeper();
     setup.consumers[0].membership = {.group = "billing", .offsets_in_zookeeper = true};

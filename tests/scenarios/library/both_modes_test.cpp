@@ -84,7 +84,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"acknowledge_before_isr", "zombie_leader", Property::kAckedSurvives},
         {"high_watermark_runs_ahead", "quiet", Property::kHighWatermark},
         {"recovery_drops_half", "leader_crash", Property::kLogIntegrity},
-        {"lagging_follower_joins_isr", "follower_crash", Property::kInSyncReplicas},
+        {"lagging_follower_joins_isr", "one_way_cut", Property::kInSyncReplicas},
         {"lagging_follower_stays", "leader_cut_from_followers", Property::kTimeoutsEnforced},
         {"commit_from_old_generation", "late_commit", Property::kCommitMonotonic},
         {"offsets_before_replicated", "unreplicated_commit", Property::kOffsetsSurvive},

@@ -29,7 +29,8 @@ void ControlChecker::on_event(const Events& event) {
     } else if (const auto* handled = event.as<ControlRequestHandled>()) {
         on(*handled, broker);
     } else if (const auto* applied = event.as<LeaderAndIsrHandled>()) {
-        if (applied->error != "NONE") return;
+        // A leader keeps its role and version if it is told of a successor that is not alive.
+        if (applied->error != "NONE" || applied->leader != applied->broker) return;
         Replica& replica = broker.partitions[label_in_request(*applied)];
         replica.version = applied->partition_epoch;
         replica.applied_at = event.id;

@@ -44,7 +44,7 @@ private:
     struct Replica {
         std::optional<std::int32_t> leader = std::nullopt;  // In its role.
         std::int32_t cached_leader = -1;
-        std::int32_t version = -1;  // Of the last state that it applied.
+        std::int32_t version = -1;  // Of the last state that made it the leader.
         sim::EventId applied_at{0};
     };
     /// The state of one process of a broker.

@@ -131,6 +131,23 @@ TEST_F(KafkaZnodesTest, a_change_of_any_version_or_of_an_old_one_violates_z3) {
     EXPECT_EQ(told.violated(), "Z3 Z3");
 }
 
+TEST_F(KafkaZnodesTest, a_leader_that_is_told_of_no_successor_may_keep_its_version) {
+    told.tell(1, LeaderAndIsrHandled{1, 1, "orders", 0, Told::kTopicId, {}, 1, 1, {2}, "NONE"});
+    told.tell(1, IsrChangeProposed{BrokerId(1),
+                                   Told::kTopicId,
+                                   LeaderEpoch(0),
+                                   PartitionEpoch(0),
+                                   {},
+                                   {},
+                                   {},
+                                   {},
+                                   {},
+                                   {},
+                                   Offset(0),
+                                   Offset(0)});
+    EXPECT_EQ(told.violated(), "");
+}
+
 TEST_F(KafkaZnodesTest, a_broker_epoch_that_is_not_the_czxid_violates_z4) {
     told.tell(2, BrokerZnodeCreated{2, 6, 2});
     EXPECT_EQ(told.violated(), "Z4");

@@ -10,6 +10,7 @@ assize_sources(
   positions.h
   producer_state.h
   stalls.h
+  trackers/blocked_registrations.h
   trackers/client_failures.h
   trackers/damaged_messages.h
   trackers/late_heartbeats.h
@@ -33,6 +34,7 @@ assize_sources(
   positions.cpp
   producer_state.cpp
   stalls.cpp
+  trackers/blocked_registrations.cpp
   trackers/client_failures.cpp
   trackers/damaged_messages.cpp
   trackers/node_failures.cpp

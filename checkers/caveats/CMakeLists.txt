@@ -59,6 +59,7 @@ assize_sources(
   rebootstrap_disabled.cpp
   rebootstrap_reaches_stale_leader.cpp
   rebootstrap_waits_for_trigger.cpp
+  registration_blocked_by_own_session.cpp
   repeated_marker_forgotten_producer.cpp
   replaced_coordinator_answers.cpp
   reset_to_latest.cpp

@@ -25,13 +25,13 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kPositionSetByApplication, &kProcessingExceedsPollInterval, &kProducerIdExpired,
     &kProducerSnapshotKeepsOneBatch, &kProducerStateDeleted, &kQuorumStaysDown,
     &kRebootstrapDisabled, &kRebootstrapReachesStaleLeader, &kRebootstrapWaitsForTrigger,
-    &kRepeatedMarkerForgottenProducer, &kReplacedCoordinatorAnswers, &kResetToLatest,
-    &kRestartUnnoticed, &kSessionTimeoutOutOfRange, &kSingleControllerLosesMetadata,
-    &kSplitBatchOvertaken, &kStaleIsrExpansion, &kStaleMinIsr, &kStaticLeaderMissesPartitions,
-    &kStaticMemberLeavesWhileProcessing, &kStaticMemberSkipsSecondRound, &kTooFewReplicas,
-    &kTopicIdDropped, &kTopicRecreated, &kTransactionTimeoutAboveMaximum,
-    &kTruncationIntoCompactedGap, &kUncleanLeaderElection, &kWipedReplicaNotElected,
-    &kWipedVoterVotes, &kZooKeeperDataLost,
+    &kRegistrationBlockedByOwnSession, &kRepeatedMarkerForgottenProducer,
+    &kReplacedCoordinatorAnswers, &kResetToLatest, &kRestartUnnoticed, &kSessionTimeoutOutOfRange,
+    &kSingleControllerLosesMetadata, &kSplitBatchOvertaken, &kStaleIsrExpansion, &kStaleMinIsr,
+    &kStaticLeaderMissesPartitions, &kStaticMemberLeavesWhileProcessing,
+    &kStaticMemberSkipsSecondRound, &kTooFewReplicas, &kTopicIdDropped, &kTopicRecreated,
+    &kTransactionTimeoutAboveMaximum, &kTruncationIntoCompactedGap, &kUncleanLeaderElection,
+    &kWipedReplicaNotElected, &kWipedVoterVotes, &kZooKeeperDataLost,
 });
 // clang-format on
 

@@ -23,13 +23,13 @@ extern const Caveat kAcksZeroReconnects, kAllReplicasLoseData, kAssignmentSentOn
     kOffsetsRemoved, kOpenTransactionStartDeleted, kPipelineRecordsDeleted,
     kPositionSetByApplication, kProcessingExceedsPollInterval, kProducerIdExpired,
     kProducerSnapshotKeepsOneBatch, kProducerStateDeleted, kQuorumStaysDown, kRebootstrapDisabled,
-    kRebootstrapReachesStaleLeader, kRebootstrapWaitsForTrigger, kRepeatedMarkerForgottenProducer,
-    kReplacedCoordinatorAnswers, kResetToLatest, kRestartUnnoticed, kSessionTimeoutOutOfRange,
-    kSingleControllerLosesMetadata, kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr,
-    kStaticLeaderMissesPartitions, kStaticMemberLeavesWhileProcessing,
-    kStaticMemberSkipsSecondRound, kTooFewReplicas, kTopicIdDropped, kTopicRecreated,
-    kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap, kUncleanLeaderElection,
-    kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
+    kRebootstrapReachesStaleLeader, kRebootstrapWaitsForTrigger, kRegistrationBlockedByOwnSession,
+    kRepeatedMarkerForgottenProducer, kReplacedCoordinatorAnswers, kResetToLatest,
+    kRestartUnnoticed, kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata,
+    kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr, kStaticLeaderMissesPartitions,
+    kStaticMemberLeavesWhileProcessing, kStaticMemberSkipsSecondRound, kTooFewReplicas,
+    kTopicIdDropped, kTopicRecreated, kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap,
+    kUncleanLeaderElection, kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
 
 /// Returns all caveats, sorted by id.
 std::span<const Caveat* const> caveat_catalogue();

@@ -11,7 +11,10 @@ void Trackers::add_to(Router& router) {
     router.add(metadata_answers);
     router.add(unread_markers);
     if (run.setup().transaction_version < 2) router.add(transaction_requests);
-    if (!run.setup().zookeepers.empty()) router.add(uncached_partitions);
+    if (run.setup().has_zookeeper()) {
+        router.add(uncached_partitions);
+        router.add(blocked_registrations);
+    }
     const auto is_member = [](const ConsumerSetup& each) { return each.membership.has_value(); };
     if (std::ranges::none_of(run.setup().consumers, is_member)) return;
     router.add(stale_assignments);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "checkers/attribution/trackers/blocked_registrations.h"
 #include "checkers/attribution/trackers/client_failures.h"
 #include "checkers/attribution/trackers/damaged_messages.h"
 #include "checkers/attribution/trackers/late_heartbeats.h"
@@ -35,6 +36,7 @@ struct Trackers {
     UnreadMarkers unread_markers{run.trace(), run.losses()};
     TransactionRequests transaction_requests = {};
     UncachedPartitions uncached_partitions{run};
+    BlockedRegistrations blocked_registrations = {};
     StaleAssignments stale_assignments = {};
     LateHeartbeats late_heartbeats = {};
     Withdrawals withdrawals{run, late_heartbeats};

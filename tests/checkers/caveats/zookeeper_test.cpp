@@ -108,6 +108,19 @@ TEST_F(CaveatsWithZooKeeper, a_leader_need_not_wait_for_a_replica_that_has_left_
     EXPECT_EQ(commit_without_broker_3(2), 1u);
 }
 
+TEST_F(CaveatsWithZooKeeper, only_a_znode_of_its_own_unconfirmed_session_excuses_a_broker) {
+    const auto after_refusal_of = [&](std::int32_t broker, std::int64_t own_session) {
+        const std::string name = "broker-" + std::to_string(broker);
+        trial.tell(name, model::ZkClientStateChanged{own_session, "connected", std::nullopt});
+        trial.tell(name, model::BrokerRegistrationFailed{broker, "", "NODEEXISTS"});
+        return trial.caveats(Anomaly::kNoRecovery, {.node = name});
+    };
+    trial.tell("broker-2", model::BrokerZnodeCreated{2, 7, 2});
+    EXPECT_EQ(after_refusal_of(1, 9), "");
+    EXPECT_EQ(after_refusal_of(2, 2), "");
+    EXPECT_EQ(after_refusal_of(3, 3), "registration-blocked-by-own-session");
+}
+
 TEST(OffsetsInZooKeeper, are_judged_from_their_znodes_and_may_go_back) {
     RunConfig setup = usual_with_zookeeper();
     setup.consumers[0].membership = {.group = "billing", .offsets_in_zookeeper = true};

@@ -121,6 +121,9 @@ public:
     /// wait.
     void update_cache(sim::Fiber& fiber, const metadata::MetadataDelta& delta);
     wire::ErrorCode lead(sim::Fiber& fiber, const metadata::LocalPartition& local);
+    /// With ZooKeeper, listeners learn only here of a replica that lead() made the leader:
+    /// coordinators start to load after a whole LeaderAndIsr.
+    void report_new_leaderships();
     wire::ErrorCode follow(sim::Fiber& fiber, const metadata::LocalPartition& local);
     /// Creates the replica and its log if they do not exist, without a change of its role.
     wire::ErrorCode create(sim::Fiber& fiber, const metadata::LocalPartition& local);

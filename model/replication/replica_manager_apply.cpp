@@ -65,10 +65,15 @@ ErrorCode ReplicaManager::lead(sim::Fiber& fiber, const metadata::LocalPartition
     stop_fetching(partition, "metadata");
     auto log = log_for(fiber, local);
     if (!log) return take_offline(partition, log.error());
+    const bool is_reported_later = has_zookeeper() && !partition.is_leader();
     const auto led = partition.become_leader(fiber, *local.registration, *std::move(log));
     if (!led) return take_offline(partition, led.error());
-    leaderships_.report(partition.shared_from_this());
+    if (!is_reported_later) leaderships_.report(partition.shared_from_this());
     return ErrorCode::kNone;
+}
+
+void ReplicaManager::report_new_leaderships() {
+    for (const auto& partition : partitions()) leaderships_.report(partition);
 }
 
 ErrorCode ReplicaManager::follow(sim::Fiber& fiber, const metadata::LocalPartition& local) {

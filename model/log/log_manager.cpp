@@ -92,6 +92,7 @@ LogManager::Result<LogDirectory*> LogManager::place(const LogPlacement& placemen
     std::size_t fewest = 0;
     for (const auto& candidate : directories_) {
         if (!candidate->online()) continue;
+        if (directories_.size() == 1) return candidate.get();  // Counting takes linear time.
         const std::size_t count = logs_in(*candidate).size();
         if (best && count >= fewest) continue;
         best = candidate.get();

@@ -56,8 +56,9 @@ void commit_is_late(Episode& episode, Draws& draws) {
     pipeline.workers = 2;
     const auto worker = draws.one_of<Target>({"accounting-1", "accounting-2"});
     const sim::Duration session = timeout_in(pipeline.consumer_config, "session.timeout.ms");
-    fault::Message late = delayed_requests(draws.one_of({"EndTxn", "EndTxn", "TxnOffsetCommit"}),
-                                           session + draws.duration(500_ms, 2500_ms));
+    const sim::Duration delay = session + draws.duration(500_ms, 2500_ms);
+    fault::Message late =
+        delayed_requests(draws.one_of({"EndTxn", "EndTxn", "TxnOffsetCommit"}), delay);
     late.from = {worker};
     const sim::Duration until_sent = draws.duration(300_ms, 900_ms);
     episode.add(late, until_sent);

@@ -82,9 +82,10 @@ void leadership_moves(Episode& episode, Draws& draws) {
         const sim::Duration before = draws.duration(100_ms, 500_ms);
         const sim::Duration after = draws.duration(200_ms, 1500_ms);
         if (draws.percent(70)) {
+            const sim::Duration lasts = before + draws.one_of({100_ms, after + 500_ms});
             episode.add(fault::Cut{.from = {broker_target(replicas.front())},
                                    .to = draws.some_of(follower_targets(replicas), 50)},
-                        before + draws.one_of({100_ms, after + 500_ms}));
+                        lasts);
             episode.wait(before);
         }
         if (draws.percent(15)) std::swap(replicas[1], replicas.back());
@@ -135,7 +136,8 @@ void replicas_fail_in_turn(Episode& episode, Draws& draws) {
         episode.wait(draws.duration(0_ms, step));
     }
     episode.wait(step);
-    episode.add(draw_stop(broker_target(replicas.front()), draws), draws.duration(50_ms, 1_s));
+    const sim::Duration outage = draws.duration(50_ms, 1_s);
+    episode.add(draw_stop(broker_target(replicas.front()), draws), outage);
     episode.wait(draws.duration(100_ms, time_to_fence(episode) + 1_s));
 }
 

@@ -201,6 +201,11 @@ void draw_workload(const Features& features, const Draws& source, Scenario& scen
     }
     add_readers(features, source.split("readers"), scenario);
     if (features.groups) add_group(features, source.split("group"), scenario);
+    if (features.has_zookeeper() && source.split("offsets").percent(15)) {
+        for (ConsumerScenario& each : scenario.consumers) {
+            if (each.group) each.config["offsets.storage"] = "zookeeper";
+        }
+    }
     if (features.pipeline) add_pipeline(source.split("pipeline"), scenario);
     if (!features.unsafe_clients || !source.split("commits").percent(30)) return;
     for (ConsumerScenario& each : scenario.consumers) {

@@ -55,8 +55,9 @@ void broker_bounces(Episode& episode, Draws& draws) {
     if (draws.percent(50)) {
         episode.add(fault::ExpireSession{broker});
     } else {
+        const sim::Duration outage = draws.duration(10_ms, 200_ms);
         episode.add(draws.one_of<FaultAction>({fault::ShutDown{broker}, fault::Crash{broker}}),
-                    draws.duration(10_ms, 200_ms));
+                    outage);
     }
     episode.wait(delay + 1_s);
 }

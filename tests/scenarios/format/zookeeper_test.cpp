@@ -17,20 +17,21 @@ using namespace sim::literals;
 
 constexpr auto kToZooKeeper = "cluster.zookeepers=3";
 
-Plan plan_in(const std::string& text, const std::vector<std::string>& settings = {}) {
+Plan plan_with_options(const std::string& text, const std::vector<std::string>& settings = {}) {
     const auto scenario = read_scenario(text, "s.toml", settings);
     EXPECT_TRUE(scenario) << to_string(scenario.error());
     return plan_of(scenario.value_or(Scenario{}), 1);
 }
 
-std::string errors_in(const std::string& text, const std::vector<std::string>& settings = {}) {
+std::string errors_with_options(const std::string& text,
+                                const std::vector<std::string>& settings = {}) {
     const auto scenario = read_scenario(text, "s.toml", settings);
     return scenario ? "" : to_string(scenario.error());
 }
 
 TEST(FileWithZooKeeper, LosesItsControllersToAnOption) {
     for (const std::string line : {"controllers = 5", "roles = 'combined'"}) {
-        const Plan plan = plan_in("[cluster]\ndefaults = '3.9'\n" + line, {kToZooKeeper});
+        const Plan plan = plan_with_options("[cluster]\ndefaults = '3.9'\n" + line, {kToZooKeeper});
         EXPECT_EQ(plan.cluster.zookeepers, 3);
         EXPECT_EQ(plan.cluster.nodes, model::ClusterConfig::with_zookeeper(3, 3).nodes);
         EXPECT_TRUE(plan.cluster.features.empty());
@@ -39,15 +40,16 @@ TEST(FileWithZooKeeper, LosesItsControllersToAnOption) {
 
 TEST(FileWithZooKeeper, HasShortTimeoutsOfItsOwnModeUnlessItSetsThem) {
     const std::string text = "[cluster]\ntimeouts = 'short'\nzookeepers = 1\n";
-    const model::ClusterConfig cluster = plan_in(text).cluster;
+    const model::ClusterConfig cluster = plan_with_options(text).cluster;
     EXPECT_EQ(cluster.settings.at("zookeeper.session.timeout.ms"), "2000");
     EXPECT_FALSE(cluster.settings.contains("broker.session.timeout.ms"));
     EXPECT_EQ(cluster.ensemble.tick_time, 500_ms);
-    EXPECT_EQ(plan_in(text + "zookeeper.tick_time = '1s'").cluster.ensemble.tick_time, 1_s);
+    EXPECT_EQ(plan_with_options(text + "zookeeper.tick_time = '1s'").cluster.ensemble.tick_time,
+              1_s);
 }
 
 TEST(FileWithZooKeeper, KeepsTheEnsembleInItsPlan) {
-    const Plan plan = plan_in(R"([cluster]
+    const Plan plan = plan_with_options(R"([cluster]
 zookeepers = 5
 start_up = "1s"
 zookeeper = { sync_limit = 2, snap_count = 50 }
@@ -65,18 +67,20 @@ nodes.broker-1.start_up = "3s"
 }
 
 TEST(PlanOfKraft, DoesNotMentionZooKeeper) {
-    EXPECT_EQ(to_toml(plan_in("[cluster]\nbrokers = 3")).find("zookeeper"), std::string::npos);
+    EXPECT_EQ(to_toml(plan_with_options("[cluster]\nbrokers = 3")).find("zookeeper"),
+              std::string::npos);
 }
 
 TEST(FileWithZooKeeper, IsRefusedWithAnImpossibleEnsemble) {
-    EXPECT_EQ(errors_in("[cluster]\nzookeepers = 2"),
+    EXPECT_EQ(errors_with_options("[cluster]\nzookeepers = 2"),
               "s.toml:2:14: expected 1, 3 or 5 ZooKeeper servers, or 0 for KRaft, found 2\n");
-    EXPECT_EQ(errors_in("[cluster]\nzookeepers = 1\ncontrollers = 3"),
+    EXPECT_EQ(errors_with_options("[cluster]\nzookeepers = 1\ncontrollers = 3"),
               "s.toml:3:15: the key 'controllers' needs KRaft, but this cluster is Kafka 3.9 with "
               "ZooKeeper\n");
-    EXPECT_EQ(errors_in("[cluster]\nzookeepers = 1\nnodes.zookeeper-1.rack = 'a'"),
+    EXPECT_EQ(errors_with_options("[cluster]\nzookeepers = 1\nnodes.zookeeper-1.rack = 'a'"),
               "s.toml:3:26: a ZooKeeper server has no 'rack'\n");
-    EXPECT_NE(errors_in("[cluster]\nzookeepers = 1\nnodes.zookeeper-2.start_up = '1s'"), "");
+    EXPECT_NE(errors_with_options("[cluster]\nzookeepers = 1\nnodes.zookeeper-2.start_up = '1s'"),
+              "");
 }
 
 /// A file whose last line needs one mode.
@@ -90,8 +94,8 @@ const std::string kMember = "[[topic]]\nname = 'a'\n[[consumer]]\ngroup = 'g'\nt
 
 void expect_only_with(const std::string& mode, const std::string& other,
                       const PartOfOneMode& part) {
-    EXPECT_EQ(errors_in(part.text, {mode}), "");
-    const std::string errors = errors_in(part.text, {other});
+    EXPECT_EQ(errors_with_options(part.text, {mode}), "");
+    const std::string errors = errors_with_options(part.text, {other});
     const auto line = std::ranges::count(part.text, '\n') + 1;
     EXPECT_TRUE(errors.starts_with("s.toml:" + std::to_string(line) + ":")) << part.text << errors;
     EXPECT_NE(errors.find(part.reason), std::string::npos) << errors;

@@ -37,7 +37,7 @@ TEST_P(WithZooKeeper, HasNoUnexplainedViolationOrIsRefusedWithTheReason) {
     } catch (const std::invalid_argument& refusal) {
         const std::string reason = refusal.what();
         EXPECT_NE(reason.find(GetParam() + ".toml:"), std::string::npos) << reason;
-        EXPECT_NE(reason.find("ZooKeeper"), std::string::npos) << reason;
+        EXPECT_NE(reason.find("KRaft"), std::string::npos) << reason;
         return;
     }
     scenario.expect.clear();

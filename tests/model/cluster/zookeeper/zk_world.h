@@ -16,8 +16,7 @@ inline const TopicPartition kOrders{"orders", 0};
 /// partition on all brokers.
 struct ZkWorld : ClusterWorld {
     ZkWorld() : ZkWorld(short_timeouts()) {}
-    explicit ZkWorld(const ClusterConfig& config,
-                     ClusterWorld::Checks checks = Checks::kAll)
+    explicit ZkWorld(const ClusterConfig& config, ClusterWorld::Checks checks = Checks::kAll)
         : ClusterWorld(config, 1, checks) {
         EXPECT_TRUE(start());
         EXPECT_EQ(create_topic("orders", 1, 3), wire::ErrorCode::kNone);

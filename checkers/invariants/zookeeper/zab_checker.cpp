@@ -109,6 +109,7 @@ void ZabChecker::on(const ZabEpochStored& fact, Server& server) {
     if (fact.current_epoch > server.current_epoch) {
         check_durable(fact.server, server.last, "stores currentEpoch");
     }
+    if (fact.accepted_epoch > server.accepted_epoch) server.accepted_at = violations_.event();
     server.accepted_epoch = fact.accepted_epoch;
     server.current_epoch = fact.current_epoch;
 }
@@ -238,8 +239,9 @@ void ZabChecker::establish(const ZabCommitted& fact) {
                 "it is established in that epoch", {same->second.established_at});
     }
     // A leader may be established by late acknowledgements, after its successor.
-    const bool is_replaced = !metadata_lost_ && epochs_.upper_bound(fact.epoch) != epochs_.end() &&
-                             !servers_[fact.server].is_forgetful;
+    const auto later = epochs_.upper_bound(fact.epoch);
+    const bool is_replaced = !metadata_lost_ && later != epochs_.end() &&
+                             servers_[fact.server].accepted_at < later->second.established_at;
     if (!is_replaced && !includes(fact.zxid, committed_)) {
         if (!is_excused(fact.server)) {
             violate(Invariant::kB5, fact.server,

@@ -50,6 +50,7 @@ private:
         std::int64_t applied = 0;
         sim::EventId logged_at{0};
         std::int32_t accepted_epoch = 0;
+        sim::EventId accepted_at{0};
         std::int32_t current_epoch = 0;
         std::optional<std::int32_t> leader = std::nullopt;
         sim::EventId elected_at{0};  // The end of its last election.

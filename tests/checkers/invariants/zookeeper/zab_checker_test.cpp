@@ -140,6 +140,22 @@ TEST_F(ZabCheckerTest, an_election_with_a_wiped_server_loses_metadata_and_violat
     EXPECT_EQ(told.box().metadata_lost()->leader, 3);
 }
 
+TEST_F(ZabCheckerTest, a_wiped_server_may_let_an_earlier_epoch_follow_a_later_one) {
+    store(3, kFirst);
+    establish(1, 2, 3, kFirst);
+    tell(ZabApplied{1, kFirst, 7});
+    propose(zxid(3, 1));
+    for (const std::int32_t id : {1, 2}) store(id, zxid(3, 1));
+    tell(ZabAcknowledged{2, 3, zxid(3, 1), false});
+    tell(ZabCommitted{1, 3, zxid(3, 1)});
+    told.wipe(2);
+    boot(2, 0, 0);
+    store(2, kFirst);
+    establish(3, 2, 2, kFirst);
+    EXPECT_EQ(told.violated(), "");
+    EXPECT_TRUE(told.box().metadata_lost());
+}
+
 TEST_F(ZabCheckerTest, a_wiped_server_that_has_served_again_excuses_nothing) {
     told.wipe(2);
     boot(2, 0, 0);

@@ -254,6 +254,8 @@ void KafkaZnodes::on_topic_removed(const Write& write, const std::string& name) 
     const auto topic = topics_.extract(name);
     if (!topic || !sessions_of_brokers_.contains(write.transaction.fact.session)) return;
     for (const auto& [index, partition] : topic.mapped().partitions) {
+        // A partition that was added during the deletion never had a state, nor a log.
+        if (partition.states.empty()) continue;
         for (const std::int32_t broker : partition.replicas) {
             if (partition.deleted_by.contains(broker)) continue;
             const std::string label = fmt::format("{}-{}", name, index);

@@ -9,12 +9,11 @@ namespace assize::model::zk_controller {
 
 BrokerChannel::BrokerChannel(sim::Fiber& owner, const metadata::Endpoint& endpoint,
                              const config::BrokerConfig& config)
-    : sender_(owner) {
+    : connect_timeout_(config.controller_socket_timeout), sender_(owner) {
     const auto address = rpc::resolve(owner.process().simulation(), endpoint.host, endpoint.port);
     if (!address) return;
     client_.emplace(*address,
                     rpc::ClientOptions{.client_id = std::to_string(config.node_id.value()),
-                                       .request_timeout = config.controller_socket_timeout,
                                        .reconnect_backoff = sim::Duration::zero(),
                                        .reconnect_backoff_max = sim::Duration::zero()});
     sender_.spawn([this](sim::Fiber& fiber) { run(fiber); });
@@ -22,7 +21,8 @@ BrokerChannel::BrokerChannel(sim::Fiber& owner, const metadata::Endpoint& endpoi
 
 void BrokerChannel::run(sim::Fiber& fiber) {
     while (queued_.wait_until(fiber, sim::Deadline::never(), [&] { return !queue_.empty(); })) {
-        while (!queue_.front()(fiber)) fiber.sleep(sim::Duration::milliseconds(100));
+        while (!client_->make_ready(fiber, fiber.after(connect_timeout_)) || !queue_.front()(fiber))
+            fiber.sleep(sim::Duration::milliseconds(100));
         queue_.pop_front();
     }
 }

@@ -17,6 +17,7 @@ namespace assize::model::zk_controller {
 
 /// The controller's queue of requests for one broker, and the fiber that sends them one at a time.
 /// A request is repeated every 100 ms until it is answered, so a broker can get it twice.
+/// controller.socket.timeout.ms limits only the wait for a connection; a response may take 30 s.
 /// Destroying the channel drops the queue. Source: Kafka 3.9, RequestSendThread.
 class BrokerChannel {
 public:
@@ -39,6 +40,7 @@ public:
 private:
     void run(sim::Fiber& fiber);
 
+    const sim::Duration connect_timeout_;
     std::optional<rpc::Client> client_;  // None if the broker's host name is unknown.
     /// Each makes one attempt, and returns true if it was answered.
     std::deque<std::function<bool(sim::Fiber&)>> queue_;

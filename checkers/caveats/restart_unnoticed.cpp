@@ -1,4 +1,7 @@
+#include <fmt/format.h>
+
 #include "checkers/attribution/losses.h"
+#include "checkers/attribution/stalls.h"
 #include "checkers/caveats/catalogue.h"
 
 namespace assize::checkers {
@@ -10,6 +13,18 @@ namespace {
 void observe_restart_unnoticed(Observation& seen) {
     add_losses(seen, Loss::Cause::kUnnoticedRestart);
     add_divergence(seen, UndetectedDivergence::Cause::kReusedEpoch);
+    if (!seen.wants(kStuckClients | Anomalies{Anomaly::kNoRecovery})) return;
+    // A follower that keeps such records can end inside a batch of its leader, which it refuses.
+    for (const std::string& partition : seen.run().partitions()) {
+        const UndetectedDivergence* first =
+            seen.run().white_box().differences().first_in(partition);
+        if (!first || first->cause != UndetectedDivergence::Cause::kReusedEpoch ||
+            !are_followers_stuck_from(seen, partition, first->from + 1))
+            continue;
+        add_impaired(seen, partition,
+                     {first->since, fmt::format("a follower of {} cannot append: {}", partition,
+                                                to_string(first->cause))});
+    }
 }
 
 }  // namespace
@@ -26,7 +41,7 @@ const Caveat kRestartUnnoticed{
              .workaround = "after a power failure, start a broker only when a controller has "
                            "removed it from the ISRs; or use KRaft",
              .scenario = "restart_unnoticed"},
-    .explains = kOfLosses | kOfDivergence,
+    .explains = kOfDivergence | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_restart_unnoticed,
     .release = CaveatRelease::kWithZooKeeper};
 

@@ -191,6 +191,7 @@ void TransactionChecker::on(const TransactionStateChanged& fact) {
              .producer_id = fact.producer_id,
              .producer_epoch = fact.producer_epoch,
              .coordinator_epoch = epoch,
+             .decided_in = fact.coordinator_epoch,
              .written_at = fact.written_at,
              .partitions = names_in(fact.partitions),
              .event = violations_.event()};
@@ -301,7 +302,7 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
                 last.event);
     } else if (fact.commit != (last.state == "PrepareCommit")) {
         violate(Invariant::kT5, about, last.state, decision_in_words(fact.commit), last.event);
-    } else if (fact.coordinator_epoch == last.coordinator_epoch &&
+    } else if (fact.coordinator_epoch == last.decided_in &&
                last.written_at >= committed_end(known.log) && committed_end(known.log) > 0) {
         violate(Invariant::kT4, about,
                 fmt::format("a high watermark of {} above {}, where the decision is", known.log,
@@ -316,7 +317,7 @@ void TransactionChecker::note_early_markers(const Known& known,
         return step.is_decision_of(fact) && step.coordinator_epoch <= fact.coordinator_epoch;
     };
     const auto [step, is_present] = known.steps.find(is_decision);
-    if (!step || step->coordinator_epoch == fact.coordinator_epoch) return;
+    if (!step || step->decided_in == fact.coordinator_epoch) return;
     if (is_present && step->written_at < committed_end(known.log)) return;
     forgotten_.add({.kind = UncommittedRecord::Kind::kDecision,
                     .id = known.id,

@@ -71,6 +71,7 @@ private:
         std::int64_t producer_id;
         std::int64_t producer_epoch;
         std::int32_t coordinator_epoch;
+        std::int32_t decided_in;  // Lower if a coordinator wrote it just before it was reloaded.
         std::int64_t written_at;
         Partitions partitions;
         sim::EventId event;

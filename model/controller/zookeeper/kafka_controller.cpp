@@ -144,7 +144,10 @@ void KafkaController::before_new_session(sim::Fiber& fiber) {
         resign();
         resigned->set(true);
     });
-    (void)future.get(fiber);
+    if (future.get(fiber)) return;
+    // The shutdown has dropped that event. The last event may still be writing, so no session
+    // follows; Kafka's thread waits here for ever, too.
+    sim::Condition().wait(fiber);
 }
 
 void KafkaController::after_new_session() {

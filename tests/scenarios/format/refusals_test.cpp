@@ -211,7 +211,8 @@ TEST(Refusals, AreNumbersThatAreTooLarge) {
 TEST(Refusals, AreContradictionsOfAFault) {
     EXPECT_EQ(refusal(with("crash = \"leader(orders-0)\"", "note = \"nothing\"")),
               "s.toml:18:1: the fault has no action; expected one of crash, power_loss, wipe, "
-              "pause, shut_down, cut, partition, ring, slow_link, stall, refuse, reset, corrupt, "
+              "pause, shut_down, expire_session, cut, partition, ring, slow_link, stall, refuse, "
+              "reset, corrupt, "
               "message, disk, disk_full, rot_log, clock_jump, clock_drift, reassign, elect_leader, "
               "create_topic, delete_topic, add_partitions, alter_topic, alter_brokers, "
               "delete_records, slow_processing, read_offsets\n");
@@ -252,6 +253,7 @@ TEST(Refusals, AreTargetsThatThereAreNot) {
               "s.toml:20:9: there is no target 'somebody else'; targets are names (broker-1, "
               "broker-2, broker-3, controller-101, controller-102, controller-103, producer-1, "
               "producer-2, consumer-1), brokers, controllers, nodes, clients, controller, "
+              "zookeepers, zookeeper leader, "
               "leader(PARTITION), followers(PARTITION), follower(PARTITION, N), isr(PARTITION), "
               "coordinator(GROUP or TRANSACTIONAL-ID), member(GROUP, N), and in scenarios 'random "
               "broker' and the like\n");

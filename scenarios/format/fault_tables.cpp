@@ -153,11 +153,13 @@ void require_mode(ParseContext& context, SourceLocation location, std::string wh
 }
 
 void require_mode(ParseContext& context, const Value& fault, const FaultAction& action) {
-    std::string what = fmt::format("this '{}'", name_of(action));
+    std::string what = fmt::format("the action '{}'", name_of(action));
     if (const auto* message = std::get_if<fault::Message>(&action)) {
         what = fmt::format("a message of {}", message->api);
     } else if (const auto* disk = std::get_if<fault::Disk>(&action)) {
         what = fmt::format("the path '{}'", disk->fault.path);
+    } else if (std::holds_alternative<fault::AddPartitions>(action)) {
+        what = "zookeeper = true";
     }
     require_mode(context, location_of(fault, name_of(action)), std::move(what), need_of(action));
 }

@@ -186,7 +186,9 @@ class List(unittest.TestCase):
             for fault in self.listed("faults"):
                 scenario = Path(folder) / "scenario.toml"
                 scenario.write_text(SCENARIO_OF_ONE_FAULT + fault["example"] + "\n")
-                answer = assize("run", scenario, "--out", folder)
+                servers = 1 if fault["name"] == "expire_session" else 0
+                answer = assize("run", scenario, "--out", folder,
+                                "--set", f"cluster.zookeepers={servers}")
                 fired = answer.returncode in (HELD, VIOLATED, UNDECIDED)
                 self.assertTrue(fired or "never fired" in answer.stderr, answer.stderr)
 

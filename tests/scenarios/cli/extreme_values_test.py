@@ -104,6 +104,9 @@ def scenario_with(path, value):
         scenario["producer"][0]["transactional_id"] = "t"
     if path[-1].startswith("group.consumer."):
         scenario["consumer"][0]["config"] = {"group.protocol": "consumer"}
+    if "zookeeper" in ".".join(path) or path[-1].startswith("controlled.shutdown"):
+        del scenario["cluster"]["controllers"]
+        scenario["cluster"]["zookeepers"] = 3
     for key in path[:-1]:
         new = dict(DISK_FAULT if (path[0], key) == ("fault", "disk") else TABLES.get(key, {}))
         is_array = table is scenario and key in ("pipeline", "fault", "random_faults")

@@ -170,6 +170,20 @@ class Hunt(Hunts):
                   for share in ("0%", "100%")]
         self.assertNotEqual(*hashes)
 
+    def test_the_swarm_takes_the_size_of_the_ensemble_unless_a_bug_needs_the_other_mode(self):
+        def run(size, *more):
+            return self.assize("run", "swarm", "--set", f"cluster.zookeepers={size}", *more)
+        run(5, "--out", "five")
+        self.assertIn("zookeepers = 5", (self.folder / "five/latest/plan.toml").read_text())
+        self.assertEqual(run(2).returncode, USAGE)
+        for size, bug, reason in ((0, "no_broker_epochs", "needs a cluster with ZooKeeper"),
+                                  (3, "metadata_not_flushed", "needs KRaft")):
+            refused = run(size, "--bug", bug)
+            self.assertEqual(refused.returncode, BAD_INPUT)
+            self.assertIn(reason, refused.stderr)
+        refused = self.assize("hunt", "quiet", "--runs", "1", "--bug", "no_broker_epochs")
+        self.assertEqual(refused.returncode, BAD_INPUT)
+
     def test_a_hunt_has_plans_that_are_shrunk_in_place(self):
         self.hunt("--runs", "6", "--max-fail", "1", "--corpus", "corpus", *BUG)
         plan = self.folder / self.kept()["kinds"][0]["plan"]

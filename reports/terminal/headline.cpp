@@ -170,8 +170,7 @@ std::vector<std::string> others(const Lead& lead, const Verdict& verdict) {
     for (const PropertyVerdict& each : verdict.properties) {
         if (each.status != Status::kUndecided || !is_promised(each) || verdict.is_accepted(each))
             continue;
-        const bool is_told = lead.property && each.summary == lead.property->summary;
-        also.push_back("UNDECIDED " + (is_told ? each.name : each.summary));
+        also.push_back("UNDECIDED " + each.summary);
         break;
     }
     return also;

@@ -46,7 +46,7 @@ MODEL_ROOMS = {
     "transaction": ["wire", "config", "rpc", "metadata", "replication", "coordinator"],
     "zookeeper": ["wire", "rpc", "log"],
     "zk": ["wire", "config", "metadata", "zookeeper"],
-    "controller": ["wire", "config", "rpc", "metadata", "log", "zookeeper", "zk"],
+    "controller": ["wire", "config", "metadata", "log"],
     "broker": ["wire", "config", "rpc", "metadata", "log", "replication", "coordinator",
                "group", "transaction", "zookeeper", "zk"],
     "node": ["wire", "config", "rpc", "metadata", "log", "replication", "controller", "broker",
@@ -193,6 +193,8 @@ def check_rooms(path: str, source: CppSource) -> Iterator[Finding]:
         yield Finding(path, 1, f"unknown room model/{room}; say in MODEL_ROOMS what it may include")
         return
     allowed = [room, "types.h", "planted_bug.h", "facts", "facts.h", *MODEL_ROOMS[room]]
+    if path.startswith("model/controller/zookeeper/"):
+        allowed += ["rpc", "zookeeper", "zk"]  # This controller sends requests itself.
     if path.startswith("model/broker/zookeeper/"):
         allowed.append("controller")  # With ZooKeeper, the controller is a part of each broker.
     for include in source.includes():

@@ -278,7 +278,7 @@ const std::vector<Pairing> kPairings{
     {"rebootstrap-disabled", kAfter, {kStuckGroup}},
     {"rebootstrap-reaches-stale-leader", kAfter, {kDuplicate, kRepeat}},
     {"rebootstrap-waits-for-trigger", kBefore, {kSkip}},
-    {"registration-blocked-by-own-session", kBefore, {kSkip}},
+    {"registration-blocked-by-own-session", kAfter, {kSkip}},
     {"repeated-marker-forgotten-producer", kAfter, {kStuckGroup}},
     {"replaced-coordinator-answers", kAfter, {kSkip}},
     {"reset-to-latest", kAfter, {kSkip}},

@@ -96,7 +96,7 @@ struct ConsumerConfig {
     bool check_crcs = true;
     bool allow_auto_create_topics = true;
 
-    Release release = Release::k4_4;  // As in ProducerConfig.
+    Release release = Release::k4_4;  // See ProducerConfig.
 
     bool operator==(const ConsumerConfig&) const = default;
 };
@@ -119,7 +119,7 @@ struct AdminConfig {
     sim::Duration default_api_timeout = 60_s;
     std::int32_t retries = std::numeric_limits<std::int32_t>::max();
 
-    Release release = Release::k4_4;  // As in ProducerConfig.
+    Release release = Release::k4_4;  // See ProducerConfig.
 
     bool operator==(const AdminConfig&) const = default;
 };

@@ -65,7 +65,7 @@ Decision<std::vector<BrokerIds>> place_new_topic(const MetadataImage& image,
 
 struct TopicSize {
     std::size_t partitions;
-    std::size_t replication_factor;  // Of partition 0.
+    std::size_t replication_factor;  // Partition 0 decides it.
 };
 /// Returns the replicas of each partition that is added to a topic.
 /// Fails: kInvalidPartitions, kInvalidReplicationFactor, kInvalidReplicaAssignment.

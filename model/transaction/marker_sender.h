@@ -48,7 +48,7 @@ public:
         std::string client_id;
         std::function<std::optional<sim::Address>(const metadata::BrokerRegistration&)> address_of;
         sim::TaskGroup& tasks;
-        config::Release release = config::Release::k4_4;  // Of the leaders.
+        config::Release release = config::Release::k4_4;  // The leaders' release.
     };
 
     /// Requires: objects in the options outlive this one, except `tasks`, which is destroyed before

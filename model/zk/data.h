@@ -82,7 +82,7 @@ struct LeaderAndIsr {
     LeaderEpoch leader_epoch{0};
     BrokerIds isr = {};
     metadata::LeaderRecoveryState recovery = metadata::LeaderRecoveryState::kRecovered;
-    std::int32_t controller_epoch = 0;  // Of the controller that wrote it.
+    std::int32_t controller_epoch = 0;  // The writer's epoch.
     PartitionEpoch partition_epoch{0};  // The version of the znode; not part of its data.
 
     bool operator==(const LeaderAndIsr&) const = default;

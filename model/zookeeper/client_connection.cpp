@@ -8,7 +8,7 @@ namespace assize::model::zookeeper {
 
 namespace {
 
-// As in ZooKeeper, the password is a function of the id, so that each server can check it.
+// ZooKeeper derives the password from the id, so that each server can check it.
 std::string password_of(std::int64_t session) {
     sim::Random random(static_cast<std::uint64_t>(session));
     std::string password;

@@ -123,7 +123,7 @@ struct Request {
     CreateMode mode = CreateMode::kPersistent;
     Watch watch = Watch::kNo;
     std::vector<Acl> acl = {};
-    std::vector<Request> operations = {};  // Of a multi.
+    std::vector<Request> operations = {};  // Only in a multi.
     WatchedPaths watched = {};
 
     /// Reply: `path`, with the suffix of a sequential znode.
@@ -164,7 +164,7 @@ struct Reply {
     Stat stat = {};
     std::vector<std::string> children = {};
     std::vector<Acl> acl = {};
-    std::vector<Reply> results = {};  // Of a multi; empty if it was not evaluated.
+    std::vector<Reply> results = {};  // Only in a multi; empty if it was not evaluated.
 
     bool ok() const { return error == Error::kOk; }
     bool operator==(const Reply&) const = default;

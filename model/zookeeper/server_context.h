@@ -29,7 +29,7 @@ struct ServerContext {
 struct Submission {
     std::int64_t session = 0;
     std::string write = {};       // The client's frame; empty to open the session.
-    std::int32_t timeout_ms = 0;  // Of a new session.
+    std::int32_t timeout_ms = 0;  // Only for a new session.
 };
 
 void transfer(auto& archive, MaybeConst<Submission> auto& submission) {

@@ -16,7 +16,7 @@ struct Change {
     Data data = {};
     std::vector<Acl> acl = {};
     std::int32_t version = 0;  // The new one.
-    std::int64_t owner = 0;    // Of a new ephemeral znode.
+    std::int64_t owner = 0;    // Only for a new ephemeral znode.
     Error error = Error::kOk;  // The result, if `op` is kError.
 };
 
@@ -27,9 +27,9 @@ struct TreeTransaction {
     OpCode op = OpCode::kError;
     std::int64_t time_ms = 0;
     Error error = Error::kOk;
-    std::vector<Change> changes = {};  // Of kCloseSession: the deletions of its ephemeral znodes.
-    std::int32_t timeout_ms = 0;       // Of kCreateSession.
-    bool expired = false;              // Of kCloseSession.
+    std::vector<Change> changes = {};  // kCloseSession deletes the ephemeral znodes.
+    std::int32_t timeout_ms = 0;       // Only for kCreateSession.
+    bool expired = false;              // Only for kCloseSession.
 };
 
 void transfer(auto& archive, MaybeConst<Change> auto& change) {

@@ -17,7 +17,7 @@ namespace assize::reports {
 
 /// A request or a response, as the log has it.
 struct Message {
-    std::uint64_t id;                          // Of the frame; any unique one to or from ZooKeeper.
+    std::uint64_t id;                          // The frame's; with ZooKeeper any unique one.
     std::size_t sent;                          // Place in the log.
     std::optional<std::size_t> received = {};  // None: it never arrived.
     std::string_view from;                     // Processes; `to` is empty if unknown.

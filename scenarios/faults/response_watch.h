@@ -13,7 +13,7 @@ namespace assize::scenarios {
 /// The properties of a request that rules about messages can match.
 struct Asked {
     std::string_view api;             // "Produce", "ZooKeeper": see fault::Message.
-    std::string_view operation = {};  // Of ZooKeeper: "setData", "PROPOSAL".
+    std::string_view operation = {};  // With ZooKeeper: "setData", "PROPOSAL".
     std::optional<std::string> transactional_id = std::nullopt;
 
     /// Returns true if a value of fault::Message::api selects it.

@@ -149,7 +149,7 @@ private:
     struct Taint {
         std::int64_t from;
         sim::EventId since;
-        Loss::Cause cause = Loss::Cause::kAllLost;  // Of a loss, if this replica leads.
+        Loss::Cause cause = Loss::Cause::kAllLost;  // The cause of a loss if this replica leads.
     };
     using Taints = std::map<std::int32_t, Taint>;  // By broker.
     /// An election of a replica that need not have the committed records.

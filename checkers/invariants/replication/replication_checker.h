@@ -78,7 +78,7 @@ private:
         std::int32_t latest_epoch = -1;         // Of any leader.
         std::int32_t latest_leader = -1;
         std::int64_t high_watermark_max = -1;  // Of any leader; -1: none yet.
-        Brokers ever_leaving;                  // Of all PartitionState::leaving so far.
+        Brokers ever_leaving;                  // The union of all PartitionState::leaving.
     };
     struct ReplicaRef {
         PartitionShadow& partition;

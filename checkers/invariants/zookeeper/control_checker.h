@@ -44,7 +44,7 @@ private:
     struct Replica {
         std::optional<std::int32_t> leader = std::nullopt;  // In its role.
         std::int32_t cached_leader = -1;
-        std::int32_t version = -1;  // Of the last state that made it the leader.
+        std::int32_t version = -1;  // From the last state that made it the leader.
         sim::EventId applied_at{0};
     };
     /// The state of one process of a broker.
@@ -54,7 +54,7 @@ private:
         bool is_paused = false;
         std::int64_t epoch = -1;
         sim::EventId registered_at{0};
-        std::optional<std::int32_t> active_in = std::nullopt;  // As the controller.
+        std::optional<std::int32_t> active_in = std::nullopt;  // Its controller epoch.
         std::int32_t controller_epoch = -1;                    // The highest that it obeyed.
         sim::EventId obeyed_at{0};
         std::map<std::string, Replica, std::less<>> partitions = {};
@@ -73,7 +73,7 @@ private:
     KafkaZnodes& znodes_;
     Violations& violations_;
     std::map<sim::ProcessId, Broker> brokers_;
-    sim::Instant changed_at_ = sim::Instant::origin();  // Of any broker or controller.
+    sim::Instant changed_at_ = sim::Instant::origin();  // The last change of any node.
 };
 
 }  // namespace assize::checkers

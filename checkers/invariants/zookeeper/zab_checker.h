@@ -42,7 +42,7 @@ private:
         std::int32_t leader;
         std::int64_t base;  // The history that it continues.
         sim::EventId established_at;
-        std::vector<std::uint32_t> digests = {};  // Of its proposals, by counter - 1.
+        std::vector<std::uint32_t> digests = {};  // One for each proposal, by counter - 1.
     };
     struct Server {
         std::int64_t last = 0;  // Its history ...

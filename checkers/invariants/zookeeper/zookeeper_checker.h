@@ -56,7 +56,7 @@ private:
     ExpiryChecker expiries_;
     KafkaZnodes znodes_;
     ControlChecker control_;
-    std::int64_t last_zxid_ = 0;  // Of the transactions that were passed on.
+    std::int64_t last_zxid_ = 0;  // The last transaction that was passed on.
     std::int32_t setbacks_ = 0;
     std::map<std::int64_t, Digest> digests_;  // By zxid.
     // The transaction that is being applied for the first time.

@@ -50,7 +50,7 @@ TEST(ZkCluster, a_changed_setting_reaches_the_leader_and_a_restarted_broker) {
     });
     world.sim().run_for(500_ms);
     EXPECT_EQ(world.produce("orders", {"b"}), ErrorCode::kNotEnoughReplicas);
-    // As in KRaft, the high watermark stands still below min.insync.replicas.
+    // The high watermark stands still below min.insync.replicas in this mode, too.
     EXPECT_EQ(world.produce("orders", {"c"}, 1), ErrorCode::kNone);
     EXPECT_EQ(world.consume(world.leader(), "orders", 1), Values{});
 

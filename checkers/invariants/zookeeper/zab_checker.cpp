@@ -58,7 +58,7 @@ bool ZabChecker::includes(std::int64_t history, std::int64_t zxid) const {
     return zxid <= history;
 }
 
-bool ZabChecker::is_excused(std::int32_t leader) {
+bool ZabChecker::follows_from_lost_data(std::int32_t leader) {
     const auto forgetful =
         std::ranges::find_if(servers_, [](const auto& each) { return each.second.is_forgetful; });
     if (!metadata_lost_ && forgetful != servers_.end()) {
@@ -164,7 +164,7 @@ void ZabChecker::on(const ZabLogged& fact, Server& server) {
 void ZabChecker::check_kept(std::int32_t id, std::int64_t zxid) {
     const Server& server = servers_[id];
     if (!includes(server.last, committed_) || includes(zxid, committed_)) return;
-    if (is_excused(server.leader.value_or(id))) return;
+    if (follows_from_lost_data(server.leader.value_or(id))) return;
     violate(Invariant::kB5, id, fmt::format("to keep the committed {}", zxid_text(committed_)),
             fmt::format("its history is cut to {}", zxid_text(zxid)), {committed_at_});
 }
@@ -181,7 +181,7 @@ void ZabChecker::on(const ZabSyncBegan& fact, Server&) {
 
 /// The snapshot may be older than the history that it replaces; the leader sends the rest.
 void ZabChecker::on(const ZabSnapshotInstalled& fact, Server& server) {
-    if (!includes(committed_, fact.zxid) && !is_excused(fact.leader)) {
+    if (!includes(committed_, fact.zxid) && !follows_from_lost_data(fact.leader)) {
         violate(Invariant::kB6, fact.server, "a snapshot of committed transactions",
                 fmt::format("one up to {}", zxid_text(fact.zxid)), {committed_at_});
     }
@@ -232,7 +232,7 @@ void ZabChecker::on(const ZabAcknowledged& fact, Server& server) {
 
 void ZabChecker::establish(const ZabCommitted& fact) {
     const auto same = epochs_.find(fact.epoch);
-    if (same != epochs_.end() && !is_excused(fact.server)) {
+    if (same != epochs_.end() && !follows_from_lost_data(fact.server)) {
         violate(Invariant::kB1, fact.server,
                 fmt::format("zookeeper-{} alone to lead in epoch {}, and once", same->second.leader,
                             fact.epoch),
@@ -243,7 +243,7 @@ void ZabChecker::establish(const ZabCommitted& fact) {
     const bool is_replaced = !metadata_lost_ && later != epochs_.end() &&
                              servers_[fact.server].accepted_at < later->second.established_at;
     if (!is_replaced && !includes(fact.zxid, committed_)) {
-        if (!is_excused(fact.server)) {
+        if (!follows_from_lost_data(fact.server)) {
             violate(Invariant::kB5, fact.server,
                     fmt::format("a leader with the committed {}", zxid_text(committed_)),
                     fmt::format("its history ends at {}", zxid_text(fact.zxid)), {committed_at_});
@@ -273,7 +273,7 @@ void ZabChecker::on(const ZabCommitted& fact, Server& server) {
     if (includes(fact.zxid, committed_)) {
         committed_ = fact.zxid;
         committed_at_ = violations_.event();
-    } else if (!includes(committed_, fact.zxid) && !is_excused(fact.server)) {
+    } else if (!includes(committed_, fact.zxid) && !follows_from_lost_data(fact.server)) {
         violate(Invariant::kB5, fact.server,
                 fmt::format("a commit in the history of {}", zxid_text(committed_)),
                 fmt::format("one of {}", zxid_text(fact.zxid)), {committed_at_});

@@ -83,7 +83,7 @@ private:
     /// Returns true if a history contains a transaction.
     bool includes(std::int64_t history, std::int64_t zxid) const;
     /// Returns true if a forgetful server explains what a leader has done, and notes the loss.
-    bool is_excused(std::int32_t leader);
+    bool follows_from_lost_data(std::int32_t leader);
     void violate(Invariant invariant, std::int32_t id, std::string expected, std::string observed,
                  std::vector<sim::EventId> witnesses = {});
 

@@ -108,7 +108,7 @@ TEST_F(CaveatsWithZooKeeper, a_leader_need_not_wait_for_a_replica_that_has_left_
     EXPECT_EQ(commit_without_broker_3(2), 1u);
 }
 
-TEST_F(CaveatsWithZooKeeper, only_a_znode_of_its_own_unconfirmed_session_excuses_a_broker) {
+TEST_F(CaveatsWithZooKeeper, only_a_znode_of_its_own_unconfirmed_session_explains_a_broker) {
     const auto after_refusal_of = [&](std::int32_t broker, std::int64_t own_session) {
         const std::string name = "broker-" + std::to_string(broker);
         trial.tell(name, model::ZkClientStateChanged{own_session, "connected", std::nullopt});

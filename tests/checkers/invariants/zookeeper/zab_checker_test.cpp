@@ -156,7 +156,7 @@ TEST_F(ZabCheckerTest, a_wiped_server_may_let_an_earlier_epoch_follow_a_later_on
     EXPECT_TRUE(told.box().metadata_lost());
 }
 
-TEST_F(ZabCheckerTest, a_wiped_server_that_has_served_again_excuses_nothing) {
+TEST_F(ZabCheckerTest, a_wiped_server_that_has_served_again_explains_nothing) {
     told.wipe(2);
     boot(2, 0, 0);
     store(2, kFirst);

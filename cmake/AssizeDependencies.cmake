@@ -55,6 +55,10 @@ assize_record_dependency("snappy" 1.1.8 "${Snappy_VERSION}")
 find_package(isal 2.30 REQUIRED)
 assize_record_dependency("ISA-L" 2.30 "${isal_VERSION}")
 
+# All cryptography: SCRAM in the model, and TLS of `assize serve`.
+find_package(OpenSSL 3.0 REQUIRED)
+assize_record_dependency("OpenSSL" 3.0 "${OPENSSL_VERSION}")
+
 # Compiles the regular expressions of subscriptions. Kafka's brokers use its Java port, RE2/J.
 find_package(re2 REQUIRED)
 assize_record_dependency("RE2" "" "")

@@ -19,6 +19,7 @@ assize_library(
   isal::isal
   lz4::lz4
   nlohmann_json::nlohmann_json
+  OpenSSL::Crypto
   re2::re2
   Snappy::snappy
   zstd::libzstd_shared
@@ -28,6 +29,7 @@ assize_library(
 add_subdirectory(facts)
 add_subdirectory(wire)
 add_subdirectory(config)
+add_subdirectory(security)
 add_subdirectory(rpc)
 add_subdirectory(zookeeper/zab)
 add_subdirectory(zookeeper)
@@ -67,3 +69,4 @@ set(admin
 list(JOIN admin "|" admin)
 assize_unit(assize_model admin -O1 MATCHING "${admin}")
 assize_unit(assize_model zookeeper -O2 MATCHING "/model/([a-z]+/)?(zookeeper|zk)/")
+assize_unit(assize_model security -O2 MATCHING "/model/security/")

@@ -11,6 +11,7 @@
 
 #include "model/facts/rpc.h"
 #include "model/rpc/api_versions.h"
+#include "model/security/principal.h"
 #include "model/wire/error_code.h"
 #include "model/wire/frame.h"
 #include "model/wire/reader.h"
@@ -31,6 +32,7 @@ struct RequestContext {
     std::optional<sim::MessageId> message;  // Frame that contained the request.
     std::size_t size_bytes;
     std::string_view listener = {};  // Name of the listener that received it.
+    security::Principal principal = {};
 };
 
 /// The result of a handler: a response, no response, or closing the connection.

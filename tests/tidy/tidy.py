@@ -37,8 +37,9 @@ MODEL_ROOMS = {
     "wire": [],
     "config": ["wire"],
     "facts": [],
-    "rpc": ["wire", "config"],
-    "metadata": ["wire", "config", "rpc"],
+    "security": ["wire", "config"],
+    "rpc": ["wire", "config", "security"],
+    "metadata": ["wire", "config", "security", "rpc"],
     "log": ["wire"],
     "replication": ["wire", "config", "rpc", "metadata", "log"],
     "coordinator": ["wire", "config", "metadata", "log", "replication"],
@@ -46,12 +47,12 @@ MODEL_ROOMS = {
     "transaction": ["wire", "config", "rpc", "metadata", "replication", "coordinator"],
     "zookeeper": ["wire", "rpc", "log"],
     "zk": ["wire", "config", "metadata", "zookeeper"],
-    "controller": ["wire", "config", "metadata", "log"],
+    "controller": ["wire", "config", "security", "metadata", "log"],
     "broker": ["wire", "config", "rpc", "metadata", "log", "replication", "coordinator",
-               "group", "transaction", "zookeeper", "zk"],
+               "group", "transaction", "zookeeper", "zk", "security"],
     "node": ["wire", "config", "rpc", "metadata", "log", "replication", "controller", "broker",
-             "zookeeper", "zk"],
-    "client": ["wire", "config", "rpc", "group"],
+             "zookeeper", "zk", "security"],
+    "client": ["wire", "config", "security", "rpc", "group"],
 }
 
 # Within these folders: the subfolders and the files beside them (without suffix), lowest first.

@@ -48,6 +48,7 @@ assize_sources(
   node_setup.h
   request_dispatch.h
   request_table.h
+  rights.h
   services.h
   topic_creation.h
   SOURCES
@@ -89,4 +90,5 @@ assize_sources(
   kraft_membership.cpp
   lifecycle.cpp
   listeners.cpp
+  rights.cpp
   topic_creation.cpp)

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "model/broker/rights.h"
 #include "model/broker/topic_creation.h"
 #include "model/config/broker_config.h"
 #include "model/group/group_coordinator.h"
@@ -35,7 +36,9 @@ struct BrokerServices {
     transaction::TransactionCoordinator& transactions;
     const rpc::ApiVersionTable& offered;  // The versions of the broker's request table.
     ZkServices* zookeeper;                // Null in KRaft.
+    const NodeAuthorizer* authorizer = nullptr;  // Null if none is configured.
 
+    Rights rights(const rpc::RequestContext& request) const { return {authorizer, request}; }
     const metadata::MetadataImage& image() const { return controllers.image(); }
 };
 

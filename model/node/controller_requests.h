@@ -2,6 +2,7 @@
 
 #include "model/broker/node_setup.h"
 #include "model/broker/request_table.h"
+#include "model/broker/rights.h"
 #include "model/controller/kraft/raft_node.h"
 #include "model/controller/quorum_controller.h"
 
@@ -12,6 +13,9 @@ struct ControllerServices {
     const NodeSetup& setup;
     kraft::RaftNode& quorum;
     controller::QuorumController& controller;
+    const NodeAuthorizer* authorizer = nullptr;  // Null if none is configured.
+
+    Rights rights(const rpc::RequestContext& request) const { return {authorizer, request}; }
 };
 
 /// Returns the APIs that a controller supports: for other nodes of the quorum, for brokers (their

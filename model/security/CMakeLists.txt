@@ -2,5 +2,7 @@
 assize_sources(
   model
   HEADERS
+  acl.h
   principal.h
-  SOURCES)
+  SOURCES
+  acl.cpp)

@@ -21,6 +21,7 @@ assize_sources(
   property_names.h
   quantity_text.h
   scenario.h
+  security_plan.h
   suggest.h
   target_text.h
   topic_plan.h

@@ -12,6 +12,7 @@
 #include "model/cluster.h"
 #include "model/config/parse.h"
 #include "scenarios/plan/fault.h"
+#include "scenarios/plan/security_plan.h"
 #include "scenarios/plan/topic_plan.h"
 #include "sim/clock.h"
 #include "sim/kernel/ready_queue.h"
@@ -76,6 +77,7 @@ struct ProducerPlan {
     std::vector<RecordTimestamp> timestamps = {};
     std::vector<SendPlan> sends = {};                 // In order of time.
     std::optional<ResendPlan> resend = std::nullopt;  // None: no retries.
+    std::string user = {};  // Empty: kDefaultUser.
     bool operator==(const ProducerPlan&) const = default;
 };
 
@@ -111,6 +113,7 @@ struct ConsumerPlan {
     ClientHost host = {};
     std::vector<std::string> topics = {};  // Empty if the membership has a pattern.
     std::optional<MembershipPlan> membership = std::nullopt;
+    std::string user = {};  // Empty: kDefaultUser.
     bool operator==(const ConsumerPlan&) const = default;
 };
 
@@ -144,6 +147,7 @@ struct PipelinePlan {
     model::config::Settings consumer_config = {};
     model::config::Settings producer_config = {};
     ClientHost host = {};
+    std::string user = {};  // Empty: kDefaultUser.
     bool operator==(const PipelinePlan&) const = default;
 };
 
@@ -259,6 +263,7 @@ struct Plan {
     SchedulePlan schedule = {};
     std::map<std::string, checkers::Status> expect = {};  // By property.
     std::vector<std::string> expected_caveats = {};       // Each must cause a violation.
+    SecurityPlan security = {};
     bool operator==(const Plan&) const = default;
 };
 

@@ -86,6 +86,7 @@ struct ProducerScenario {
     std::vector<RecordTimestamp> timestamps = {};
     std::vector<SendPlan> sends = {};
     std::optional<ResendPlan> resend = std::nullopt;
+    std::string user = {};
 
     bool operator==(const ProducerScenario&) const = default;
 };
@@ -106,6 +107,7 @@ struct ConsumerScenario {
     std::vector<sim::Duration> leaves = {};
     model::config::Settings config = {};
     ClientHost host = {};
+    std::string user = {};
 
     bool operator==(const ConsumerScenario&) const = default;
 };
@@ -186,6 +188,7 @@ struct Scenario {
     std::vector<RandomFaults> random_faults = {};
     std::map<std::string, checkers::Status> expect = {};
     std::vector<std::string> expected_caveats = {};
+    SecurityPlan security = {};
 
     bool operator==(const Scenario&) const = default;
 };

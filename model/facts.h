@@ -18,6 +18,7 @@
 #include "model/facts/metadata.h"
 #include "model/facts/replication.h"
 #include "model/facts/rpc.h"
+#include "model/facts/security.h"
 #include "model/facts/transaction.h"
 #include "model/facts/transaction_client.h"
 #include "model/facts/trial.h"
@@ -34,6 +35,6 @@ using AllFacts = decltype(std::tuple_cat(
     std::declval<ReplicationFacts>(), std::declval<LogFacts>(), std::declval<LogProducerFacts>(),
     std::declval<LogIndexFacts>(), std::declval<ControllerFacts>(), std::declval<MetadataFacts>(),
     std::declval<KraftFacts>(), std::declval<ZabFacts>(), std::declval<ZooKeeperFacts>(),
-    std::declval<ZkFacts>()));
+    std::declval<ZkFacts>(), std::declval<SecurityFacts>()));
 
 }  // namespace assize::model

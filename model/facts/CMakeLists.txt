@@ -14,6 +14,7 @@ assize_sources(
   metadata.h
   replication.h
   rpc.h
+  security.h
   transaction.h
   transaction_client.h
   trial.h
@@ -24,4 +25,5 @@ assize_sources(
   broker.cpp
   kraft.cpp
   rpc.cpp
+  security.cpp
   zab.cpp)

@@ -47,6 +47,7 @@ assize_sources(
   membership.h
   node_setup.h
   request_dispatch.h
+  request_needs.h
   request_table.h
   rights.h
   services.h

@@ -3,6 +3,10 @@ assize_sources(
   model
   HEADERS
   acl.h
+  jaas.h
   principal.h
+  scram.h
   SOURCES
-  acl.cpp)
+  acl.cpp
+  jaas.cpp
+  scram.cpp)

@@ -34,7 +34,7 @@ std::map<std::string, std::string> exceptions() {
 std::vector<std::string> scripts() {
     std::vector<std::string> found;
     for (const char* area :
-         {"log", "fetch", "producer", "admin", "groups", "transactions", "zookeeper"}) {
+         {"log", "fetch", "producer", "admin", "groups", "transactions", "security", "zookeeper"}) {
         for (const auto& file : std::filesystem::directory_iterator(kFolder / area)) {
             if (file.path().extension() != ".transcript") continue;
             found.push_back(std::string(area) + "/" + file.path().stem().string());

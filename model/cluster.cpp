@@ -270,6 +270,10 @@ sim::Result<std::unique_ptr<Cluster>, ClusterError> Cluster::make(sim::Simulatio
         if (node.is_controller())
             voters.emplace(node.id, sim::Address{host.id(), rpc::kControllerPort});
         cluster->names_.emplace(node.id, name);
+        const auto credentials = std::make_shared<security::Credentials>(node.credentials);
+        parsed[i].credentials = credentials;
+        parsed[i].inter_broker_security.credentials = credentials;
+        parsed[i].controller_security.credentials = credentials;
         cluster->nodes_.emplace(name, Node{.setup = {.config = std::move(parsed[i]),
                                                      .cluster_id = config.cluster_id,
                                                      .voters = {},
@@ -277,7 +281,8 @@ sim::Result<std::unique_ptr<Cluster>, ClusterError> Cluster::make(sim::Simulatio
                                                      .features = features,
                                                      .start_up = node.start_up},
                                            .controls = std::make_shared<broker::NodeControls>(),
-                                           .host = &host});
+                                           .host = &host,
+                                           .credentials = credentials});
     }
     cluster->add_ensemble(simulation, config);
     for (auto& [name, node] : cluster->nodes_) {

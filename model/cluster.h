@@ -14,6 +14,7 @@
 #include "model/metadata/image.h"
 #include "model/node/node.h"
 #include "model/planted_bug.h"
+#include "model/security/certificate.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "sim/clock.h"
@@ -44,6 +45,8 @@ struct NodeConfig {
     std::optional<std::int64_t> bandwidth = std::nullopt;
     /// Startup time of the process: seconds for a real JVM.
     sim::Duration start_up = sim::Duration::zero();
+    /// Stands for the keystore and truststore of all its listeners and connections.
+    security::Credentials credentials = {};
 
     /// Returns the name of its host and process: "broker-1", "controller-101".
     std::string name() const;
@@ -153,6 +156,9 @@ public:
     /// Makes ZooKeeper's leader expire the session of a broker, which keeps running.
     /// Returns false, and does nothing, if there is no leader or the broker has no session.
     bool expire_session(std::string_view broker);
+    /// Returns the certificate, trusted issuers and password of a node, to change them. That takes
+    /// effect at the next login, and outlasts restarts. Requires: it is not a ZooKeeper server.
+    security::Credentials& credentials(std::string_view name) { return *node(name).credentials; }
 
     // --- Nodes and addresses.
 
@@ -203,6 +209,7 @@ private:
         sim::Process* process = nullptr;  // Null before its first start.
         /// Null for a node of Kafka. A ZooKeeper server does not use `setup`.
         std::shared_ptr<broker::ZooKeeperNode> zookeeper = nullptr;
+        std::shared_ptr<security::Credentials> credentials = nullptr;
 
         bool is_broker() const { return !zookeeper && setup.is_broker(); }
     };

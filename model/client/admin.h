@@ -15,6 +15,7 @@
 #include "model/config/client_config.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
+#include "model/wire/messages/create_acls.h"
 #include "model/wire/messages/metadata.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
@@ -126,6 +127,13 @@ struct HangingTransaction {
     std::int32_t coordinator_epoch;
 };
 
+/// An ACL, with Kafka's codes: those of security/acl.h.
+using AclBinding = wire::CreateAclsRequest::Creation;
+
+/// The clients to which a quota applies: the types `user`, `client-id` or both, each with a name,
+/// or with none for the default.
+using QuotaEntity = std::map<std::string, std::optional<std::string>>;
+
 /// Admin client. Sends requests to any broker, which forwards those for the controller. Brokers
 /// with ZooKeeper forward nothing: the client finds their controller by Metadata. Retries
 /// until there is a response or default.api.timeout.ms has passed.
@@ -209,6 +217,20 @@ public:
     AdminResult<void> abort_transaction(sim::Fiber& fiber, const HangingTransaction& transaction);
     /// Ends the open transaction of the id, and fences its producers.
     AdminResult<void> fence_producers(sim::Fiber& fiber, std::string_view transactional_id);
+
+    /// Returns when the ACL is committed; brokers apply it later. Fails: SECURITY_DISABLED.
+    AdminResult<void> create_acl(sim::Fiber& fiber, const AclBinding& acl);
+    /// Deletes exactly this ACL, if it exists. Fails: SECURITY_DISABLED.
+    AdminResult<void> delete_acl(sim::Fiber& fiber, const AclBinding& acl);
+    /// Sets the password of a user for "SCRAM-SHA-256" or "SCRAM-SHA-512", with a new salt and
+    /// 4096 iterations, or deletes the credential. Fails: RESOURCE_NOT_FOUND;
+    /// UNSUPPORTED_SASL_MECHANISM.
+    AdminResult<void> alter_scram_credential(sim::Fiber& fiber, std::string_view user,
+                                             std::string_view mechanism,
+                                             const std::optional<std::string>& password);
+    /// Sets a quota such as `producer_byte_rate`, or removes it.
+    AdminResult<void> alter_quota(sim::Fiber& fiber, const QuotaEntity& entity,
+                                  std::string_view key, std::optional<std::int64_t> value);
 
 private:
     template <class Attempt>

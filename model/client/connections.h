@@ -106,7 +106,8 @@ ConnectionOptions connection_options(const C& config, std::size_t in_flight_max)
                    .reconnect_backoff = config.reconnect_backoff,
                    .reconnect_backoff_max = config.reconnect_backoff_max,
                    .connection_idle_max = config.connections_max_idle,
-                   .release = config.release},
+                   .release = config.release,
+                   .security = config.security},
         .in_flight_max = in_flight_max,
         .recovery = config.metadata_recovery_strategy};
 }

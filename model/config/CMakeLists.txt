@@ -11,6 +11,7 @@ assize_sources(
   HEADERS
   broker_config.h
   client_config.h
+  client_security.h
   decimal.h
   described_keys.h
   dynamic_settings.h

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "model/config/client_security.h"
 #include "model/config/values.h"
 #include "model/planted_bug.h"
 #include "model/types.h"
@@ -178,6 +179,11 @@ struct BrokerConfig {
     Release release = Release::k4_4;
     /// The keys that the node's file sets, as text, for DescribeConfigs. Null if there are none.
     std::shared_ptr<const Settings> file = nullptr;
+    /// The node's certificate and trusted issuers: Cluster::credentials(). May be null.
+    std::shared_ptr<const security::Credentials> credentials = nullptr;
+    /// The settings of its connections to other brokers, and to controllers.
+    ClientSecurity inter_broker_security = {};
+    ClientSecurity controller_security = {};
     /// ClusterConfig::bug.
     std::optional<PlantedBug> bug = std::nullopt;
 

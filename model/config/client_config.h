@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/config/broker_config.h"
+#include "model/config/client_security.h"
 #include "model/config/values.h"
 #include "model/planted_bug.h"
 #include "sim/time.h"
@@ -30,6 +31,7 @@ struct ProducerConfig {
     sim::Duration socket_connection_setup_timeout_max = 30_s;
     MetadataRecoveryStrategy metadata_recovery_strategy = MetadataRecoveryStrategy::kRebootstrap;
     sim::Duration metadata_recovery_rebootstrap_trigger = 300_s;
+    ClientSecurity security = {};
 
     Acks acks = Acks::kAll;
     bool enable_idempotence = true;
@@ -71,6 +73,7 @@ struct ConsumerConfig {
     sim::Duration socket_connection_setup_timeout_max = 30_s;
     MetadataRecoveryStrategy metadata_recovery_strategy = MetadataRecoveryStrategy::kRebootstrap;
     sim::Duration metadata_recovery_rebootstrap_trigger = 300_s;
+    ClientSecurity security = {};
 
     std::string client_rack = "";
     std::optional<std::string> group_id = std::nullopt;
@@ -115,6 +118,7 @@ struct AdminConfig {
     sim::Duration socket_connection_setup_timeout_max = 30_s;
     MetadataRecoveryStrategy metadata_recovery_strategy = MetadataRecoveryStrategy::kRebootstrap;
     sim::Duration metadata_recovery_rebootstrap_trigger = 300_s;
+    ClientSecurity security = {};
 
     sim::Duration default_api_timeout = 60_s;
     std::int32_t retries = std::numeric_limits<std::int32_t>::max();

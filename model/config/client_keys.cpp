@@ -8,6 +8,23 @@ namespace assize::model::config {
 
 namespace {
 
+/// Like key(), for a member of a client's ClientSecurity.
+template <class C, auto member>
+Key<C> security_key(std::string_view name) {
+    using T = decltype(type_of(member));
+    return {.facts = find_key(kScope<C>, name),
+            .read =
+                [](C& config, std::string_view text, const Format& format) {
+                    auto value = Value<T>::read(text, format);
+                    if (value) config.security.*member = std::move(*value);
+                    return value.has_value();
+                },
+            .write =
+                [](const C& config, const Format& format) {
+                    return Value<T>::write(config.security.*member, format);
+                }};
+}
+
 /// Returns the keys of all clients, followed by those of this type.
 template <class C>
 std::vector<Key<C>> with_common(std::vector<Key<C>> own) {
@@ -24,6 +41,12 @@ std::vector<Key<C>> with_common(std::vector<Key<C>> own) {
         key<&C::socket_connection_setup_timeout_max>("socket.connection.setup.timeout.max.ms"),
         key<&C::metadata_recovery_strategy>("metadata.recovery.strategy"),
         key<&C::metadata_recovery_rebootstrap_trigger>("metadata.recovery.rebootstrap.trigger.ms"),
+        security_key<C, &ClientSecurity::protocol>("security.protocol"),
+        security_key<C, &ClientSecurity::sasl_mechanism>("sasl.mechanism"),
+        security_key<C, &ClientSecurity::sasl_jaas_config>("sasl.jaas.config"),
+        security_key<C, &ClientSecurity::ssl_endpoint_identification_algorithm>(
+            "ssl.endpoint.identification.algorithm"),
+        security_key<C, &ClientSecurity::ssl_enabled_protocols>("ssl.enabled.protocols"),
     };
     for (Key<C>& each : own) all.push_back(std::move(each));
     return all;

@@ -54,6 +54,17 @@ constexpr std::array kAutoOffsetResets = {
     std::pair{AutoOffsetReset::kNone, std::string_view("none")},
 };
 constexpr std::string_view kByDuration = "by_duration:";
+constexpr std::array kSecurityProtocols = {
+    std::pair{SecurityProtocol::kPlaintext, std::string_view("PLAINTEXT")},
+    std::pair{SecurityProtocol::kSsl, std::string_view("SSL")},
+    std::pair{SecurityProtocol::kSaslPlaintext, std::string_view("SASL_PLAINTEXT")},
+    std::pair{SecurityProtocol::kSaslSsl, std::string_view("SASL_SSL")},
+};
+constexpr std::array kSslClientAuths = {
+    std::pair{SslClientAuth::kNone, std::string_view("none")},
+    std::pair{SslClientAuth::kRequested, std::string_view("requested")},
+    std::pair{SslClientAuth::kRequired, std::string_view("required")},
+};
 constexpr std::array kMetadataRecoveryStrategies = {
     std::pair{MetadataRecoveryStrategy::kRebootstrap, std::string_view("rebootstrap")},
     std::pair{MetadataRecoveryStrategy::kNone, std::string_view("none")},
@@ -122,6 +133,14 @@ std::span<const std::pair<CleanupPolicy, std::string_view>> names() {
     return kCleanupPolicies;
 }
 template <>
+std::span<const std::pair<SecurityProtocol, std::string_view>> names() {
+    return kSecurityProtocols;
+}
+template <>
+std::span<const std::pair<SslClientAuth, std::string_view>> names() {
+    return kSslClientAuths;
+}
+template <>
 std::span<const std::pair<MetadataRecoveryStrategy, std::string_view>> names() {
     return kMetadataRecoveryStrategies;
 }
@@ -164,6 +183,12 @@ std::string_view to_string(MessageTimestampType value) {
     return name_of(value);
 }
 std::string_view to_string(CleanupPolicy value) {
+    return name_of(value);
+}
+std::string_view to_string(SecurityProtocol value) {
+    return name_of(value);
+}
+std::string_view to_string(SslClientAuth value) {
     return name_of(value);
 }
 std::string_view to_string(MetadataRecoveryStrategy value) {

@@ -121,7 +121,9 @@ template <class E>
 struct EnumValue {
     static std::optional<E> read(std::string_view text, const Format& format) {
         for (const auto& [value, name] : names<E>()) {
-            if (name == text || (format.key.ignores_case() && name == lowered(text))) return value;
+            if (name == text || (format.key.ignores_case() && lowered(name) == lowered(text))) {
+                return value;
+            }
         }
         return std::nullopt;
     }
@@ -158,6 +160,10 @@ struct Value<std::vector<Assignor>> {
     static std::optional<std::vector<Assignor>> read(std::string_view text, const Format& format);
     static std::optional<std::string> write(const std::vector<Assignor>& value, const Format&);
 };
+template <>
+struct Value<SecurityProtocol> : EnumValue<SecurityProtocol> {};
+template <>
+struct Value<SslClientAuth> : EnumValue<SslClientAuth> {};
 template <>
 struct Value<ProcessRoles> : EnumValue<ProcessRoles> {};
 template <>

@@ -70,6 +70,19 @@ enum class OffsetsStorage : std::uint8_t { kKafka, kZooKeeper };
 /// A class of `partition.assignment.strategy`.
 enum class Assignor : std::uint8_t { kRange, kRoundRobin, kSticky, kCooperativeSticky };
 
+/// `security.protocol`. The values are Kafka's ids.
+enum class SecurityProtocol : std::uint8_t { kPlaintext, kSsl, kSaslPlaintext, kSaslSsl };
+
+constexpr bool uses_tls(SecurityProtocol protocol) {
+    return protocol == SecurityProtocol::kSsl || protocol == SecurityProtocol::kSaslSsl;
+}
+constexpr bool uses_sasl(SecurityProtocol protocol) {
+    return protocol == SecurityProtocol::kSaslPlaintext || protocol == SecurityProtocol::kSaslSsl;
+}
+
+/// `ssl.client.auth`: whether a server asks its clients for a certificate.
+enum class SslClientAuth : std::uint8_t { kNone, kRequested, kRequired };
+
 /// A release of Kafka. 3.9 is the last one that can use ZooKeeper.
 enum class Release : std::uint8_t { k3_9, k4_4 };
 
@@ -102,6 +115,8 @@ std::string_view to_string(GroupProtocol value);
 std::string_view to_string(OffsetsStorage value);
 /// Returns the assignor's name in the group protocol: "cooperative-sticky".
 std::string_view to_string(Assignor value);
+std::string_view to_string(SecurityProtocol value);
+std::string_view to_string(SslClientAuth value);
 std::string_view to_string(ProcessRoles value);
 std::string_view to_string(ReplicaSelector value);
 std::string_view to_string(GroupMigrationPolicy value);

@@ -11,6 +11,7 @@ assize_sources(
   message_facts.h
   resolve.h
   server.h
+  tls.h
   SOURCES
   api_versions.cpp
   client.cpp
@@ -19,4 +20,5 @@ assize_sources(
   link.cpp
   message_facts.cpp
   resolve.cpp
-  server.cpp)
+  server.cpp
+  tls.cpp)

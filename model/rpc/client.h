@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/config/client_security.h"
 #include "model/config/release.h"
 #include "model/rpc/error.h"
 #include "model/rpc/link.h"
@@ -46,6 +47,7 @@ struct ClientOptions {
     std::size_t response_bytes_max = 100u << 20;
     /// The release of the node. Requests are sent in its highest version if theirs is higher.
     config::Release release = config::Release::k4_4;
+    config::ClientSecurity security = {};
 };
 
 /// The response to a request that was sent. If this is destroyed, the response is ignored; the

@@ -3,10 +3,12 @@ assize_sources(
   model
   HEADERS
   acl.h
+  certificate.h
   jaas.h
   principal.h
   scram.h
   SOURCES
   acl.cpp
+  certificate.cpp
   jaas.cpp
   scram.cpp)

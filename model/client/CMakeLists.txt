@@ -55,6 +55,7 @@ assize_sources(
   SOURCES
   admin.cpp
   admin_groups.cpp
+  admin_security.cpp
   admin_transactions.cpp
   connections.cpp
   consumer.cpp

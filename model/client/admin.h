@@ -13,9 +13,9 @@
 #include "model/client/coordinator.h"
 #include "model/client/offsets.h"
 #include "model/config/client_config.h"
+#include "model/security/acl.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
-#include "model/wire/messages/create_acls.h"
 #include "model/wire/messages/metadata.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
@@ -127,9 +127,6 @@ struct HangingTransaction {
     std::int32_t coordinator_epoch;
 };
 
-/// An ACL, with Kafka's codes: those of security/acl.h.
-using AclBinding = wire::CreateAclsRequest::Creation;
-
 /// The clients to which a quota applies: the types `user`, `client-id` or both, each with a name,
 /// or with none for the default.
 using QuotaEntity = std::map<std::string, std::optional<std::string>>;
@@ -219,9 +216,9 @@ public:
     AdminResult<void> fence_producers(sim::Fiber& fiber, std::string_view transactional_id);
 
     /// Returns when the ACL is committed; brokers apply it later. Fails: SECURITY_DISABLED.
-    AdminResult<void> create_acl(sim::Fiber& fiber, const AclBinding& acl);
-    /// Deletes exactly this ACL, if it exists. Fails: SECURITY_DISABLED.
-    AdminResult<void> delete_acl(sim::Fiber& fiber, const AclBinding& acl);
+    AdminResult<void> create_acl(sim::Fiber& fiber, const security::AclBinding& acl);
+    /// Deletes exactly this ACL. Returns false if it did not exist. Fails: SECURITY_DISABLED.
+    AdminResult<bool> delete_acl(sim::Fiber& fiber, const security::AclBinding& acl);
     /// Sets the password of a user for "SCRAM-SHA-256" or "SCRAM-SHA-512", with a new salt and
     /// 4096 iterations, or deletes the credential. Fails: RESOURCE_NOT_FOUND;
     /// UNSUPPORTED_SASL_MECHANISM.

@@ -44,6 +44,10 @@ inline constexpr std::int16_t kDescribeProducers = 0;
 inline constexpr std::int16_t kDescribeTransactions = 0;
 inline constexpr std::int16_t kListTransactions = 2;
 inline constexpr std::int16_t kWriteTxnMarkers = 1;
+inline constexpr std::int16_t kCreateAcls = 3;
+inline constexpr std::int16_t kDeleteAcls = 3;
+inline constexpr std::int16_t kAlterClientQuotas = 1;
+inline constexpr std::int16_t kAlterUserScramCredentials = 0;
 
 // transaction.version determines the versions that a producer uses in a transaction (KIP-890).
 inline constexpr std::int16_t kEndTxn = 5;

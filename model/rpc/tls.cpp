@@ -5,10 +5,12 @@
 #include <utility>
 
 #include "model/config/key_text.h"
+#include "model/facts/security.h"
 #include "model/wire/big_endian.h"
 #include "model/wire/crc32c.h"
 #include "model/wire/reader.h"
 #include "model/wire/writer.h"
+#include "sim/process.h"
 
 namespace assize::model::rpc {
 
@@ -92,9 +94,26 @@ bool names_host(const Certificate& certificate, const std::string& host) {
     });
 }
 
+std::int64_t milliseconds_of(sim::WallInstant instant) {
+    return instant.since_origin() / sim::Duration::milliseconds(1);
+}
+
+LoginFailure login_failure_of(TlsError error) {
+    switch (error) {
+        case TlsError::kCertificateMissing: return LoginFailure::kNoCertificate;
+        case TlsError::kCertificateUntrusted:
+        case TlsError::kNoPrincipal: return LoginFailure::kCertificateNotTrusted;
+        case TlsError::kCertificateNotYetValid:
+        case TlsError::kCertificateExpired: return LoginFailure::kCertificateExpired;
+        case TlsError::kWrongHostName: return LoginFailure::kWrongHostName;
+        default: return LoginFailure::kWrongProtocol;
+    }
+}
+
 /// One side of a handshake in progress.
 struct Handshake {
     sim::Connection& connection;
+    sim::Address client;
     const TlsOptions& options;
     sim::Deadline deadline;
 
@@ -114,9 +133,29 @@ struct Handshake {
     void send(sim::Fiber& fiber, const Flight& flight) const {
         (void)connection.send(fiber, record_of(flight), deadline);
     }
-    auto refuse(sim::Fiber& fiber, TlsError why, std::string subject = {}) const {
+    auto refuse(sim::Fiber& fiber, TlsError why, const Certificate* peer = nullptr) const {
+        LoginFailed fact{client.host, client.port, login_failure_of(why), {}, "SSL"};
+        if (peer) {
+            fact.name = peer->subject;
+            fact.detail = why == TlsError::kWrongHostName ? *options.host_name : peer->issuer;
+            fact.not_after_ms = milliseconds_of(peer->not_after);
+        }
+        fiber.incarnation().emit(fact, {.changed = sim::Changed::kYes});
         send(fiber, {.alert = why});
-        return sim::Failure(TlsFailure{.error = why, .subject = std::move(subject)});
+        return sim::Failure(TlsFailure{why});
+    }
+    // `principal`: that of a client; empty for a server.
+    void accept(sim::Fiber& fiber, const Certificate& peer, std::string_view principal) const {
+        fiber.incarnation().emit(
+            CertificateAccepted{.peer = client.host,
+                                .peer_port = client.port,
+                                .of_client = !principal.empty(),
+                                .subject = peer.subject,
+                                .principal = principal,
+                                .not_before_ms = milliseconds_of(peer.not_before),
+                                .not_after_ms = milliseconds_of(peer.not_after),
+                                .clock_ms = milliseconds_of(fiber.wall_time())},
+            {.changed = sim::Changed::kNo});
     }
 
     sim::Result<Flight, TlsFailure> receive(sim::Fiber& fiber) const {
@@ -168,15 +207,16 @@ std::string_view to_string(TlsError error) {
 
 sim::Result<void, TlsFailure> tls_connect(sim::Fiber& fiber, sim::Connection& connection,
                                           const TlsOptions& options, sim::Deadline deadline) {
-    const Handshake client{connection, options, deadline};
+    const Handshake client{connection, connection.local(), options, deadline};
     client.send(fiber, {.versions = client.versions()});
     const auto hello = client.receive(fiber);
     if (!hello) return sim::Failure(hello.error());
     if (!hello->certificate) return client.refuse(fiber, TlsError::kCertificateMissing);
     client.compute(fiber, kTlsClientTime);
     if (const auto why = client.objection_to(*hello->certificate, fiber.wall_time())) {
-        return client.refuse(fiber, *why, hello->certificate->subject);
+        return client.refuse(fiber, *why, &*hello->certificate);
     }
+    client.accept(fiber, *hello->certificate, {});
     client.send(fiber, {.certificate = hello->asks_for_certificate ? client.own_certificate()
                                                                    : std::nullopt});
     if (!has_second_round(*hello)) return {};
@@ -189,7 +229,7 @@ sim::Result<security::Principal, TlsFailure> tls_accept(sim::Fiber& fiber,
                                                         sim::Connection& connection,
                                                         const TlsOptions& options,
                                                         sim::Deadline deadline) {
-    const Handshake server{connection, options, deadline};
+    const Handshake server{connection, connection.remote(), options, deadline};
     const auto offer = server.receive(fiber);
     if (!offer) return sim::Failure(offer.error());
     const int common = offer->versions & server.versions();
@@ -205,10 +245,11 @@ sim::Result<security::Principal, TlsFailure> tls_accept(sim::Fiber& fiber,
     std::optional<security::Principal> principal = security::Principal();
     if (const auto& peer = answer->certificate; peer && hello.asks_for_certificate) {
         if (const auto why = server.objection_to(*peer, fiber.wall_time())) {
-            return server.refuse(fiber, *why, peer->subject);
+            return server.refuse(fiber, *why, &*peer);
         }
         principal = security::principal_of(peer->subject, options.principal_mapping_rules);
-        if (!principal) return server.refuse(fiber, TlsError::kNoPrincipal, peer->subject);
+        if (!principal) return server.refuse(fiber, TlsError::kNoPrincipal, &*peer);
+        server.accept(fiber, *peer, principal->text());
     } else if (options.client_auth == config::SslClientAuth::kRequired) {
         return server.refuse(fiber, TlsError::kCertificateMissing);
     }

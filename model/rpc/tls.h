@@ -20,6 +20,7 @@ namespace assize::model::rpc {
 // The handshake of TLS: its round trips, its CPU time and its failures. Its frames have the header
 // of a TLS record, and certificates as plain data. The frames of Kafka follow unchanged, so that
 // faults and replay can read them. Source: RFC 8446 (1.3), RFC 5246 (1.2); SslTransportLayer.
+// The side that judges a certificate emits CertificateAccepted or LoginFailed.
 // Departs: no cipher suites, no resumption of sessions. A client of TLS 1.3 that was asked for a
 // certificate waits for the server's decision; a real one learns it with its first response.
 
@@ -42,7 +43,6 @@ struct TlsFailure {
     TlsError error;
     /// True if the other side refused this one, by an alert.
     bool by_peer = false;
-    std::string subject = {};  // The subject of the certificate that was refused, if any.
 
     bool is_refusal() const { return error >= TlsError::kNoCommonVersion; }
 };

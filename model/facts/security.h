@@ -268,6 +268,7 @@ struct AccessDecided {
     std::string_view resource;
     AccessQuestion question;
     bool allowed;
+    std::int64_t metadata_end = 0;
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
         field("peer", &AccessDecided::peer, "host of the client");
@@ -281,6 +282,8 @@ struct AccessDecided {
         field("resource", &AccessDecided::resource, "name of the resource");
         field("question", &AccessDecided::question, "purpose of the question");
         field("allowed", &AccessDecided::allowed, "the decision");
+        field("metadata_end", &AccessDecided::metadata_end,
+              "offset after the last metadata record that the authorizer has applied");
     }
 };
 
@@ -300,7 +303,7 @@ struct RecordsReturned {
     }
 };
 
-/// Like all decisions of a controller, these three count once `MetadataApplied` covers them.
+/// Like all decisions of a controller, these two count once `MetadataApplied` covers them.
 /// The record of a removal has only the id.
 struct AclChanged {
     static constexpr std::string_view kName = "acl_changed";
@@ -354,37 +357,17 @@ struct CredentialChanged {
     }
 };
 
-struct QuotaChanged {
-    static constexpr std::string_view kName = "quota_changed";
-    static constexpr std::string_view kMeaning = "a controller set or removed a client quota";
-    std::int32_t controller;
-    std::int32_t epoch;
-    std::int64_t offset;
-    std::string_view entity;
-    std::string_view key;
-    std::optional<std::int64_t> value;
-    template <class Visitor>
-    static constexpr void fields(Visitor&& field) {
-        field("controller", &QuotaChanged::controller, "the controller");
-        field("epoch", &QuotaChanged::epoch, "its epoch");
-        field("offset", &QuotaChanged::offset, "offset of the record");
-        field("entity", &QuotaChanged::entity, "the user and client id that it applies to");
-        field("key", &QuotaChanged::key, "name of the quota");
-        field("value", &QuotaChanged::value, "its value, rounded down; none for a removal");
-    }
-};
-
 /// Emitted after the `MetadataApplied` that changed any of these, before the next decision or
 /// login. The sums are modulo 2^32 and are taken from the structures that decide, not from the
 /// image.
 struct SecurityLoaded {
     static constexpr std::string_view kName = "security_loaded";
-    static constexpr std::string_view kMeaning = "a node put ACLs, credentials and quotas in force";
+    static constexpr std::string_view kMeaning = "a node put ACLs and credentials in force";
     std::int32_t node;
     std::int64_t end;
     std::uint32_t acls;
     std::uint32_t credentials;
-    std::uint32_t quotas;
+    bool as_controller = false;
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
         field("node", &SecurityLoaded::node, "the node");
@@ -393,8 +376,7 @@ struct SecurityLoaded {
         field("acls", &SecurityLoaded::acls, "sum of the fingerprints of the ids of its ACLs");
         field("credentials", &SecurityLoaded::credentials,
               "sum of the fingerprints of its SCRAM credentials");
-        field("quotas", &SecurityLoaded::quotas,
-              "sum of the values of its quotas, each rounded down");
+        field("as_controller", &SecurityLoaded::as_controller, "false for the broker of the node");
     }
 };
 
@@ -433,7 +415,7 @@ struct ClientRefused {
 using SecurityFacts =
     std::tuple<ConnectionAccepted, ConnectionEnded, PasswordConfigured, CertificateAccepted,
                LoginOffered, LoginAccepted, LoginFailed, RequestAdmitted, AuthorizerStarted,
-               AccessDecided, RecordsReturned, AclChanged, CredentialChanged, QuotaChanged,
-               SecurityLoaded, SecurityChangeAcknowledged, ClientRefused>;
+               AccessDecided, RecordsReturned, AclChanged, CredentialChanged, SecurityLoaded,
+               SecurityChangeAcknowledged, ClientRefused>;
 
 }  // namespace assize::model

@@ -11,12 +11,12 @@ assize_sources(
   handlers/acls.h
   handlers/alter_configs.h
   handlers/api_versions.h
-  handlers/authorized_operations.h
   handlers/broker_list.h
   handlers/client_quotas.h
   handlers/config_resources.h
   handlers/delegation_tokens.h
   handlers/delete_records.h
+  handlers/denied_responses.h
   handlers/describe_cluster.h
   handlers/describe_configs.h
   handlers/describe_producers.h

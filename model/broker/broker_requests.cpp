@@ -9,6 +9,7 @@
 #include "model/broker/handlers/client_quotas.h"
 #include "model/broker/handlers/delegation_tokens.h"
 #include "model/broker/handlers/delete_records.h"
+#include "model/broker/handlers/denied_responses.h"
 #include "model/broker/handlers/describe_cluster.h"
 #include "model/broker/handlers/describe_configs.h"
 #include "model/broker/handlers/describe_producers.h"
@@ -29,6 +30,7 @@
 #include "model/broker/handlers/scram_credentials.h"
 #include "model/broker/handlers/transactions.h"
 #include "model/broker/handlers/write_txn_markers.h"
+#include "model/broker/request_needs.h"
 #include "model/broker/zookeeper/control_handlers.h"
 #include "model/broker/zookeeper/handlers/admin_requests.h"
 #include "model/config/release.h"
@@ -37,11 +39,22 @@ namespace assize::model::broker {
 
 namespace {
 
-template <class Request,
-          typename Request::Response (*handle)(sim::Fiber&, BrokerServices&,
-                                               const rpc::RequestContext&, const Request&)>
+/// Calls the handler, unless the request as a whole lacks a right.
+template <class Request, auto handle>
+typename Request::Response if_authorized(sim::Fiber& fiber, BrokerServices& broker,
+                                         const rpc::RequestContext& context,
+                                         const Request& request) {
+    constexpr RequestNeeds kNeeds = *needs_of(Request::kApiKey);
+    if constexpr (kNeeds.of_request[0].is_used()) {
+        const wire::ErrorCode denial = denial_of_request(broker.rights(context), kNeeds, request);
+        if (denial != wire::ErrorCode::kNone) return denied_response(request, denial);
+    }
+    return handle(fiber, broker, context, request);
+}
+
+template <class Request, auto handle>
 RequestRow<BrokerServices> own(std::int16_t min, std::int16_t max) {
-    return row<BrokerServices, Request, handle>(min, max);
+    return row<BrokerServices, Request, &if_authorized<Request, handle>>(min, max);
 }
 
 // API versions of Kafka 4.4. The APIs of share groups and Streams groups are not supported.

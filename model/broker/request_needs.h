@@ -92,7 +92,8 @@ inline constexpr RequestNeeds kOfRequests[] = {
     // Transactions.
     {Key::kInitProducerId,
      {},
-     {on_transaction(kWrite), on_cluster(kIdempotentWrite), on_topic(kWrite)}},
+     {on_transaction(kWrite), on_transaction(kTwoPhaseCommit), on_cluster(kIdempotentWrite),
+      on_topic(kWrite)}},
     {Key::kAddPartitionsToTxn,
      {},
      {on_transaction(kWrite), on_topic(kWrite), on_cluster(kClusterAction)}},

@@ -36,6 +36,10 @@ public:
     bool allows_quietly(AclOperation operation, ResourceType type, std::string_view name) const {
         return !authorizer_ || decide(operation, type, name, Audit::kQuiet);
     }
+    /// Returns true if a listing may contain the name.
+    bool may_list(ResourceType type, std::string_view name) const {
+        return allows_quietly(AclOperation::kDescribe, type, name);
+    }
     /// Returns true if the operation is allowed on at least one resource of the type.
     bool allows_on_some(AclOperation operation, ResourceType type) const;
     /// Returns the field `authorized_operations`: bit n is set if the operation with the number n

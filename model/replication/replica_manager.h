@@ -65,6 +65,8 @@ struct PartitionToFetch {
     Uuid topic_id = {};  // Zero if the fetch has only the name.
     std::int32_t partition = 0;
     PartitionFetch fetch = {};
+    /// An error with which the partition is answered without a read, like an unknown one.
+    wire::ErrorCode refusal = wire::ErrorCode::kNone;
 };
 
 struct ReplicaManagerOptions {

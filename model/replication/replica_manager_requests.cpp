@@ -166,7 +166,8 @@ bool ReplicaManager::fetch_all(sim::Fiber& fiber, PendingFetch& fetch) {
         if (!partition) {
             FetchedPartition& found = fetch.found.back();
             found.error = partition.error();
-            found.is_known = found.error != ErrorCode::kUnknownTopicOrPartition &&
+            found.is_known = asked.refusal == ErrorCode::kNone &&
+                             found.error != ErrorCode::kUnknownTopicOrPartition &&
                              found.error != ErrorCode::kUnknownTopicId;
             // An unknown partition does not end the wait for the others.
             answer_at_once |= found.is_known;
@@ -187,6 +188,7 @@ bool ReplicaManager::fetch_all(sim::Fiber& fiber, PendingFetch& fetch) {
 
 ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
     const PartitionToFetch& asked, TopicsNamed named) const {
+    if (asked.refusal != ErrorCode::kNone) return sim::Failure(asked.refusal);
     if (named == TopicsNamed::kByName) return find(asked.topic, asked.partition);
     auto found = find(asked.topic_id, asked.partition);
     if (found || found.error() != ErrorCode::kUnknownTopicId || asked.topic.empty()) return found;

@@ -46,8 +46,8 @@ class ResourceCheck {
 public:
     using Resource = typename Request::Resource;
 
-    ResourceCheck(const BrokerServices& broker, const Resource& resource)
-        : broker_(broker), resource_(resource) {}
+    ResourceCheck(const BrokerServices& broker, const Rights& rights, const Resource& resource)
+        : broker_(broker), rights_(rights), resource_(resource) {}
 
     /// Returns none if the controller has to decide.
     std::optional<Outcome> outcome() const {
@@ -124,6 +124,9 @@ private:
 
     /// Departs: there is one logger, whose level never changes.
     std::optional<Outcome> check_logger() const {
+        if (!rights_.allows_on_cluster(AclOperation::kAlterConfigs)) {
+            return Outcome{ErrorCode::kClusterAuthorizationFailed, "Cluster authorization failed."};
+        }
         if (auto error = check_is_self(broker_, resource_.resource_name)) {
             return invalid_request(*error);
         }
@@ -156,13 +159,14 @@ private:
     }
 
     const BrokerServices& broker_;
+    const Rights& rights_;
     const Resource& resource_;
 };
 
 /// Returns an outcome for each resource, or none for those that the controller has to decide.
 template <class Request>
 std::vector<std::optional<Outcome>> check_resources(const BrokerServices& broker,
-                                                    const Request& request) {
+                                                    const Rights& rights, const Request& request) {
     std::vector<std::optional<Outcome>> outcomes;
     for (const auto& resource : request.resources) {
         const auto is_same = [&](const auto& other) {
@@ -171,7 +175,7 @@ std::vector<std::optional<Outcome>> check_resources(const BrokerServices& broker
         };
         outcomes.push_back(std::ranges::count_if(request.resources, is_same) > 1
                                ? invalid_request("Each resource must appear at most once.")
-                               : ResourceCheck<Request>(broker, resource).outcome());
+                               : ResourceCheck<Request>(broker, rights, resource).outcome());
     }
     return outcomes;
 }
@@ -198,7 +202,7 @@ template <class Request>
 typename Request::Response check_and_alter(sim::Fiber& fiber, BrokerServices& broker,
                                            const rpc::RequestContext& context,
                                            const Request& request, AlterResources<Request> decide) {
-    const auto outcomes = check_resources(broker, request);
+    const auto outcomes = check_resources(broker, broker.rights(context), request);
     Request left = request;
     left.resources.clear();
     for (std::size_t i = 0; i < outcomes.size(); ++i) {

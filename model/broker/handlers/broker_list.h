@@ -3,10 +3,20 @@
 #include <cstdint>
 #include <vector>
 
+#include "model/broker/rights.h"
 #include "model/broker/services.h"
 #include "model/metadata/image.h"
 
 namespace assize::model::broker {
+
+/// Returns the field `cluster_authorized_operations`, which is 0 without Describe on the cluster.
+inline std::int32_t operations_on_cluster(const Rights& rights) {
+    const bool may_describe = rights.allows_quietly(AclOperation::kDescribe, ResourceType::kCluster,
+                                                    security::kClusterName);
+    return may_describe
+               ? rights.authorized_operations(ResourceType::kCluster, security::kClusterName)
+               : 0;
+}
 
 /// Returns the controller that clients are told of, or -1 if none is known. In KRaft they cannot
 /// reach it, so each broker names itself and forwards their requests.

@@ -10,8 +10,9 @@
 
 namespace assize::model::broker {
 
-// Delegation tokens. They need an authenticated client, which a PLAINTEXT listener does not have:
-// each of these returns DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.
+// Delegation tokens, as in a cluster without delegation.token.secret.key: each of these returns
+// DELEGATION_TOKEN_REQUEST_NOT_ALLOWED to an anonymous client, and DELEGATION_TOKEN_AUTH_DISABLED
+// to others. Departs: the broker answers itself, where Kafka forwards three of them.
 
 wire::CreateDelegationTokenResponse on_create_delegation_token(
     sim::Fiber& fiber, BrokerServices& broker, const rpc::RequestContext& context,

@@ -2,7 +2,6 @@
 
 #include <cstdint>
 
-#include "model/broker/handlers/authorized_operations.h"
 #include "model/broker/handlers/broker_list.h"
 #include "model/wire/error_code.h"
 
@@ -37,7 +36,7 @@ wire::DescribeClusterResponse on_describe_cluster(sim::Fiber&, BrokerServices& b
         request.include_fenced_brokers ? FencedBrokers::kInclude : FencedBrokers::kLeaveOut,
         response.brokers);
     if (request.include_cluster_authorized_operations) {
-        response.cluster_authorized_operations = kClusterOperations;
+        response.cluster_authorized_operations = operations_on_cluster(broker.rights(context));
     }
     return response;
 }

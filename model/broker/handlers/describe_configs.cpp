@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "model/broker/handlers/config_resources.h"
+#include "model/broker/request_needs.h"
 #include "model/config/described_keys.h"
 #include "model/metadata/image.h"
 #include "model/metadata/topic_name.h"
@@ -24,6 +25,22 @@ using Result = wire::DescribeConfigsResponse::Result;
 void refuse(Result& result, wire::ErrorCode error, std::string_view message) {
     result.error_code = error;
     result.error_message.emplace(message);
+}
+
+wire::ErrorCode denial_of_description(const Rights& rights,
+                                      const wire::DescribeConfigsRequest::Resource& asked) {
+    constexpr AclOperation kOperation = AclOperation::kDescribeConfigs;
+    switch (ConfigResourceType(asked.resource_type)) {
+        case ConfigResourceType::kTopic:
+            return denial_of(rights, kOperation, ResourceType::kTopic, asked.resource_name);
+        case ConfigResourceType::kGroup:
+            return denial_of(rights, kOperation, ResourceType::kGroup, asked.resource_name);
+        case ConfigResourceType::kBroker:
+        case ConfigResourceType::kBrokerLogger:
+        case ConfigResourceType::kClientMetrics:
+            return denial_of(rights, kOperation, ResourceType::kCluster);
+    }
+    return wire::ErrorCode::kNone;  // An unknown type is an invalid request.
 }
 
 /// Returns true if the request lists the key, or lists no keys at all.
@@ -155,11 +172,19 @@ Result describe_resource(const BrokerServices& broker, const metadata::MetadataI
 }
 
 wire::DescribeConfigsResponse on_describe_configs(sim::Fiber&, BrokerServices& broker,
-                                                  const rpc::RequestContext&,
+                                                  const rpc::RequestContext& context,
                                                   const wire::DescribeConfigsRequest& request) {
     wire::DescribeConfigsResponse response;
     for (const auto& asked : request.resources) {
-        response.results.push_back(describe_resource(broker, broker.image(), request, asked));
+        const wire::ErrorCode denial = denial_of_description(broker.rights(context), asked);
+        if (denial == wire::ErrorCode::kNone) {
+            response.results.push_back(describe_resource(broker, broker.image(), request, asked));
+            continue;
+        }
+        response.results.push_back({.error_code = denial,
+                                    .error_message = std::string(to_string(denial)),
+                                    .resource_type = asked.resource_type,
+                                    .resource_name = asked.resource_name});
     }
     return response;
 }

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string>
 
+#include "model/broker/request_needs.h"
 #include "model/log/partition_log.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/error_code.h"
@@ -27,7 +28,8 @@ Described::ActiveProducer describe(ProducerId id, const log::ProducerState& stat
     return producer;
 }
 
-Described describe(const BrokerServices& broker, const std::string& topic, std::int32_t index) {
+Described describe(const BrokerServices& broker, const std::string& topic, std::int32_t index,
+                   ErrorCode denial) {
     Described described;
     described.partition_index = index;
     if (!metadata::is_valid_topic_name(topic)) {
@@ -36,7 +38,9 @@ Described describe(const BrokerServices& broker, const std::string& topic, std::
         return described;
     }
     const auto partition = broker.replicas.find(topic, index);
-    if (!partition) {
+    if (denial != ErrorCode::kNone) {
+        described.error_code = denial;
+    } else if (!partition) {
         described.error_code = partition.error();
     } else if (!(*partition)->is_leader()) {
         described.error_code = ErrorCode::kNotLeaderOrFollower;
@@ -51,14 +55,16 @@ Described describe(const BrokerServices& broker, const std::string& topic, std::
 }  // namespace
 
 wire::DescribeProducersResponse on_describe_producers(
-    sim::Fiber&, BrokerServices& broker, const rpc::RequestContext&,
+    sim::Fiber&, BrokerServices& broker, const rpc::RequestContext& context,
     const wire::DescribeProducersRequest& request) {
     wire::DescribeProducersResponse response;
     for (const auto& asked : request.topics) {
         auto& topic = response.topics.emplace_back();
         topic.name = asked.name;
+        const ErrorCode denial = denial_of(broker.rights(context), AclOperation::kRead,
+                                           ResourceType::kTopic, asked.name);
         for (const std::int32_t index : asked.partition_indexes) {
-            topic.partitions.push_back(describe(broker, asked.name, index));
+            topic.partitions.push_back(describe(broker, asked.name, index, denial));
         }
     }
     return response;

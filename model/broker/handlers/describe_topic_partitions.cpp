@@ -5,7 +5,6 @@
 #include <set>
 #include <string>
 
-#include "model/broker/handlers/authorized_operations.h"
 #include "model/broker/handlers/partition_status.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/error_code.h"
@@ -73,7 +72,6 @@ Response::Topic describe_missing(const std::string& name) {
                                                            : ErrorCode::kInvalidTopicException;
     topic.name = name;
     topic.is_internal = metadata::is_internal_topic(name);
-    topic.topic_authorized_operations = kTopicOperations;
     return topic;
 }
 
@@ -84,7 +82,6 @@ Response::Topic describe(const metadata::MetadataImage& image, std::string_view 
     described.name = topic.name;
     described.topic_id = topic.id;
     described.is_internal = metadata::is_internal_topic(topic.name);
-    described.topic_authorized_operations = kTopicOperations;
     for (std::int64_t index = first; index < end; ++index) {
         const auto partition = static_cast<std::int32_t>(index);
         described.partitions.push_back(
@@ -99,9 +96,19 @@ wire::DescribeTopicPartitionsResponse on_describe_topic_partitions(
     sim::Fiber&, BrokerServices& broker, const rpc::RequestContext& context,
     const wire::DescribeTopicPartitionsRequest& request) {
     const metadata::MetadataImage& image = broker.image();
-    const std::set<std::string> names = topics_from(image, request);
+    std::set<std::string> names = topics_from(image, request);
     const ErrorCode error = check(request, names);
     if (error != ErrorCode::kNone) return refuse(request, error);
+
+    // Topics without the right are removed first, so that the cursor never names one.
+    const Rights rights = broker.rights(context);
+    std::vector<Response::Topic> refused;
+    std::erase_if(names, [&](const std::string& name) {
+        if (request.topics.empty()) return !rights.may_list(ResourceType::kTopic, name);
+        if (rights.allows(AclOperation::kDescribe, ResourceType::kTopic, name)) return false;
+        refused.push_back({.error_code = ErrorCode::kTopicAuthorizationFailed, .name = name});
+        return true;
+    });
 
     Response response;
     std::int64_t left = std::clamp(request.response_partition_limit, 1, kPartitionsMax);
@@ -127,6 +134,11 @@ wire::DescribeTopicPartitionsResponse on_describe_topic_partitions(
             break;
         }
     }
+    for (auto& topic : response.topics) {
+        topic.topic_authorized_operations =
+            rights.authorized_operations(ResourceType::kTopic, *topic.name);
+    }
+    response.topics.insert(response.topics.end(), refused.begin(), refused.end());
     return response;
 }
 

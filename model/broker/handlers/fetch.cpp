@@ -1,8 +1,13 @@
 #include "model/broker/handlers/fetch.h"
 
+#include <algorithm>
+#include <string_view>
+
 #include "model/broker/handlers/fetch_response.h"
 #include "model/broker/handlers/leader_hint.h"
+#include "model/facts/security.h"
 #include "model/wire/error_code.h"
+#include "sim/process.h"
 
 namespace assize::model::broker {
 
@@ -27,14 +32,32 @@ void hint_at_leaders(const metadata::MetadataImage& image, std::string_view list
     }
 }
 
+void emit_returned(const sim::Incarnation& incarnation, const metadata::MetadataImage& image,
+                   const rpc::RequestContext& context, const wire::FetchResponse& response) {
+    for (const auto& topic : response.responses) {
+        const bool has_records = std::ranges::any_of(topic.partitions, [](const auto& partition) {
+            return partition.records && !partition.records->empty();
+        });
+        if (!has_records) continue;
+        const metadata::TopicImage* known = image.topics.find(topic.topic_id);
+        const std::string_view name = known ? known->name : topic.topic;
+        if (name.empty()) continue;  // The topic was deleted during the fetch.
+        incarnation.emit(RecordsReturned{context.peer.host, context.peer.port, name},
+                         {.changed = sim::Changed::kNo, .message = context.message});
+    }
+}
+
 }  // namespace
 
 wire::FetchResponse on_fetch(sim::Fiber& fiber, BrokerServices& broker,
                              const rpc::RequestContext& context,
                              const wire::FetchRequest& request) {
     const std::int16_t version = context.header.api_version;
+    const Rights rights = broker.rights(context);
     wire::FetchResponse response =
-        handle_fetch(fiber, broker.replicas, broker.fetch_sessions, request, version);
+        handle_fetch(fiber, broker.replicas, broker.fetch_sessions, request, version,
+                     rights.are_checked() ? &rights : nullptr);
+    if (rights.are_checked()) emit_returned(fiber.incarnation(), broker.image(), context, response);
     if (version >= kFirstWithEndpoints) hint_at_leaders(broker.image(), context.listener, response);
     return response;
 }

@@ -1,10 +1,12 @@
 #include "model/broker/handlers/fetch_response.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <string>
 #include <utility>
 
+#include "model/broker/request_needs.h"
 #include "model/broker/services.h"
 #include "model/wire/error_code.h"
 
@@ -59,6 +61,31 @@ std::vector<PartitionToFetch> to_fetch(const std::vector<SessionPartition>& part
                        .fetch = each.fetch});
     }
     return all;
+}
+
+/// Sets the refusal of the partitions that the principal may not read. An id without a name is
+/// refused too: its topic might appear while an earlier partition is read.
+void authorize(const Rights& rights, const FetchParams& params, const metadata::TopicsImage& topics,
+               std::vector<PartitionToFetch>& partitions) {
+    if (params.follower) {
+        if (rights.allows_on_cluster(AclOperation::kClusterAction)) return;
+        for (auto& each : partitions) each.refusal = ErrorCode::kTopicAuthorizationFailed;
+        return;
+    }
+    std::map<std::string_view, ErrorCode> denials;  // By topic.
+    for (PartitionToFetch& each : partitions) {
+        const bool by_id = params.topics_named == TopicsNamed::kById;
+        const metadata::TopicImage* topic = by_id ? topics.find(each.topic_id) : nullptr;
+        const std::string_view name = topic ? topic->name : each.topic;
+        if (by_id && name.empty()) {
+            each.refusal = ErrorCode::kUnknownTopicId;
+            continue;
+        }
+        const auto [denial, is_new] = denials.try_emplace(name);
+        if (is_new)
+            denial->second = denial_of(rights, AclOperation::kRead, ResourceType::kTopic, name);
+        each.refusal = denial->second;
+    }
 }
 
 /// Returns true if an incremental response must list the partition: its state differs from the last
@@ -150,7 +177,7 @@ wire::FetchResponse refuse(const wire::FetchRequest& request, std::int16_t versi
 
 wire::FetchResponse handle_fetch(sim::Fiber& fiber, ReplicaManager& replicas,
                                  FetchSessionCache& sessions, const wire::FetchRequest& request,
-                                 std::int16_t version) {
+                                 std::int16_t version, const Rights* rights) {
     wire::FetchResponse response;
     auto context = sessions.begin(request, version, fiber.now());
     if (!context) {
@@ -164,7 +191,9 @@ wire::FetchResponse handle_fetch(sim::Fiber& fiber, ReplicaManager& replicas,
     std::vector<SessionPartition> asked = std::move(context->partitions);
     if (context->session) learn_names(replicas.image().topics, asked);
     const FetchParams params = params_of(request, version, replicas.config());
-    auto found = replicas.fetch(fiber, params, to_fetch(asked));
+    std::vector<PartitionToFetch> partitions = to_fetch(asked);
+    if (rights) authorize(*rights, params, replicas.image().topics, partitions);
+    auto found = replicas.fetch(fiber, params, partitions);
 
     std::vector<bool> goes_last(asked.size());  // Listed last in the next response.
     const auto answer = [&](std::size_t index) {

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 
+#include "model/broker/rights.h"
 #include "model/replication/fetch_session.h"
 #include "model/replication/replica_manager.h"
 #include "model/wire/messages/fetch.h"
@@ -10,10 +11,11 @@
 namespace assize::model::broker {
 
 /// Reads the partitions of a Fetch, or of its session, for a follower or a consumer.
-/// The node endpoints of the response stay empty.
+/// The node endpoints of the response stay empty. Without `rights`, all partitions may be read.
 /// Requires: `sessions` belongs to the same broker as `replicas`.
 wire::FetchResponse handle_fetch(sim::Fiber& fiber, replication::ReplicaManager& replicas,
                                  replication::FetchSessionCache& sessions,
-                                 const wire::FetchRequest& request, std::int16_t version);
+                                 const wire::FetchRequest& request, std::int16_t version,
+                                 const Rights* rights = nullptr);
 
 }  // namespace assize::model::broker

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/broker/handlers/partition_status.h"
+#include "model/broker/request_needs.h"
 #include "model/coordinator/java_text.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/error_code.h"
@@ -17,8 +18,9 @@ using wire::ErrorCode;
 using Coordinator = wire::FindCoordinatorResponse::Coordinator;
 
 constexpr std::int16_t kFirstWithSeveralKeys = 4;
+constexpr std::int16_t kFirstWithShareKeys = 6;
 
-enum class KeyType : std::int8_t { kGroup = 0, kTransaction = 1 };
+enum class KeyType : std::int8_t { kGroup = 0, kTransaction = 1, kShare = 2 };
 
 Coordinator no_coordinator(const std::string& key, ErrorCode error) {
     return {.key = key,
@@ -29,12 +31,26 @@ Coordinator no_coordinator(const std::string& key, ErrorCode error) {
             .error_message = std::string(to_string(error))};
 }
 
-Coordinator find_coordinator(sim::Fiber& fiber, BrokerServices& broker, std::string_view listener,
-                             std::int8_t key_type, const std::string& key) {
-    const bool is_group = key_type == static_cast<std::int8_t>(KeyType::kGroup);
-    if (!is_group && key_type != static_cast<std::int8_t>(KeyType::kTransaction)) {
-        return no_coordinator(key, ErrorCode::kInvalidRequest);
+ErrorCode refusal_of_key(const Rights& rights, KeyType type, const std::string& key,
+                         std::int16_t version) {
+    if (type == KeyType::kGroup || type == KeyType::kTransaction) {
+        return denial_of(
+            rights, AclOperation::kDescribe,
+            type == KeyType::kGroup ? ResourceType::kGroup : ResourceType::kTransactionalId, key);
     }
+    const bool is_denied = type == KeyType::kShare && version >= kFirstWithShareKeys &&
+                           !rights.allows_on_cluster(AclOperation::kClusterAction);
+    return is_denied ? ErrorCode::kClusterAuthorizationFailed : ErrorCode::kInvalidRequest;
+}
+
+Coordinator find_coordinator(sim::Fiber& fiber, BrokerServices& broker,
+                             const rpc::RequestContext& context, std::int8_t key_type,
+                             const std::string& key) {
+    const ErrorCode refusal =
+        refusal_of_key(broker.rights(context), KeyType(key_type), key, context.header.api_version);
+    if (refusal != ErrorCode::kNone) return no_coordinator(key, refusal);
+    const std::string_view listener = context.listener;
+    const bool is_group = KeyType(key_type) == KeyType::kGroup;
     const std::string topic(is_group ? metadata::kOffsetsTopic : metadata::kTransactionsTopic);
     const metadata::MetadataImage& image = broker.image();
     const metadata::TopicImage* known = image.topics.find(topic);
@@ -64,12 +80,11 @@ wire::FindCoordinatorResponse on_find_coordinator(sim::Fiber& fiber, BrokerServi
     if (context.header.api_version >= kFirstWithSeveralKeys) {
         for (const std::string& key : request.coordinator_keys) {
             response.coordinators.push_back(
-                find_coordinator(fiber, broker, context.listener, request.key_type, key));
+                find_coordinator(fiber, broker, context, request.key_type, key));
         }
         return response;
     }
-    Coordinator found =
-        find_coordinator(fiber, broker, context.listener, request.key_type, request.key);
+    Coordinator found = find_coordinator(fiber, broker, context, request.key_type, request.key);
     response.error_code = found.error_code;
     response.error_message = std::move(found.error_message);
     response.node_id = found.node_id;

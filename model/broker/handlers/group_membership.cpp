@@ -42,9 +42,15 @@ wire::JoinGroupResponse on_join_group(sim::Fiber& fiber, BrokerServices& broker,
                                       const wire::JoinGroupRequest& request) {
     const std::int16_t version = context.header.api_version;
     const ErrorCode refusal = refusal_of_join(broker.config, request);
-    wire::JoinGroupResponse response = refusal == ErrorCode::kNone
-                                           ? broker.groups.join(fiber, request, origin_of(context))
-                                           : group::join_error(refusal, request.member_id);
+    wire::JoinGroupResponse response;
+    if (!broker.rights(context).allows(AclOperation::kRead, ResourceType::kGroup,
+                                       request.group_id)) {
+        response = group::join_error(ErrorCode::kGroupAuthorizationFailed, "");
+    } else if (refusal != ErrorCode::kNone) {
+        response = group::join_error(refusal, request.member_id);
+    } else {
+        response = broker.groups.join(fiber, request, origin_of(context));
+    }
     if (version < kJoinWithNullProtocol && !response.protocol_name) response.protocol_name = "";
     return response;
 }
@@ -55,6 +61,10 @@ wire::SyncGroupResponse on_sync_group(sim::Fiber& fiber, BrokerServices& broker,
     const bool missing_protocol = context.header.api_version >= kSyncWithProtocol &&
                                   (!request.protocol_type || !request.protocol_name);
     if (missing_protocol) return group::sync_error(ErrorCode::kInconsistentGroupProtocol);
+    if (!broker.rights(context).allows(AclOperation::kRead, ResourceType::kGroup,
+                                       request.group_id)) {
+        return group::sync_error(ErrorCode::kGroupAuthorizationFailed);
+    }
     if (request.group_id.empty()) return group::sync_error(ErrorCode::kInvalidGroupId);
     return broker.groups.sync(fiber, request);
 }
@@ -89,7 +99,19 @@ wire::LeaveGroupResponse on_leave_group(sim::Fiber& fiber, BrokerServices& broke
 wire::ConsumerGroupHeartbeatResponse on_consumer_group_heartbeat(
     sim::Fiber& fiber, BrokerServices& broker, const rpc::RequestContext& context,
     const wire::ConsumerGroupHeartbeatRequest& request) {
-    return broker.groups.heartbeat(fiber, request, origin_of(context));
+    const Rights rights = broker.rights(context);
+    group::RequestOrigin origin = origin_of(context);
+    if (rights.are_checked()) {
+        for (const auto& topic :
+             request.subscribed_topic_names.value_or(std::vector<std::string>())) {
+            if (rights.allows(AclOperation::kDescribe, ResourceType::kTopic, topic)) continue;
+            return {.error_code = ErrorCode::kTopicAuthorizationFailed};
+        }
+        origin.may_describe = [&](std::string_view topic) {
+            return rights.may_list(ResourceType::kTopic, topic);
+        };
+    }
+    return broker.groups.heartbeat(fiber, request, origin);
 }
 
 }  // namespace assize::model::broker

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/broker/request_needs.h"
 #include "model/wire/error_code.h"
 
 namespace assize::model::broker {
@@ -17,11 +18,26 @@ using wire::ErrorCode;
 
 constexpr std::int16_t kOffsetsWithTopicIds = 10;    // OffsetCommit and OffsetFetch.
 constexpr std::int16_t kFetchWithSeveralGroups = 8;  // OffsetFetch.
+constexpr std::int16_t kFetchWithGroupError = 2;     // OffsetFetch.
 constexpr std::int16_t kTxnOffsetsWithTopicIds = 6;
 constexpr std::int16_t kFirstThatMayWaitForLoading = 2;  // TxnOffsetCommit.
 
 using FetchedGroup = wire::OffsetFetchResponse::Group;
 using GroupToFetch = wire::OffsetFetchRequest::Group;
+
+/// Moves all partitions of `topic` to `refused` if `of_topic` is an error, else the missing ones.
+template <class Topic, class Answers>
+void move_refused(const metadata::TopicImage* known, ErrorCode of_topic, Topic& topic,
+                  Answers& refused) {
+    const bool is_allowed = of_topic == ErrorCode::kNone;
+    std::erase_if(topic.partitions, [&](const auto& partition) {
+        if (is_allowed && known && known->partition(partition.partition_index)) return false;
+        refused.partitions.push_back(
+            {.partition_index = partition.partition_index,
+             .error_code = is_allowed ? ErrorCode::kUnknownTopicOrPartition : of_topic});
+        return true;
+    });
+}
 
 /// Merges the results of the coordinator with those that this broker determined itself.
 template <class Topic>
@@ -47,11 +63,11 @@ void merge_topics(std::vector<Topic> more, std::vector<Topic>& topics) {
 
 namespace {
 
-/// Removes missing partitions from a commit, and returns the response for them. The remaining
-/// topics have both name and id, in every version of the request.
+/// Removes the partitions that are missing or may not be read from a commit, and returns the
+/// response for them. The remaining topics have both name and id, in every version of the request.
 template <class Request>
-typename Request::Response refuse_unknown(const metadata::MetadataImage& image, Request& request,
-                                          bool has_ids) {
+typename Request::Response refuse_partitions(const metadata::MetadataImage& image,
+                                             const Rights& rights, Request& request, bool has_ids) {
     typename Request::Response response;
     auto asked = std::exchange(request.topics, {});
     for (auto& topic : asked) {
@@ -62,14 +78,11 @@ typename Request::Response refuse_unknown(const metadata::MetadataImage& image, 
             topic.topic_id = known->id;
         }
         typename Request::Response::Topic refused{.name = topic.name, .topic_id = topic.topic_id};
-        const ErrorCode error =
-            !known && has_ids ? ErrorCode::kUnknownTopicId : ErrorCode::kUnknownTopicOrPartition;
-        std::erase_if(topic.partitions, [&](const auto& partition) {
-            if (known && known->partition(partition.partition_index)) return false;
-            refused.partitions.push_back(
-                {.partition_index = partition.partition_index, .error_code = error});
-            return true;
-        });
+        move_refused(known,
+                     !known && has_ids
+                         ? ErrorCode::kUnknownTopicId
+                         : denial_of(rights, AclOperation::kRead, ResourceType::kTopic, topic.name),
+                     topic, refused);
         if (!refused.partitions.empty()) response.topics.push_back(std::move(refused));
         if (!topic.partitions.empty()) request.topics.push_back(std::move(topic));
     }
@@ -83,7 +96,8 @@ wire::OffsetCommitResponse on_offset_commit(sim::Fiber& fiber, BrokerServices& b
                                             const wire::OffsetCommitRequest& request) {
     const std::int16_t version = context.header.api_version;
     wire::OffsetCommitRequest known = request;
-    auto response = refuse_unknown(broker.image(), known, version >= kOffsetsWithTopicIds);
+    auto response = refuse_partitions(broker.image(), broker.rights(context), known,
+                                      version >= kOffsetsWithTopicIds);
     if (known.topics.empty()) return response;
     merge_topics(broker.groups.commit(fiber, known, version).topics, response.topics);
     return response;
@@ -94,7 +108,8 @@ wire::TxnOffsetCommitResponse on_txn_offset_commit(sim::Fiber& fiber, BrokerServ
                                                    const wire::TxnOffsetCommitRequest& request) {
     const std::int16_t version = context.header.api_version;
     wire::TxnOffsetCommitRequest known = request;
-    auto response = refuse_unknown(broker.image(), known, version >= kTxnOffsetsWithTopicIds);
+    auto response = refuse_partitions(broker.image(), broker.rights(context), known,
+                                      version >= kTxnOffsetsWithTopicIds);
     if (known.topics.empty()) return response;
     auto committed = broker.groups.commit_in_transaction(fiber, known, version);
     for (auto& topic : committed.topics) {
@@ -114,44 +129,66 @@ wire::TxnOffsetCommitResponse on_txn_offset_commit(sim::Fiber& fiber, BrokerServ
 
 namespace {
 
-/// Removes topics with an unknown id, and returns their results. Sets the names of the others.
-std::vector<FetchedGroup::Topic> resolve_ids(const metadata::MetadataImage& image,
-                                             GroupToFetch& group) {
-    std::vector<FetchedGroup::Topic> unknown;
-    std::erase_if(*group.topics, [&](GroupToFetch::Topic& topic) {
-        const metadata::TopicImage* known = image.topics.find(topic.topic_id);
-        if (known) {
-            topic.name = known->name;
-            return false;
-        }
-        FetchedGroup::Topic& answer = unknown.emplace_back();
-        answer.topic_id = topic.topic_id;
-        for (const std::int32_t partition : topic.partition_indexes) {
-            answer.partitions.push_back({.partition_index = partition,
-                                         .committed_offset = -1,
-                                         .error_code = ErrorCode::kUnknownTopicId});
-        }
-        return true;
-    });
-    return unknown;
+FetchedGroup::Topic without_offsets(const GroupToFetch::Topic& topic, ErrorCode error) {
+    FetchedGroup::Topic answer{.name = topic.name, .topic_id = topic.topic_id};
+    for (const std::int32_t partition : topic.partition_indexes) {
+        answer.partitions.push_back(
+            {.partition_index = partition, .committed_offset = -1, .error_code = error});
+    }
+    return answer;
 }
 
-FetchedGroup fetch_group(sim::Fiber& fiber, BrokerServices& broker, GroupToFetch group,
-                         bool require_stable, std::int16_t version) {
-    std::vector<FetchedGroup::Topic> unknown;
+/// Removes the topics that have an unknown id or may not be described, and returns their results.
+/// Sets the names of the others.
+std::vector<FetchedGroup::Topic> refuse_topics(const metadata::MetadataImage& image,
+                                               const Rights& rights, GroupToFetch& group,
+                                               bool has_ids) {
+    std::vector<FetchedGroup::Topic> refused;
+    std::erase_if(*group.topics, [&](GroupToFetch::Topic& topic) {
+        const metadata::TopicImage* known = has_ids ? image.topics.find(topic.topic_id) : nullptr;
+        if (known) topic.name = known->name;
+        const ErrorCode error = has_ids && !known ? ErrorCode::kUnknownTopicId
+                                                  : denial_of(rights, AclOperation::kDescribe,
+                                                              ResourceType::kTopic, topic.name);
+        if (error != ErrorCode::kNone) refused.push_back(without_offsets(topic, error));
+        return error != ErrorCode::kNone;
+    });
+    return refused;
+}
+
+FetchedGroup denied_group(const GroupToFetch& group, std::int16_t version) {
+    FetchedGroup denied{.group_id = group.group_id,
+                        .error_code = ErrorCode::kGroupAuthorizationFailed};
+    if (version >= kFetchWithGroupError || !group.topics) return denied;
+    for (const auto& topic : *group.topics)
+        denied.topics.push_back(without_offsets(topic, denied.error_code));
+    return denied;
+}
+
+FetchedGroup fetch_group(sim::Fiber& fiber, BrokerServices& broker, const Rights& rights,
+                         GroupToFetch group, bool require_stable, std::int16_t version) {
+    if (!rights.allows(AclOperation::kDescribe, ResourceType::kGroup, group.group_id)) {
+        return denied_group(group, version);
+    }
+    std::vector<FetchedGroup::Topic> refused;
     const bool has_ids = version >= kOffsetsWithTopicIds;
-    if (has_ids && group.topics) unknown = resolve_ids(broker.image(), group);
+    if (group.topics) refused = refuse_topics(broker.image(), rights, group, has_ids);
     using group::RequireStable;
     FetchedGroup fetched = broker.groups.fetch(
         fiber, group, require_stable ? RequireStable::kYes : RequireStable::kNo);
     if (fetched.error_code != ErrorCode::kNone) return fetched;
+    if (!group.topics) {
+        std::erase_if(fetched.topics, [&](const auto& topic) {
+            return !rights.may_list(ResourceType::kTopic, topic.name);
+        });
+    }
     if (has_ids) {
         for (auto& topic : fetched.topics) {
             const metadata::TopicImage* known = broker.image().topics.find(topic.name);
             if (known) topic.topic_id = known->id;
         }
     }
-    std::ranges::move(unknown, std::back_inserter(fetched.topics));
+    std::ranges::move(refused, std::back_inserter(fetched.topics));
     return fetched;
 }
 
@@ -175,16 +212,17 @@ wire::OffsetFetchResponse on_offset_fetch(sim::Fiber& fiber, BrokerServices& bro
                                           const rpc::RequestContext& context,
                                           const wire::OffsetFetchRequest& request) {
     const std::int16_t version = context.header.api_version;
+    const Rights rights = broker.rights(context);
     wire::OffsetFetchResponse response;
     if (version >= kFetchWithSeveralGroups) {
         for (const GroupToFetch& group : request.groups) {
             response.groups.push_back(
-                fetch_group(fiber, broker, group, request.require_stable, version));
+                fetch_group(fiber, broker, rights, group, request.require_stable, version));
         }
         return response;
     }
     FetchedGroup fetched =
-        fetch_group(fiber, broker, only_group(request), request.require_stable, version);
+        fetch_group(fiber, broker, rights, only_group(request), request.require_stable, version);
     response.error_code = fetched.error_code;
     for (auto& topic : fetched.topics) {
         auto& answers = response.topics.emplace_back();
@@ -204,7 +242,7 @@ wire::OffsetFetchResponse on_offset_fetch(sim::Fiber& fiber, BrokerServices& bro
 // --- OffsetDelete.
 
 wire::OffsetDeleteResponse on_offset_delete(sim::Fiber& fiber, BrokerServices& broker,
-                                            const rpc::RequestContext&,
+                                            const rpc::RequestContext& context,
                                             const wire::OffsetDeleteRequest& request) {
     wire::OffsetDeleteResponse response;
     if (request.group_id.empty()) {
@@ -215,12 +253,10 @@ wire::OffsetDeleteResponse on_offset_delete(sim::Fiber& fiber, BrokerServices& b
     for (auto& topic : known.topics) {
         const metadata::TopicImage* image = broker.image().topics.find(topic.name);
         wire::OffsetDeleteResponse::Topic refused{.name = topic.name};
-        std::erase_if(topic.partitions, [&](const auto& partition) {
-            if (image && image->partition(partition.partition_index)) return false;
-            refused.partitions.push_back({.partition_index = partition.partition_index,
-                                          .error_code = ErrorCode::kUnknownTopicOrPartition});
-            return true;
-        });
+        move_refused(image,
+                     denial_of(broker.rights(context), AclOperation::kRead, ResourceType::kTopic,
+                               topic.name),
+                     topic, refused);
         if (!refused.partitions.empty()) response.topics.push_back(std::move(refused));
     }
     std::erase_if(known.topics, [](const auto& topic) { return topic.partitions.empty(); });

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "model/broker/request_needs.h"
 #include "model/wire/error_code.h"
 
 namespace assize::model::broker {
@@ -93,12 +94,16 @@ wire::ListOffsetsResponse on_list_offsets(sim::Fiber& fiber, BrokerServices& bro
     wire::ListOffsetsResponse response;
     auto counts = count_partitions(request);
     for (const auto& topic : request.topics) {
+        const ErrorCode denial = denial_of(broker.rights(context), AclOperation::kDescribe,
+                                           ResourceType::kTopic, topic.name);
         for (const auto& asked : topic.partitions) {
             const TopicPartition partition{.topic = topic.name, .partition = asked.partition_index};
             int& count = counts[partition];
             if (count == 0) continue;  // Repeated, and already answered.
             auto& answer = answers_for(topic.name, response).partitions.emplace_back();
             answer.partition_index = asked.partition_index;
+            answer.error_code = denial;
+            if (denial != ErrorCode::kNone) continue;
             if (std::exchange(count, 0) > 1) {
                 answer.error_code = ErrorCode::kInvalidRequest;
                 continue;

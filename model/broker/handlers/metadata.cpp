@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "model/broker/handlers/authorized_operations.h"
 #include "model/broker/handlers/broker_list.h"
 #include "model/broker/handlers/partition_status.h"
 #include "model/broker/zookeeper/metadata_cache.h"
@@ -105,6 +104,16 @@ DescribedTopic describe(const MetadataImage& image, const metadata::TopicImage& 
     return described;
 }
 
+bool creates_topics(const BrokerServices& broker, const wire::MetadataRequest& request) {
+    return request.allow_auto_topic_creation && broker.config.auto_create_topics_enable;
+}
+
+bool may_create(const Rights& rights, std::string_view topic) {
+    return rights.allows_quietly(AclOperation::kCreate, ResourceType::kCluster,
+                                 security::kClusterName) ||
+           rights.allows(AclOperation::kCreate, ResourceType::kTopic, topic);
+}
+
 /// Describes a topic that does not exist. Creates it if the client and `auto.create.topics.enable`
 /// allow that.
 DescribedTopic describe_missing(sim::Fiber& fiber, BrokerServices& broker,
@@ -115,7 +124,7 @@ DescribedTopic describe_missing(sim::Fiber& fiber, BrokerServices& broker,
     topic.error_code = ErrorCode::kInvalidTopicException;
     if (!metadata::is_valid_topic_name(name)) return topic;
     topic.error_code = ErrorCode::kUnknownTopicOrPartition;
-    if (request.allow_auto_topic_creation && broker.config.auto_create_topics_enable) {
+    if (creates_topics(broker, request)) {
         topic.error_code = broker.topic_creation.create(fiber, broker, name);
     } else if (broker.zookeeper) {
         topic.topic_id = broker.zookeeper->cache.leftover_id(name);
@@ -123,38 +132,55 @@ DescribedTopic describe_missing(sim::Fiber& fiber, BrokerServices& broker,
     return topic;
 }
 
-void describe_by_name(sim::Fiber& fiber, BrokerServices& broker,
-                      const wire::MetadataRequest& request, const rpc::RequestContext& context,
-                      std::vector<DescribedTopic>& topics) {
+/// Returns the refused topics separately: they have no authorized operations.
+std::vector<DescribedTopic> describe_by_name(sim::Fiber& fiber, BrokerServices& broker,
+                                             const wire::MetadataRequest& request,
+                                             const rpc::RequestContext& context,
+                                             std::vector<DescribedTopic>& topics) {
+    const Rights rights = broker.rights(context);
+    std::vector<DescribedTopic> refused;
     std::set<std::string> described;
     for (const auto& asked : *request.topics) {
         const std::string& name = *asked.name;
         if (!described.insert(name).second) continue;
         const metadata::TopicImage* topic = broker.image().topics.find(name);
+        const bool may_describe =
+            rights.allows(AclOperation::kDescribe, ResourceType::kTopic, name);
+        if (!may_describe ||
+            (!topic && creates_topics(broker, request) && !may_create(rights, name))) {
+            refused.push_back({.error_code = ErrorCode::kTopicAuthorizationFailed,
+                               .name = name,
+                               .is_internal = may_describe && metadata::is_internal_topic(name)});
+            continue;
+        }
         topics.push_back(topic ? describe(broker.image(), *topic, context)
                                : describe_missing(fiber, broker, request, name));
     }
+    return refused;
 }
 
-/// Returns the unknown topics separately: they have no authorized operations.
-std::vector<DescribedTopic> describe_by_id(const MetadataImage& image, const RequestedTopics& asked,
+/// Returns the unknown and the refused topics separately, without their names.
+std::vector<DescribedTopic> describe_by_id(const MetadataImage& image, const Rights& rights,
+                                           const RequestedTopics& asked,
                                            const rpc::RequestContext& context,
                                            std::vector<DescribedTopic>& topics) {
     std::set<Uuid> ids;
     for (const auto& topic : asked) ids.insert(topic.topic_id);
     ids.erase(Uuid());  // A name is ignored if there are ids.
-    std::vector<DescribedTopic> unknown;
+    std::vector<DescribedTopic> refused;
     for (const Uuid& id : ids) {
-        if (const metadata::TopicImage* topic = image.topics.find(id)) {
-            topics.push_back(describe(image, *topic, context));
+        const metadata::TopicImage* known = image.topics.find(id);
+        if (known && rights.allows(AclOperation::kDescribe, ResourceType::kTopic, known->name)) {
+            topics.push_back(describe(image, *known, context));
             continue;
         }
-        DescribedTopic& topic = unknown.emplace_back();
-        topic.error_code = ErrorCode::kUnknownTopicId;
+        DescribedTopic& topic = refused.emplace_back();
+        topic.error_code =
+            known ? ErrorCode::kTopicAuthorizationFailed : ErrorCode::kUnknownTopicId;
         topic.name.reset();
         topic.topic_id = id;
     }
-    return unknown;
+    return refused;
 }
 
 }  // namespace
@@ -174,26 +200,29 @@ wire::MetadataResponse on_metadata(sim::Fiber& fiber, BrokerServices& broker,
     response.cluster_id = broker.cluster_id;
     response.controller_id = controller_for_clients(broker);
     list_brokers(image, context.listener, FencedBrokers::kLeaveOut, response.brokers);
-    std::vector<DescribedTopic> unknown;
+    const Rights rights = broker.rights(context);
+    std::vector<DescribedTopic> refused;
     if (wants_all) {
         for (const auto& [name, id] : image.topics.ids_by_name()) {
+            if (!rights.may_list(ResourceType::kTopic, name)) continue;
             response.topics.push_back(describe(image, *image.topics.find(id), context));
         }
     } else if (names_ids(*request.topics)) {
-        unknown = describe_by_id(image, *request.topics, context, response.topics);
+        refused = describe_by_id(image, rights, *request.topics, context, response.topics);
     } else {
-        describe_by_name(fiber, broker, request, context, response.topics);
+        refused = describe_by_name(fiber, broker, request, context, response.topics);
     }
 
     if (request.include_topic_authorized_operations) {
         for (DescribedTopic& topic : response.topics) {
-            topic.topic_authorized_operations = kTopicOperations;
+            topic.topic_authorized_operations =
+                rights.authorized_operations(ResourceType::kTopic, *topic.name);
         }
     }
     if (request.include_cluster_authorized_operations) {
-        response.cluster_authorized_operations = kClusterOperations;
+        response.cluster_authorized_operations = operations_on_cluster(rights);
     }
-    std::ranges::move(unknown, std::back_inserter(response.topics));
+    std::ranges::move(refused, std::back_inserter(response.topics));
     return response;
 }
 

@@ -14,6 +14,7 @@
 
 #include "model/broker/handlers/leader_hint.h"
 #include "model/broker/handlers/produce_transaction.h"
+#include "model/broker/request_needs.h"
 #include "model/broker/request_table.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/error_code.h"
@@ -75,6 +76,7 @@ public:
     ProduceOperation(BrokerServices& broker, const rpc::RequestContext& context,
                      const wire::ProduceRequest& request)
         : broker_(broker),
+          rights_(broker.rights(context)),
           request_(request),
           version_(context.header.api_version),
           listener_(context.listener),
@@ -83,8 +85,13 @@ public:
     wire::ProduceResponse run(sim::Fiber& fiber) {
         ErrorCode refusal = refusal_of_request();
         for (const auto& topic : request_.topic_data) {
+            if (refusal != ErrorCode::kNone) break;
+            const metadata::TopicsImage& topics = broker_.image().topics;
+            const metadata::TopicImage* known =
+                by_id() ? topics.find(topic.topic_id) : topics.find(topic.name);
+            const ErrorCode of_topic = refusal_of_topic(topic, known);
             for (const PartitionData& data : topic.partition_data) {
-                if (refusal == ErrorCode::kNone) refusal = take(topic, data);
+                if (refusal == ErrorCode::kNone) refusal = take(topic, known, of_topic, data);
             }
         }
         if (refusal != ErrorCode::kNone) return refuse_all(refusal);
@@ -102,15 +109,21 @@ private:
         bool operator==(const Place&) const = default;
     };
 
+    bool by_id() const { return version_ >= kFirstWithTopicIds; }
+
     // Checks the first batch of each partition. The whole request fails if one is corrupt, or
-    // transactional although the request has no transactional id.
+    // transactional although the request has no transactional id that the principal may use.
     ErrorCode refusal_of_request() const {
+        bool may_transact = false;
         for (const auto& topic : request_.topic_data) {
             for (const PartitionData& data : topic.partition_data) {
                 const auto batch = wire::first_entry(bytes_of(data));
                 if (!batch) return ErrorCode::kCorruptMessage;
-                if (request_.transactional_id || !*batch || !is_transactional(**batch)) continue;
-                return ErrorCode::kTransactionalIdAuthorizationFailed;
+                if (may_transact || !*batch || !is_transactional(**batch)) continue;
+                may_transact = request_.transactional_id &&
+                               rights_.allows(AclOperation::kWrite, ResourceType::kTransactionalId,
+                                              *request_.transactional_id);
+                if (!may_transact) return ErrorCode::kTransactionalIdAuthorizationFailed;
             }
         }
         return ErrorCode::kNone;
@@ -125,15 +138,19 @@ private:
         return std::move(response_);
     }
 
+    ErrorCode refusal_of_topic(const wire::ProduceRequest::TopicData& topic,
+                               const metadata::TopicImage* known) const {
+        if (!known && by_id()) return ErrorCode::kUnknownTopicId;
+        return denial_of(rights_, AclOperation::kWrite, ResourceType::kTopic,
+                         known ? known->name : topic.name);
+    }
+
     // Rejects the partition, or adds its records to appends_. Returns an error if the whole request
     // must be rejected.
-    ErrorCode take(const wire::ProduceRequest::TopicData& topic, const PartitionData& data) {
+    ErrorCode take(const wire::ProduceRequest::TopicData& topic, const metadata::TopicImage* known,
+                   ErrorCode of_topic, const PartitionData& data) {
         const Place place = place_of(topic, data.index);
-        const bool by_id = version_ >= kFirstWithTopicIds;
-        const metadata::TopicsImage& topics = broker_.image().topics;
-        const metadata::TopicImage* known =
-            by_id ? topics.find(topic.topic_id) : topics.find(topic.name);
-        const ErrorCode refusal = refusal_of(known, data);
+        const ErrorCode refusal = of_topic != ErrorCode::kNone ? of_topic : refusal_of(known, data);
         if (refusal == ErrorCode::kUnknownServerError) return refusal;
         if (refusal != ErrorCode::kNone) {
             at(place).error_code = refusal;
@@ -145,7 +162,7 @@ private:
             return ErrorCode::kNone;
         }
         // The metadata may change while the request waits, so the name is copied.
-        const std::string_view name = by_id ? names_.emplace_back(known->name) : topic.name;
+        const std::string_view name = by_id() ? names_.emplace_back(known->name) : topic.name;
         places_.push_back(place);
         appends_.push_back({.topic = name, .partition = data.index, .records = *data.records});
         return ErrorCode::kNone;
@@ -153,7 +170,6 @@ private:
 
     // Returns the error if the partition is rejected. The order of the checks is Kafka's.
     ErrorCode refusal_of(const metadata::TopicImage* topic, const PartitionData& data) const {
-        if (!topic && version_ >= kFirstWithTopicIds) return ErrorCode::kUnknownTopicId;
         if (!topic || !topic->partition(data.index)) return ErrorCode::kUnknownTopicOrPartition;
         const ErrorCode refusal = refusal_of_records(bytes_of(data), version_);
         if (refusal != ErrorCode::kNone) return refusal;
@@ -230,6 +246,7 @@ private:
     }
 
     BrokerServices& broker_;
+    const Rights rights_;
     const wire::ProduceRequest& request_;
     const std::int16_t version_;
     const std::string_view listener_;

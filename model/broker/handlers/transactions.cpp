@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "model/broker/request_needs.h"
 #include "model/broker/request_table.h"
 #include "model/coordinator/java_text.h"
 #include "model/metadata/topic_name.h"
@@ -32,11 +33,26 @@ ErrorCode error_for(std::int16_t version, std::int16_t first_with_fenced, ErrorC
     return is_unknown ? ErrorCode::kInvalidProducerEpoch : error;
 }
 
+ErrorCode denial_of_init(const Rights& rights, const wire::InitProducerIdRequest& request) {
+    using enum AclOperation;
+    if (const auto& id = request.transactional_id) {
+        const ErrorCode denial = denial_of(rights, kWrite, ResourceType::kTransactionalId, *id);
+        if (denial != ErrorCode::kNone || !request.enable_2pc) return denial;
+        return denial_of(rights, kTwoPhaseCommit, ResourceType::kTransactionalId, *id);
+    }
+    const bool is_allowed =
+        rights.allows_quietly(kIdempotentWrite, ResourceType::kCluster, security::kClusterName) ||
+        rights.allows_on_some(kWrite, ResourceType::kTopic);
+    return is_allowed ? ErrorCode::kNone : ErrorCode::kClusterAuthorizationFailed;
+}
+
 }  // namespace
 
 wire::InitProducerIdResponse on_init_producer_id(sim::Fiber& fiber, BrokerServices& broker,
                                                  const rpc::RequestContext& context,
                                                  const wire::InitProducerIdRequest& request) {
+    const ErrorCode denial = denial_of_init(broker.rights(context), request);
+    if (denial != ErrorCode::kNone) return {.error_code = denial, .producer_epoch = -1};
     wire::InitProducerIdResponse response = broker.transactions.init_producer_id(fiber, request);
     response.error_code =
         error_for(context.header.api_version, kInitWithFencedError, response.error_code);
@@ -73,16 +89,18 @@ AddResult result_of(const AddRequest::Transaction& transaction, ErrorOf error_of
     return result;
 }
 
-/// If one partition does not exist, the others are not added either.
+/// If one partition does not exist, or its topic is one of `denied`, the others are not added.
 AddResult add_partitions(sim::Fiber& fiber, BrokerServices& broker,
-                         const AddRequest::Transaction& transaction, std::int16_t version) {
+                         const AddRequest::Transaction& transaction, std::int16_t version,
+                         const std::set<std::string>& denied = {}) {
     const std::set<TopicPartition> partitions = partitions_of(transaction);
     const auto exists = [&](const TopicPartition& each) {
         const metadata::TopicImage* topic = broker.image().topics.find(each.topic);
         return topic && topic->partition(each.partition);
     };
-    if (!std::ranges::all_of(partitions, exists)) {
+    if (!denied.empty() || !std::ranges::all_of(partitions, exists)) {
         return result_of(transaction, [&](const TopicPartition& each) {
+            if (denied.contains(each.topic)) return ErrorCode::kTopicAuthorizationFailed;
             return exists(each) ? ErrorCode::kOperationNotAttempted
                                 : ErrorCode::kUnknownTopicOrPartition;
         });
@@ -104,8 +122,27 @@ AddResult add_partitions(sim::Fiber& fiber, BrokerServices& broker,
     return result_of(transaction, [&](const TopicPartition&) { return error; });
 }
 
-AddResponse add_by_client(sim::Fiber& fiber, BrokerServices& broker, const AddRequest& request,
-                          std::int16_t version) {
+/// A client can never add an internal topic.
+AddResult add_if_authorized(sim::Fiber& fiber, BrokerServices& broker, const Rights& rights,
+                            const AddRequest::Transaction& transaction, std::int16_t version) {
+    const ErrorCode denial = denial_of(rights, AclOperation::kWrite, ResourceType::kTransactionalId,
+                                       transaction.transactional_id);
+    if (denial != ErrorCode::kNone) {
+        return result_of(transaction, [&](const TopicPartition&) { return denial; });
+    }
+    std::set<std::string> denied;
+    for (const auto& topic : transaction.topics) {
+        if (topic.partitions.empty()) continue;
+        if (metadata::is_internal_topic(topic.name) ||
+            !rights.allows(AclOperation::kWrite, ResourceType::kTopic, topic.name)) {
+            denied.insert(topic.name);
+        }
+    }
+    return add_partitions(fiber, broker, transaction, version, denied);
+}
+
+AddResponse add_by_client(sim::Fiber& fiber, BrokerServices& broker, const Rights& rights,
+                          const AddRequest& request, std::int16_t version) {
     AddRequest::Transaction transaction{.transactional_id = request.v3_and_below_transactional_id,
                                         .producer_id = request.v3_and_below_producer_id,
                                         .producer_epoch = request.v3_and_below_producer_epoch};
@@ -113,7 +150,8 @@ AddResponse add_by_client(sim::Fiber& fiber, BrokerServices& broker, const AddRe
         transaction.topics.push_back({.name = topic.name, .partitions = topic.partitions});
     }
     AddResponse response;
-    for (auto& topic : add_partitions(fiber, broker, transaction, version).topic_results) {
+    for (auto& topic :
+         add_if_authorized(fiber, broker, rights, transaction, version).topic_results) {
         auto& results = response.results_by_topic_v3_and_below.emplace_back();
         results.name = std::move(topic.name);
         for (const auto& each : topic.results_by_partition) {
@@ -151,8 +189,14 @@ rpc::HandlerResult on_add_partitions_to_txn(sim::Fiber& fiber, BrokerServices& b
     const std::int16_t version = context.header.api_version;
     const auto request = read_request<AddRequest>(context, body);
     if (!request) return rpc::HandlerResult::close(request.error());
+    const Rights rights = broker.rights(context);
     if (version < kAddWithSeveralTransactions) {
-        return rpc::HandlerResult::with(context, add_by_client(fiber, broker, *request, version));
+        return rpc::HandlerResult::with(context,
+                                        add_by_client(fiber, broker, rights, *request, version));
+    }
+    if (!rights.allows_on_cluster(AclOperation::kClusterAction)) {
+        return rpc::HandlerResult::with(
+            context, AddResponse{.error_code = ErrorCode::kClusterAuthorizationFailed});
     }
     if (request->transactions.empty()) return rpc::HandlerResult::none();
     return rpc::HandlerResult::with(context, add_by_brokers(fiber, broker, *request, version));
@@ -188,19 +232,34 @@ wire::EndTxnResponse on_end_txn(sim::Fiber& fiber, BrokerServices& broker,
 }
 
 wire::DescribeTransactionsResponse on_describe_transactions(
-    sim::Fiber&, BrokerServices& broker, const rpc::RequestContext&,
+    sim::Fiber&, BrokerServices& broker, const rpc::RequestContext& context,
     const wire::DescribeTransactionsRequest& request) {
+    const Rights rights = broker.rights(context);
     wire::DescribeTransactionsResponse response;
     for (const std::string& id : request.transactional_ids) {
+        if (!rights.allows(AclOperation::kDescribe, ResourceType::kTransactionalId, id)) {
+            response.transaction_states.push_back(
+                {.error_code = ErrorCode::kTransactionalIdAuthorizationFailed,
+                 .transactional_id = id});
+            continue;
+        }
         response.transaction_states.push_back(broker.transactions.describe(id));
+        std::erase_if(response.transaction_states.back().topics, [&](const auto& each) {
+            return !rights.may_list(ResourceType::kTopic, each.topic);
+        });
     }
     return response;
 }
 
 wire::ListTransactionsResponse on_list_transactions(sim::Fiber& fiber, BrokerServices& broker,
-                                                    const rpc::RequestContext&,
+                                                    const rpc::RequestContext& context,
                                                     const wire::ListTransactionsRequest& request) {
-    return broker.transactions.list(fiber, request);
+    const Rights rights = broker.rights(context);
+    wire::ListTransactionsResponse response = broker.transactions.list(fiber, request);
+    std::erase_if(response.transaction_states, [&](const auto& each) {
+        return !rights.may_list(ResourceType::kTransactionalId, each.transactional_id);
+    });
+    return response;
 }
 
 }  // namespace assize::model::broker

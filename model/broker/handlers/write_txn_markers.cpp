@@ -29,8 +29,9 @@ wire::EndTransactionMarker to_control(const Marker& marker) {
             .coordinator_epoch = marker.coordinator_epoch};
 }
 
-/// Returns results for all partitions of the request, in its order, as if none existed.
-wire::WriteTxnMarkersResponse prepare(const wire::WriteTxnMarkersRequest& request) {
+/// Returns results for all partitions of the request, in its order, each with the error.
+wire::WriteTxnMarkersResponse prepare(const wire::WriteTxnMarkersRequest& request,
+                                      ErrorCode error) {
     wire::WriteTxnMarkersResponse response;
     for (const Marker& marker : request.markers) {
         auto& answers = response.markers.emplace_back();
@@ -39,8 +40,7 @@ wire::WriteTxnMarkersResponse prepare(const wire::WriteTxnMarkersRequest& reques
             auto& marked = answers.topics.emplace_back();
             marked.name = topic.name;
             for (const std::int32_t index : topic.partition_indexes) {
-                marked.partitions.push_back(
-                    {.partition_index = index, .error_code = ErrorCode::kUnknownTopicOrPartition});
+                marked.partitions.push_back({.partition_index = index, .error_code = error});
             }
         }
     }
@@ -50,9 +50,16 @@ wire::WriteTxnMarkersResponse prepare(const wire::WriteTxnMarkersRequest& reques
 }  // namespace
 
 wire::WriteTxnMarkersResponse on_write_txn_markers(sim::Fiber& fiber, BrokerServices& broker,
-                                                   const rpc::RequestContext&,
+                                                   const rpc::RequestContext& context,
                                                    const wire::WriteTxnMarkersRequest& request) {
-    wire::WriteTxnMarkersResponse response = prepare(request);
+    // Alter is for an operator who aborts a hanging transaction.
+    const Rights rights = broker.rights(context);
+    if (!rights.allows_quietly(AclOperation::kAlter, ResourceType::kCluster,
+                               security::kClusterName) &&
+        !rights.allows_on_cluster(AclOperation::kClusterAction)) {
+        return prepare(request, ErrorCode::kClusterAuthorizationFailed);
+    }
+    wire::WriteTxnMarkersResponse response = prepare(request, ErrorCode::kUnknownTopicOrPartition);
     std::vector<replication::PartitionAppend> appends;
     std::vector<MarkedPartition*> answers;  // answers[i] belongs to appends[i].
     sim::TaskGroup offsets(fiber);

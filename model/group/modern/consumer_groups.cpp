@@ -177,6 +177,7 @@ bool ConsumerGroups::replay_as(const coordinator::Record& record) {
     if (!value && Key::kRecordId == wire::ConsumerGroupMetadataKey::kRecordId) {
         groups_.erase(key->group_id);
         topics_seen_.erase(key->group_id);
+        describable_.erase(key->group_id);
         return true;
     }
     auto group = groups_.find(key->group_id);

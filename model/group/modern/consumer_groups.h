@@ -62,9 +62,9 @@ struct ConsumerGroupSettings {
 /// classic groups must start a rebalance.
 ///
 /// Source: Kafka 4.4, GroupMetadataManager (consumerGroup*). Departs: assignments are computed in
-/// the request that needs them, as with group.consumer.assignor.offload.enable=false; regular
-/// expressions match every topic, since there is no authorization; if a static member of the
-/// classic protocol replaces the last one of the new protocol, the group is not converted.
+/// the request that needs them, as with group.consumer.assignor.offload.enable=false; if a static
+/// member of the classic protocol replaces the last one of the new protocol, the group is not
+/// converted.
 class ConsumerGroups {
 public:
     using Groups = std::map<std::string, metadata::Shared<ConsumerGroup>>;
@@ -182,7 +182,7 @@ private:
 
     // expressions.cpp: regular expressions are resolved after the response to the request.
     void maybe_resolve_expressions(const ConsumerGroup& group, const std::string& member,
-                                   coordinator::Now now);
+                                   const RequestOrigin& origin, coordinator::Now now);
     void resolve_expressions(GroupDraft& draft, coordinator::Now now) const;
 
     template <class Key, class Value>
@@ -218,6 +218,14 @@ private:
     std::int64_t metadata_offset_ = 0;               // End of the known metadata.
     std::int64_t newest_topic_offset_ = 0;           // The same, when a topic was last created.
     std::map<std::string, TopicsSeen> topics_seen_;  // By group.
+
+    /// The topics that the member who started a resolution could describe, sorted, and the end of
+    /// the metadata at that time.
+    struct DescribableTopics {
+        std::vector<std::string> names;
+        std::int64_t metadata_offset;
+    };
+    std::map<std::string, DescribableTopics> describable_;  // By group; only with an authorizer.
 };
 
 }  // namespace assize::model::group

@@ -76,7 +76,7 @@ ConsumerGroups::Outcome<Response> ConsumerGroups::heartbeat(const Request& reque
     if (!change) return refuse(change.error());
     if (is_new && !classic) write_first_epoch(draft);
     advance_member(draft, member, *change, owned_partitions(request), now);
-    maybe_resolve_expressions(draft.group(), member, now);
+    maybe_resolve_expressions(draft.group(), member, origin, now);
     if (classic) start_sessions(draft.group(), now);
     start_session(draft.id(), member, *draft.group().find(member), now);
 

@@ -3,10 +3,12 @@
 #include <cstddef>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "scenarios/format/java_properties.h"
 #include "scenarios/format/parse_context.h"
 #include "scenarios/format/value.h"
+#include "scenarios/plan/secrets.h"
 
 namespace assize::scenarios::file {
 
@@ -21,13 +23,19 @@ void apply_settings(ParseContext& context, std::span<const std::string> settings
 /// first options.
 void apply_broker_file(const BrokerFile& broker_file, Value& file);
 
-/// Replaces every password in the tables of a file by "[hidden]". The simulation needs none, and
-/// what it never holds cannot reach a report. Passwords are the values of Kafka's type PASSWORD,
-/// under any prefix ("listener.name.x."), and of configuration keys of plugins that end in
-/// ".password" or ".secret", and for unknown keys that may be misspelt passwords.
-void hide_passwords(Value& file);
+/// Replaces every password in the tables of a file by its stand-in: what a simulation never holds
+/// cannot reach a report. Passwords are the values of `password`, of Kafka's type PASSWORD under any
+/// prefix ("listener.name.x."), of configuration keys of plugins that end in ".password" or
+/// ".secret", and of unknown keys that may be misspelt passwords. A valid JAAS line keeps its
+/// module, the names of its options and its `username`.
+void hide_passwords(Value& file, Secrets& secrets);
 
-/// Does the same for a "key=value" of the command line. Returns it unchanged if it has no password.
+/// Does the same for the value of one of Kafka's keys. Returns it unchanged if it has no password.
+std::string without_passwords(std::string_view key, const std::string& value, Secrets& secrets);
+
+/// Does the same for a "key=value" of the command line.
+std::string without_passwords(const std::string& setting, Secrets& secrets);
+/// Does so for a message, without a table: each password becomes "[hidden]".
 std::string without_passwords(const std::string& setting);
 
 }  // namespace assize::scenarios::file

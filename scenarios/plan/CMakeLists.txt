@@ -21,6 +21,7 @@ assize_sources(
   property_names.h
   quantity_text.h
   scenario.h
+  secrets.h
   security_plan.h
   suggest.h
   target_text.h
@@ -36,6 +37,7 @@ assize_sources(
   plan.cpp
   property_names.cpp
   quantity_text.cpp
+  secrets.cpp
   suggest.cpp
   target_text.cpp
   topology.cpp)

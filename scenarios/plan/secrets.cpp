@@ -1,0 +1,49 @@
+#include "scenarios/plan/secrets.h"
+
+#include <fmt/format.h>
+
+namespace assize::scenarios {
+
+namespace {
+
+constexpr std::string_view kStandInPrefix = "[hidden-";
+
+/// Returns the stand-in with which `text` begins, or an empty text.
+std::string_view leading_stand_in(std::string_view text) {
+    if (!text.starts_with(kStandInPrefix)) return {};
+    const std::size_t end = text.find_first_not_of("0123456789", kStandInPrefix.size());
+    return end != text.npos && text[end] == ']' ? text.substr(0, end + 1) : std::string_view();
+}
+
+}  // namespace
+
+std::string stand_in(int number) {
+    return fmt::format("{}{}]", kStandInPrefix, number);
+}
+
+std::string Secrets::hide(std::string_view password) {
+    if (leading_stand_in(password) == password) return *taken_.emplace(password).first;
+    const auto [entry, is_new] = stand_ins_.try_emplace(std::string(password));
+    if (is_new) entry->second = add_stand_in();
+    return entry->second;
+}
+
+void Secrets::reserve(std::string_view text) {
+    for (std::size_t at = 0; (at = text.find(kStandInPrefix, at)) != text.npos; ++at) {
+        taken_.emplace(leading_stand_in(text.substr(at)));
+    }
+}
+
+std::string Secrets::add_stand_in() {
+    while (!taken_.insert(stand_in(++last_)).second) continue;
+    return stand_in(last_);
+}
+
+const std::string* Secrets::password_of(std::string_view hidden) const {
+    for (const auto& [password, each] : stand_ins_) {
+        if (each == hidden) return &password;
+    }
+    return nullptr;
+}
+
+}  // namespace assize::scenarios

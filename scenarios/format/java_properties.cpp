@@ -149,6 +149,10 @@ sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::s
         auto key = unescaped(raw_key);
         auto value = unescaped(raw_value);
         if (!key || !value) return fail("\\u is not followed by four hexadecimal digits");
+        // Errors about the following lines would show a private key.
+        if (value->starts_with("-----BEGIN") && value->find("-----END") == value->npos) {
+            return fail("the PEM text has no end; expected a backslash after each of its lines");
+        }
         std::erase_if(file.properties, [&](const auto& each) { return each.key == *key; });
         file.properties.push_back(
             {.key = std::move(*key), .value = std::move(*value), .line = line->number});

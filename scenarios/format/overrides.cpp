@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "model/config/key_facts.h"
+#include "model/security/jaas.h"
 #include "scenarios/format/toml_text.h"
 
 namespace assize::scenarios::file {
@@ -123,16 +124,18 @@ void apply(ParseContext& context, SourceLocation location, const std::string& se
 bool is_password(std::string_view path) {
     using model::config::KeyType;
     using model::config::Scope;
-    // Keys that Kafka 4.4 does not know: those of plugins and of earlier releases.
-    if (path.ends_with(".delegation.token.master.key")) return true;
-    if (path.find("config.") != std::string_view::npos &&
-        (path.ends_with(".password") || path.ends_with(".secret"))) {
-        return true;
-    }
-    // An unknown key with one of these words may be a misspelt password.
-    const bool may_be_secret = std::ranges::any_of(
-        std::array{"ssl", "sasl", "jaas", "passw", "secret", "token", "keystore", "truststore"},
-        [&](const char* word) { return path.find(word) != std::string_view::npos; });
+    const bool is_of_kafka = path.find("config.") != path.npos || path.starts_with(".ssl") ||
+                             path.starts_with(".sasl");
+    // Keys that Kafka 4.4 does not know: those of scenarios, of plugins and of earlier releases.
+    if (path.ends_with(".password") || path.ends_with(".delegation.token.master.key")) return true;
+    if (is_of_kafka && path.ends_with(".secret")) return true;
+    // An unknown key with one of these words may be a misspelt password, or a part of a JAAS line.
+    const auto has = [&](const char* word) { return path.find(word) != path.npos; };
+    const bool may_be_secret =
+        is_of_kafka ? std::ranges::any_of(std::array{"ssl", "sasl", "jaas", "passw", "secret",
+                                                     "token", "keystore", "truststore", ".user_"},
+                                          has)
+                    : has(".user.") && path.substr(path.rfind('.')).starts_with(".p");
     while (true) {
         for (const Scope scope : {Scope::kBroker, Scope::kProducer, Scope::kConsumer}) {
             if (const auto* facts = model::config::find_key(scope, path))
@@ -144,17 +147,27 @@ bool is_password(std::string_view path) {
     }
 }
 
+std::string hidden_text(std::string_view path, const std::string& text, Secrets& secrets) {
+    if (!path.ends_with("sasl.jaas.config")) return secrets.hide(text);
+    auto line = model::security::parse_jaas(text);
+    if (!line) return secrets.hide(text);
+    for (auto& [name, value] : line->options) {
+        if (name != "username") value = secrets.hide(value);
+    }
+    return to_string(*line);
+}
+
 // Returns true if there was a password to hide.
-bool hide_passwords_at(const std::string& path, Value& value) {
+bool hide_passwords_at(const std::string& path, Value& value, Secrets& secrets) {
     bool found = false;
     if (Table* table = value.table()) {
         for (Entry& each : table->entries) {
-            found |= hide_passwords_at(path + "." + each.key, each.value);
+            found |= hide_passwords_at(path + "." + each.key, each.value, secrets);
         }
     } else if (auto* array = std::get_if<Array>(&value.is)) {
-        for (Value& each : *array) found |= hide_passwords_at(path, each);
+        for (Value& each : *array) found |= hide_passwords_at(path, each, secrets);
     } else if (is_password(path)) {
-        value.is = std::string("[hidden]");
+        value.is = hidden_text(path, setting_text(value).value_or(""), secrets);
         found = true;
     }
     return found;
@@ -187,11 +200,16 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file) {
     }
 }
 
-void hide_passwords(Value& file) {
-    hide_passwords_at("", file);
+void hide_passwords(Value& file, Secrets& secrets) {
+    hide_passwords_at("", file, secrets);
 }
 
-std::string without_passwords(const std::string& setting) {
+std::string without_passwords(std::string_view key, const std::string& value, Secrets& secrets) {
+    const std::string path = fmt::format(".config.{}", key);
+    return is_password(path) ? hidden_text(path, value, secrets) : value;
+}
+
+std::string without_passwords(const std::string& setting, Secrets& secrets) {
     const std::size_t equals = find_outside_quotes(setting, '=', 0);
     // A key that is followed by another separator, or by an open quote, may precede a password.
     const std::size_t key_end = setting.find_first_of("=: ");
@@ -203,7 +221,7 @@ std::string without_passwords(const std::string& setting) {
     std::string path = "." + setting.substr(0, equals);
     std::erase_if(path, [](char c) { return c == '"' || c == ' '; });
     Entry entry{.key = "value", .location = {}, .value = value_of(setting.substr(equals + 1))};
-    if (!hide_passwords_at(path, entry.value)) return setting;
+    if (!hide_passwords_at(path, entry.value, secrets)) return setting;
     const std::string* text = entry.value.text();
     const std::string line = write_line(entry);
     return setting.substr(0, equals + 1) + (text ? *text : line.substr(line.find('=') + 2));

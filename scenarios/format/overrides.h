@@ -35,7 +35,5 @@ std::string without_passwords(std::string_view key, const std::string& value, Se
 
 /// Does the same for a "key=value" of the command line.
 std::string without_passwords(const std::string& setting, Secrets& secrets);
-/// Does so for a message, without a table: each password becomes "[hidden]".
-std::string without_passwords(const std::string& setting);
 
 }  // namespace assize::scenarios::file

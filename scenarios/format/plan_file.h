@@ -9,6 +9,7 @@
 #include "scenarios/format/file_error.h"
 #include "scenarios/format/java_properties.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/plan/secrets.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {
@@ -30,10 +31,10 @@ std::string action_line(const FaultPlan& fault);
 /// Returns false for invalid TOML.
 bool is_plan(std::string_view text);
 
-/// `path`, `settings` and `broker_file` as in read_scenario().
+/// The other arguments are as in read_scenario().
 /// Fails: with all errors, in the order of the file.
 sim::Result<Plan, std::vector<FileError>> read_plan(std::string_view text, std::string_view path,
                                                     std::span<const std::string> settings = {},
-                                                    const BrokerFile& broker_file = {});
+                                                    const BrokerFile& broker_file = {}, Secrets* secrets = nullptr);
 
 }  // namespace assize::scenarios

@@ -61,7 +61,10 @@ std::vector<std::string> options_of(std::span<const std::string> settings,
     for (const BrokerFile::Property& each : broker_file.properties) {
         options.push_back(fmt::format("{}:{}", broker_file.path, each.line));
     }
-    for (const std::string& each : settings) options.push_back("--set " + each);
+    Secrets secrets;
+    for (const std::string& each : settings) {
+        options.push_back("--set " + without_passwords(each, secrets));
+    }
     return options;
 }
 
@@ -70,7 +73,7 @@ std::vector<std::string> options_of(std::span<const std::string> settings,
 sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
                                                         std::string_view path,
                                                         std::span<const std::string> settings,
-                                                        const BrokerFile& broker_file) {
+                                                        const BrokerFile& broker_file, Secrets* secrets) {
     auto table = read_toml(text, path);
     if (!table) return sim::Failure(std::vector{std::move(table.error())});
     const std::size_t lines = broker_file.properties.size();
@@ -78,9 +81,15 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     if (!validate_language(context, *table)) return sim::Failure(context.errors());
 
     Value all{.is = std::move(*table), .location = {.line = 1, .column = 1}};
+    Secrets unused;
+    if (!secrets) secrets = &unused;
+    secrets->reserve(text);
+    // The passwords of the files come first, so that a command that has stand-ins in its options
+    // gives the same plan.
     apply_broker_file(broker_file, all);
+    hide_passwords(all, *secrets);
     apply_settings(context, settings, lines, all);
-    hide_passwords(all);
+    if (!settings.empty()) hide_passwords(all, *secrets);
     Scenario scenario{.name = name_of_file(path)};
     read_onto(context, all, scenario);
     context.validate(scenario);
@@ -97,8 +106,8 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
 sim::Result<Scenario, std::vector<FileError>> read_scenario(std::string_view text,
                                                             std::string_view path,
                                                             std::span<const std::string> settings,
-                                                            const BrokerFile& broker_file) {
-    return file::read_file(file::Language::kScenario, text, path, settings, broker_file);
+                                                            const BrokerFile& broker_file, Secrets* secrets) {
+    return file::read_file(file::Language::kScenario, text, path, settings, broker_file, secrets);
 }
 
 }  // namespace assize::scenarios

@@ -9,6 +9,7 @@
 #include "scenarios/format/java_properties.h"
 #include "scenarios/format/language.h"
 #include "scenarios/plan/scenario.h"
+#include "scenarios/plan/secrets.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::file {
@@ -17,6 +18,6 @@ namespace assize::scenarios::file {
 sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
                                                         std::string_view path,
                                                         std::span<const std::string> settings,
-                                                        const BrokerFile& broker_file);
+                                                        const BrokerFile& broker_file, Secrets* secrets);
 
 }  // namespace assize::scenarios::file

@@ -8,6 +8,7 @@
 #include "scenarios/format/file_error.h"
 #include "scenarios/format/java_properties.h"
 #include "scenarios/plan/scenario.h"
+#include "scenarios/plan/secrets.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {
@@ -15,11 +16,12 @@ namespace assize::scenarios {
 /// Reads a scenario file: see docs/scenarios.md. `path` is used in messages, and gives the scenario
 /// its name. `settings` are "key=value", where the key is a path such as cluster.brokers or
 /// topic.0.config.min.insync.replicas. The keys of `broker_file` override those of
-/// [cluster.config], and `settings` override both.
+/// [cluster.config], and `settings` override both. Passwords become stand-ins; `secrets`, unless it
+/// is null, gets the real ones.
 /// Fails: with all errors, in the order of the file. A scenario without errors has a valid cluster
 /// (model::check) and can be run.
 sim::Result<Scenario, std::vector<FileError>> read_scenario(
     std::string_view text, std::string_view path, std::span<const std::string> settings = {},
-    const BrokerFile& broker_file = {});
+    const BrokerFile& broker_file = {}, Secrets* secrets = nullptr);
 
 }  // namespace assize::scenarios

@@ -16,22 +16,6 @@ namespace {
 // No suggestions for longer keys, since the comparison with all keys would take too long.
 constexpr std::size_t kKeyLettersMost = 200;
 
-// Returns the value as text, as in Kafka's own files, or none.
-std::optional<std::string> setting_text(const Value& value) {
-    if (const std::string* text = value.text()) return *text;
-    if (const std::int64_t* number = value.number()) return std::to_string(*number);
-    if (const bool* flag = std::get_if<bool>(&value.is)) return *flag ? "true" : "false";
-    if (const auto* fraction = std::get_if<Fraction>(&value.is)) return fraction->text;
-    const Array* array = value.array();
-    if (!array) return std::nullopt;
-    std::string list;
-    for (const Value& each : *array) {
-        if (!each.text()) return std::nullopt;
-        list += (list.empty() ? "" : ",") + *each.text();
-    }
-    return list;
-}
-
 void flatten(ParseContext& context, const Table& table, const std::string& prefix,
              FlatSettings& flat) {
     for (const Entry& each : table.entries) {

@@ -43,6 +43,21 @@ void Table::add(std::string key, Value value) {
     entries.push_back(Entry{.key = std::move(key), .location = {}, .value = std::move(value)});
 }
 
+std::optional<std::string> setting_text(const Value& value) {
+    if (const std::string* text = value.text()) return *text;
+    if (const std::int64_t* number = value.number()) return std::to_string(*number);
+    if (const bool* flag = std::get_if<bool>(&value.is)) return *flag ? "true" : "false";
+    if (const auto* fraction = std::get_if<Fraction>(&value.is)) return fraction->text;
+    const Array* array = value.array();
+    if (!array) return std::nullopt;
+    std::string list;
+    for (const Value& each : *array) {
+        if (!each.text()) return std::nullopt;
+        list += (list.empty() ? "" : ",") + *each.text();
+    }
+    return list;
+}
+
 std::string describe(const Value& value) {
     return std::visit(Describe{}, value.is);
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -106,6 +107,9 @@ inline const Table* Value::table() const {
 inline Table* Value::table() {
     return std::get_if<Table>(&is);
 }
+
+/// Returns the value as text, as in Kafka's own files, or none.
+std::optional<std::string> setting_text(const Value& value);
 
 /// Describes a value for messages: "the text 'abc'", "the number 5", "a table".
 std::string describe(const Value& value);

@@ -6,19 +6,19 @@ namespace assize::scenarios {
 
 namespace {
 
-constexpr std::string_view kStandInPrefix = "[hidden-";
+constexpr std::string_view kStandInPrefix = "[hidden";  // Older plans have no numbers.
 
 /// Returns the stand-in with which `text` begins, or an empty text.
 std::string_view leading_stand_in(std::string_view text) {
     if (!text.starts_with(kStandInPrefix)) return {};
-    const std::size_t end = text.find_first_not_of("0123456789", kStandInPrefix.size());
+    const std::size_t end = text.find_first_not_of("-0123456789", kStandInPrefix.size());
     return end != text.npos && text[end] == ']' ? text.substr(0, end + 1) : std::string_view();
 }
 
 }  // namespace
 
 std::string stand_in(int number) {
-    return fmt::format("{}{}]", kStandInPrefix, number);
+    return fmt::format("{}-{}]", kStandInPrefix, number);
 }
 
 std::string Secrets::hide(std::string_view password) {

@@ -116,7 +116,8 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     std::string command = "assize hunt";
     for (const std::string& path : settings.paths) command += " " + for_shell(path);
     command += " --seed " + seed_text(seed);
-    for (const std::string& each : settings.settings) command += " --set " + for_shell(each);
+    command += set_options({.path = settings.paths.empty() ? kSwarmPath : settings.paths.front(),
+                            .settings = settings.settings});
     if (!settings.bug.empty()) command += " --bug " + settings.bug;
     return command + policy_options(settings.caveats, settings.strict);
 }

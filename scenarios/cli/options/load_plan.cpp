@@ -8,6 +8,7 @@
 
 #include "scenarios/cli/options/scenario_library.h"
 #include "scenarios/cli/options/seed.h"
+#include "scenarios/format/overrides.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/format/units.h"
@@ -93,8 +94,10 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
     SwarmSettings swarm{.bug = choice.bug};
     for (const std::string& setting : choice.settings) {
         if (const auto expected = apply_setting(setting, swarm)) {
+            Secrets secrets;
+            const std::string shown = file::without_passwords(setting, secrets);
             return sim::Failure(
-                LoadError{ExitCode::kUsage, fmt::format("--set {}: {}", setting, *expected)});
+                LoadError{ExitCode::kUsage, fmt::format("--set {}: {}", shown, *expected)});
         }
     }
     return with_bug(draw_plan(choice.seed.value_or(1), swarm), choice.bug);
@@ -108,34 +111,46 @@ sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug
     return plan;
 }
 
-sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice) {
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, Secrets* secrets) {
     if (choice.path == kSwarmPath) return draw_chosen(choice);
     const auto text = read_scenario_text(choice.path);
     if (!text) return sim::Failure(text.error());
-    return load_plan(choice, *text);
+    return load_plan(choice, *text, secrets);
 }
 
-sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text) {
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text, Secrets* secrets) {
     const auto broker_file = read_broker_file(choice.broker_config);
     if (!broker_file) return sim::Failure(broker_file.error());
     if (is_plan(text)) {
-        auto plan = read_plan(text, choice.path, choice.settings, *broker_file);
+        auto plan = read_plan(text, choice.path, choice.settings, *broker_file, secrets);
         if (!plan) return sim::Failure(bad_input(to_string(plan.error())));
         if (choice.seed) plan->seed = *choice.seed;
         return with_bug(std::move(*plan), choice.bug);
     }
-    const auto scenario = read_scenario(text, choice.path, choice.settings, *broker_file);
+    const auto scenario = read_scenario(text, choice.path, choice.settings, *broker_file, secrets);
     if (!scenario) return sim::Failure(bad_input(to_string(scenario.error())));
     return with_bug(plan_of_single_run(*scenario, choice.seed.value_or(scenario->seed)),
                     choice.bug);
 }
 
+std::string set_options(const PlanChoice& choice) {
+    const auto has_password = [](const std::string& setting) {
+        Secrets unused;
+        return file::without_passwords(setting, unused) != setting;
+    };
+    Secrets secrets;
+    if (std::ranges::any_of(choice.settings, has_password)) (void)load_plan(choice, &secrets);
+    std::string options;
+    for (const std::string& setting : choice.settings) {
+        options += " --set " + for_shell(file::without_passwords(setting, secrets));
+    }
+    return options;
+}
+
 std::string command_for(const PlanChoice& choice, std::uint64_t seed) {
     std::string command =
         fmt::format("assize run {} --seed {}", for_shell(choice.path), seed_text(seed));
-    for (const std::string& setting : choice.settings) {
-        command += " --set " + for_shell(setting);
-    }
+    command += set_options(choice);
     if (choice.broker_config) command += " --broker-config " + for_shell(*choice.broker_config);
     if (choice.bug) command += fmt::format(" --bug {}", to_string(*choice.bug));
     return command + policy_options(choice.caveats, choice.strict);

@@ -9,6 +9,7 @@
 #include "model/planted_bug.h"
 #include "scenarios/cli/exit_code.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/plan/secrets.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {
@@ -20,7 +21,7 @@ inline constexpr const char* kSwarmPath = "swarm";
 struct PlanChoice {
     std::string path;  // Of a scenario or a plan; or kSwarmPath.
     std::optional<std::uint64_t> seed = std::nullopt;
-    std::vector<std::string> settings = {};  // "key=value"
+    std::vector<std::string> settings = {};  // "key=value"; shown only by set_options().
     std::optional<model::PlantedBug> bug = std::nullopt;
     std::optional<std::string> broker_config = std::nullopt;  // The path of a server.properties.
     checkers::CaveatPolicy caveats = {};  // Part of the command, but not of the plan.
@@ -47,10 +48,13 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice);
 sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug> bug);
 
 /// Reads the file and draws the random parts of a scenario. The seed and planted bug of a plan are
-/// kept unless others are given.
-sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice);
+/// kept unless others are given. `secrets`, unless it is null, gets the real passwords.
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, Secrets* secrets = nullptr);
 /// Does the same with the text of the file.
-sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text);
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text, Secrets* secrets = nullptr);
+
+/// Returns " --set key=value" for each setting, with the plan's stand-ins in place of passwords.
+std::string set_options(const PlanChoice& choice);
 
 /// Returns the command that creates this plan: "assize run scenarios/x.toml --seed 0x5eed41".
 std::string command_for(const PlanChoice& choice, std::uint64_t seed);

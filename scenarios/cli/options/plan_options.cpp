@@ -5,7 +5,6 @@
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/options/bug_name.h"
 #include "scenarios/cli/options/seed.h"
-#include "scenarios/format/overrides.h"
 
 namespace assize::scenarios {
 
@@ -14,8 +13,6 @@ void add_set(CLI::App& parser, std::vector<std::string>& settings) {
         .add_option("--set", settings,
                     "Override a value, such as cluster.brokers=5; may be repeated")
         ->type_name("KEY=VALUE")
-        // Settings are repeated in error messages and in the commands that reproduce a run.
-        ->transform(file::without_passwords)
         ->expected(1)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
 }

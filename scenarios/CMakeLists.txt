@@ -10,6 +10,7 @@ assize_library(
   tl::expected
   PRIVATE
   nlohmann_json::nlohmann_json
+  OpenSSL::SSL
   pugixml::pugixml
   tomlplusplus::tomlplusplus)
 
@@ -29,4 +30,4 @@ add_subdirectory(cli)
 
 assize_unit(assize_scenarios plans -Og)
 assize_unit(assize_scenarios events -O2 MATCHING
-            "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]|/event_trigger|_socket")
+            "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]|/event_trigger")

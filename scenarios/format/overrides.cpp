@@ -124,8 +124,8 @@ void apply(ParseContext& context, SourceLocation location, const std::string& se
 bool is_password(std::string_view path) {
     using model::config::KeyType;
     using model::config::Scope;
-    const bool is_of_kafka = path.find("config.") != path.npos || path.starts_with(".ssl") ||
-                             path.starts_with(".sasl");
+    const bool is_of_kafka =
+        path.find("config.") != path.npos || path.starts_with(".ssl") || path.starts_with(".sasl");
     // Keys that Kafka 4.4 does not know: those of scenarios, of plugins and of earlier releases.
     if (path.ends_with(".password") || path.ends_with(".delegation.token.master.key")) return true;
     if (is_of_kafka && path.ends_with(".secret")) return true;
@@ -149,12 +149,12 @@ bool is_password(std::string_view path) {
 
 std::string hidden_text(std::string_view path, const std::string& text, Secrets& secrets) {
     if (!path.ends_with("sasl.jaas.config")) return secrets.hide(text);
-    auto line = model::security::parse_jaas(text);
+    auto line = model::security::Jaas::parse(text);
     if (!line) return secrets.hide(text);
     for (auto& [name, value] : line->options) {
         if (name != "username") value = secrets.hide(value);
     }
-    return to_string(*line);
+    return line->text();
 }
 
 // Returns true if there was a password to hide.

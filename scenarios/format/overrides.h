@@ -24,8 +24,8 @@ void apply_settings(ParseContext& context, std::span<const std::string> settings
 void apply_broker_file(const BrokerFile& broker_file, Value& file);
 
 /// Replaces every password in the tables of a file by its stand-in: what a simulation never holds
-/// cannot reach a report. Passwords are the values of `password`, of Kafka's type PASSWORD under any
-/// prefix ("listener.name.x."), of configuration keys of plugins that end in ".password" or
+/// cannot reach a report. Passwords are the values of `password`, of Kafka's type PASSWORD under
+/// any prefix ("listener.name.x."), of configuration keys of plugins that end in ".password" or
 /// ".secret", and of unknown keys that may be misspelt passwords. A valid JAAS line keeps its
 /// module, the names of its options and its `username`.
 void hide_passwords(Value& file, Secrets& secrets);

@@ -151,8 +151,10 @@ bool is_plan(std::string_view text) {
 
 sim::Result<Plan, std::vector<FileError>> read_plan(std::string_view text, std::string_view path,
                                                     std::span<const std::string> settings,
-                                                    const BrokerFile& broker_file, Secrets* secrets) {
-    auto scenario = file::read_file(file::Language::kPlan, text, path, settings, broker_file, secrets);
+                                                    const BrokerFile& broker_file,
+                                                    Secrets* secrets) {
+    auto scenario =
+        file::read_file(file::Language::kPlan, text, path, settings, broker_file, secrets);
     if (!scenario) return sim::Failure(std::move(scenario.error()));
     return plan_of(*scenario, scenario->seed);
 }

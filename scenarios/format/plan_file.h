@@ -35,6 +35,7 @@ bool is_plan(std::string_view text);
 /// Fails: with all errors, in the order of the file.
 sim::Result<Plan, std::vector<FileError>> read_plan(std::string_view text, std::string_view path,
                                                     std::span<const std::string> settings = {},
-                                                    const BrokerFile& broker_file = {}, Secrets* secrets = nullptr);
+                                                    const BrokerFile& broker_file = {},
+                                                    Secrets* secrets = nullptr);
 
 }  // namespace assize::scenarios

@@ -73,7 +73,8 @@ std::vector<std::string> options_of(std::span<const std::string> settings,
 sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
                                                         std::string_view path,
                                                         std::span<const std::string> settings,
-                                                        const BrokerFile& broker_file, Secrets* secrets) {
+                                                        const BrokerFile& broker_file,
+                                                        Secrets* secrets) {
     auto table = read_toml(text, path);
     if (!table) return sim::Failure(std::vector{std::move(table.error())});
     const std::size_t lines = broker_file.properties.size();
@@ -106,7 +107,8 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
 sim::Result<Scenario, std::vector<FileError>> read_scenario(std::string_view text,
                                                             std::string_view path,
                                                             std::span<const std::string> settings,
-                                                            const BrokerFile& broker_file, Secrets* secrets) {
+                                                            const BrokerFile& broker_file,
+                                                            Secrets* secrets) {
     return file::read_file(file::Language::kScenario, text, path, settings, broker_file, secrets);
 }
 

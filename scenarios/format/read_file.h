@@ -18,6 +18,7 @@ namespace assize::scenarios::file {
 sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
                                                         std::string_view path,
                                                         std::span<const std::string> settings,
-                                                        const BrokerFile& broker_file, Secrets* secrets);
+                                                        const BrokerFile& broker_file,
+                                                        Secrets* secrets);
 
 }  // namespace assize::scenarios::file

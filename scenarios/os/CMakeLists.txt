@@ -2,7 +2,6 @@
 assize_sources(
   scenarios
   HEADERS
-  client_socket.h
   cores.h
   input_file.h
   listening_port.h
@@ -12,7 +11,6 @@ assize_sources(
   stopwatch.h
   subprocess.h
   SOURCES
-  client_socket.cpp
   cores.cpp
   input_file.cpp
   listening_port.cpp

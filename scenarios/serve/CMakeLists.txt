@@ -4,6 +4,8 @@ assize_sources(
   HEADERS
   gateway.h
   input_source.h
+  live/client_socket.h
+  live/key_store.h
   live/live_source.h
   live/sockets.h
   real_clients.h
@@ -21,6 +23,8 @@ assize_sources(
   SOURCES
   gateway.cpp
   input_source.cpp
+  live/client_socket.cpp
+  live/key_store.cpp
   live/live_source.cpp
   live/sockets.cpp
   real_clients.cpp

@@ -6,8 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "scenarios/os/client_socket.h"
 #include "scenarios/run/run.h"
+#include "scenarios/serve/live/client_socket.h"
 #include "scenarios/serve/real_clients.h"
 #include "scenarios/serve/served_plan.h"
 #include "tests/fuzz/fuzz_target.h"

@@ -10,6 +10,7 @@
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/options/bug_name.h"
 #include "scenarios/cli/options/hunt_plans.h"
+#include "scenarios/cli/options/load_plan.h"
 #include "scenarios/cli/options/plan_options.h"
 #include "scenarios/cli/options/scenario_library.h"
 #include "scenarios/cli/options/seed.h"

@@ -118,7 +118,8 @@ sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, Secrets* secret
     return load_plan(choice, *text, secrets);
 }
 
-sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text, Secrets* secrets) {
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text,
+                                       Secrets* secrets) {
     const auto broker_file = read_broker_file(choice.broker_config);
     if (!broker_file) return sim::Failure(broker_file.error());
     if (is_plan(text)) {

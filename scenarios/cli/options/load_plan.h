@@ -51,7 +51,8 @@ sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug
 /// kept unless others are given. `secrets`, unless it is null, gets the real passwords.
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, Secrets* secrets = nullptr);
 /// Does the same with the text of the file.
-sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text, Secrets* secrets = nullptr);
+sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text,
+                                       Secrets* secrets = nullptr);
 
 /// Returns " --set key=value" for each setting, with the plan's stand-ins in place of passwords.
 std::string set_options(const PlanChoice& choice);

@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/os/client_socket.h"
 #include "scenarios/os/listening_port.h"
 #include "scenarios/serve/gateway.h"
+#include "scenarios/serve/live/client_socket.h"
 
 namespace assize::scenarios::serve {
 

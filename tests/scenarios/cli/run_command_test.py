@@ -342,23 +342,23 @@ class BadInput(Runs):
             "--set", f'consumer.0.config={{ "ssl.keystore.key" = "{SECRET}" }}', text=text)
         self.assertEqual((answer.returncode, answer.stderr), (HELD, ""), answer.stdout)
         self.assertNotIn(SECRET, answer.stdout)
-        self.assertIn("cluster.config.ssl.key.password=[hidden]", answer.stdout)
+        self.assertIn("cluster.config.ssl.key.password=[hidden-1]", answer.stdout)
         run = self.out / "small-1"
         for path in run.iterdir():
             self.assertFalse(SECRET in unpacked(path), path.name)
         for key in PASSWORD_KEYS:
-            self.assertIn(f'"{key}" = "[hidden]"', (run / "plan.toml").read_text())
+            self.assertIn(f'"{key}" = "[hidden-1]"', (run / "plan.toml").read_text())
         self.assertEqual(assize("replay", str(run)).returncode, HELD)
 
     def test_passwords_are_in_no_error_message(self):
         answer = self.run_it("--set", f"clutser.config.ssl.key.password={SECRET}")
-        self.assert_refused(answer, BAD_INPUT, "ssl.key.password=[hidden]")
+        self.assert_refused(answer, BAD_INPUT, "ssl.key.password=[hidden-1]")
         self.assertNotIn(SECRET, answer.stderr)
 
     def test_a_malformed_option_or_a_misspelt_key_does_not_show_a_password(self):
         for start in ("ssl.key.password:", "ssl.key.password ", "ssl.key.pasword="):
             answer = self.run_it("--set", f"cluster.config.{start}{SECRET}")
-            self.assertIn("[hidden]", answer.stdout + answer.stderr)
+            self.assertIn("[hidden", answer.stdout + answer.stderr)
             self.assertNotIn(SECRET, answer.stdout + answer.stderr)
 
     def test_what_is_wrong_in_server_properties_is_told_with_its_line(self):

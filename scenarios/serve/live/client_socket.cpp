@@ -1,4 +1,4 @@
-#include "scenarios/os/client_socket.h"
+#include "scenarios/serve/live/client_socket.h"
 
 #include <sys/socket.h>
 

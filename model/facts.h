@@ -16,6 +16,7 @@
 #include "model/facts/log_index.h"
 #include "model/facts/log_producers.h"
 #include "model/facts/metadata.h"
+#include "model/facts/quota.h"
 #include "model/facts/replication.h"
 #include "model/facts/rpc.h"
 #include "model/facts/security.h"
@@ -35,6 +36,6 @@ using AllFacts = decltype(std::tuple_cat(
     std::declval<ReplicationFacts>(), std::declval<LogFacts>(), std::declval<LogProducerFacts>(),
     std::declval<LogIndexFacts>(), std::declval<ControllerFacts>(), std::declval<MetadataFacts>(),
     std::declval<KraftFacts>(), std::declval<ZabFacts>(), std::declval<ZooKeeperFacts>(),
-    std::declval<ZkFacts>(), std::declval<SecurityFacts>()));
+    std::declval<ZkFacts>(), std::declval<QuotaFacts>(), std::declval<SecurityFacts>()));
 
 }  // namespace assize::model

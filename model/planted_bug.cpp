@@ -17,7 +17,7 @@ struct Described {
 };
 
 // In the order of the enum.
-constexpr std::array<Described, 47> kDescribed{{
+constexpr std::array<Described, 49> kDescribed{{
     {PlantedBug::kAcknowledgeBeforeIsr, "acknowledge_before_isr",
      "acks=all is answered before the ISR has the records", ""},
     {PlantedBug::kTruncateToHighWatermark, "truncate_to_high_watermark",
@@ -102,6 +102,10 @@ constexpr std::array<Described, 47> kDescribed{{
      "a silent member is removed only after three session timeouts", ""},
     {PlantedBug::kTransactionNeverTimesOut, "transaction_never_times_out",
      "a coordinator does not abort a transaction after its timeout", ""},
+    {PlantedBug::kRemovedQuotaStays, "removed_quota_stays",
+     "a client is still throttled after its last quota was removed", "KAFKA-9658"},
+    {PlantedBug::kFetchLargerThanQuota, "fetch_larger_than_quota",
+     "a fetch that exceeds the quota of all windows is answered empty for ever", "KAFKA-9677"},
     {PlantedBug::kNoControllerEpochFencing, "no_controller_epoch_fencing",
      "ZooKeeper and the brokers obey a controller that was replaced", "KAFKA-6082"},
     {PlantedBug::kNoBrokerEpochs, "no_broker_epochs",
@@ -145,7 +149,7 @@ BugScope scope_of(PlantedBug bug) {
     constexpr std::array kOfKraft{
         kElectOutsideIsr,          kCommitMetadataWithMinority, kAlterPartitionWithoutBrokerEpoch,
         kNoEligibleLeaderReplicas, kMetadataNotFlushed,         kElrForgetsMembers,
-        kSilentBrokerNotFenced,    kMissedHighWatermark};
+        kSilentBrokerNotFenced,    kMissedHighWatermark, kRemovedQuotaStays, kFetchLargerThanQuota};
     constexpr std::array kOfZooKeeper{kNoControllerEpochFencing, kNoBrokerEpochs, kStaleZkVersion,
                                       kResignKeepsControllerZnode, kAckNewleaderBeforeSync};
     if (std::ranges::count(kOfKraft, bug) > 0) return BugScope::kKraft;

@@ -126,6 +126,11 @@ enum class PlantedBug : std::uint8_t {
     kSessionExpiresLate,
     /// A coordinator ignores transaction.timeout.ms: only a producer ends a transaction.
     kTransactionNeverTimesOut,
+    /// A node keeps the bound of a client whose last quota was removed (KAFKA-9658).
+    kRemovedQuotaStays,
+    /// A broker does not limit a fetch to the bytes that the client's quota allows in all windows.
+    /// A larger one is answered empty, and so is each retry (KAFKA-9677).
+    kFetchLargerThanQuota,
 
     // These have an effect only in a cluster with ZooKeeper.
 

@@ -6,6 +6,7 @@ assize_sources(
   broker.h
   broker_control_plane.h
   broker_requests.h
+  client_quota_manager.h
   cpu.h
   directory_assignments.h
   handlers/acls.h
@@ -56,6 +57,7 @@ assize_sources(
   api_versions_response.cpp
   broker.cpp
   broker_requests.cpp
+  client_quota_manager.cpp
   cpu.cpp
   directory_assignments.cpp
   handlers/acls.cpp

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "model/broker/client_quota_manager.h"
 #include "model/broker/rights.h"
 #include "model/broker/topic_creation.h"
 #include "model/config/broker_config.h"
@@ -36,6 +37,7 @@ struct BrokerServices {
     transaction::TransactionCoordinator& transactions;
     const rpc::ApiVersionTable& offered;  // The versions of the broker's request table.
     ZkServices* zookeeper;                // Null in KRaft.
+    ClientQuotaManager quotas{config};
     const NodeAuthorizer* authorizer = nullptr;  // Null if none is configured.
 
     Rights rights(const rpc::RequestContext& request) const { return {authorizer, request}; }

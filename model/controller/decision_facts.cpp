@@ -5,6 +5,7 @@
 
 #include "model/controller/leadership_updates.h"
 #include "model/facts/controller.h"
+#include "model/facts/security.h"
 #include "sim/simulation.h"
 
 namespace assize::model::controller {
@@ -173,6 +174,19 @@ struct Statement {
         });
     }
 
+    void operator()(const wire::ClientQuotaRecord& record) const {
+        metadata::QuotaEntity entity;
+        for (const auto& part : record.entity) entity[part.entity_type] = part.entity_name;
+        emit(QuotaChanged{
+            .controller = controller(),
+            .epoch = epoch(),
+            .offset = offset.value(),
+            .entity = metadata::to_string(entity),
+            .key = record.key,
+            .value = record.remove ? std::nullopt : std::optional(wire::rounded_down(record.value)),
+        });
+    }
+
     void operator()(const wire::ProducerIdsRecord& record) const {
         emit(ProducerIdsAllocated{
             .controller = controller(),
@@ -207,7 +221,6 @@ struct Statement {
     // They change nothing, or are never written.
     void operator()(const wire::NoOpRecord&) const {}
     void operator()(const wire::RegisterControllerRecord&) const {}
-    void operator()(const wire::ClientQuotaRecord&) const {}
     void operator()(const wire::UserScramCredentialRecord&) const {}
     void operator()(const wire::RemoveUserScramCredentialRecord&) const {}
     void operator()(const wire::BeginTransactionRecord&) const {}

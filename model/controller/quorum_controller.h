@@ -12,6 +12,7 @@
 #include "model/controller/cluster_view.h"
 #include "model/controller/kraft/listener.h"
 #include "model/controller/raft_client.h"
+#include "model/controller/topic_control.h"
 #include "model/metadata/loader.h"
 #include "model/types.h"
 #include "model/wire/messages/allocate_producer_ids.h"
@@ -114,12 +115,12 @@ public:
                                              const wire::AllocateProducerIdsRequest& request,
                                              sim::Deadline deadline);
     wire::CreateTopicsResponse handle(sim::Fiber& fiber, const wire::CreateTopicsRequest& request,
-                                      sim::Deadline deadline);
+                                      sim::Deadline deadline, const MutationQuota& quota = {});
     wire::DeleteTopicsResponse handle(sim::Fiber& fiber, const wire::DeleteTopicsRequest& request,
-                                      sim::Deadline deadline);
+                                      sim::Deadline deadline, const MutationQuota& quota = {});
     wire::CreatePartitionsResponse handle(sim::Fiber& fiber,
                                           const wire::CreatePartitionsRequest& request,
-                                          sim::Deadline deadline);
+                                          sim::Deadline deadline, const MutationQuota& quota = {});
     wire::AlterConfigsResponse handle(sim::Fiber& fiber, const wire::AlterConfigsRequest& request,
                                       sim::Deadline deadline);
     wire::IncrementalAlterConfigsResponse handle(

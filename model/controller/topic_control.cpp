@@ -52,6 +52,9 @@ Decision<PartitionRegistration> new_partition(const MetadataImage& image,
     return partition;
 }
 
+const Refusal kQuotaExceeded{ErrorCode::kThrottlingQuotaExceeded,
+                             "The throttling quota has been exceeded."};
+
 using CreatedTopic = wire::CreateTopicsResponse::Topic;
 
 Uuid random_id(const MetadataImage& image, sim::Random& random) {
@@ -64,7 +67,7 @@ Uuid random_id(const MetadataImage& image, sim::Random& random) {
 
 Decision<CreatedTopic> create_topic(const ClusterView& view,
                                     const wire::CreateTopicsRequest::Topic& topic,
-                                    sim::Random& random, std::vector<MetadataRecord>& records) {
+                                    sim::Random& random, const MutationQuota& quota, std::vector<MetadataRecord>& records) {
     if (topic.name == kraft::kMetadataTopic) {
         return refuse(ErrorCode::kInvalidRequest, "The metadata log cannot be created as a topic.");
     }
@@ -79,6 +82,7 @@ Decision<CreatedTopic> create_topic(const ClusterView& view,
     const auto placement =
         place_new_topic(view.image, view.config, topic, metadata::UnknownBrokers::kRefused, random);
     if (!placement) return sim::Failure(placement.error());
+    if (quota && !quota(std::ssize(*placement))) return sim::Failure(kQuotaExceeded);
 
     std::vector<MetadataRecord> own;
     wire::TopicRecord record;
@@ -129,14 +133,14 @@ Decision<ControllerResult<Response>> complete(ControllerResult<Response> result,
 }  // namespace
 
 Decision<ControllerResult<wire::CreateTopicsResponse>> create_topics(
-    const ClusterView& view, const wire::CreateTopicsRequest& request, sim::Random& random) {
+    const ClusterView& view, const wire::CreateTopicsRequest& request, sim::Random& random, const MutationQuota& quota) {
     ControllerResult<wire::CreateTopicsResponse> result;
     auto& answers = result.response.topics;
     const std::set<std::string> repeated = metadata::repeated_names(request.topics);
     for (const auto& topic : request.topics) {
         if (result.records.size() > kRecordsMax) break;
         if (repeated.contains(topic.name)) continue;
-        auto created = create_topic(view, topic, random, result.records);
+        auto created = create_topic(view, topic, random, quota, result.records);
         if (created) {
             answers.push_back(std::move(*created));
         } else {
@@ -190,7 +194,7 @@ NamedTopics count_topics(const wire::DeleteTopicsRequest& request,
 }  // namespace
 
 Decision<ControllerResult<wire::DeleteTopicsResponse>> delete_topics(
-    const ClusterView& view, const wire::DeleteTopicsRequest& request) {
+    const ClusterView& view, const wire::DeleteTopicsRequest& request, const MutationQuota& quota) {
     if (!view.config.delete_topic_enable) {
         return refuse(ErrorCode::kTopicDeletionDisabled, "Topic deletion is disabled.");
     }
@@ -225,7 +229,10 @@ Decision<ControllerResult<wire::DeleteTopicsResponse>> delete_topics(
         }
     }
     for (const Uuid& id : to_delete) {
-        add_answer(result, view.image.topics.find(id)->name, id, {ErrorCode::kNone});
+        const TopicImage& topic = *view.image.topics.find(id);
+        const bool is_refused = quota && !quota(std::ssize(topic.partitions));
+        add_answer(result, topic.name, id, is_refused ? kQuotaExceeded : Refusal{ErrorCode::kNone});
+        if (is_refused) continue;
         wire::RemoveTopicRecord record;
         record.topic_id = id;
         result.records.push_back(record);
@@ -237,7 +244,7 @@ namespace {
 
 Decision<std::vector<MetadataRecord>> create_partitions_of(
     const ClusterView& view, const wire::CreatePartitionsRequest::Topic& wanted,
-    sim::Random& random) {
+    sim::Random& random, const MutationQuota& quota) {
     const TopicImage* topic = view.image.topics.find(std::string_view(wanted.name));
     if (!topic) {
         return refuse(ErrorCode::kUnknownTopicOrPartition,
@@ -249,6 +256,7 @@ Decision<std::vector<MetadataRecord>> create_partitions_of(
                                .replication_factor = topic->partitions.front()->replicas.size()},
                               wanted, random);
     if (!placement) return sim::Failure(placement.error());
+    if (quota && !quota(std::ssize(*placement))) return sim::Failure(kQuotaExceeded);
     std::vector<MetadataRecord> records;
     auto index = static_cast<std::int32_t>(topic->partitions.size());
     for (const BrokerIds& replicas : *placement) {
@@ -262,14 +270,14 @@ Decision<std::vector<MetadataRecord>> create_partitions_of(
 }  // namespace
 
 Decision<ControllerResult<wire::CreatePartitionsResponse>> create_partitions(
-    const ClusterView& view, const wire::CreatePartitionsRequest& request, sim::Random& random) {
+    const ClusterView& view, const wire::CreatePartitionsRequest& request, sim::Random& random, const MutationQuota& quota) {
     ControllerResult<wire::CreatePartitionsResponse> result;
     auto& answers = result.response.results;
     const std::set<std::string> repeated = metadata::repeated_names(request.topics);
     for (const auto& topic : request.topics) {
         if (result.records.size() > kRecordsMax) break;
         if (repeated.contains(topic.name)) continue;
-        auto records = create_partitions_of(view, topic, random);
+        auto records = create_partitions_of(view, topic, random, quota);
         if (records) {
             answers.emplace_back().name = topic.name;
             std::move(records->begin(), records->end(), std::back_inserter(result.records));

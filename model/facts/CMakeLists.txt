@@ -12,6 +12,7 @@ assize_sources(
   log_index.h
   log_producers.h
   metadata.h
+  quota.h
   replication.h
   rpc.h
   security.h

@@ -19,6 +19,7 @@ assize_sources(
   topic_name.h
   SOURCES
   admin_rules.cpp
+  client_quotas.cpp
   control_plane.cpp
   delta.cpp
   features.cpp

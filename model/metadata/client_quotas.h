@@ -21,8 +21,10 @@ struct EntityTypeOrder {
 /// The clients of a quota: a name for each entity type. No name means the default entity.
 using QuotaEntity = std::map<std::string, std::optional<std::string>, EntityTypeOrder>;
 
-/// The quotas of each entity by their key. They are stored and described; clients are not
-/// throttled.
+/// Returns a text such as "user alice and default client-id".
+std::string to_string(const QuotaEntity& entity);
+
+/// The quotas of each entity by their key.
 using ClientQuotas = std::map<QuotaEntity, std::map<std::string, wire::Float64>>;
 
 /// A user with one of its SCRAM mechanisms, by Kafka's number.

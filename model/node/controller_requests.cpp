@@ -55,11 +55,43 @@ void use_known_errors(wire::DeleteTopicsResponse& response, std::int16_t version
     }
 }
 
+/// The first version of a request that a mutation quota can refuse. 0: it has no mutations.
+template <class Request>
+constexpr std::int16_t kFirstStrictVersion =
+    std::is_same_v<Request, wire::CreateTopicsRequest>       ? 6
+    : std::is_same_v<Request, wire::DeleteTopicsRequest>     ? 5
+    : std::is_same_v<Request, wire::CreatePartitionsRequest> ? 3
+                                                             : 0;
+
+template <class Request>
+typename Request::Response decide_within_quota(sim::Fiber& fiber, ControllerServices& node,
+                                               const rpc::RequestContext& context,
+                                               const Request& request) {
+    const sim::Deadline deadline = deadline_of(fiber, request);
+    if constexpr (kFirstStrictVersion<Request> > 0) {
+        if (node.quotas.is_enabled(node.controller.committed_image())) {
+            const bool is_strict = context.header.api_version >= kFirstStrictVersion<Request>;
+            const auto kind =
+                is_strict ? Charge::Kind::kStrictMutation : Charge::Kind::kPermissiveMutation;
+            sim::MonotonicInstant until = fiber.now();
+            auto response = node.controller.handle(fiber, request, deadline, [&](auto partitions) {
+                const sim::Duration throttle = node.quotas.charge(
+                    fiber, node.controller.committed_image(), context, {kind, partitions});
+                until = fiber.now() + throttle;
+                return !is_strict || throttle == sim::Duration::zero();
+            });
+            response.throttle_time_ms = throttle_time_ms(until - fiber.now());
+            return response;
+        }
+    }
+    return node.controller.handle(fiber, request, deadline);
+}
+
 template <class Request>
 typename Request::Response ask_controller(sim::Fiber& fiber, ControllerServices& node,
                                           const rpc::RequestContext& context,
                                           const Request& request) {
-    auto response = node.controller.handle(fiber, request, deadline_of(fiber, request));
+    auto response = decide_within_quota(fiber, node, context, request);
     use_known_errors(response, context.header.api_version);
     return response;
 }

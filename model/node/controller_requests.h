@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/broker/client_quota_manager.h"
 #include "model/broker/node_setup.h"
 #include "model/broker/request_table.h"
 #include "model/broker/rights.h"
@@ -13,6 +14,7 @@ struct ControllerServices {
     const NodeSetup& setup;
     kraft::RaftNode& quorum;
     controller::QuorumController& controller;
+    ClientQuotaManager quotas{setup.config};
     const NodeAuthorizer* authorizer = nullptr;  // Null if none is configured.
 
     Rights rights(const rpc::RequestContext& request) const { return {authorizer, request}; }

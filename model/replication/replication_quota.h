@@ -1,10 +1,9 @@
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <vector>
 
+#include "model/rpc/sampled_rate.h"
 #include "sim/time.h"
 
 namespace assize::model::replication {
@@ -16,30 +15,18 @@ namespace assize::model::replication {
 /// and SimpleRate; docs/kafka/rules.md#replication-throttles.
 class ReplicationQuota {
 public:
-    struct Windows {
-        std::int32_t count;  // replication.quota.window.num
-        sim::Duration size;  // replication.quota.window.size.seconds
-    };
+    using Windows = rpc::SampledRate::Windows;
 
-    explicit ReplicationQuota(Windows windows) : windows_(windows) {}
+    explicit ReplicationQuota(Windows windows) : rate_(windows) {}
 
     /// Sets the limit in bytes per second. Unset: no limit.
     void set_limit(std::optional<std::int64_t> limit) { limit_ = limit; }
-    void record(sim::MonotonicInstant now, std::int64_t bytes);
+    void record(sim::MonotonicInstant now, std::int64_t bytes) { rate_.record(now, bytes); }
     bool is_exceeded(sim::MonotonicInstant now);
 
 private:
-    struct Sample {
-        sim::MonotonicInstant begins;
-        sim::MonotonicInstant last;
-        std::int64_t bytes = 0;
-    };
-    void reset_expired(sim::MonotonicInstant now);
-
-    const Windows windows_;
+    rpc::SampledRate rate_;
     std::optional<std::int64_t> limit_ = std::nullopt;
-    std::vector<Sample> samples_;  // A ring buffer of at most windows_.count + 1.
-    std::size_t current_ = 0;
 };
 
 }  // namespace assize::model::replication

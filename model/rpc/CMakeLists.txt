@@ -10,6 +10,7 @@ assize_sources(
   link.h
   message_facts.h
   resolve.h
+  sampled_rate.h
   server.h
   tls.h
   SOURCES
@@ -20,5 +21,6 @@ assize_sources(
   link.cpp
   message_facts.cpp
   resolve.cpp
+  sampled_rate.cpp
   server.cpp
   tls.cpp)

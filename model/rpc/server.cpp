@@ -74,6 +74,7 @@ void Server::serve_connection(sim::Fiber& fiber, sim::Connection& connection) co
             return refuse(fiber, context, *answer.refusal(), hex_of_first(frame->span()));
         }
         if (!send(fiber, connection, context, answer)) return;
+        if (answer.muted() > sim::Duration::zero()) fiber.sleep(answer.muted());
     }
 }
 

@@ -49,13 +49,25 @@ public:
         answer.refusal_ = why;
         return answer;
     }
-    /// Sends the encoded response.
+    /// Sends the encoded response, and mutes the connection for its throttle time.
     template <class Response>
     static HandlerResult with(const RequestContext& request, const Response& response) {
-        return HandlerResult(wire::encode_response(request.header.correlation_id,
+        HandlerResult answer(wire::encode_response(request.header.correlation_id,
                                                    request.header.api_version, response),
                              first_error(response));
+        answer.mute_as(response);
+        return answer;
     }
+
+    /// Makes the server read no request of the connection for the response's throttle time
+    /// (KIP-219).
+    template <class Response>
+    void mute_as(const Response& response) {
+        if constexpr (requires { response.throttle_time_ms; }) {
+            muted_ = sim::Duration::milliseconds(response.throttle_time_ms);
+        }
+    }
+    sim::Duration muted() const { return muted_; }
 
     const std::optional<RefusalReason>& refusal() const { return refusal_; }
     std::vector<std::byte> take_frame() { return std::move(frame_); }
@@ -67,6 +79,7 @@ private:
     std::vector<std::byte> frame_;  // Empty: no response.
     wire::ErrorCode error_ = wire::ErrorCode::kNone;
     std::optional<RefusalReason> refusal_;
+    sim::Duration muted_ = sim::Duration::zero();
 };
 
 /// Handles a request in a supported version. `body` begins after the header.

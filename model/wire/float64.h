@@ -5,8 +5,8 @@
 
 namespace assize::model::wire {
 
-/// Type of quotas in Kafka's messages, an IEEE 754 number. The model validates and stores quotas,
-/// but the simulation does not depend on them: floating point is not used elsewhere.
+/// Type of quotas in Kafka's messages, an IEEE 754 number. The model stores quotas so, and
+/// calculates with integers: floating point is not used elsewhere.
 using Float64 = double;
 
 constexpr std::uint64_t to_bits(Float64 value) {
@@ -14,6 +14,18 @@ constexpr std::uint64_t to_bits(Float64 value) {
 }
 constexpr Float64 float64_of_bits(std::uint64_t bits) {
     return std::bit_cast<Float64>(bits);
+}
+
+/// Returns a positive value in millionths. Values above 10^12 count as that.
+constexpr std::int64_t millionths(Float64 value) {
+    if (!(value < 1e12)) return 1'000'000'000'000'000'000;
+    const auto whole = static_cast<std::int64_t>(value);
+    const auto rest = static_cast<std::int64_t>((value - static_cast<Float64>(whole)) * 1e6);
+    return whole == 0 && rest == 0 ? 1 : whole * 1'000'000 + rest;
+}
+/// Returns the same, rounded down to a whole number.
+constexpr std::int64_t rounded_down(Float64 value) {
+    return millionths(value) / 1'000'000;
 }
 
 /// Returns true if the value is at most `max` and an integer, within Kafka's tolerance of one

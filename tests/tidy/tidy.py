@@ -71,7 +71,7 @@ PLACES = [
     ("wall clock", "scenarios/os/stopwatch.cpp", "the user is told how long a run took"),
     ("wall clock", "scenarios/cli/limits.", "a timer ends a run whose virtual time stands still"),
     ("wall clock", "scenarios/serve/live/live_source.cpp", "real clients stamp the real date"),
-    ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they are only carried"),
+    ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they become integers"),
     ("wall clock", "sim/kernel/boost_algorithm.", "Boost asks for the type; it is not read"),
     ("name", "model/", "Kafka's own names for its parts: LogManager, ReplicaManager"),
 ]

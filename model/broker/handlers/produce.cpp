@@ -266,11 +266,19 @@ rpc::HandlerResult on_produce(sim::Fiber& fiber, BrokerServices& broker,
     }
     const auto request = read_request<wire::ProduceRequest>(context, body);
     if (!request) return rpc::HandlerResult::close(request.error());
-    const wire::ProduceResponse response = ProduceOperation(broker, context, *request).run(fiber);
+    wire::ProduceResponse response = ProduceOperation(broker, context, *request).run(fiber);
+    if (broker.quotas.is_enabled(broker.image())) {
+        const Charge charge{Charge::Kind::kProduce, static_cast<std::int64_t>(context.size_bytes)};
+        response.throttle_time_ms =
+            throttle_time_ms(broker.quotas.charge(fiber, broker.image(), context, charge));
+    }
     if (request->acks != 0) return rpc::HandlerResult::with(context, response);
-    const bool failed = first_error(response) != ErrorCode::kNone;
-    return failed ? rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer)
-                  : rpc::HandlerResult::none();
+    if (first_error(response) != ErrorCode::kNone) {
+        return rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
+    }
+    rpc::HandlerResult nothing = rpc::HandlerResult::none();
+    nothing.mute_as(response);
+    return nothing;
 }
 
 }  // namespace assize::model::broker

@@ -47,7 +47,7 @@ public:
         return !image.client_quotas->empty() || keeps_removed_quotas();
     }
     /// Counts a request, and returns the time for which its client has to wait. A fetch or a strict
-    /// mutation must be refused if that is not zero. Requires: is_enabled().
+    /// mutation must be refused if that is not zero.
     sim::Duration charge(sim::Fiber& fiber, const metadata::MetadataImage& image,
                          const rpc::RequestContext& request, const Charge& charge);
     /// Returns the bytes that the client can fetch at once if it has fetched nothing for a while.

@@ -73,6 +73,7 @@ public:
     sim::Result<Context, wire::ErrorCode> begin(const wire::FetchRequest& request,
                                                 std::int16_t version, sim::MonotonicInstant now);
 
+    void close(std::int32_t id) { sessions_.erase(id); }
     std::size_t size() const { return sessions_.size(); }
 
 private:

@@ -7,6 +7,7 @@
 #include "model/broker/handlers/leader_hint.h"
 #include "model/facts/security.h"
 #include "model/wire/error_code.h"
+#include "model/wire/record_set_entry.h"
 #include "sim/process.h"
 
 namespace assize::model::broker {
@@ -47,16 +48,42 @@ void emit_returned(const sim::Incarnation& incarnation, const metadata::Metadata
     }
 }
 
+Charge charge_for(const wire::FetchResponse& response, std::int16_t version) {
+    Charge charge{Charge::Kind::kFetch,
+                  static_cast<std::int64_t>(wire::encoded_size(response, version))};
+    for (const auto& topic : response.responses) {
+        for (const auto& partition : topic.partitions) {
+            if (!partition.records) continue;
+            auto rest = partition.records->span();
+            for (auto batch = wire::first_entry(rest); batch && *batch; batch = wire::first_entry(rest)) {
+                rest = rest.subspan((*batch)->bytes.size());
+                charge.batches += 1;
+            }
+        }
+    }
+    return charge;
+}
+
+std::optional<FetchQuota> quota_of(sim::Fiber& fiber, BrokerServices& broker,
+                                   const rpc::RequestContext& context) {
+    if (!broker.quotas.is_enabled(broker.image())) return std::nullopt;
+    return FetchQuota{broker.quotas.fetch_bytes_max(broker.image(), context),
+                      [&](const wire::FetchResponse& response) {
+                          return broker.quotas.charge(fiber, broker.image(), context, charge_for(response, context.header.api_version));
+                      }};
+}
+
 }  // namespace
 
 wire::FetchResponse on_fetch(sim::Fiber& fiber, BrokerServices& broker,
                              const rpc::RequestContext& context,
                              const wire::FetchRequest& request) {
     const std::int16_t version = context.header.api_version;
+    const std::optional<FetchQuota> quota = quota_of(fiber, broker, context);
     const Rights rights = broker.rights(context);
     wire::FetchResponse response =
         handle_fetch(fiber, broker.replicas, broker.fetch_sessions, request, version,
-                     rights.are_checked() ? &rights : nullptr);
+                     rights.are_checked() ? &rights : nullptr, quota ? &*quota : nullptr);
     if (rights.are_checked()) emit_returned(fiber.incarnation(), broker.image(), context, response);
     if (version >= kFirstWithEndpoints) hint_at_leaders(broker.image(), context.listener, response);
     return response;

@@ -26,7 +26,6 @@ FetchParams params_of(const wire::FetchRequest& request, std::int16_t version,
     FetchParams params{.max_wait = sim::Duration::milliseconds(request.max_wait_ms),
                        .min_bytes = request.min_bytes,
                        .max_bytes = std::min(request.max_bytes, config.fetch_max_bytes)};
-    params.min_bytes = std::min(params.min_bytes, params.max_bytes);
     params.topics_named = version >= 13 ? TopicsNamed::kById : TopicsNamed::kByName;
     if (replica >= 0) {
         const std::int64_t epoch = request.replica_state.replica_epoch;
@@ -177,7 +176,7 @@ wire::FetchResponse refuse(const wire::FetchRequest& request, std::int16_t versi
 
 wire::FetchResponse handle_fetch(sim::Fiber& fiber, ReplicaManager& replicas,
                                  FetchSessionCache& sessions, const wire::FetchRequest& request,
-                                 std::int16_t version, const Rights* rights) {
+                                 std::int16_t version, const Rights* rights, const FetchQuota* quota) {
     wire::FetchResponse response;
     auto context = sessions.begin(request, version, fiber.now());
     if (!context) {
@@ -190,7 +189,10 @@ wire::FetchResponse handle_fetch(sim::Fiber& fiber, ReplicaManager& replicas,
     }
     std::vector<SessionPartition> asked = std::move(context->partitions);
     if (context->session) learn_names(replicas.image().topics, asked);
-    const FetchParams params = params_of(request, version, replicas.config());
+    FetchParams params = params_of(request, version, replicas.config());
+    if (params.follower) quota = nullptr;
+    if (quota) params.max_bytes = std::min(params.max_bytes, quota->bytes_max);
+    params.min_bytes = std::min(params.min_bytes, params.max_bytes);
     std::vector<PartitionToFetch> partitions = to_fetch(asked);
     if (rights) authorize(*rights, params, replicas.image().topics, partitions);
     auto found = replicas.fetch(fiber, params, partitions);
@@ -211,6 +213,14 @@ wire::FetchResponse handle_fetch(sim::Fiber& fiber, ReplicaManager& replicas,
         for (std::size_t index = 0; index < asked.size(); ++index) {
             if (found[index].is_known == is_known) answer(index);
         }
+    }
+    if (quota) response.throttle_time_ms = throttle_time_ms(quota->charge(response));
+    if (response.throttle_time_ms > 0) {
+        // The session does not learn of the results, so the next response lists them again.
+        response.responses.clear();
+        if (context->session && context->is_full) sessions.close(context->session->id);
+        if (!context->is_full) response.session_id = context->session->id;
+        return response;
     }
     if (!context->session) return response;
     if (!context->is_latest()) {

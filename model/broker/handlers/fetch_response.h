@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 
 #include "model/broker/rights.h"
 #include "model/replication/fetch_session.h"
@@ -10,12 +11,19 @@
 
 namespace assize::model::broker {
 
+/// The quota of a consumer. Followers have none.
+struct FetchQuota {
+    std::int32_t bytes_max;
+    /// Charges a response. If the throttle time is not zero, an empty one is sent instead.
+    std::function<sim::Duration(const wire::FetchResponse&)> charge;
+};
+
 /// Reads the partitions of a Fetch, or of its session, for a follower or a consumer.
 /// The node endpoints of the response stay empty. Without `rights`, all partitions may be read.
 /// Requires: `sessions` belongs to the same broker as `replicas`.
 wire::FetchResponse handle_fetch(sim::Fiber& fiber, replication::ReplicaManager& replicas,
                                  replication::FetchSessionCache& sessions,
                                  const wire::FetchRequest& request, std::int16_t version,
-                                 const Rights* rights = nullptr);
+                                 const Rights* rights = nullptr, const FetchQuota* quota = nullptr);
 
 }  // namespace assize::model::broker

@@ -46,8 +46,10 @@ rpc::HandlerResult forward(sim::Fiber& fiber, BrokerServices& broker,
     if (!answer) return rpc::HandlerResult::with(context, timed_out_response(*request));
     const auto response =
         wire::decode_whole<typename Request::Response>(*answer, context.header.api_version);
-    return rpc::HandlerResult(response_frame(context, *answer),
+    rpc::HandlerResult result(response_frame(context, *answer),
                               response ? first_error(*response) : wire::ErrorCode::kNone);
+    if (response) result.mute_as(*response);
+    return result;
 }
 
 template <class Request>

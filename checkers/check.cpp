@@ -18,6 +18,7 @@
 #include "checkers/properties/liveness/transactions_close.h"
 #include "checkers/properties/order/key_order.h"
 #include "checkers/properties/order/producer_sequence.h"
+#include "checkers/properties/quota/quota_respected.h"
 
 namespace assize::checkers {
 
@@ -96,6 +97,7 @@ void CheckerSet::add_checkers() {
     add(std::make_unique<SingleOwner>(trace_, white_box_));
     router_.add(offsets_survive_);
     add(std::make_unique<KeyOrder>(ledger_));
+    add(std::make_unique<QuotaRespected>());
     router_.add(exposure_);
     router_.add(subjects_);
     checkers_.push_back(std::make_unique<CommitMonotonic>(ledger_, white_box_));

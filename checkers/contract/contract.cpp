@@ -49,6 +49,10 @@ Guarantee Contract::of(Property property, const Violation& violation) const {
             "with isolation.level=read_uncommitted a consumer gets the records of all "
             "transactions");
     }
+    if (property == Property::kQuotaRespected && violation.anomaly == kConsumerBehind) {
+        return not_promised(
+            "a batch is fetched whole, and this one exceeds the quota of quota.window.num windows");
+    }
     if (violation.anomaly == kUnverifiedWrite && !verifies_writes()) return without_verification();
     if (violation.anomaly == kInconsistentOffsets && violation.acks.value_or(-1) != -1) {
         return not_promised(

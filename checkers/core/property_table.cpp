@@ -67,6 +67,8 @@ constexpr auto kPropertyTable = std::to_array<PropertyRow>({
      "the records of one producer are in the log in the order in which they were sent"},
     {Property::kProducerSequence, "producer.sequence", PropertyCategory::kProducer,
      "a log accepts each batch of an idempotent producer once, and in order"},
+    {Property::kQuotaRespected, "quota.respected", PropertyCategory::kQuota,
+     "a client stays near its quota at each broker, and still makes progress"},
     {Property::kHighWatermark, "replication.high-watermark", PropertyCategory::kReplication,
      "the high watermark is never above the log end of an in-sync replica"},
     {Property::kInSyncReplicas, "replication.in-sync-replicas", PropertyCategory::kReplication,

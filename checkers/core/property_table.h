@@ -20,6 +20,7 @@ enum class Property : std::uint8_t {
     kLogIntegrity,
     kOrderKey, kNoSkip, kOffsetStable, kOrderPartition, kOrderProducer,
     kProducerSequence,
+    kQuotaRespected,
     kHighWatermark, kInSyncReplicas, kLeaderCompleteness, kLogMatching,
     kTransactionProtocol,
 };
@@ -27,7 +28,7 @@ enum class Property : std::uint8_t {
 /// The area of a property: the part of its name before the dot.
 enum class PropertyCategory : std::uint8_t {
     kAtomicity, kControl, kDelivery, kDurability, kGroup, kIsolation,
-    kLiveness, kLog, kOrder, kProducer, kReplication, kTransaction,
+    kLiveness, kLog, kOrder, kProducer, kQuota, kReplication, kTransaction,
 };
 // clang-format on
 

@@ -84,6 +84,16 @@ struct LatencySummary {
     sim::Duration worst = sim::Duration::zero();
 };
 
+/// A client that had to wait because of one quota.
+struct ThrottledClient {
+    std::string user;
+    std::string client_id;
+    std::string quota;  // "producer_byte_rate=10000 of user alice"
+    std::int64_t requests = 0;
+    sim::Duration total = sim::Duration::zero();  // During which any node throttled it.
+    sim::Duration longest = sim::Duration::zero();
+};
+
 /// The results of a run for its users, in numbers that add up.
 /// Invariant: sent = acknowledged + the records of `failed` + unanswered.
 struct RunImpact {
@@ -101,6 +111,7 @@ struct RunImpact {
     std::int64_t elections = 0;  // In all partitions.
     std::vector<LatencySummary> latency =
         {};  // By period; those without an acknowledged send are not here.
+    std::vector<ThrottledClient> throttled = {};  // The one that waited longest first.
     std::vector<ImpactTotal> impacts = {};  // The worst first; empty if nothing befell anybody.
 };
 

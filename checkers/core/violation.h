@@ -37,6 +37,7 @@ enum class Anomaly : std::uint8_t {
     kConsumerBehind,        // ... a consumer or group does not catch up ...
     kUnstableGroup,         // ... a group does not become stable ...
     kOpenTransaction,       // ... or a transaction does not end.
+    kBrokenQuota,           // A client was throttled too little or too much.
     kLostMetadata,          // The controllers lost committed metadata.
     kLocalInvariant,        // An invariant that compares a log with its own disk is violated ...
     kRoleInvariant,         // ... one about roles, epochs and timeouts ...
@@ -50,9 +51,9 @@ class Anomalies {
 public:
     constexpr Anomalies() = default;
     constexpr Anomalies(std::initializer_list<Anomaly> anomalies) {
-        for (const Anomaly each : anomalies) bits_ |= 1U << static_cast<unsigned>(each);
+        for (const Anomaly each : anomalies) bits_ |= 1ULL << static_cast<unsigned>(each);
     }
-    static constexpr Anomalies all() { return Anomalies().with_bits(~0U); }
+    static constexpr Anomalies all() { return Anomalies().with_bits(~0ULL); }
 
     constexpr Anomalies operator|(Anomalies other) const { return with_bits(bits_ | other.bits_); }
     constexpr Anomalies operator&(Anomalies other) const { return with_bits(bits_ & other.bits_); }
@@ -61,13 +62,13 @@ public:
     constexpr bool contains(Anomaly anomaly) const { return !(*this & Anomalies{anomaly}).empty(); }
 
 private:
-    static constexpr Anomalies with_bits(std::uint32_t bits) {
+    static constexpr Anomalies with_bits(std::uint64_t bits) {
         Anomalies anomalies;
         anomalies.bits_ = bits;
         return anomalies;
     }
 
-    std::uint32_t bits_ = 0;
+    std::uint64_t bits_ = 0;
 };
 
 /// The numbers [begin, end).

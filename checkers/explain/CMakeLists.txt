@@ -18,6 +18,7 @@ assize_sources(
   impact/latencies.h
   impact/outages.h
   impact/refusals.h
+  impact/throttling.h
   impact/transaction_errors.h
   SOURCES
   advice/advice_table.cpp
@@ -39,4 +40,5 @@ assize_sources(
   impact/latencies.cpp
   impact/outages.cpp
   impact/refusals.cpp
+  impact/throttling.cpp
   impact/transaction_errors.cpp)

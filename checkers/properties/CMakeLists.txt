@@ -34,6 +34,7 @@ assize_sources(
   order/producer_sequence.h
   partition_events.h
   property.h
+  quota/quota_respected.h
   refusals.h
   run_state.h
   transaction/atomicity.h
@@ -75,6 +76,7 @@ assize_sources(
   order/producer_order.cpp
   order/producer_sequence.cpp
   partition_events.cpp
+  quota/quota_respected.cpp
   refusals.cpp
   run_state.cpp
   transaction/atomicity.cpp

@@ -42,6 +42,10 @@ struct BrokerConfig {
     bool delete_topic_enable = true;
     std::int32_t num_partitions = 1;
     std::int16_t default_replication_factor = 1;
+    std::int32_t quota_window_num = 11;
+    sim::Duration quota_window_size = 1_s;
+    std::int32_t controller_quota_window_num = 11;
+    sim::Duration controller_quota_window_size = 1_s;
     std::int32_t replication_quota_window_num = 11;
     sim::Duration replication_quota_window_size = 1_s;
     std::int64_t leader_replication_throttled_rate = kUnlimited;

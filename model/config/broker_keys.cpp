@@ -133,6 +133,10 @@ std::vector<Key<B>> keys_of_cluster() {
         key<&B::num_replica_fetchers>("num.replica.fetchers"),
         key<&B::leader_replication_throttled_rate>("leader.replication.throttled.rate"),
         key<&B::follower_replication_throttled_rate>("follower.replication.throttled.rate"),
+        key<&B::quota_window_num>("quota.window.num"),
+        key<&B::quota_window_size>("quota.window.size.seconds"),
+        key<&B::controller_quota_window_num>("controller.quota.window.num"),
+        key<&B::controller_quota_window_size>("controller.quota.window.size.seconds"),
         key<&B::replication_quota_window_num>("replication.quota.window.num"),
         key<&B::replication_quota_window_size>("replication.quota.window.size.seconds"),
         key<&B::replica_high_watermark_checkpoint_interval>(

@@ -50,11 +50,11 @@ inline constexpr WithoutEffect kWithoutEffect[] = {
      "follower.fetch.last.tiered.offset.enable",
      "there is no tiered storage: all records are on the disks of the brokers"},
     {WithoutEffect::Of::kNodes,
-     "quota.* controller.quota.* alter.log.dirs.replication.quota.* "
-     "client.quota.callback.class *connection.creation.rate max.connections*",
-     "there are no quotas and no connection limits"},
+     "*connection.creation.rate max.connections*",
+     "there are no limits for connections"},
     {WithoutEffect::Of::kNodes,
-     "replica.alter.log.dirs.io.max.bytes.per.second num.replica.alter.log.dirs.threads",
+     "replica.alter.log.dirs.io.max.bytes.per.second num.replica.alter.log.dirs.threads "
+     "alter.log.dirs.replication.quota.*",
      "replicas do not move between log directories"},
     {WithoutEffect::Of::kAll,
      "metric.reporters metrics.* kafka.metrics.* telemetry.* enable.metrics.push "
@@ -62,7 +62,7 @@ inline constexpr WithoutEffect kWithoutEffect[] = {
      "there are no metrics: the trace of the run has all events"},
     {WithoutEffect::Of::kAll,
      "*.policy.class.name config.providers interceptor.classes partitioner.class *.serializer "
-     "*.deserializer",
+     "*.deserializer client.quota.callback.class",
      "no Java class is loaded"},
     {WithoutEffect::Of::kNodes, "zookeeper.metadata.migration.enable",
      "the migration from ZooKeeper to KRaft is not simulated"},

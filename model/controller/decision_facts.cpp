@@ -5,7 +5,7 @@
 
 #include "model/controller/leadership_updates.h"
 #include "model/facts/controller.h"
-#include "model/facts/security.h"
+#include "model/facts/quota.h"
 #include "sim/simulation.h"
 
 namespace assize::model::controller {
@@ -183,7 +183,7 @@ struct Statement {
             .offset = offset.value(),
             .entity = metadata::to_string(entity),
             .key = record.key,
-            .value = record.remove ? std::nullopt : std::optional(wire::rounded_down(record.value)),
+            .value = record.remove ? std::nullopt : std::optional(wire::millionths(record.value) / 1'000'000),
         });
     }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <tuple>
 
@@ -11,9 +12,29 @@
 
 namespace assize::model {
 
+/// A decision of a controller, like those of controller.h.
+struct QuotaChanged {
+    static constexpr std::string_view kName = "quota_changed";
+    static constexpr std::string_view kMeaning = "a controller set or removed a client quota";
+    std::int32_t controller;
+    std::int32_t epoch;
+    std::int64_t offset;
+    std::string_view entity;  // "user alice", "default user and client-id app"
+    std::string_view key;
+    std::optional<std::int64_t> value;
+    template <class Visitor>
+    static constexpr void fields(Visitor&& field) {
+        field("controller", &QuotaChanged::controller, "the controller");
+        field("epoch", &QuotaChanged::epoch, "its epoch");
+        field("offset", &QuotaChanged::offset, "offset of the record");
+        field("entity", &QuotaChanged::entity, "the user and client id that it applies to");
+        field("key", &QuotaChanged::key, "name of the quota");
+        field("value", &QuotaChanged::value, "its value, rounded down; none for a removal");
+    }
+};
+
 /// Emitted for each Produce, each Fetch of a consumer, and each topic that a client creates,
-/// extends or deletes, while the node knows any quota. Its entity has the form of QuotaChanged's:
-/// "user alice", "default client-id", "default user and client-id app".
+/// extends or deletes, while the node knows any quota.
 struct QuotaCharged {
     static constexpr std::string_view kName = "quota_charged";
     static constexpr std::string_view kMeaning =
@@ -53,6 +74,6 @@ struct QuotaCharged {
     }
 };
 
-using QuotaFacts = std::tuple<QuotaCharged>;
+using QuotaFacts = std::tuple<QuotaChanged, QuotaCharged>;
 
 }  // namespace assize::model

@@ -23,10 +23,6 @@ constexpr std::int64_t millionths(Float64 value) {
     const auto rest = static_cast<std::int64_t>((value - static_cast<Float64>(whole)) * 1e6);
     return whole == 0 && rest == 0 ? 1 : whole * 1'000'000 + rest;
 }
-/// Returns the same, rounded down to a whole number.
-constexpr std::int64_t rounded_down(Float64 value) {
-    return millionths(value) / 1'000'000;
-}
 
 /// Returns true if the value is at most `max` and an integer, within Kafka's tolerance of one
 /// millionth. Requires: `value` is not negative.

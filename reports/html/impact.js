@@ -5,7 +5,7 @@
 function showAccount(run, goTo) {
   byId("account").append(recordsBar(run.account), element("div", {class: "side-by-side"},
     recordsTable(run.account), failuresTable(run.account), latencyTable(run.account)),
-    ...harmsTable(run, goTo), ...adviceTable(run.advice), ...outagesChart(run));
+    throttledTable(run.account), ...harmsTable(run, goTo), ...adviceTable(run.advice), ...outagesChart(run));
 }
 
 // "1 record", "2 records"
@@ -111,6 +111,13 @@ function latencyTable(account) {
     ["Faults", "Sends", "Median", "p99", "Slowest", "From median to slowest, p99 marked"], account.latency.map((each) =>
       [each.period, each.sends, milliseconds(each.median_ms), milliseconds(each.p99_ms),
        milliseconds(each.worst_ms), scale(each)]));
+}
+
+function throttledTable(account) {
+  return plainTable("throttled", "Clients that were throttled",
+    ["User", "Client id", "Quota", "Requests", "In all", "Longest"],
+    account.throttled.map((each) => [each.user, each.client_id, each.quota, each.requests,
+                                     milliseconds(each.total_ms), milliseconds(each.longest_ms)]));
 }
 
 // --- Partitions that could not be used, as bars over the time of the run.

@@ -225,6 +225,15 @@ static void members(JsonMembers& json, checkers::LatencySummary& latency) {
     json.required("worst_ms", latency.worst);
 }
 
+static void members(JsonMembers& json, checkers::ThrottledClient& client) {
+    json.required("user", client.user);
+    json.required("client_id", client.client_id);
+    json.required("quota", client.quota);
+    json.required("requests", client.requests);
+    json.required("total_ms", client.total);
+    json.required("longest_ms", client.longest);
+}
+
 static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.required("sent", run_impact.sent);
     json.required("acknowledged", run_impact.acknowledged);
@@ -238,6 +247,7 @@ static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.required("outages", run_impact.outages);
     json.required("elections", run_impact.elections);
     json.required("latency", run_impact.latency);
+    json.optional("throttled", run_impact.throttled);
     json.required("harms", run_impact.impacts);
 }
 

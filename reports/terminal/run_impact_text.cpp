@@ -128,11 +128,23 @@ ImpactLine latency_line(const RunImpact& run_impact) {
     return line;
 }
 
+// The page lists all clients.
+ImpactLine quotas_line(const RunImpact& run_impact) {
+    ImpactLine line{.of = "quotas", .phrases = {}};
+    if (run_impact.throttled.empty()) return line;
+    const checkers::ThrottledClient& first = run_impact.throttled.front();
+    line.phrases.push_back(fmt::format("{} throttled for {} by {}",
+                                       first.client_id.empty() ? first.user : first.client_id,
+                                       short_duration(first.total), first.quota));
+    add_count(line.phrases, std::ssize(run_impact.throttled) - 1, "more for less");
+    return line;
+}
+
 }  // namespace
 
 std::vector<ImpactLine> in_lines(const RunImpact& run_impact) {
     std::vector<ImpactLine> lines{records_line(run_impact), sends_line(run_impact),
-                                  outages_line(run_impact), latency_line(run_impact)};
+                                  outages_line(run_impact), latency_line(run_impact), quotas_line(run_impact)};
     std::erase_if(lines, [](const ImpactLine& line) { return line.phrases.empty(); });
     return lines;
 }

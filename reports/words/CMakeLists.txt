@@ -14,6 +14,7 @@ assize_sources(
   messages.h
   network.h
   processes.h
+  quotas.h
   replicas.h
   table.h
   transactions.h

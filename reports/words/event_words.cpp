@@ -11,6 +11,7 @@
 #include "reports/words/messages.h"
 #include "reports/words/network.h"
 #include "reports/words/processes.h"
+#include "reports/words/quotas.h"
 #include "reports/words/replicas.h"
 #include "reports/words/transactions.h"
 #include "reports/words/zookeeper.h"
@@ -26,6 +27,7 @@ std::span<const EventGroup> all_event_words() {
         {"clients", words::kClientWords},
         {"groups", words::kGroupWords},
         {"transactions", words::kTransactionWords},
+        {"quotas", words::kQuotaWords},
         {"messages", words::kMessageWords},
         {"controllers", words::kControllerWords},
         {"control requests", words::kZkControllerWords},

@@ -57,6 +57,7 @@ void ImpactCollector::on_event(const Events& event) {
     faults_.on_event(event);
     latencies_.on_event(event);
     outages_.on_event(event);
+    throttling_.on_event(event);
 }
 
 RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) const {
@@ -66,6 +67,7 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     run_impact.outages = outages_.summarize();
     run_impact.elections = outages_.elections();
     run_impact.latency = latencies_.summarize(faults_);
+    run_impact.throttled = throttling_.summarize();
     run_impact.deleted_unread = find_deleted_unread(ledger_);
     count_by_verdict(run_impact, verdict);
     run_impact.impacts = impacts_of(run_impact, verdict);

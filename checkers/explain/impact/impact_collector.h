@@ -8,6 +8,7 @@
 #include "checkers/explain/impact/fault_times.h"
 #include "checkers/explain/impact/latencies.h"
 #include "checkers/explain/impact/outages.h"
+#include "checkers/explain/impact/throttling.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/run_state.h"
 #include "checkers/state/ledger.h"
@@ -20,7 +21,7 @@ namespace assize::checkers {
 /// Memory and time are linear in the sends.
 class ImpactCollector {
 public:
-    using Events = EventOfAll<FaultTimes::Events, Latencies::Events, Outages::Events>;
+    using Events = EventOfAll<FaultTimes::Events, Latencies::Events, Outages::Events, Throttling::Events>;
 
     /// Requires: all outlive this, and the ledger sees each event.
     ImpactCollector(const sim::Trace& trace, const ledger::Ledger& ledger,
@@ -42,6 +43,7 @@ private:
     FaultTimes faults_;
     Latencies latencies_;
     Outages outages_;
+    Throttling throttling_;
 };
 
 }  // namespace assize::checkers

@@ -149,7 +149,8 @@ BugScope scope_of(PlantedBug bug) {
     constexpr std::array kOfKraft{
         kElectOutsideIsr,          kCommitMetadataWithMinority, kAlterPartitionWithoutBrokerEpoch,
         kNoEligibleLeaderReplicas, kMetadataNotFlushed,         kElrForgetsMembers,
-        kSilentBrokerNotFenced,    kMissedHighWatermark, kRemovedQuotaStays, kFetchLargerThanQuota};
+        kSilentBrokerNotFenced,    kMissedHighWatermark,        kRemovedQuotaStays,
+        kFetchLargerThanQuota};
     constexpr std::array kOfZooKeeper{kNoControllerEpochFencing, kNoBrokerEpochs, kStaleZkVersion,
                                       kResignKeepsControllerZnode, kAckNewleaderBeforeSync};
     if (std::ranges::count(kOfKraft, bug) > 0) return BugScope::kKraft;

@@ -47,7 +47,8 @@ std::optional<ClientQuotaManager::Quota> ClientQuotaManager::find(
                 entity[type] = naming == kExact ? std::optional(name) : std::nullopt;
                 return name;
             };
-            SensorId sensor{key, add("user", of_user, user), add("client-id", of_client, client_id)};
+            SensorId sensor{key, add("user", of_user, user),
+                            add("client-id", of_client, client_id)};
             if (keeps_removed_quotas() && sensors_.contains(sensor)) {
                 removed = sensors_.at(sensor).quota;
             }
@@ -121,7 +122,8 @@ sim::Duration ClientQuotaManager::charge(sim::Fiber& fiber, const metadata::Meta
     sim::Duration throttle = sim::Duration::zero();
     if (quota) {
         Sensor& sensor = sensor_of(*quota, windows, now);
-        throttle = is_bytes ? charge_bytes(sensor, charge, now) : charge_tokens(sensor, charge, now);
+        throttle =
+            is_bytes ? charge_bytes(sensor, charge, now) : charge_tokens(sensor, charge, now);
         sensor.used_at = now;
     }
     const bool waits = throttle > sim::Duration::zero();

@@ -49,8 +49,7 @@ inline constexpr WithoutEffect kWithoutEffect[] = {
      "remote.* log.remote.* local.retention.* log.local.retention.* "
      "follower.fetch.last.tiered.offset.enable",
      "there is no tiered storage: all records are on the disks of the brokers"},
-    {WithoutEffect::Of::kNodes,
-     "*connection.creation.rate max.connections*",
+    {WithoutEffect::Of::kNodes, "*connection.creation.rate max.connections*",
      "there are no limits for connections"},
     {WithoutEffect::Of::kNodes,
      "replica.alter.log.dirs.io.max.bytes.per.second num.replica.alter.log.dirs.threads "

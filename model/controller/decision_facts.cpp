@@ -183,7 +183,8 @@ struct Statement {
             .offset = offset.value(),
             .entity = metadata::to_string(entity),
             .key = record.key,
-            .value = record.remove ? std::nullopt : std::optional(wire::millionths(record.value) / 1'000'000),
+            .value = record.remove ? std::nullopt
+                                   : std::optional(wire::millionths(record.value) / 1'000'000),
         });
     }
 

@@ -158,20 +158,24 @@ wire::AllocateProducerIdsResponse QuorumController::handle(
 
 wire::CreateTopicsResponse QuorumController::handle(sim::Fiber& fiber,
                                                     const wire::CreateTopicsRequest& request,
-                                                    sim::Deadline deadline, const MutationQuota& quota) {
-    return answer(fiber, "create_topics", request, deadline,
-                  [&](const ClusterView& view) { return create_topics(view, request, random_, quota); });
+                                                    sim::Deadline deadline,
+                                                    const MutationQuota& quota) {
+    return answer(fiber, "create_topics", request, deadline, [&](const ClusterView& view) {
+        return create_topics(view, request, random_, quota);
+    });
 }
 
 wire::DeleteTopicsResponse QuorumController::handle(sim::Fiber& fiber,
                                                     const wire::DeleteTopicsRequest& request,
-                                                    sim::Deadline deadline, const MutationQuota& quota) {
+                                                    sim::Deadline deadline,
+                                                    const MutationQuota& quota) {
     return answer(fiber, "delete_topics", request, deadline,
                   [&](const ClusterView& view) { return delete_topics(view, request, quota); });
 }
 
 wire::CreatePartitionsResponse QuorumController::handle(
-    sim::Fiber& fiber, const wire::CreatePartitionsRequest& request, sim::Deadline deadline, const MutationQuota& quota) {
+    sim::Fiber& fiber, const wire::CreatePartitionsRequest& request, sim::Deadline deadline,
+    const MutationQuota& quota) {
     return answer(fiber, "create_partitions", request, deadline, [&](const ClusterView& view) {
         return create_partitions(view, request, random_, quota);
     });

@@ -67,7 +67,8 @@ Uuid random_id(const MetadataImage& image, sim::Random& random) {
 
 Decision<CreatedTopic> create_topic(const ClusterView& view,
                                     const wire::CreateTopicsRequest::Topic& topic,
-                                    sim::Random& random, const MutationQuota& quota, std::vector<MetadataRecord>& records) {
+                                    sim::Random& random, const MutationQuota& quota,
+                                    std::vector<MetadataRecord>& records) {
     if (topic.name == kraft::kMetadataTopic) {
         return refuse(ErrorCode::kInvalidRequest, "The metadata log cannot be created as a topic.");
     }
@@ -133,7 +134,8 @@ Decision<ControllerResult<Response>> complete(ControllerResult<Response> result,
 }  // namespace
 
 Decision<ControllerResult<wire::CreateTopicsResponse>> create_topics(
-    const ClusterView& view, const wire::CreateTopicsRequest& request, sim::Random& random, const MutationQuota& quota) {
+    const ClusterView& view, const wire::CreateTopicsRequest& request, sim::Random& random,
+    const MutationQuota& quota) {
     ControllerResult<wire::CreateTopicsResponse> result;
     auto& answers = result.response.topics;
     const std::set<std::string> repeated = metadata::repeated_names(request.topics);
@@ -270,7 +272,8 @@ Decision<std::vector<MetadataRecord>> create_partitions_of(
 }  // namespace
 
 Decision<ControllerResult<wire::CreatePartitionsResponse>> create_partitions(
-    const ClusterView& view, const wire::CreatePartitionsRequest& request, sim::Random& random, const MutationQuota& quota) {
+    const ClusterView& view, const wire::CreatePartitionsRequest& request, sim::Random& random,
+    const MutationQuota& quota) {
     ControllerResult<wire::CreatePartitionsResponse> result;
     auto& answers = result.response.results;
     const std::set<std::string> repeated = metadata::repeated_names(request.topics);

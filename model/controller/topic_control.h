@@ -24,16 +24,19 @@ using MutationQuota = std::function<bool(std::int64_t partitions)>;
 /// kInvalidReplicationFactor, kInvalidReplicaAssignment, kInvalidConfig, kInvalidRequest.
 /// Fails: kPolicyViolation if the request needs more than 10,000 records.
 Decision<ControllerResult<wire::CreateTopicsResponse>> create_topics(
-    const ClusterView& view, const wire::CreateTopicsRequest& request, sim::Random& random, const MutationQuota& quota = {});
+    const ClusterView& view, const wire::CreateTopicsRequest& request, sim::Random& random,
+    const MutationQuota& quota = {});
 
 /// Codes: kUnknownTopicOrPartition, kUnknownTopicId, kInvalidRequest.
 /// Fails: kTopicDeletionDisabled.
 Decision<ControllerResult<wire::DeleteTopicsResponse>> delete_topics(
-    const ClusterView& view, const wire::DeleteTopicsRequest& request, const MutationQuota& quota = {});
+    const ClusterView& view, const wire::DeleteTopicsRequest& request,
+    const MutationQuota& quota = {});
 
 /// Codes: kUnknownTopicOrPartition, kInvalidPartitions, kInvalidReplicaAssignment,
 /// kInvalidReplicationFactor, kInvalidRequest. Fails: as create_topics().
 Decision<ControllerResult<wire::CreatePartitionsResponse>> create_partitions(
-    const ClusterView& view, const wire::CreatePartitionsRequest& request, sim::Random& random, const MutationQuota& quota = {});
+    const ClusterView& view, const wire::CreatePartitionsRequest& request, sim::Random& random,
+    const MutationQuota& quota = {});
 
 }  // namespace assize::model::controller

@@ -67,8 +67,9 @@ struct QuotaCharged {
         field("key", &QuotaCharged::key, "name of the quota");
         field("amount", &QuotaCharged::amount, "bytes of the request or response, or partitions");
         field("batches", &QuotaCharged::batches, "record batches that a fetch has read");
-        field("refused", &QuotaCharged::refused,
-              "true if a fetch was answered empty or a mutation refused; its amount is not counted");
+        field(
+            "refused", &QuotaCharged::refused,
+            "true if a fetch was answered empty or a mutation refused; its amount is not counted");
         field("throttle_ns", &QuotaCharged::throttle, "time for which the client has to wait");
         field("quota", &QuotaCharged::quota, "value and entity of the quota, if it has to wait");
     }

@@ -68,7 +68,7 @@ typename Request::Response decide_within_quota(sim::Fiber& fiber, ControllerServ
                                                const rpc::RequestContext& context,
                                                const Request& request) {
     const sim::Deadline deadline = deadline_of(fiber, request);
-    if constexpr (kFirstStrictVersion<Request> > 0) {
+    if constexpr (kFirstStrictVersion < Request >> 0) {
         if (node.quotas.is_enabled(node.controller.committed_image())) {
             const bool is_strict = context.header.api_version >= kFirstStrictVersion<Request>;
             const auto kind =

@@ -144,7 +144,8 @@ ImpactLine quotas_line(const RunImpact& run_impact) {
 
 std::vector<ImpactLine> in_lines(const RunImpact& run_impact) {
     std::vector<ImpactLine> lines{records_line(run_impact), sends_line(run_impact),
-                                  outages_line(run_impact), latency_line(run_impact), quotas_line(run_impact)};
+                                  outages_line(run_impact), latency_line(run_impact),
+                                  quotas_line(run_impact)};
     std::erase_if(lines, [](const ImpactLine& line) { return line.phrases.empty(); });
     return lines;
 }

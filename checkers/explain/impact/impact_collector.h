@@ -21,7 +21,8 @@ namespace assize::checkers {
 /// Memory and time are linear in the sends.
 class ImpactCollector {
 public:
-    using Events = EventOfAll<FaultTimes::Events, Latencies::Events, Outages::Events, Throttling::Events>;
+    using Events =
+        EventOfAll<FaultTimes::Events, Latencies::Events, Outages::Events, Throttling::Events>;
 
     /// Requires: all outlive this, and the ledger sees each event.
     ImpactCollector(const sim::Trace& trace, const ledger::Ledger& ledger,

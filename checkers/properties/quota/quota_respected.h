@@ -20,7 +20,8 @@ namespace assize::checkers {
 /// windows:
 ///
 /// - A client without a quota is not throttled.
-/// - A client waits at least until its bytes of the last n windows fit into n + 1, and at most until
+/// - A client waits at least until its bytes of the last n windows fit into n + 1, and at most
+/// until
 ///   those of the last n + 1 fit into n - 1. So its rate over many windows is near its quota.
 /// - A throttled connection is not served before its time has passed.
 /// - A client that has made the mutations of 2n windows within n is throttled.

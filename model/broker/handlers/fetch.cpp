@@ -55,7 +55,8 @@ Charge charge_for(const wire::FetchResponse& response, std::int16_t version) {
         for (const auto& partition : topic.partitions) {
             if (!partition.records) continue;
             auto rest = partition.records->span();
-            for (auto batch = wire::first_entry(rest); batch && *batch; batch = wire::first_entry(rest)) {
+            for (auto batch = wire::first_entry(rest); batch && *batch;
+                 batch = wire::first_entry(rest)) {
                 rest = rest.subspan((*batch)->bytes.size());
                 charge.batches += 1;
             }
@@ -69,7 +70,9 @@ std::optional<FetchQuota> quota_of(sim::Fiber& fiber, BrokerServices& broker,
     if (!broker.quotas.is_enabled(broker.image())) return std::nullopt;
     return FetchQuota{broker.quotas.fetch_bytes_max(broker.image(), context),
                       [&](const wire::FetchResponse& response) {
-                          return broker.quotas.charge(fiber, broker.image(), context, charge_for(response, context.header.api_version));
+                          return broker.quotas.charge(
+                              fiber, broker.image(), context,
+                              charge_for(response, context.header.api_version));
                       }};
 }
 

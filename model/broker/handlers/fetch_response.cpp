@@ -176,7 +176,8 @@ wire::FetchResponse refuse(const wire::FetchRequest& request, std::int16_t versi
 
 wire::FetchResponse handle_fetch(sim::Fiber& fiber, ReplicaManager& replicas,
                                  FetchSessionCache& sessions, const wire::FetchRequest& request,
-                                 std::int16_t version, const Rights* rights, const FetchQuota* quota) {
+                                 std::int16_t version, const Rights* rights,
+                                 const FetchQuota* quota) {
     wire::FetchResponse response;
     auto context = sessions.begin(request, version, fiber.now());
     if (!context) {

@@ -19,6 +19,9 @@
 #include "checkers/properties/order/key_order.h"
 #include "checkers/properties/order/producer_sequence.h"
 #include "checkers/properties/quota/quota_respected.h"
+#include "checkers/properties/security/acls_survive.h"
+#include "checkers/properties/security/authenticated.h"
+#include "checkers/properties/security/authorized.h"
 
 namespace assize::checkers {
 
@@ -81,7 +84,7 @@ void CheckerSet::add(std::unique_ptr<Checker> checker) {
 void CheckerSet::add_checkers() {
     router_.add(clock_);
     router_.add(retention_);
-    router_.add(run_);
+    run_.add_to(router_);
     attribution_.add_to(router_);
     router_.add<&CheckerSet::on_healing_ended>(*this);
     causes_.add_to(router_);
@@ -98,6 +101,9 @@ void CheckerSet::add_checkers() {
     router_.add(offsets_survive_);
     add(std::make_unique<KeyOrder>(ledger_));
     add(std::make_unique<QuotaRespected>());
+    add(std::make_unique<Authenticated>(run_));
+    add(std::make_unique<Authorized>(run_));
+    add(std::make_unique<AclsSurvive>(run_));
     router_.add(exposure_);
     router_.add(subjects_);
     checkers_.push_back(std::make_unique<CommitMonotonic>(ledger_, white_box_));

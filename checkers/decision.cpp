@@ -40,7 +40,10 @@ Promise Decision::promise_broken_by(Property property, const Violation& violatio
 }
 
 PropertyVerdict Decision::verdict_on(const Findings& findings) const {
-    Guarantee guarantee = contract_.of(findings.property);
+    Guarantee guarantee =
+        findings.lacks.empty()
+            ? contract_.of(findings.property)
+            : not_promised("the cluster runs without " + std::string(findings.lacks));
     PropertyVerdict verdict{.name = std::string(to_string(findings.property)),
                             .promise = guarantee.promise,
                             .reason = std::move(guarantee.reason),

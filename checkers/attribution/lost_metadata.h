@@ -12,7 +12,7 @@ namespace assize::checkers {
 inline constexpr Anomalies kOfLostDecisions =
     kStuckClients | kTransactionInvariants |
     Anomalies{Anomaly::kLostMetadata, Anomaly::kRoleInvariant, Anomaly::kReplicaInvariant,
-              Anomaly::kNoRecovery};
+              Anomaly::kNoRecovery, Anomaly::kWrongAccess};
 inline constexpr Anomalies kOfLostMetadata =
     kOfLostDecisions | kOfLosses | Anomalies{Anomaly::kNonmonotonicPoll};
 

@@ -5,6 +5,7 @@ assize_sources(
   catalogue.h
   SOURCES
   catalogue.cpp
+  access_refused.cpp
   acks_zero_reconnects.cpp
   all_replicas_lose_data.cpp
   assignment_sent_once.cpp

@@ -8,6 +8,7 @@ namespace {
 
 // clang-format off
 constexpr auto kCatalogue = std::to_array<const Caveat*>({
+    &kAccessRefused,
     &kAcksZeroReconnects, &kAllReplicasLoseData, &kAssignmentSentOnce, &kAssignmentTakenLate,
     &kAutoCommitSkipsUnvalidatedPosition, &kClockJump, &kCommitAfterLeaving,
     &kCommitWithoutLeaderEpoch, &kCompactedLogKeepsOneBatch, &kCompactedProducerTruncated,

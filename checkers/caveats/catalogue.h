@@ -7,7 +7,7 @@
 namespace assize::checkers {
 
 /// Each caveat is defined in the file of its name.
-extern const Caveat kAcksZeroReconnects, kAllReplicasLoseData, kAssignmentSentOnce,
+extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, kAssignmentSentOnce,
     kAssignmentTakenLate, kAutoCommitSkipsUnvalidatedPosition, kClockJump, kCommitAfterLeaving,
     kCommitWithoutLeaderEpoch, kCompactedLogKeepsOneBatch, kCompactedProducerTruncated,
     kCooperativeRevocationSkipsCommit, kCoordinatorLoadsUncommittedState, kCorruptRecord,

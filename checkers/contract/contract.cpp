@@ -39,6 +39,11 @@ Guarantee Contract::of(Property property) const {
 Guarantee Contract::of(Property property, const Violation& violation) const {
     using enum Anomaly;
     const Scope& scope = violation.scope;
+    if (violation.anomaly == kStaleAccess) {
+        return not_promised(
+            "a node decides by the metadata that it has, also while it cannot reach the "
+            "controllers");
+    }
     if (!scope.group.empty()) {
         if (auto guarantee = guarantee_for_group(property, setup_, scope.group)) return *guarantee;
     }

@@ -77,6 +77,12 @@ constexpr auto kPropertyTable = std::to_array<PropertyRow>({
      PropertyCategory::kReplication, "a new leader has all committed records"},
     {Property::kLogMatching, "replication.log-matching", PropertyCategory::kReplication,
      "logs with the same epoch at an offset are equal up to that offset"},
+    {Property::kAclsSurvive, "security.acls-survive", PropertyCategory::kSecurity,
+     "acknowledged changes of ACLs and credentials are kept, and reach all running nodes"},
+    {Property::kAuthenticated, "security.authenticated", PropertyCategory::kSecurity,
+     "a request is served only with a valid login, and for the principal of that login"},
+    {Property::kAuthorized, "security.authorized", PropertyCategory::kSecurity,
+     "a request has an effect or returns records only if the committed ACLs allow it"},
     {Property::kTransactionProtocol, "transaction.protocol", PropertyCategory::kTransaction,
      "coordinators and partitions begin, decide and end transactions by the rules"},
 });

@@ -22,13 +22,14 @@ enum class Property : std::uint8_t {
     kProducerSequence,
     kQuotaRespected,
     kHighWatermark, kInSyncReplicas, kLeaderCompleteness, kLogMatching,
+    kAclsSurvive, kAuthenticated, kAuthorized,
     kTransactionProtocol,
 };
 
 /// The area of a property: the part of its name before the dot.
 enum class PropertyCategory : std::uint8_t {
     kAtomicity, kControl, kDelivery, kDurability, kGroup, kIsolation,
-    kLiveness, kLog, kOrder, kProducer, kQuota, kReplication, kTransaction,
+    kLiveness, kLog, kOrder, kProducer, kQuota, kReplication, kSecurity, kTransaction,
 };
 // clang-format on
 

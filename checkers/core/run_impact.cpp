@@ -13,6 +13,7 @@ std::string_view to_string(Impact impact) {
         case Impact::kStuck: return "stuck";
         case Impact::kRefused: return "refused";
         case Impact::kUnstable: return "unstable";
+        case Impact::kStale: return "stale";
     }
     return "?";
 }

@@ -21,6 +21,7 @@ enum class Impact : std::uint8_t {
     kStuck,      // Sends, consumers or partitions that made no progress to the end of the run.
     kRefused,    // Sends or producers that failed although nothing was wrong with the cluster.
     kUnstable,   // Elections of leaders although nothing was wrong with the cluster.
+    kStale,      // Requests or logins that a node accepted after their right was revoked.
 };
 std::string_view to_string(Impact impact);
 
@@ -40,6 +41,17 @@ struct FailedSends {
     std::string error;  // Kafka's name.
     std::int64_t records = 0;
     std::int64_t in_log = 0;  // Of these: records that are in the log all the same.
+};
+
+/// The logins or requests that were refused for one reason.
+struct Refusal {
+    std::string principal = {};  // "User:alice", or a certificate's subject; empty if unknown.
+    std::string operation = {};  // That of an ACL, "login" or "handshake".
+    std::string resource = {};   // "Topic:orders"; empty for a login or a handshake.
+    std::string reason = {};     // A sentence with all three.
+    std::string remedy = {};     // The ACL or setting that would let the client in.
+    std::int64_t times = 1;
+    sim::EventId first{0};
 };
 
 /// Records that were deleted before a consumer had read them.
@@ -113,6 +125,7 @@ struct RunImpact {
         {};  // By period; those without an acknowledged send are not here.
     std::vector<ThrottledClient> throttled = {};  // The one that waited longest first.
     std::vector<ImpactTotal> impacts = {};  // The worst first; empty if nothing befell anybody.
+    std::vector<Refusal> refusals = {};     // In the order of time.
 };
 
 }  // namespace assize::checkers

@@ -37,6 +37,12 @@ assize_sources(
   quota/quota_respected.h
   refusals.h
   run_state.h
+  security/access_refusals.h
+  security/acls_survive.h
+  security/authenticated.h
+  security/authorized.h
+  security/security_log.h
+  security/security_property.h
   transaction/atomicity.h
   transaction/read_committed.h
   unchecked_records.h
@@ -79,6 +85,12 @@ assize_sources(
   quota/quota_respected.cpp
   refusals.cpp
   run_state.cpp
+  security/access_refusals.cpp
+  security/acls_survive.cpp
+  security/authenticated.cpp
+  security/authorized.cpp
+  security/security_log.cpp
+  security/security_property.cpp
   transaction/atomicity.cpp
   transaction/read_committed.cpp
   unchecked_records.cpp

@@ -23,6 +23,8 @@ struct Findings {
     std::vector<Violation> doubts = {};
     /// True if a doubt about a promise matters more than a violation of none.
     bool reports_doubts_first = false;
+    /// The part of a cluster that the property is about, if the run has none: "an authorizer".
+    std::string_view lacks = {};
 };
 
 /// Called at once when a property is violated, while the run goes on.

@@ -11,9 +11,12 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/offsets_topic.h"
+#include "checkers/core/router.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/white_box.h"
+#include "checkers/properties/security/access_refusals.h"
+#include "checkers/properties/security/security_log.h"
 #include "checkers/state/clients/paces.h"
 #include "checkers/state/clients/refused_producers.h"
 #include "checkers/state/cluster/down_reasons.h"
@@ -52,6 +55,12 @@ public:
              const WhiteBox& white_box, const ledger::Ledger& ledger)
         : setup_(setup), trace_(trace), clock_(clock), white_box_(white_box), ledger_(ledger) {}
 
+    /// Adds this and the parts that have their own facts.
+    void add_to(Router& router) {
+        router.add(*this);
+        router.add(security_);
+        router.add(access_refusals_);
+    }
     void on_event(const Events& event);
 
     const RunConfig& setup() const { return setup_; }
@@ -63,6 +72,8 @@ public:
     const DownReasons& down_reasons() const { return down_reasons_; }
     const RefusedProducers& refused_producers() const { return refused_producers_; }
     const Paces& paces() const { return paces_; }
+    const SecurityLog& security() const { return security_; }
+    const AccessRefusals& access_refusals() const { return access_refusals_; }
     sim::Instant now() const { return clock_.now(); }
     const Healing& healing() const { return healing_; }
     sim::EventId last_event() const { return clock_.last_event(); }
@@ -119,6 +130,8 @@ private:
     DownReasons down_reasons_{trace_};
     RefusedProducers refused_producers_{trace_};
     Paces paces_{trace_};
+    SecurityLog security_;
+    AccessRefusals access_refusals_{trace_, security_};
     OffsetsTopic offsets_topic_;
     OffsetsTopic transactions_topic_{"__transaction_state"};
     Healing healing_;

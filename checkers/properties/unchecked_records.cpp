@@ -48,6 +48,10 @@ std::string why_unread(std::string_view partition, const RunState& run) {
             return all_down(partition, down, run);
         }
     }
+    const std::string& reader = run.setup().reader;
+    const auto* refusal = run.access_refusals().of_host(run.processes().find(reader).host);
+    if (refusal && run.access_refusals().seen_by(reader))
+        return reader + " is refused: " + refusal->reason;
     if (!run.has_quorum()) {
         return run.setup().has_zookeeper() ? "most servers of ZooKeeper are down"
                                            : "most of the controllers are down";

@@ -5,7 +5,8 @@
 function showAccount(run, goTo) {
   byId("account").append(recordsBar(run.account), element("div", {class: "side-by-side"},
     recordsTable(run.account), failuresTable(run.account), latencyTable(run.account)),
-    throttledTable(run.account), ...harmsTable(run, goTo), ...adviceTable(run.advice), ...outagesChart(run));
+    throttledTable(run.account), ...harmsTable(run, goTo), refusalsTable(run.account, goTo),
+    ...adviceTable(run.advice), ...outagesChart(run));
 }
 
 // "1 record", "2 records"
@@ -84,6 +85,12 @@ function harmsTable(run, goTo) {
   if (!rows.length) return [];
   return [element("h3", {}, "Harm to users"), element("div", {class: "scroll"},
     element("table", {id: "harms"}, element("tbody", {}, rows)))];
+}
+
+function refusalsTable(account, goTo) {
+  return plainTable("refusals", "Refused logins and requests", ["Reason", "Times", "Remedy", ""],
+    (account.refusals ?? []).map(({reason, times, remedy, first}) => [reason, times, remedy,
+      element("a", {href: `#e${first}`, click: () => goTo(first)}, "see it")]));
 }
 
 function adviceTable(advice) {

@@ -185,7 +185,8 @@ static void members(JsonMembers& json, checkers::Advice& advice) {
 static void members(JsonMembers& json, checkers::ImpactTotal& total) {
     using enum checkers::Impact;
     json.word("harm", total.impact,
-              {kLost, kTorn, kSkipped, kRepeated, kWrong, kReordered, kStuck, kRefused, kUnstable});
+              {kLost, kTorn, kSkipped, kRepeated, kWrong, kReordered, kStuck, kRefused, kUnstable,
+               kStale});
     json.required("records", total.records);
     json.required("of", total.of);
     json.required("what", total.what);
@@ -196,6 +197,16 @@ static void members(JsonMembers& json, checkers::ImpactTotal& total) {
 static void members(JsonMembers& json, checkers::DeletedUnread& deleted) {
     json.required("limit", deleted.limit);
     json.required("records", deleted.records);
+}
+
+static void members(JsonMembers& json, checkers::Refusal& refusal) {
+    json.required("principal", refusal.principal);
+    json.required("operation", refusal.operation);
+    json.required("resource", refusal.resource);
+    json.required("reason", refusal.reason);
+    json.required("remedy", refusal.remedy);
+    json.required("times", refusal.times);
+    json.required("first", refusal.first);
 }
 
 static void members(JsonMembers& json, checkers::FailedSends& failed) {
@@ -248,6 +259,7 @@ static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.required("elections", run_impact.elections);
     json.required("latency", run_impact.latency);
     json.optional("throttled", run_impact.throttled);
+    json.optional("refusals", run_impact.refusals);
     json.required("harms", run_impact.impacts);
 }
 

@@ -26,6 +26,7 @@ constexpr std::size_t kColumns = 100;
 constexpr std::size_t kTimelineRows = 12;
 constexpr std::size_t kNotes = 3;
 constexpr std::size_t kAdvice = 2;
+constexpr std::size_t kRefusals = 3;
 constexpr std::size_t kSummaryLines = 8;
 constexpr std::string_view kIndent = "          ";  // As wide as "expected  ".
 constexpr std::size_t kFootMargin = 11;             // As wide as "reproduce  ".
@@ -234,6 +235,22 @@ private:
         }
     }
 
+    // The most frequent reasons for which logins and requests were refused.
+    void write_refusals() {
+        std::vector<checkers::Refusal> all = run_.verdict.run_impact.refusals;
+        std::ranges::stable_sort(all, std::greater(), &checkers::Refusal::times);
+        for (std::size_t i = 0; i < std::min(all.size(), kRefusals); ++i) {
+            const std::string times =
+                all[i].times > 1 ? fmt::format("{} times from ", grouped(all[i].times)) : "";
+            wrapper_.text(padded("refused", kIndent.size()),
+                          fmt::format("{} ({}#{})", all[i].reason, times, all[i].first.value()));
+            wrapper_.text(padded("remedy", kIndent.size()), all[i].remedy);
+        }
+        if (all.size() <= kRefusals) return;
+        wrapper_.text(padded("refused", kIndent.size()),
+                      fmt::format("and {} more in verdict.json", all.size() - kRefusals));
+    }
+
     // The records that each group and pipeline processed, repeated and missed, in the lines left.
     void write_summaries() {
         const std::size_t taken =
@@ -245,6 +262,7 @@ private:
     }
 
     void write_foot() {
+        write_refusals();
         write_run_impact();
         write_some("advice", in_words(run_.verdict.advice), kAdvice, kIndent.size());
         write_summaries();

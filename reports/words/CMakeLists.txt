@@ -16,6 +16,7 @@ assize_sources(
   processes.h
   quotas.h
   replicas.h
+  security.h
   table.h
   transactions.h
   zookeeper.h

@@ -13,6 +13,7 @@
 #include "reports/words/processes.h"
 #include "reports/words/quotas.h"
 #include "reports/words/replicas.h"
+#include "reports/words/security.h"
 #include "reports/words/transactions.h"
 #include "reports/words/zookeeper.h"
 
@@ -28,6 +29,7 @@ std::span<const EventGroup> all_event_words() {
         {"groups", words::kGroupWords},
         {"transactions", words::kTransactionWords},
         {"quotas", words::kQuotaWords},
+        {"security", words::kSecurityWords},
         {"messages", words::kMessageWords},
         {"controllers", words::kControllerWords},
         {"control requests", words::kZkControllerWords},

@@ -104,4 +104,25 @@ std::optional<ImpactTotal> find_refused_producers(const RunState& run) {
     return impact.records > 0 ? std::optional(impact) : std::nullopt;
 }
 
+std::vector<ImpactTotal> find_access_impacts(const Verdict& verdict, const RunState& run) {
+    std::vector<ImpactTotal> impacts;
+    std::int64_t checked = run.access_refusals().failed_logins();
+    for (const auto& [property, counted] : {std::pair(Property::kAuthenticated, "logins"),
+                                            std::pair(Property::kAuthorized, "decisions")}) {
+        const PropertyVerdict* found = verdict.find(property);
+        if (!found || !found->exposure.contains(counted)) continue;
+        const std::int64_t all = found->exposure.at(counted);
+        checked += all;
+        if (found->status != Status::kViolated || found->promise == Promise::kPromised ||
+            found->caveat)
+            continue;
+        impacts.push_back({Impact::kStale, found->cases, all, counted, found->name, ""});
+    }
+    // RunImpact::refusals has the reasons.
+    if (const std::int64_t refused = run.access_refusals().count(); refused > 0)
+        impacts.push_back(
+            {Impact::kRefused, refused, checked, "logins and requests for a right", "", ""});
+    return impacts;
+}
+
 }  // namespace assize::checkers

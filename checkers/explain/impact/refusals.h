@@ -21,4 +21,8 @@ std::vector<ImpactTotal> find_refusals(const ledger::Ledger& ledger, const Fault
 /// Returns the transactional producers that Kafka gave no producer id, if there are any.
 std::optional<ImpactTotal> find_refused_producers(const RunState& run);
 
+/// Returns the logins and requests that were refused, and those that were accepted after the
+/// revocation of their right.
+std::vector<ImpactTotal> find_access_impacts(const Verdict& verdict, const RunState& run);
+
 }  // namespace assize::checkers

@@ -1,0 +1,189 @@
+#include "checkers/properties/security/access_refusals.h"
+
+#include <fmt/chrono.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/unicode.h"
+
+namespace assize::checkers {
+
+namespace {
+
+constexpr std::size_t kReasonsKept = 100;
+constexpr std::size_t kLongestText = 500;
+
+/// Quotes a name for a shell, unless it needs no quotes.
+std::string shell_word(std::string_view name) {
+    if (name.find_first_of(" *?\"'\\$`;&|<>(){}[]#~!") == name.npos) return std::string(name);
+    std::string word = "'";
+    for (const char each : name) word += each == '\'' ? "'\\''" : std::string(1, each);
+    return word + "'";
+}
+
+/// Returns the options of kafka-acls for an operation on a resource.
+std::string acl_options(model::AclAction operation, model::AclResource type,
+                        std::string_view name) {
+    using enum model::AclResource;
+    const std::string options = fmt::format("--operation {} ", to_string(operation));
+    if (type == kCluster) return options + "--cluster";
+    return options +
+           (type == kTopic             ? "--topic "
+            : type == kGroup           ? "--group "
+            : type == kTransactionalId ? "--transactional-id "
+            : type == kUser            ? "--user-principal "
+                                       : "--delegation-token ") +
+           (name.empty() ? "NAME" : shell_word(name));
+}
+
+Refusal explain_login(const model::LoginFailed& fact, std::string_view by) {
+    using enum model::LoginFailure;
+    const std::string user = fact.name.empty() ? "a client" : fmt::format("User:{}", fact.name);
+    const auto login = [&](std::string_view why, std::string remedy) {
+        return Refusal{.principal = fact.name.empty() ? "" : user,
+                       .operation = "login",
+                       .reason = fmt::format("{} could not log in: {}", user, why),
+                       .remedy = std::move(remedy)};
+    };
+    const auto handshake = [&](std::string_view why, std::string remedy) {
+        return Refusal{.principal = std::string(fact.name),
+                       .operation = "handshake",
+                       .reason = fmt::format("{} refused the certificate{}{}: {}", by,
+                                             fact.name.empty() ? "" : " ", fact.name, why),
+                       .remedy = std::move(remedy)};
+    };
+    const std::string detail = fact.detail.empty() ? "" : fmt::format(" ({})", fact.detail);
+    switch (fact.reason) {
+        case kCertificateExpired:
+            return handshake(fact.not_after_ms ? "it expired at " + date_text(*fact.not_after_ms)
+                                               : "it has expired, or is not valid yet",
+                             fmt::format("renew the certificate, or correct the clock of {}", by));
+        case kCertificateNotTrusted:
+            return handshake(
+                fmt::format("its issuer{} is not trusted", detail),
+                fmt::format("add the issuer to ssl.truststore.certificates of {}", by));
+        case kWrongHostName:
+            return handshake(
+                "it is not for the host name" + detail,
+                "add the name to its subject alternative names, or advertise one of these");
+        case kNoCertificate:
+            return login("it has no certificate, and ssl.client.auth=required",
+                         "give the client a certificate and its key (ssl.keystore.*)");
+        case kWrongProtocol:
+            return login("it does not use the protocol of the listener" + detail,
+                         "set security.protocol of the client to that of the listener");
+        case kUnsupportedMechanism:
+            return login(
+                fmt::format("its mechanism{} is not enabled", detail),
+                "choose a sasl.mechanism that is in sasl.enabled.mechanisms of the listener");
+        case kWrongPassword:
+            return login("wrong password or unknown user" + detail,
+                         fact.detail == "PLAIN" ? "correct the client's password, or user_NAME in "
+                                                  "sasl.jaas.config of the listener"
+                                                : "correct the client's password, or set it with "
+                                                  "kafka-configs --alter --entity-type users");
+        case kBadToken:
+            return login("it sent an invalid SASL message" + detail, "update the client");
+        case kLoginExpired: break;
+    }
+    return {.principal = user,
+            .operation = "login",
+            .reason = fmt::format("the login of {} expired, and it did not renew it", user),
+            .remedy =
+                "use a client that re-authenticates (KIP-368), or raise connections.max.reauth.ms"};
+}
+
+}  // namespace
+
+std::string date_text(std::int64_t ms) {
+    constexpr std::int64_t kLastSecond = 253'402'300'799;  // The year 9999 ends here.
+    const std::int64_t seconds = std::clamp<std::int64_t>(ms / 1000, 0, kLastSecond);
+    return fmt::format("{:%Y-%m-%d %H:%M:%S} UTC", fmt::gmtime(seconds));
+}
+
+std::string printable(std::string_view text) {
+    std::string safe = sim::replace_invalid_utf8(text.substr(0, kLongestText), '?');
+    std::ranges::replace_if(
+        safe, [](unsigned char each) { return each < ' ' || each == 0x7f; }, '?');
+    return safe;
+}
+
+void AccessRefusals::on_event(const Events& event) {
+    if (!event.emitter) return;
+    if (const auto* decided = event.as<model::AccessDecided>()) {
+        if (decided->allowed || decided->question == model::AccessQuestion::kOptional) return;
+        add(explain(*decided, event), decided->peer, event);
+    } else if (const auto* failed = event.as<model::LoginFailed>()) {
+        failed_logins_ += 1;
+        add(explain_login(*failed, trace_.name(event.emitter->process)), failed->peer, event);
+    } else if (const auto* seen = event.as<model::ClientRefused>()) {
+        by_process_.insert_or_assign(std::string(trace_.name(event.emitter->process)),
+                                     Last{event.id, event.at, std::string(seen->error)});
+    }
+}
+
+Refusal AccessRefusals::explain(const model::AccessDecided& fact, const Events& event) const {
+    const SecurityLog::Node& node = log_.node(*event.emitter);
+    const SecurityLog::Answer right = log_.answer(fact, node, fact.metadata_end);
+    std::string why = "no ACL allows it";
+    std::string remedy =
+        fmt::format("kafka-acls --add --allow-principal {} {}", shell_word(fact.principal),
+                    acl_options(fact.operation, fact.resource_type, fact.resource));
+    if (right.allowed) {
+        why = "the ACLs allow it, but the node does not";
+        remedy = "none: see security.authorized";
+    } else if (const SecurityLog::Entry* deny = right.acl) {
+        why = fmt::format("the ACL \"{}\" keeps it out", deny->text());
+        remedy = fmt::format(
+            "kafka-acls --remove --deny-principal {} {}{}{}", shell_word(deny->principal),
+            acl_options(deny->operation, deny->type, deny->resource),
+            deny->pattern == model::AclPattern::kPrefixed ? " --resource-pattern-type prefixed"
+                                                          : "",
+            deny->host == "*" ? "" : " --deny-host " + shell_word(deny->host));
+    } else if (log_.answer(fact, node, INT64_MAX).allowed) {
+        why = fmt::format("{} did not have the ACL yet", trace_.name(event.emitter->process));
+        remedy = "try again: a new ACL reaches the brokers after its acknowledgement";
+    } else if (fact.operation == model::AclAction::kDescribe &&
+               fact.resource_type != model::AclResource::kCluster) {
+        remedy += "; a producer needs Write and a consumer Read, and both imply Describe";
+    } else if (fact.operation == model::AclAction::kClusterAction) {
+        remedy += "; or add a node's principal to super.users";
+    }
+    return {
+        .principal = std::string(fact.principal),
+        .operation = std::string(to_string(fact.operation)),
+        .resource = fmt::format("{}:{}", to_string(fact.resource_type), fact.resource),
+        .reason = fmt::format("{} was denied {}: {}", fact.principal,
+                              right_text(fact.operation, fact.resource_type, fact.resource), why),
+        .remedy = std::move(remedy)};
+}
+
+void AccessRefusals::add(Refusal refusal, sim::HostId peer, const Events& event) {
+    for (std::string* text :
+         {&refusal.principal, &refusal.resource, &refusal.reason, &refusal.remedy}) {
+        *text = printable(*text);
+    }
+    count_ += 1;
+    by_host_.insert_or_assign(peer.value(), Last{event.id, event.at, refusal.reason});
+    refusal.first = event.id;
+    const auto known = std::ranges::find(all_, refusal.reason, &Refusal::reason);
+    if (known != all_.end()) {
+        known->times += 1;
+    } else if (all_.size() < kReasonsKept) {
+        all_.push_back(std::move(refusal));
+    }
+}
+
+const AccessRefusals::Last* AccessRefusals::of_host(std::int64_t host) const {
+    const auto found = by_host_.find(host);
+    return found == by_host_.end() ? nullptr : &found->second;
+}
+
+const AccessRefusals::Last* AccessRefusals::seen_by(std::string_view process) const {
+    const auto found = by_process_.find(process);
+    return found == by_process_.end() ? nullptr : &found->second;
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,61 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/core/run_impact.h"
+#include "checkers/properties/security/security_log.h"
+#include "model/facts.h"
+
+namespace assize::checkers {
+
+/// The failed logins and denied requests of a run, each with its reason and a remedy. They come
+/// from the facts of the side that refused, so they are known for real clients, too.
+class AccessRefusals {
+public:
+    using Events = EventOf<model::AccessDecided, model::LoginFailed, model::ClientRefused>;
+
+    /// The last time that a client was refused.
+    struct Last {
+        sim::EventId event;
+        sim::Instant at;
+        std::string reason;
+    };
+
+    /// Requires: both outlive this, and `log` sees each event first.
+    AccessRefusals(const sim::Trace& trace, const SecurityLog& log) : trace_(trace), log_(log) {}
+
+    void on_event(const Events& event);
+
+    /// Returns one for each reason, in the order of time. Keeps the first 100 reasons.
+    const std::vector<Refusal>& all() const { return all_; }
+    std::int64_t count() const { return count_; }
+    std::int64_t failed_logins() const { return failed_logins_; }
+    /// Returns the last refusal of a connection from a host; null if there was none.
+    const Last* of_host(std::int64_t host) const;
+    /// Returns the last error of authentication or authorization that a process got, or null.
+    const Last* seen_by(std::string_view process) const;
+
+private:
+    Refusal explain(const model::AccessDecided& fact, const Events& event) const;
+    void add(Refusal refusal, sim::HostId peer, const Events& event);
+
+    const sim::Trace& trace_;
+    const SecurityLog& log_;
+    std::vector<Refusal> all_;
+    std::int64_t count_ = 0;
+    std::int64_t failed_logins_ = 0;
+    std::map<std::int64_t, Last> by_host_;
+    std::map<std::string, Last, std::less<>> by_process_;
+};
+
+/// Returns "2026-01-01 00:00:05 UTC" for milliseconds since 1970.
+std::string date_text(std::int64_t ms);
+/// Returns a text without control characters. Any client can choose the names in it.
+std::string printable(std::string_view text);
+
+}  // namespace assize::checkers

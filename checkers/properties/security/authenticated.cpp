@@ -1,0 +1,136 @@
+#include "checkers/properties/security/authenticated.h"
+
+#include <fmt/format.h>
+
+#include "checkers/properties/security/access_refusals.h"
+
+namespace assize::checkers {
+
+template <class Fact>
+Authenticated::Connection* Authenticated::find(const Fact& fact, const Events& event) {
+    const auto found = connections_.find(link_of(fact, event));
+    return found == connections_.end() ? nullptr : &found->second;
+}
+
+void Authenticated::on_event(const Events& event) {
+    if (!event.emitter) return;
+    if (const auto* request = event.as<model::RequestAdmitted>()) return on(*request, event);
+    if (const auto* login = event.as<model::LoginAccepted>()) return on(*login, event);
+    if (const auto* shown = event.as<model::CertificateAccepted>()) return on(*shown, event);
+    if (const auto* accepted = event.as<model::ConnectionAccepted>()) {
+        if (accepted->protocol != "PLAINTEXT") findings_.lacks = {};
+        const bool has_tls = accepted->protocol.ends_with("SSL");
+        connections_.insert_or_assign(
+            link_of(*accepted, event),
+            Connection{accepted->port, accepted->protocol.starts_with("SASL"),
+                       has_tls && accepted->needs_certificate, accepted->login_lifetime_ns,
+                       loaded_end(event), event.id});
+    } else if (const auto* ended = event.as<model::ConnectionEnded>()) {
+        connections_.erase(link_of(*ended, event));
+    } else if (const auto* failed = event.as<model::LoginFailed>()) {
+        if (Connection* connection = find(*failed, event)) {
+            connection->has_failed = true;
+            connection->changed_at = event.id;
+        }
+    } else if (const auto* offer = event.as<model::LoginOffered>()) {
+        offers_[{offer->peer, offer->peer_port}] = {std::string(offer->user), offer->credential};
+    } else if (const auto* set = event.as<model::PasswordConfigured>()) {
+        passwords_[{event.emitter->process, set->port, std::string(set->user)}] = set->credential;
+    }
+}
+
+std::int64_t Authenticated::loaded_end(const Events& event) const {
+    const auto& loaded = log_.node(*event.emitter).loaded;
+    return loaded.contains(false) ? loaded.at(false).end : 0;
+}
+
+void Authenticated::on(const model::CertificateAccepted& fact, const Events& event) {
+    findings_.exposure["certificates"] += 1;
+    if (fact.clock_ms < fact.not_before_ms || fact.clock_ms > fact.not_after_ms) {
+        report(event,
+               fmt::format("accepted the certificate {} at {}", fact.subject,
+                           date_text(fact.clock_ms)),
+               fmt::format("a failed handshake: it is valid from {} to {}",
+                           date_text(fact.not_before_ms), date_text(fact.not_after_ms)));
+    }
+    Connection* connection = fact.of_client ? find(fact, event) : nullptr;
+    if (!connection) return;
+    connection->needs_certificate = false;
+    if (!connection->needs_login) connection->principal = fact.principal;
+}
+
+void Authenticated::on(const model::LoginAccepted& fact, const Events& event) {
+    findings_.exposure["logins"] += 1;
+    Connection* connection = find(fact, event);
+    if (!connection) return;  // Its first request is reported.
+    const std::string principal = fmt::format("User:{}", fact.user);
+    const std::string what = fmt::format("accepted a login of {} by {}", principal, fact.mechanism);
+    if (connection->logged_in && connection->principal != principal) {
+        report(event, what + " on a connection of " + connection->principal,
+               "a failed login: a connection keeps its principal",
+               {{connection->changed_at, "the first login"}});
+    } else if (!fact.nonce_returned.ends_with(fact.nonce_sent)) {
+        report(event, what + " with a nonce that it had not sent",
+               "a failed login: the last message of SCRAM must have the server's nonce");
+    } else if (!has_credential(fact, *connection, event)) {
+        report(event, what + " with a credential that it does not have", "a failed login");
+    }
+    connection->principal = principal;
+    connection->logged_in = event.at;
+    connection->loaded_end = loaded_end(event);
+    connection->changed_at = event.id;
+}
+
+bool Authenticated::has_credential(const model::LoginAccepted& fact, const Connection& connection,
+                                   const Events& event) {
+    const auto offer = offers_.extract({fact.peer, fact.peer_port});
+    const auto is_offered = [&](std::uint32_t credential) {
+        return !offer ||
+               (offer.mapped().user == fact.user && offer.mapped().credential == credential);
+    };
+    if (fact.mechanism == "PLAIN") {
+        const auto set =
+            passwords_.find({event.emitter->process, connection.port, std::string(fact.user)});
+        return set != passwords_.end() && is_offered(set->second);
+    }
+    const SecurityLog::Entry* newest = nullptr;
+    const std::int64_t end = log_.node(*event.emitter).applied_end;
+    for (const SecurityLog::Entry& each : log_.entries()) {
+        if (each.is_acl || each.principal != fact.user || each.resource != fact.mechanism) continue;
+        if (each.is_in(connection.loaded_end, end) && is_offered(each.fingerprint)) newest = &each;
+    }
+    if (newest && newest->removed) {
+        report_stale(event, fmt::format("accepted the old password of User:{}", fact.user),
+                     *newest->removed);
+    }
+    return newest != nullptr;
+}
+
+void Authenticated::on(const model::RequestAdmitted& fact, const Events& event) {
+    const Connection* connection = find(fact, event);
+    const auto refuse = [&](const std::string& why) {
+        report(event, fmt::format("served {} for {} {}", fact.api, fact.principal, why),
+               "a closed connection, and no effect of the request",
+               {{connection ? connection->changed_at : sim::EventId(0),
+                 "the state of the connection"}});
+    };
+    if (!connection) return refuse("on a connection that it had not accepted");
+    if (connection->has_failed) return refuse("after a failed login");
+    if (connection->needs_certificate) return refuse("without the certificate that it requires");
+    if (connection->needs_login && !connection->logged_in) {
+        if (fact.api != "ApiVersions" && !fact.api.starts_with("Sasl")) refuse("without a login");
+        return;
+    }
+    if (fact.principal != connection->principal)
+        return refuse("on a connection of " + connection->principal);
+    if (!connection->logged_in || connection->lifetime <= sim::Duration::zero()) return;
+    // The node measures the lifetime with its own clock, which may drift.
+    const sim::Duration age = event.at - *connection->logged_in;
+    if (age - connection->lifetime > connection->lifetime / 8 && !fact.api.starts_with("Sasl")) {
+        constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
+        refuse(fmt::format("{} ms after its login, with connections.max.reauth.ms={}",
+                           age / kMillisecond, connection->lifetime / kMillisecond));
+    }
+}
+
+}  // namespace assize::checkers

@@ -51,6 +51,9 @@ void ConsumersCatchUp::on_event(const Events& event) {
         FinalRead& read = final_reads_[std::string(ended->partition)];
         read.ended_at = event.id;
         read.end = ended->end;
+    } else if (const auto* charge = event.as<model::QuotaCharged>()) {
+        if (charge->throttle == sim::Duration::zero()) return;
+        throttled_until_ = std::max(throttled_until_, event.at + charge->throttle);
     }
 }
 
@@ -117,7 +120,8 @@ Findings ConsumersCatchUp::finish(const RunState& run) {
     add_groups(findings, run);
     findings.was_tested = findings.exposure["positions"] > 0;
     findings.exposure["behind"] = std::ssize(findings.violations);
-    const bool had_time = run.healing().consumers_awaited && !run.healing().has_failed();
+    const bool had_time = run.healing().consumers_awaited && !run.healing().has_failed() &&
+                          throttled_until_ <= run.healing().final_check_began_at;
     if (!had_time && !findings.violations.empty())
         findings.doubts = std::exchange(findings.violations, {});
     return findings;

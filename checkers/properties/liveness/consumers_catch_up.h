@@ -25,11 +25,11 @@ namespace assize::checkers {
 /// with a running member must have processed all records of its partitions, in any of its members,
 /// unless their owner is slow and still processes new records.
 /// Undecided if the cluster did not recover, without a final read, or if the run did not wait for
-/// the consumers.
+/// the consumers, or a client was throttled while it waited.
 class ConsumersCatchUp final : public PropertyChecker {
 public:
     using Events = EventOf<model::TopicDeleted, model::ReaderAssigned, model::RecordDelivered,
-                           model::FinalReadEnded, model::ConsumerPositionSet>;
+                           model::FinalReadEnded, model::ConsumerPositionSet, model::QuotaCharged>;
 
     /// Requires: the arguments outlive this object.
     ConsumersCatchUp(const sim::Trace& trace, const ledger::Ledger& ledger,
@@ -77,6 +77,7 @@ private:
     const ledger::Ledger& ledger_;
     const GroupDelivery& groups_;
     std::map<Key, Position> positions_;
+    sim::Instant throttled_until_ = sim::Instant::origin();
     std::map<std::string, FinalRead, std::less<>> final_reads_;
 };
 

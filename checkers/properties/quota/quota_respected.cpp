@@ -13,7 +13,6 @@ namespace assize::checkers {
 namespace {
 
 constexpr std::string_view kMutationRate = "controller_mutation_rate";
-constexpr std::int64_t kRefusalsOfNoProgress = 3;
 
 std::int64_t quota_ms(sim::Duration duration) {
     return duration / sim::Duration::milliseconds(1);
@@ -40,6 +39,7 @@ void QuotaRespected::on_event(const Events& event) {
         return;
     }
     const model::QuotaCharged& charge = *event.as<model::QuotaCharged>();
+    throttled_until_ = std::max(throttled_until_, event.at + charge.throttle);
     if (is_metadata_lost_ || !event.emitter) return;
     const Node node{event.emitter->process, event.emitter->incarnation};
     const Quota quota = quota_of(charge);
@@ -153,17 +153,13 @@ void QuotaRespected::check_progress(const Events& event, const Node& node, const
         refusals_.erase(client);
         return;
     }
-    Refusals& refusals =
-        refusals_.try_emplace(client, Refusals{event.id, charge.clock}).first->second;
-    refusals.count += 1;
-    if (refusals.count < kRefusalsOfNoProgress || charge.clock - refusals.since < longest) return;
+    const auto [first, is_first] = refusals_.try_emplace(client, event.id);
+    if (is_first) return;
     report(event, "gets no records: each fetch is too large for its quota",
            fmt::format("some records, with {}={} of {}", charge.key, *quota.value, quota.entity),
-           fmt::format("{} empty responses in {} ms, the last in place of {} bytes", refusals.count,
-                       quota_ms(charge.clock - refusals.since), charge.amount),
-           {{quota.event, "the quota is set"}, {refusals.first, "the first empty response"}},
+           fmt::format("another empty response, in place of {} bytes", charge.amount),
+           {{quota.event, "the quota is set"}, {first->second, "the first empty response"}},
            charge.batches > 1 ? Anomaly::kBrokenQuota : Anomaly::kConsumerBehind);
-    refusals_.erase(client);
 }
 
 void QuotaRespected::report(const Events& event, std::string summary, std::string expected,

@@ -35,6 +35,8 @@ public:
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
+    /// Returns true while a client is throttled: its time to catch up begins afterwards.
+    bool is_pending(const RunState& run) const override { return run.now() < throttled_until_; }
 
 private:
     struct Record {
@@ -60,12 +62,6 @@ private:
         sim::Duration muted_until = sim::Duration::zero();
         sim::EventId muted_at{0};
     };
-    /// Consecutive fetches that were too large for the quota.
-    struct Refusals {
-        sim::EventId first;
-        sim::Duration since;
-        std::int64_t count = 0;
-    };
     using Node = std::pair<sim::ProcessId, sim::IncarnationId>;
 
     void on_applied(const model::MetadataApplied& applied);
@@ -81,7 +77,9 @@ private:
     bool is_metadata_lost_ = false;
     std::map<std::tuple<Node, std::string, std::string>, Usage> usage_;  // By key and clients.
     std::map<std::tuple<Node, sim::HostId, sim::Port>, Connection> connections_;
-    std::map<std::tuple<Node, std::string, std::string>, Refusals> refusals_;  // By client.
+    /// For each client whose last fetches were too large for its quota, the first of them.
+    std::map<std::tuple<Node, std::string, std::string>, sim::EventId> refusals_;
+    sim::Instant throttled_until_ = sim::Instant::origin();
     Findings findings_{.property = Property::kQuotaRespected};
 };
 

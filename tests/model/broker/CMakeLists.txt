@@ -4,6 +4,7 @@ assize_test(
   SOURCES
   ../replication/replication_world.cpp
   broker_requests_test.cpp
+  client_quota_manager_test.cpp
   cpu_test.cpp
   handlers/fetch_response_test.cpp
   lifecycle_test.cpp

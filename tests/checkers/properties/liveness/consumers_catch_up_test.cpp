@@ -114,6 +114,28 @@ TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_got_nothing_of_a_recreated_
     EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
+void throttle_for(ToldTrial& trial, sim::Duration time) {
+    const sim::Duration second = sim::Duration::seconds(1);
+    trial.tell("broker-1",
+               model::QuotaCharged{0, second, 11, second, sim::HostId(9), sim::Port(1), "alice",
+                                   "app", "consumer_byte_rate", 1, 1, true, time, ""});
+}
+
+TEST_F(ConsumersCatchUpTest, is_undecided_if_a_client_is_throttled_during_the_final_check) {
+    throttle_for(trial, sim::Duration::seconds(1000));
+    trial.phase(Phase::kFinalCheck);
+    end();
+    EXPECT_EQ(verdict().status, Status::kUndecided);
+}
+
+TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_stays_behind_after_it_was_throttled) {
+    throttle_for(trial, sim::Duration::seconds(1));
+    trial.wait(sim::Duration::seconds(1));
+    trial.phase(Phase::kFinalCheck);
+    end();
+    EXPECT_EQ(in_short(verdict()), "violated*");
+}
+
 TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_got_all_but_the_last) {
     deliver(0);
     deliver(1);

@@ -55,13 +55,16 @@ protected:
     wire::FetchResponse handle(std::int32_t broker, const wire::FetchRequest& request) {
         wire::FetchResponse response;
         world_.on(broker, [&](sim::Fiber& fiber, ReplicaManager& replicas) {
-            response = handle_fetch(fiber, replicas, sessions_, request, kHandledVersion);
+            response = handle_fetch(fiber, replicas, sessions_, request, kHandledVersion, nullptr,
+                                    &quota_);
         });
         return response;
     }
 
     ReplicationWorld world_{2};
     FetchSessionCache sessions_{10, sim::Random(1)};
+    sim::Duration throttle_ = 0_s;
+    FetchQuota quota_{1 << 20, [this](const wire::FetchResponse&) { return throttle_; }};
 };
 
 TEST_F(FetchTest, an_incremental_answer_tells_only_what_is_new) {
@@ -72,6 +75,31 @@ TEST_F(FetchTest, an_incremental_answer_tells_only_what_is_new) {
     world_.produce(1, {"a"});
     EXPECT_EQ(text_of(handle(1, ask(first.session_id, 2))), "1 records ");
     EXPECT_EQ(text_of(handle(1, ask(first.session_id, 2))), "INVALID_FETCH_SESSION_EPOCH");
+}
+
+TEST_F(FetchTest, a_throttled_fetch_is_empty_and_the_next_one_tells_what_it_left_out) {
+    const auto first = handle(1, ask(0, 0));
+    world_.produce(1, {"a"});
+    auto at_end = ask(0, 0);
+    at_end.session_id = first.session_id;
+    at_end.session_epoch = 1;
+    at_end.topics[0].partitions[0].fetch_offset = 1;
+    throttle_ = 2_s;
+    const auto throttled = handle(1, at_end);
+    EXPECT_EQ(text_of(throttled), "");
+    EXPECT_EQ(throttled.throttle_time_ms, 2000);
+    EXPECT_EQ(throttled.session_id, first.session_id);
+    throttle_ = 0_s;
+    EXPECT_EQ(text_of(handle(1, ask(first.session_id, 2))), "1 none ");
+}
+
+TEST_F(FetchTest, a_throttled_full_fetch_opens_no_session_and_a_follower_is_not_throttled) {
+    throttle_ = 2_s;
+    auto request = ask(0, 0);
+    EXPECT_EQ(handle(1, request).session_id, 0);
+    EXPECT_EQ(sessions_.size(), 0u);
+    request.replica_state.replica_id = 2;
+    EXPECT_EQ(text_of(handle(1, request)), "0 none ");
 }
 
 TEST_F(FetchTest, a_follower_in_another_leader_epoch_is_told_the_high_watermark_again) {

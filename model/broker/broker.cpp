@@ -56,7 +56,8 @@ Broker::Broker(sim::Fiber& owner, const BrokerContext& context)
       partitions_to_txn_(
           {.broker = context_.setup.config.node_id,
            .find_coordinator = [this](const auto& id) { return transaction_coordinator(id); },
-           .tasks = tasks_}),
+           .tasks = tasks_,
+           .security = context_.setup.config.inter_broker_security}),
       verification_(incarnation_, context_.setup.config, replicas_, partitions_to_txn_),
       groups_({.config = context_.setup.config,
                .controllers = context_.controllers,

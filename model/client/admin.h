@@ -134,7 +134,7 @@ using QuotaEntity = std::map<std::string, std::optional<std::string>>;
 /// Admin client. Sends requests to any broker, which forwards those for the controller. Brokers
 /// with ZooKeeper forward nothing: the client finds their controller by Metadata. Retries
 /// until there is a response or default.api.timeout.ms has passed.
-/// Each call can fail with: errors of Kafka's API; REQUEST_TIMED_OUT.
+/// Each call can fail with: errors of Kafka's API; REQUEST_TIMED_OUT; SASL_AUTHENTICATION_FAILED.
 /// Source: Kafka, KafkaAdminClient. Departs: one request at a time.
 class Admin {
 public:

@@ -25,6 +25,14 @@ inline auto empty_metadata_error() {
                          "the response does not contain the requested item");
 }
 
+/// Returns the error of a request without a response. Only a refused login is not retried.
+inline auto admin_failure(rpc::RpcError error) {
+    const bool is_refused = error == rpc::RpcError::kAuthenticationFailed;
+    return admin_failure(
+        is_refused ? wire::ErrorCode::kSaslAuthenticationFailed : wire::ErrorCode::kRequestTimedOut,
+        std::string(to_string(error)));
+}
+
 /// Returns the result of a request for one item from its error in the response.
 inline AdminResult<void> admin_verdict(wire::ErrorCode code,
                                        const std::optional<std::string>& message = std::nullopt) {
@@ -49,15 +57,16 @@ auto Admin::retry(sim::Fiber& fiber, Attempt attempt) {
 template <class Request>
 AdminResult<typename Request::Response> Admin::ask_any(sim::Fiber& fiber, const Request& request,
                                                        std::int16_t version) {
+    const std::uint32_t refused = connections_.refused_logins();
     const auto connection = connections_.await_any(fiber, fiber.after(config_.request_timeout));
+    if (!connection && refused != connections_.refused_logins()) {
+        return admin_failure(rpc::RpcError::kAuthenticationFailed);
+    }
     if (!connection) {
         return admin_failure(wire::ErrorCode::kRequestTimedOut, "no broker can be reached");
     }
     auto answer = connection->call(fiber, request, version);
-    if (!answer) {
-        return admin_failure(wire::ErrorCode::kRequestTimedOut,
-                             std::string(to_string(answer.error())));
-    }
+    if (!answer) return admin_failure(answer.error());
     return std::move(*answer);
 }
 
@@ -77,7 +86,7 @@ AdminResult<typename Request::Response> Admin::ask_controller(sim::Fiber& fiber,
     if (answer && !has_moved(wire::first_error(*answer, has_moved))) return std::move(*answer);
     controller_.reset();
     if (answer) return admin_failure(wire::ErrorCode::kNotController);
-    return admin_failure(wire::ErrorCode::kRequestTimedOut, std::string(to_string(answer.error())));
+    return admin_failure(answer.error());
 }
 
 // Sends a request to the leader of a partition, according to the metadata of any broker.
@@ -94,8 +103,7 @@ AdminResult<typename Request::Response> Admin::ask_leader(sim::Fiber& fiber,
         if (!connection) return admin_failure(wire::ErrorCode::kLeaderNotAvailable);
         auto answer = connection->call(fiber, request, version);
         if (answer) return std::move(*answer);
-        return admin_failure(wire::ErrorCode::kRequestTimedOut,
-                             std::string(to_string(answer.error())));
+        return admin_failure(answer.error());
     }
     return admin_failure(wire::ErrorCode::kUnknownTopicOrPartition);
 }

@@ -3,6 +3,7 @@
 #include "model/client/admin.h"
 #include "model/client/admin_requests.h"
 #include "model/client/versions.h"
+#include "model/security/scram.h"
 #include "model/wire/messages/alter_client_quotas.h"
 #include "model/wire/messages/alter_user_scram_credentials.h"
 #include "model/wire/messages/create_acls.h"
@@ -52,6 +53,30 @@ AdminResult<bool> Admin::delete_acl(sim::Fiber& fiber, const security::AclBindin
         const auto verdict = first_verdict(answer, &wire::DeleteAclsResponse::filter_results);
         if (!verdict) return sim::Failure(verdict.error());
         return !answer->filter_results.front().matching_acls.empty();
+    });
+}
+
+AdminResult<void> Admin::alter_scram_credential(sim::Fiber& fiber, std::string_view user,
+                                                std::string_view mechanism,
+                                                const std::optional<std::string>& password) {
+    const auto known = security::mechanism_named(mechanism).value_or(security::Mechanism::kPlain);
+    if (known == security::Mechanism::kPlain) {
+        return admin_failure(wire::ErrorCode::kUnsupportedSaslMechanism);
+    }
+    wire::AlterUserScramCredentialsRequest request;
+    const auto number = static_cast<std::int8_t>(known);
+    if (password) {
+        constexpr std::int32_t kIterations = security::kScramIterationsMin;
+        const std::string salt = std::to_string(random_.next());
+        const std::string salted = salted_password(known, *password, salt, kIterations);
+        request.upsertions.push_back({std::string(user), number, kIterations,
+                                      wire::Bytes::copy_of(salt), wire::Bytes::copy_of(salted)});
+    } else {
+        request.deletions.push_back({std::string(user), number});
+    }
+    return retry(fiber, [&] {
+        return first_verdict(ask_any(fiber, request, versions::kAlterUserScramCredentials),
+                             &wire::AlterUserScramCredentialsResponse::results);
     });
 }
 

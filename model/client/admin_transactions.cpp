@@ -80,10 +80,7 @@ AdminResult<std::vector<ListedTransaction>> Admin::list_transactions(
         for (const BrokerId broker : connections_.learn(fiber.process().simulation(), *metadata)) {
             const auto answer = connections_.to(broker)->call(fiber, request_for(filter),
                                                               versions::kListTransactions);
-            if (!answer) {
-                return admin_failure(wire::ErrorCode::kRequestTimedOut,
-                                     std::string(to_string(answer.error())));
-            }
+            if (!answer) return admin_failure(answer.error());
             if (answer->error_code != wire::ErrorCode::kNone) {
                 return admin_failure(answer->error_code);
             }

@@ -91,7 +91,7 @@ Connections::Candidates Connections::find_candidates(sim::Fiber& fiber) {
         if (node->is_connected(fiber)) {
             found.connected = true;
             const std::size_t in_flight = node->in_flight();
-            if (in_flight >= options_.in_flight_max) continue;
+            if (in_flight >= options_.in_flight_max || node->is_throttled(fiber.now())) continue;
             if (found.least_loaded && found.least_loaded->in_flight() <= in_flight) continue;
             found.least_loaded = node;
         } else if (node->is_connecting()) {
@@ -114,8 +114,12 @@ void Connections::connect(const Node& node) {
     });
 }
 
-Connections::Node Connections::connect_to(sim::Address address, const rpc::ClientOptions& options) {
-    return std::make_shared<rpc::Client>(address, options);
+Connections::Node Connections::connect_to(sim::Address address, rpc::ClientOptions options) {
+    options.on_refused_login = [this] {
+        refused_logins_ += 1;
+        if (on_refused_login_) on_refused_login_();
+    };
+    return std::make_shared<rpc::Client>(address, std::move(options));
 }
 
 }  // namespace assize::model::client

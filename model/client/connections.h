@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <vector>
@@ -67,6 +68,13 @@ public:
     /// reachable.
     std::uint32_t rebootstraps() const { return rebootstraps_; }
 
+    /// Returns the number of TLS handshakes and SASL logins that one side refused, on any
+    /// connection. Applications get each as SASL_AUTHENTICATION_FAILED. Departs: Java has an
+    /// exception of its own for TLS, which has no error code.
+    std::uint32_t refused_logins() const { return refused_logins_; }
+    /// Sets a function that is called after each of them. It must not wait.
+    void on_refused_login(std::function<void()> call) { on_refused_login_ = std::move(call); }
+
 private:
     using Node = std::shared_ptr<rpc::Client>;
     /// The best nodes for each case. Null if there is none.
@@ -79,8 +87,8 @@ private:
 
     Candidates find_candidates(sim::Fiber& fiber);
     void connect(const Node& node);
-    Node connect_to(sim::Address address) const { return connect_to(address, options_.client); }
-    static Node connect_to(sim::Address address, const rpc::ClientOptions& options);
+    Node connect_to(sim::Address address) { return connect_to(address, options_.client); }
+    Node connect_to(sim::Address address, rpc::ClientOptions options);
 
     const ConnectionOptions options_;
     sim::Random random_;
@@ -90,6 +98,8 @@ private:
     std::vector<Node> nodes_;     // The candidates of await_any().
     std::uint32_t failures_ = 0;  // Failed attempts to connect.
     std::uint32_t rebootstraps_ = 0;
+    std::uint32_t refused_logins_ = 0;
+    std::function<void()> on_refused_login_;
     sim::Condition attempt_over_;  // Notified when an attempt to connect succeeded or failed.
     sim::TaskGroup attempts_;      // Destroyed first: its fibers use all of the above.
 };

@@ -40,6 +40,8 @@ Consumer::Consumer(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
         group_ = std::make_unique<GroupParticipant>(owner, config_, connections_, metadata_,
                                                     assignment_, random_.split("group"), bug);
     }
+    connections_.on_refused_login(
+        [this] { assignment_.report({.code = wire::ErrorCode::kSaslAuthenticationFailed}); });
     tasks_.spawn([this](sim::Fiber& fiber) { metadata_.run(fiber); });
     tasks_.spawn([this](sim::Fiber& fiber) { follow_leaders(fiber); });
 }
@@ -274,6 +276,9 @@ void Consumer::follow_leaders(sim::Fiber& fiber) {
 }
 
 void Consumer::on_metadata() {
+    if (metadata_.take_denial()) {
+        assignment_.report({.code = wire::ErrorCode::kTopicAuthorizationFailed});
+    }
     bool leaderless = false;
     for (const auto& [partition, state] : assignment_.partitions) {
         const PartitionLeader* leader = metadata_.leader(partition);

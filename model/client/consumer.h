@@ -93,7 +93,9 @@ public:
     /// Returns available records, at most max.poll.records. Waits at most `timeout` for them, and
     /// returns none after that. In a group it takes part in rebalances, and calls the listener.
     /// Fails, once per cause: OFFSET_OUT_OF_RANGE if auto.offset.reset is none; CORRUPT_MESSAGE;
-    /// errors that are not retriable, such as FENCED_INSTANCE_ID.
+    /// errors that are not retriable, such as FENCED_INSTANCE_ID, and those of authentication and
+    /// authorization. After these it can be polled again, unless the group protocol `consumer`
+    /// has ended its membership.
     sim::Result<std::vector<PartitionRecords>, ConsumerError> poll(sim::Fiber& fiber,
                                                                    sim::Duration timeout);
 

@@ -41,7 +41,11 @@ sim::Result<void, wire::ErrorCode> Coordinator::find(sim::Fiber& fiber, sim::Dea
 void Coordinator::look_up() {
     is_looking_ = true;
     lookups_.spawn([this](sim::Fiber& fiber) {
+        const std::uint32_t refused = connections_.refused_logins();
         lookup_error_ = ask_any_broker(fiber);
+        if (lookup_error_ == kNotAvailable && refused != connections_.refused_logins()) {
+            lookup_error_ = wire::ErrorCode::kSaslAuthenticationFailed;
+        }
         failed_lookups_ = connection_ ? 0 : failed_lookups_ + 1;
         is_looking_ = false;
         ended_lookups_ += 1;
@@ -90,8 +94,12 @@ wire::ErrorCode Coordinator::connect_to(sim::Fiber& fiber, BrokerId id, const st
 
 wire::ErrorCode Coordinator::on_no_answer(const Connection& asked, rpc::RpcError error) {
     if (connection_ == asked) connection_.reset();
-    return error == rpc::RpcError::kRefused ? wire::ErrorCode::kCoordinatorNotAvailable
-                                            : wire::ErrorCode::kNetworkException;
+    switch (error) {
+        case rpc::RpcError::kRefused: return kNotAvailable;
+        case rpc::RpcError::kAuthenticationFailed:
+            return wire::ErrorCode::kSaslAuthenticationFailed;
+        default: return wire::ErrorCode::kNetworkException;
+    }
 }
 
 void Coordinator::on_error(wire::ErrorCode error) {

@@ -73,8 +73,9 @@ public:
     /// Sends a request to the coordinator, and waits for the response until the deadline, at most
     /// for the request timeout. The caller handles errors in the response: see on_error().
     /// Fails: COORDINATOR_NOT_AVAILABLE if the coordinator is unknown or refuses the connection;
-    /// NETWORK_EXCEPTION if it does not respond, and is forgotten; REQUEST_TIMED_OUT past the
-    /// deadline. In the last two cases the request may have been executed.
+    /// SASL_AUTHENTICATION_FAILED; NETWORK_EXCEPTION if it does not respond, and is forgotten;
+    /// REQUEST_TIMED_OUT past the deadline. In the last two cases the request may have been
+    /// executed.
     template <class Request>
     sim::Result<typename Request::Response, wire::ErrorCode> call(
         sim::Fiber& fiber, const Request& request, std::int16_t version,
@@ -87,6 +88,12 @@ public:
         sim::Fiber& fiber, const Request& request, std::int16_t version) {
         return call_within(fiber, request, version, options_.request_timeout_max,
                            sim::Deadline::never());
+    }
+
+    /// Returns true if the request may have been executed although call() failed with `error`.
+    static bool was_sent(wire::ErrorCode error) {
+        return error == wire::ErrorCode::kNetworkException ||
+               error == wire::ErrorCode::kRequestTimedOut;
     }
 
     /// Forgets the coordinator if the error means that it is not the coordinator.

@@ -143,6 +143,7 @@ void Metadata::learn_topic(const wire::MetadataResponse::Topic& told) {
     Topic& topic = found->second;
     if (told.error_code != wire::ErrorCode::kNone) {
         topic = Topic{.id = std::nullopt, .leaders = {}, .error = told.error_code};
+        has_denial_ = has_denial_ || told.error_code == wire::ErrorCode::kTopicAuthorizationFailed;
         needed_ = needed_ || is_leader_change_error(told.error_code);
         return;
     }

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "model/client/backoff.h"
@@ -109,6 +110,8 @@ public:
     std::optional<std::string> topic_name(const Uuid& id) const;
     /// Returns the error of the topic in the last response, or none before the first response.
     std::optional<wire::ErrorCode> topic_error(std::string_view name) const;
+    /// Returns true if the last response denied a topic, once for each such response.
+    bool take_denial() { return std::exchange(has_denial_, false); }
     const std::set<BrokerId>& brokers() const { return brokers_; }
 
     /// Returns a number that grows with each change of the metadata.
@@ -154,6 +157,7 @@ private:
     std::set<BrokerId> brokers_;
     std::uint64_t version_ = 0;
     bool all_topics_ = false;
+    bool has_denial_ = false;
     bool needed_ = true;
     bool topic_added_ = false;     // Since the last request was sent.
     std::uint32_t failures_ = 0;   // Attempts without a response, in a row.

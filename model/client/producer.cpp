@@ -41,6 +41,7 @@ Producer::Producer(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
                    config_.partitioner_adaptive_partitioning_enable, random_.split("partitioner")),
       completion_(config_, accumulator_, transactions_.get(), metadata_, random_.split("backoff")),
       tasks_(owner) {
+    connections_.on_refused_login([this] { metadata_.changed().notify_all(); });
     tasks_.spawn([this](sim::Fiber& fiber) { metadata_.run(fiber); });
     tasks_.spawn([this](sim::Fiber& fiber) { follow_leaders(fiber); });
     tasks_.spawn([this](sim::Fiber& fiber) { expire_old_batches(fiber); });
@@ -157,18 +158,25 @@ sim::Result<std::int32_t, SendError> Producer::choose_partition(sim::Fiber& fibe
 
 sim::Result<const std::vector<PartitionLeader>*, SendError> Producer::partitions_of(
     sim::Fiber& fiber, std::string_view topic, std::size_t at_least, sim::Deadline deadline) {
-    for (;;) {
+    const std::uint32_t refused = connections_.refused_logins();
+    for (bool is_fresh = false;; is_fresh = true) {
         const auto* leaders = metadata_.topic(topic);
         if (leaders && leaders->size() >= at_least) return leaders;
         metadata_.add_topic(topic);
         const auto error = metadata_.topic_error(topic);
-        if (error == wire::ErrorCode::kInvalidTopicException ||
-            error == wire::ErrorCode::kTopicAuthorizationFailed) {
+        const bool is_denied = error == wire::ErrorCode::kTopicAuthorizationFailed;
+        if (error == wire::ErrorCode::kInvalidTopicException || (is_denied && is_fresh)) {
             return not_written(*error);
         }
-        if (leaders) metadata_.request_update();  // The topic may have more partitions now.
-        if (!metadata_.await_update(fiber, deadline)) {
-            return not_written(wire::ErrorCode::kRequestTimedOut);
+        // The topic may have more partitions now, or the producer more rights.
+        if (leaders || is_denied) metadata_.request_update();
+        const std::uint64_t seen = metadata_.version();
+        const bool in_time = metadata_.changed().wait_until(fiber, deadline, [&] {
+            return metadata_.version() != seen || connections_.refused_logins() != refused;
+        });
+        if (!in_time) return not_written(wire::ErrorCode::kRequestTimedOut);
+        if (metadata_.version() == seen) {
+            return not_written(wire::ErrorCode::kSaslAuthenticationFailed);
         }
     }
 }

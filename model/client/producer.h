@@ -48,9 +48,10 @@ public:
     /// Accepts a record. Waits at most max.block.ms for the topic's metadata and for memory.
     /// The result is passed to `callback`, if any, and to the returned handle.
     /// Fails: MESSAGE_TOO_LARGE above max.request.size or buffer.memory; REQUEST_TIMED_OUT;
-    /// UNKNOWN_TOPIC_OR_PARTITION; INVALID_TOPIC_EXCEPTION; INVALID_TXN_STATE if the producer has a
-    /// transactional id and no transaction is open; the error that ended the transaction, or the
-    /// producer. The record is not written then, and the callback is not called.
+    /// UNKNOWN_TOPIC_OR_PARTITION; INVALID_TOPIC_EXCEPTION; TOPIC_AUTHORIZATION_FAILED or
+    /// SASL_AUTHENTICATION_FAILED while it waits for metadata; INVALID_TXN_STATE if the producer
+    /// has a transactional id and no transaction is open; the error that ended the transaction, or
+    /// the producer. The record is not written then, and the callback is not called.
     sim::Result<SentRecord, SendError> send(sim::Fiber& fiber, const ProducerRecord& record,
                                             SendCallback callback = {});
     /// Accepts a record, and waits for the result.
@@ -63,6 +64,12 @@ public:
     /// partitionsFor() does not return their epochs.
     const std::vector<PartitionLeader>* leaders_of(std::string_view topic) const {
         return metadata_.topic(topic);
+    }
+
+    /// Returns the error after which no call can succeed, if any.
+    std::optional<wire::ErrorCode> fatal_error() const {
+        if (!transactions_ || transactions_->phase() != TransactionPhase::kFatalError) return {};
+        return transactions_->error()->code;
     }
 
     // Transactions, for a producer with a `transactional.id`. Each function waits at most

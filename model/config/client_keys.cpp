@@ -60,6 +60,19 @@ ConfigError conflict(std::string_view key, std::string_view message) {
     return ConfigError{std::string(key), std::string(message)};
 }
 
+std::optional<ConfigError> against_sasl(const ClientSecurity& security) {
+    if (!uses_sasl(security.protocol)) return std::nullopt;
+    const std::string& name = security.sasl_mechanism;
+    if (name != "PLAIN" && name != "SCRAM-SHA-256" && name != "SCRAM-SHA-512") {
+        return conflict("sasl.mechanism",
+                        fmt::format("sasl.mechanism {} is not supported: use PLAIN, SCRAM-SHA-256 "
+                                    "or SCRAM-SHA-512",
+                                    name));
+    }
+    if (security.sasl_jaas_config) return std::nullopt;
+    return conflict("sasl.jaas.config", "SASL needs sasl.jaas.config, with username and password");
+}
+
 }  // namespace
 
 template <>
@@ -179,7 +192,7 @@ std::optional<ConfigError> find_conflict(const ProducerConfig& config) {
                         "Invalid value producer for configuration compression.type: only topics "
                         "may have it");
     }
-    return std::nullopt;
+    return against_sasl(config.security);
 }
 
 namespace {
@@ -218,7 +231,7 @@ std::optional<ConfigError> find_conflict(const ConsumerConfig& config) {
         return conflict("group.remote.assignor",
                         "group.remote.assignor cannot be set when group.protocol=CLASSIC");
     }
-    return std::nullopt;
+    return against_sasl(config.security);
 }
 
 std::optional<ConfigError> settle(AdminConfig& config, const Settings& set) {
@@ -235,7 +248,7 @@ std::optional<ConfigError> find_conflict(const AdminConfig& config) {
                         "The specified value of default.api.timeout.ms must be no smaller than "
                         "the value of request.timeout.ms.");
     }
-    return std::nullopt;
+    return against_sasl(config.security);
 }
 
 }  // namespace assize::model::config

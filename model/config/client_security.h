@@ -30,6 +30,8 @@ struct ClientSecurity {
     /// Logs in like a client before Kafka 1.0: SaslHandshake v0, then tokens without a request
     /// header. It never re-authenticates.
     bool sends_bare_tokens = false;
+    /// Signs the last message of SCRAM with a nonce that is not the server's (CVE-2024-56128).
+    bool forges_scram_nonce = false;
 
     bool operator==(const ClientSecurity&) const = default;
 };

@@ -26,11 +26,12 @@ constexpr sim::Duration kRetryBackoff = sim::Duration::milliseconds(50);
 }  // namespace
 
 KraftControlPlane::KraftControlPlane(const kraft::RaftNode& quorum, MetadataFeed& feed,
-                                     const Voters& voters, const std::string& client_id)
+                                     const NodeSetup& setup)
     : quorum_(quorum),
       feed_(feed),
-      voters_(voters),
-      client_id_(client_id),
+      voters_(setup.voters),
+      client_id_(setup.name()),
+      security_(setup.config.controller_security),
       lifecycle_(open_channel("heartbeat")),
       isr_changes_(open_channel("alter-partition")),
       forwarding_(open_channel("forwarding")),
@@ -40,7 +41,8 @@ KraftControlPlane::KraftControlPlane(const kraft::RaftNode& quorum, MetadataFeed
 KraftControlPlane::Channel KraftControlPlane::open_channel(std::string_view purpose) const {
     const rpc::ClientOptions options{.client_id = client_id_ + "-" + std::string(purpose),
                                      .reconnect_backoff = kRetryBackoff,
-                                     .reconnect_backoff_max = kRetryBackoff};
+                                     .reconnect_backoff_max = kRetryBackoff,
+                                     .security = security_};
     Channel channel;
     for (const auto& [id, address] : voters_) {
         channel.emplace(id, std::make_unique<rpc::Client>(address, options));

@@ -30,8 +30,7 @@ namespace assize::model::broker {
 class KraftControlPlane final : public BrokerControlPlane {
 public:
     /// Requires: the quorum and the feed outlive it.
-    KraftControlPlane(const kraft::RaftNode& quorum, MetadataFeed& feed, const Voters& voters,
-                      const std::string& client_id);
+    KraftControlPlane(const kraft::RaftNode& quorum, MetadataFeed& feed, const NodeSetup& setup);
 
     metadata::ControlPlaneResult<wire::BrokerRegistrationResponse> register_broker(
         sim::Fiber& fiber, const wire::BrokerRegistrationRequest& request,
@@ -76,6 +75,7 @@ private:
     MetadataFeed& feed_;
     const Voters voters_;
     const std::string client_id_;
+    const config::ClientSecurity security_;
     bool stopped_ = false;
     Channel lifecycle_;
     Channel isr_changes_;

@@ -154,7 +154,7 @@ void Node::run_in_quorum(sim::Fiber& fiber, log::LogManager& logs) {
 }
 
 void Node::run_broker(sim::Fiber& fiber, log::LogManager& logs) {
-    KraftControlPlane controllers(*quorum_, feed_, setup_.voters, setup_.name());
+    KraftControlPlane controllers(*quorum_, feed_, setup_);
     KraftMembership broker(fiber, setup_, logs, cpu_, controllers);
     sim::TaskGroup tasks(fiber);
     tasks.spawn([this](sim::Fiber& task) { drive_feed(task); });
@@ -171,7 +171,7 @@ void Node::run_broker(sim::Fiber& fiber, log::LogManager& logs) {
 }
 
 void Node::drive_quorum(sim::Fiber& fiber) {
-    RaftTransport transport(setup_.voters, setup_.name() + "-raft");
+    RaftTransport transport(setup_);
     const kraft::RaftNode::End end = quorum_->run(fiber, transport);
     quorum_ended_ = true;
     if (end == kraft::RaftNode::End::kFailed) end_because(fiber, "the metadata log failed");

@@ -20,12 +20,13 @@ kraft::TransportError transport_error_of(rpc::RpcError error) {
 
 }  // namespace
 
-RaftTransport::RaftTransport(const Voters& voters, const std::string& client_id) {
-    const rpc::ClientOptions options{.client_id = client_id,
+RaftTransport::RaftTransport(const NodeSetup& setup) {
+    const rpc::ClientOptions options{.client_id = setup.name() + "-raft",
                                      .reconnect_backoff = sim::Duration::milliseconds(50),
                                      .reconnect_backoff_max = sim::Duration::milliseconds(500),
-                                     .while_backing_off = rpc::WhileBackingOff::kFail};
-    for (const auto& [id, address] : voters) {
+                                     .while_backing_off = rpc::WhileBackingOff::kFail,
+                                     .security = setup.config.controller_security};
+    for (const auto& [id, address] : setup.voters) {
         clients_.emplace(id, std::make_unique<rpc::Client>(address, options));
     }
 }

@@ -16,7 +16,7 @@ namespace assize::model::broker {
 /// Transport of a quorum node, with one connection to each voter.
 class RaftTransport final : public kraft::Transport {
 public:
-    RaftTransport(const Voters& voters, const std::string& client_id);
+    explicit RaftTransport(const NodeSetup& setup);
 
     Result<wire::VoteResponse> call(sim::Fiber& fiber, BrokerId to,
                                     const wire::VoteRequest& request,

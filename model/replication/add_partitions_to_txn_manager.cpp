@@ -73,7 +73,8 @@ AddPartitionsToTxnManager::Coordinator& AddPartitionsToTxnManager::coordinator_a
         const rpc::ClientOptions client{
             .client_id = fmt::format("broker-{}-transactions", options_.broker.value()),
             .reconnect_backoff = kReconnectBackoff,
-            .reconnect_backoff_max = kReconnectBackoff};
+            .reconnect_backoff_max = kReconnectBackoff,
+            .security = options_.security};
         coordinator = std::make_unique<Coordinator>(address, client);
         options_.tasks.spawn([&served = *coordinator](sim::Fiber& fiber) { run(fiber, served); });
     }

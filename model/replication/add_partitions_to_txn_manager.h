@@ -35,6 +35,7 @@ public:
         /// Returns the address of the coordinator of a transactional id, if known.
         std::function<std::optional<sim::Address>(const std::string&)> find_coordinator;
         sim::TaskGroup& tasks;
+        config::ClientSecurity security = {};
     };
 
     /// Requires: the arguments outlive this object, except `tasks`, which is destroyed before it.

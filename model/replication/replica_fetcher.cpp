@@ -35,7 +35,8 @@ ReplicaFetcher::ReplicaFetcher(Options options, BrokerEpoch broker_epoch)
               {.client_id = fmt::format("broker-{}-fetcher", options.broker.value()),
                .request_timeout = options.config.replica_socket_timeout,
                .reconnect_backoff = sim::Duration::zero(),
-               .reconnect_backoff_max = sim::Duration::zero()}) {}
+               .reconnect_backoff_max = sim::Duration::zero(),
+               .security = options.config.inter_broker_security}) {}
 
 ReplicaFetcher::Key ReplicaFetcher::key_of(const Partition& partition) {
     return {partition.topic_id(), partition.partition().partition};

@@ -16,6 +16,7 @@ assize_sources(
   SOURCES
   api_versions.cpp
   client.cpp
+  client_login.cpp
   error.cpp
   frame_reader.cpp
   link.cpp

@@ -19,9 +19,14 @@ constexpr sim::Duration kIdle = sim::Duration::milliseconds(100);
 
 sim::Result<sim::Mutex::Guard, RpcError> Client::begin_to_send(sim::Fiber& fiber,
                                                                sim::Deadline deadline) {
-    const sim::Deadline latest = until(fiber, deadline);
+    sim::Deadline latest = until(fiber, deadline);
     auto turn = sending_.lock(fiber, latest);
     if (!turn) return sim::Failure(RpcError::kTimedOut);
+    if (is_throttled(fiber.now())) {
+        fiber.sleep_until(std::min(deadline.instant(), link_->throttled_until()));
+        if (deadline.instant() <= fiber.now()) return sim::Failure(RpcError::kTimedOut);
+        latest = until(fiber, deadline);
+    }
     const auto connected = ensure_connected(fiber, latest);
     if (!connected) return sim::Failure(connected.error());
     return turn;
@@ -43,7 +48,12 @@ bool Client::is_connected(sim::Fiber& fiber) {
 }
 
 sim::Result<void, RpcError> Client::ensure_connected(sim::Fiber& fiber, sim::Deadline deadline) {
-    if (!is_connected(fiber)) {
+    if (is_connected(fiber) && log_in_again_at_ <= fiber.now()) {
+        used_at_ = fiber.now();
+        const auto renewed = log_in(fiber, link_, deadline);
+        if (!renewed) return renewed;
+    }
+    if (!link_) {
         const auto connected = connect(fiber, deadline);
         if (!connected) return connected;
     }
@@ -81,19 +91,20 @@ sim::Result<void, RpcError> Client::connect(sim::Fiber& fiber, sim::Deadline dea
         return sim::Failure(RpcError::kTimedOut);
     }
     if (may_connect_at_ > fiber.now()) fiber.sleep_until(may_connect_at_);
-    auto connection = attempt(fiber, deadline);
-    if (!connection) {
+    auto link = attempt(fiber, deadline);
+    if (!link) {
         on_disconnected(fiber, fiber.now());
         failures_ += 1;
-        return sim::Failure(connection.error());
+        return sim::Failure(link.error());
     }
     disconnections_ = 0;
     failures_ = 0;
-    link_ = std::make_shared<Link>(std::move(*connection), options_.response_bytes_max);
+    link_ = std::move(*link);
     return {};
 }
 
-sim::Result<sim::Connection, RpcError> Client::attempt(sim::Fiber& fiber, sim::Deadline deadline) {
+sim::Result<std::shared_ptr<Link>, RpcError> Client::attempt(sim::Fiber& fiber,
+                                                             sim::Deadline deadline) {
     // Resets the flag also if the fiber is killed while it connects.
     struct Connecting {
         bool& flag;
@@ -104,10 +115,19 @@ sim::Result<sim::Connection, RpcError> Client::attempt(sim::Fiber& fiber, sim::D
     last_attempt_at_ = fiber.now();
     const sim::Duration timeout = backoff(options_.connection_setup_timeout, failures_,
                                           options_.connection_setup_timeout_max, random(fiber));
-    auto connection = fiber.process().simulation().network().connect(
-        fiber, to_, std::min(deadline, fiber.after(timeout)));
+    deadline = std::min(deadline, fiber.after(timeout));
+    auto connection = fiber.process().simulation().network().connect(fiber, to_, deadline);
     if (!connection) return sim::Failure(rpc_error_of(connection.error()));
-    return std::move(*connection);
+    if (uses_tls(options_.security.protocol)) {
+        const auto encrypted = encrypt(fiber, *connection, deadline);
+        if (!encrypted) return sim::Failure(encrypted.error());
+    }
+    auto link = std::make_shared<Link>(std::move(*connection), options_.response_bytes_max);
+    if (uses_sasl(options_.security.protocol)) {
+        const auto accepted = log_in(fiber, link, deadline);
+        if (!accepted) return sim::Failure(accepted.error());
+    }
+    return link;
 }
 
 void Client::on_disconnected(sim::Fiber& fiber, sim::MonotonicInstant at) {

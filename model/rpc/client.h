@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -48,6 +49,8 @@ struct ClientOptions {
     /// The release of the node. Requests are sent in its highest version if theirs is higher.
     config::Release release = config::Release::k4_4;
     config::ClientSecurity security = {};
+    /// Called for each kAuthenticationFailed, if not null. It must not wait.
+    std::function<void()> on_refused_login = nullptr;
 };
 
 /// The response to a request that was sent. If this is destroyed, the response is ignored; the
@@ -87,7 +90,10 @@ public:
         const auto header = wire::decode_response_header(reader, Request::kApiKey, version_);
         if (header) {
             auto response = wire::decode<Response>(reader, version_);
-            if (response) return std::move(*response);
+            if (response) {
+                heed(fiber, *link, *response);
+                return std::move(*response);
+            }
         }
         link->refuse(fiber, hex_of_first(answer->span()));
         return sim::Failure(RpcError::kBadResponse);
@@ -97,6 +103,15 @@ private:
     friend class Client;
     PendingResponse(std::shared_ptr<Link> link, Link::Ticket ticket, std::int16_t version)
         : link_(std::move(link)), ticket_(ticket), version_(version) {}
+
+    static void heed(sim::Fiber& fiber, Link& link, const Response& response) {
+        const wire::ErrorCode denial = first_error(response, is_security_error);
+        if (denial != wire::ErrorCode::kNone) link.emit_denial(fiber, denial);
+        if constexpr (requires { response.throttle_time_ms; }) {
+            if (response.throttle_time_ms <= 0) return;
+            link.throttle(fiber.now(), sim::Duration::milliseconds(response.throttle_time_ms));
+        }
+    }
 
     void drop() {
         if (link_) link_->abandon(ticket_);
@@ -110,6 +125,10 @@ private:
 /// Sends requests to one node, over one connection, which it opens when needed and again after it
 /// has ended. Any number of fibers of one process can use it; requests are sent, and answered, in
 /// the order of the calls.
+///
+/// A connection counts as open after its TLS handshake and SASL login, if ClientOptions::security
+/// has them. After 85 to 95 % of a session's lifetime, the next request first renews the login
+/// (KIP-368). After a response with a throttle time, requests wait until that is over (KIP-219).
 ///
 /// It has no fiber of its own. Requires: no fiber is in one of its functions when it is destroyed.
 /// Source: Kafka, NetworkClient. Departs: the end of a connection is noticed only by fibers that
@@ -139,20 +158,14 @@ public:
     }
 
     /// Sends a request. Waits for the connection, and for room to send. Fails: kRefused, kTimedOut,
-    /// kDisconnected.
+    /// kDisconnected, kAuthenticationFailed.
     template <class Request>
     sim::Result<PendingResponse<Request>, RpcError> send(
         sim::Fiber& fiber, const Request& request, std::int16_t version,
         sim::Deadline deadline = sim::Deadline::never()) {
         const auto turn = begin_to_send(fiber, deadline);
         if (!turn) return sim::Failure(turn.error());
-        version = usable_version(Request::kApiKey, version);
-        const std::int32_t correlation_id = next_correlation_id_++;
-        std::shared_ptr<Link> link = link_;  // Another fiber may drop it if it ends meanwhile.
-        auto ticket =
-            link->send(fiber, encoded(request, version, correlation_id), until(fiber, deadline));
-        if (!ticket) return sim::Failure(ticket.error());
-        return PendingResponse<Request>(std::move(link), *ticket, version);
+        return send_on(fiber, link_, request, version, deadline);
     }
 
     /// Like send, for a request without a response: Produce with acks=0.
@@ -181,6 +194,9 @@ public:
     bool is_connected(sim::Fiber& fiber);
     /// Returns true while an attempt to connect is in progress.
     bool is_connecting() const { return connecting_; }
+    bool is_throttled(sim::MonotonicInstant now) const {
+        return link_ && !link_->broken() && now < link_->throttled_until();
+    }
     /// The number of requests that were sent and not answered.
     std::size_t in_flight() const { return link_ && !link_->broken() ? link_->in_flight() : 0; }
     /// The end of the reconnect backoff.
@@ -189,6 +205,23 @@ public:
     sim::MonotonicInstant last_attempt_at() const { return last_attempt_at_; }
 
 private:
+    class Login;
+
+    // Takes a copy of the link: another fiber may drop it if it ends meanwhile.
+    template <class Request>
+    sim::Result<PendingResponse<Request>, RpcError> send_on(sim::Fiber& fiber,
+                                                            std::shared_ptr<Link> link,
+                                                            const Request& request,
+                                                            std::int16_t version,
+                                                            sim::Deadline deadline) {
+        version = usable_version(Request::kApiKey, version);
+        const std::int32_t correlation_id = next_correlation_id_++;
+        auto ticket =
+            link->send(fiber, encoded(request, version, correlation_id), until(fiber, deadline));
+        if (!ticket) return sim::Failure(ticket.error());
+        return PendingResponse<Request>(std::move(link), *ticket, version);
+    }
+
     template <class Request>
     Link::Request encoded(const Request& request, std::int16_t version,
                           std::int32_t correlation_id) const {
@@ -209,7 +242,12 @@ private:
                                                            sim::Deadline deadline);
     sim::Result<void, RpcError> ensure_connected(sim::Fiber& fiber, sim::Deadline deadline);
     sim::Result<void, RpcError> connect(sim::Fiber& fiber, sim::Deadline deadline);
-    sim::Result<sim::Connection, RpcError> attempt(sim::Fiber& fiber, sim::Deadline deadline);
+    sim::Result<std::shared_ptr<Link>, RpcError> attempt(sim::Fiber& fiber, sim::Deadline deadline);
+    sim::Result<void, RpcError> encrypt(sim::Fiber& fiber, sim::Connection& connection,
+                                        sim::Deadline deadline);
+    sim::Result<void, RpcError> log_in(sim::Fiber& fiber, std::shared_ptr<Link> link,
+                                       sim::Deadline deadline);
+    RpcError on_refused_login(sim::Fiber& fiber, std::string_view error) const;
     void drop_ended_link(sim::Fiber& fiber);
     void on_disconnected(sim::Fiber& fiber, sim::MonotonicInstant at);
     sim::Random& random(sim::Fiber& fiber);
@@ -222,6 +260,7 @@ private:
     sim::MonotonicInstant used_at_ = sim::MonotonicInstant::origin();
     sim::MonotonicInstant may_connect_at_ = sim::MonotonicInstant::origin();
     sim::MonotonicInstant last_attempt_at_ = sim::MonotonicInstant::origin();
+    sim::MonotonicInstant log_in_again_at_ = sim::MonotonicInstant::never();
     bool connecting_ = false;
     std::uint32_t disconnections_ = 0;  // Since a connection last opened; includes failed attempts.
     std::uint32_t failures_ = 0;        // Failed attempts since then.

@@ -8,6 +8,7 @@ std::string_view to_string(RpcError error) {
         case RpcError::kDisconnected: return "disconnected";
         case RpcError::kRefused: return "refused";
         case RpcError::kBadResponse: return "bad_response";
+        case RpcError::kAuthenticationFailed: return "authentication_failed";
     }
     return "?";
 }

@@ -3,20 +3,31 @@
 #include <cstdint>
 #include <string_view>
 
+#include "model/wire/error_code.h"
 #include "sim/network/error.h"
 
 namespace assize::model::rpc {
 
-/// Reason why a request has no response. Except for kRefused, and for kTimedOut before it was sent,
-/// the server may have handled it.
+/// Reason why a request has no response. Except for kRefused and kAuthenticationFailed, and for
+/// kTimedOut before it was sent, the server may have handled it.
 enum class RpcError : std::uint8_t {
     kTimedOut,      // The deadline or the request timeout passed. The connection was closed.
     kDisconnected,  // The connection ended or broke before the response arrived.
     kRefused,       // No process listens on the port.
     kBadResponse,   // Invalid response. The connection was closed.
+    kAuthenticationFailed,  // One side refused the certificate or the login of the other.
 };
 std::string_view to_string(RpcError error);
 
 RpcError rpc_error_of(sim::NetworkError error);
+
+/// Returns true if the error means that the client's login or rights were not sufficient.
+constexpr bool is_security_error(wire::ErrorCode error) {
+    return error == wire::ErrorCode::kTopicAuthorizationFailed ||
+           error == wire::ErrorCode::kGroupAuthorizationFailed ||
+           error == wire::ErrorCode::kClusterAuthorizationFailed ||
+           error == wire::ErrorCode::kTransactionalIdAuthorizationFailed ||
+           error == wire::ErrorCode::kSaslAuthenticationFailed;
+}
 
 }  // namespace assize::model::rpc

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/facts/rpc.h"
+#include "model/facts/security.h"
 #include "model/rpc/message_facts.h"
 #include "model/wire/big_endian.h"
 #include "model/wire/frame.h"
@@ -41,20 +42,37 @@ sim::Result<void, RpcError> Link::send_only(sim::Fiber& fiber, Request request,
     return sim::Failure(*broken_);
 }
 
+sim::Result<wire::Bytes, RpcError> Link::exchange_bare(sim::Fiber& fiber, const wire::Bytes& token,
+                                                       sim::Deadline deadline) {
+    wire::Writer frame;
+    wire::encode_frame_prefix(token.size(), frame);
+    frame.raw(token.span());
+    const auto sent = connection_.send(fiber, frame.take(), deadline);
+    if (!sent) return sim::Failure(rpc_error_of(sent.error()));
+    return reader_.next(fiber, connection_, deadline).map_error([](FrameError error) {
+        return error == FrameError::kTimedOut ? RpcError::kTimedOut : RpcError::kDisconnected;
+    });
+}
+
+void Link::throttle(sim::MonotonicInstant now, sim::Duration time) {
+    throttled_until_ = std::max(throttled_until_, now + time);
+    for (Slot& each : slots_) each.deadline = sim::Deadline::at(each.deadline.instant() + time);
+}
+
 bool Link::settled(Ticket ticket) const {
     return ticket < unanswered_ || broken_;
 }
 
 bool Link::wait(sim::Fiber& fiber, Ticket ticket, sim::Deadline deadline) {
-    const sim::Deadline until = std::min(deadline, slot(ticket).deadline);
+    const auto until = [&] { return std::min(deadline, slot(ticket).deadline); };
     while (!settled(ticket)) {
         if (!receiving_) {
-            receive_until_settled(fiber, ticket, until);
-        } else if (fiber.wait(&slot(ticket).waiters, until) == sim::Wake::kKilled) {
+            receive_until_settled(fiber, ticket, until());
+        } else if (fiber.wait(&slot(ticket).waiters, until()) == sim::Wake::kKilled) {
             return settled(ticket);
         }
-        if (settled(ticket) || fiber.now() < until.instant()) continue;
-        if (until < slot(ticket).deadline) return false;
+        if (settled(ticket) || fiber.now() < until().instant()) continue;
+        if (deadline < slot(ticket).deadline) return false;
         time_out(fiber, ticket);
     }
     return true;
@@ -163,6 +181,11 @@ void Link::fail(RpcError error, std::optional<sim::MonotonicInstant> at) {
     for (Slot& slot : slots_) slot.waiters.wake_all();
 }
 
+void Link::emit_denial(sim::Fiber& fiber, wire::ErrorCode error) const {
+    if (is_logging_in_ && error == wire::ErrorCode::kSaslAuthenticationFailed) return;
+    fiber.incarnation().emit(ClientRefused{to_string(error)}, {.changed = sim::Changed::kYes});
+}
+
 void Link::time_out(sim::Fiber& fiber, Ticket ticket) {
     const sim::Address peer = connection_.remote();
     fiber.incarnation().emit(RequestTimedOut{peer.host, peer.port, slot(ticket).correlation_id},
@@ -172,6 +195,7 @@ void Link::time_out(sim::Fiber& fiber, Ticket ticket) {
 
 void Link::refuse(sim::Fiber& fiber, std::string first_bytes) {
     const sim::Address peer = connection_.remote();
+    if (is_logging_in_) first_bytes.clear();
     fiber.incarnation().emit(ResponseRefused{peer.host, peer.port, std::move(first_bytes)},
                              {.changed = sim::Changed::kYes});
     fail(RpcError::kBadResponse, fiber.now());

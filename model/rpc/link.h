@@ -46,6 +46,21 @@ public:
         return static_cast<std::size_t>(first_ + slots_.size() - unanswered_);
     }
 
+    sim::Address local() const { return connection_.local(); }
+
+    /// During a login, facts do not have the first bytes of invalid frames.
+    bool is_logging_in() const { return is_logging_in_; }
+    void set_logging_in(bool value) { is_logging_in_ = value; }
+    /// Sends a SASL token without a request header, and returns the server's token.
+    /// Requires: no request is unanswered, and no other fiber uses the link.
+    sim::Result<wire::Bytes, RpcError> exchange_bare(sim::Fiber& fiber, const wire::Bytes& token,
+                                                     sim::Deadline deadline);
+
+    /// Notes that the server reads nothing for this time (KIP-219). It does not count towards the
+    /// timeouts of unanswered requests.
+    void throttle(sim::MonotonicInstant now, sim::Duration time);
+    sim::MonotonicInstant throttled_until() const { return throttled_until_; }
+
     /// Sends a request. Requires: no other fiber sends.
     sim::Result<Ticket, RpcError> send(sim::Fiber& fiber, Request request, sim::Deadline deadline);
     /// Like send, for a request without a response (acks=0).
@@ -72,6 +87,8 @@ public:
     void time_out(sim::Fiber& fiber, Ticket ticket);
     /// Emits a fact about an invalid response, and calls fail().
     void refuse(sim::Fiber& fiber, std::string first_bytes);
+    /// Emits a fact about a response that denies access. A failed login emits its own.
+    void emit_denial(sim::Fiber& fiber, wire::ErrorCode error) const;
 
 private:
     class Turn;
@@ -103,6 +120,8 @@ private:
     Ticket first_ = 0;
     Ticket unanswered_ = 0;   // First request without a response.
     bool receiving_ = false;  // A waiting fiber receives for all.
+    bool is_logging_in_ = false;
+    sim::MonotonicInstant throttled_until_ = sim::MonotonicInstant::origin();
 };
 
 }  // namespace assize::model::rpc

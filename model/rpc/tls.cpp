@@ -55,13 +55,15 @@ std::vector<std::byte> record_of(const Flight& flight) {
     wire::Writer record;
     record.int8(flight.alert ? kAlertRecord : kHandshakeRecord);
     record.int16(0x0303);
-    record.uint16(static_cast<std::uint16_t>(bytes.size() + 4));
+    record.uint16(static_cast<std::uint16_t>(bytes.size() + 5));
+    record.int8(-1);  // Keeps fault rules from reading these bytes as a valid API key.
     record.uint32(wire::crc32c(bytes));
     record.raw(bytes);
     return record.take();
 }
 
 sim::Result<Flight, TlsFailure> flight_of(std::int8_t type, wire::Reader body) {
+    body.skip(1);
     const std::uint32_t checksum = body.uint32();
     const bool is_intact = checksum == wire::crc32c(body.rest().span());
     Flight flight{.versions = static_cast<std::uint8_t>(body.int8())};
@@ -161,7 +163,8 @@ struct Handshake {
     sim::Result<Flight, TlsFailure> receive(sim::Fiber& fiber) const {
         const auto ended = [](sim::NetworkError error) {
             const bool is_late = error == sim::NetworkError::kTimedOut;
-            return sim::Failure(TlsFailure{is_late ? TlsError::kTimedOut : TlsError::kDisconnected});
+            return sim::Failure(
+                TlsFailure{is_late ? TlsError::kTimedOut : TlsError::kDisconnected});
         };
         const auto header = connection.receive_exactly(fiber, kRecordHeaderBytes, deadline);
         if (!header) return ended(header.error());
@@ -197,11 +200,16 @@ bool has_second_round(const Flight& hello) {
 }  // namespace
 
 std::string_view to_string(TlsError error) {
-    constexpr std::array<std::string_view, 10> kNames{
-        "timed_out",           "disconnected",          "not_tls",
-        "no_common_version",   "certificate_missing",   "certificate_untrusted",
-        "certificate_not_yet_valid", "certificate_expired", "wrong_host_name",
-        "no_principal"};
+    constexpr std::array<std::string_view, 10> kNames{"timed_out",
+                                                      "disconnected",
+                                                      "not_tls",
+                                                      "no_common_version",
+                                                      "certificate_missing",
+                                                      "certificate_untrusted",
+                                                      "certificate_not_yet_valid",
+                                                      "certificate_expired",
+                                                      "wrong_host_name",
+                                                      "no_principal"};
     return kNames[static_cast<std::size_t>(error)];
 }
 
@@ -217,8 +225,8 @@ sim::Result<void, TlsFailure> tls_connect(sim::Fiber& fiber, sim::Connection& co
         return client.refuse(fiber, *why, &*hello->certificate);
     }
     client.accept(fiber, *hello->certificate, {});
-    client.send(fiber, {.certificate = hello->asks_for_certificate ? client.own_certificate()
-                                                                   : std::nullopt});
+    client.send(fiber, {.certificate =
+                            hello->asks_for_certificate ? client.own_certificate() : std::nullopt});
     if (!has_second_round(*hello)) return {};
     const auto finished = client.receive(fiber);
     if (!finished) return sim::Failure(finished.error());

@@ -112,7 +112,8 @@ rpc::Client* MarkerSender::client_of(BrokerId id, Leader& leader) const {
         leader.client = std::make_unique<rpc::Client>(
             *address, rpc::ClientOptions{.client_id = options_.client_id,
                                          .while_backing_off = rpc::WhileBackingOff::kFail,
-                                         .release = options_.release});
+                                         .release = options_.release,
+                                         .security = options_.security});
     }
     return leader.client.get();
 }

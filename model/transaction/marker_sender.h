@@ -49,6 +49,7 @@ public:
         std::function<std::optional<sim::Address>(const metadata::BrokerRegistration&)> address_of;
         sim::TaskGroup& tasks;
         config::Release release = config::Release::k4_4;  // The leaders' release.
+        config::ClientSecurity security = {};
     };
 
     /// Requires: objects in the options outlive this one, except `tasks`, which is destroyed before

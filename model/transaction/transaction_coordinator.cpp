@@ -45,7 +45,8 @@ TransactionCoordinator::TransactionCoordinator(const Options& options)
            .client_id = fmt::format("broker-{}-txn-marker-sender", options.config.node_id.value()),
            .address_of = options.address_of,
            .tasks = options.tasks,
-           .release = options.config.release}) {}
+           .release = options.config.release,
+           .security = options.config.inter_broker_security}) {}
 
 TransactionVersion TransactionCoordinator::version() const {
     const metadata::FeatureLevels& levels = *options_.controllers.image().features;

@@ -24,7 +24,9 @@ ZkControlPlane::Channel ZkControlPlane::connect(const std::string& purpose) cons
     const auto address = controller ? address_of_(*controller) : std::nullopt;
     if (!address) return nullptr;
     const std::string client_id = fmt::format("broker-{}-{}", config_.node_id.value(), purpose);
-    return std::make_shared<rpc::Client>(*address, rpc::ClientOptions{.client_id = client_id});
+    return std::make_shared<rpc::Client>(
+        *address,
+        rpc::ClientOptions{.client_id = client_id, .security = config_.inter_broker_security});
 }
 
 template <class Request>

@@ -116,6 +116,7 @@ bool ModernMember::on_error(wire::ErrorCode error) {
         case wire::ErrorCode::kCoordinatorNotAvailable: return true;
         case wire::ErrorCode::kNetworkException:
         case wire::ErrorCode::kRequestTimedOut:
+        case wire::ErrorCode::kTopicAuthorizationFailed:
         case wire::ErrorCode::kCoordinatorLoadInProgress: return false;
         case wire::ErrorCode::kFencedMemberEpoch:
         case wire::ErrorCode::kUnknownMemberId: remove(); return true;

@@ -168,9 +168,10 @@ void ModernMembership::send_heartbeats(sim::Fiber& fiber) {
             membership_changed_.wait(fiber);
         } else if (!context_.coordinator.is_known()) {
             const auto patience = fiber.after(context_.config.heartbeat_interval);
-            if (!context_.coordinator.find(fiber, patience)) {
-                fiber.sleep(context_.config.retry_backoff);
-            }
+            const auto found = context_.coordinator.find(fiber, patience);
+            if (found) continue;
+            if (rpc::is_security_error(found.error())) context_.assignment.report({found.error()});
+            fiber.sleep(context_.config.retry_backoff);
         } else if (poll_due_at_ <= now) {
             on_poll_timeout(fiber);
         } else if (heartbeat_at_ <= now ||
@@ -206,6 +207,9 @@ void ModernMembership::send_heartbeat(sim::Fiber& fiber) {
         if (!at_once)
             heartbeat_at_ = fiber.now() + backoff_.before_attempt(failed_heartbeats_, random_);
         if (member_.state() == ModernState::kFailed) failure_ = error;
+        if (error == wire::ErrorCode::kTopicAuthorizationFailed) {
+            context_.assignment.report({.code = error});
+        }
     }
     context_.assignment.arrived.notify_all();
 }

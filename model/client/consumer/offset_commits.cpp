@@ -165,7 +165,7 @@ OffsetCommits::Result OffsetCommits::attempt(sim::Fiber& fiber, Commit& commit,
     const auto answer =
         coordinator_.call(fiber, request(commit.offsets, member), version, deadline);
     if (answer) return on_answer(commit, *answer, member);
-    const bool was_sent = answer.error() != wire::ErrorCode::kCoordinatorNotAvailable;
+    const bool was_sent = Coordinator::was_sent(answer.error());
     return fail(commit, was_sent ? CommitOutcome::kUnknown : CommitOutcome::kFail, answer.error());
 }
 

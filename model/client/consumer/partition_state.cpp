@@ -1,7 +1,9 @@
 #include "model/client/consumer/partition_state.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "model/rpc/error.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"
 #include "sim/trace.h"
@@ -124,7 +126,10 @@ PartitionState& Assignment::add(const TopicPartition& partition, Metadata& metad
 }
 
 void Assignment::report(ConsumerError error) {
-    errors.push_back(std::move(error));
+    // Refusals repeat until rights return, faster than an application may poll.
+    const bool is_repeated =
+        rpc::is_security_error(error.code) && std::ranges::find(errors, error) != errors.end();
+    if (!is_repeated) errors.push_back(std::move(error));
     arrived.notify_all();
 }
 

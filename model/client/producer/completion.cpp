@@ -68,7 +68,7 @@ void Completion::on_unsent(sim::Fiber& fiber, Batches batches, rpc::RpcError err
     for (auto& batch : batches) {
         release(*batch);
         if (batch->settled()) continue;
-        if (error == rpc::RpcError::kRefused) {
+        if (error == rpc::RpcError::kRefused || error == rpc::RpcError::kAuthenticationFailed) {
             batch->take_back(after_backoff(fiber, *batch));
             accumulator_.requeue(std::move(batch));
         } else {

@@ -3,6 +3,7 @@
 
 #include "model/client/producer/transaction_state.h"
 #include "model/client/versions.h"
+#include "model/rpc/error.h"
 #include "model/wire/topic_entry.h"
 
 namespace assize::model::client {
@@ -25,6 +26,13 @@ wire::AddPartitionsToTxnRequest partitions_request(const std::vector<TopicPartit
 }
 
 }  // namespace
+
+std::optional<wire::ErrorCode> TransactionState::take_denial_of_producer_id() {
+    if (phase_ != Phase::kAbortableError || sequences_.identity()) return std::nullopt;
+    if (!rpc::is_security_error(error_->code)) return std::nullopt;
+    phase_ = Phase::kUninitialized;
+    return std::exchange(error_, std::nullopt)->code;
+}
 
 void TransactionState::prepare(Batches batches) {
     if (phase_ == Phase::kFatalError) return;

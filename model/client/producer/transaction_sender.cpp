@@ -24,6 +24,9 @@ void TransactionSender::run(sim::Fiber& fiber) {
         const auto left = [&] {
             return accumulator_.oldest() ? Batches::kSomeLeft : Batches::kNoneLeft;
         };
+        if (const auto denial = state_.take_denial_of_producer_id()) {
+            completion_.fail_batches(fiber, Completion::Which::kAll, *denial);
+        }
         state_.prepare(left());
         emit_changes(fiber);
         drop_batches(fiber);
@@ -86,7 +89,11 @@ void TransactionSender::exchange(sim::Fiber& fiber, const TransactionRequest& re
 }
 
 void TransactionSender::ask_any_broker(sim::Fiber& fiber, const TransactionRequest& request) {
+    const std::uint32_t refused = connections_.refused_logins();
     const auto broker = connections_.await_any(fiber, fiber.after(config_.request_timeout));
+    if (!broker && refused != connections_.refused_logins()) {
+        return state_.on_no_coordinator(request, wire::ErrorCode::kSaslAuthenticationFailed);
+    }
     if (!broker) {
         state_.on_no_answer(request, TransactionState::NoAnswer::kNotSent);
         return;
@@ -104,10 +111,15 @@ template <class Body>
 void TransactionSender::ask(sim::Fiber& fiber, const TransactionRequest& request, const Body& body,
                             Coordinator& coordinator) {
     constexpr bool kToGroup = std::is_same_v<Body, wire::TxnOffsetCommitRequest>;
-    if (!kToGroup) learn_version(fiber, coordinator);
+    constexpr auto kRefusedLogin = wire::ErrorCode::kSaslAuthenticationFailed;
+    if (!kToGroup && learn_version(fiber, coordinator) == kRefusedLogin) {
+        return state_.on_no_coordinator(request, kRefusedLogin);
+    }
     const auto answer = coordinator.call(fiber, body, request.version);
     if (!answer) {
-        const bool sent = answer.error() != wire::ErrorCode::kCoordinatorNotAvailable;
+        if (answer.error() == kRefusedLogin)
+            return state_.on_no_coordinator(request, kRefusedLogin);
+        const bool sent = Coordinator::was_sent(answer.error());
         state_.on_no_answer(request, sent ? TransactionState::NoAnswer::kSent
                                           : TransactionState::NoAnswer::kNotSent);
         return;
@@ -116,18 +128,19 @@ void TransactionSender::ask(sim::Fiber& fiber, const TransactionRequest& request
     state_.on_answer(request, *answer);
 }
 
-void TransactionSender::learn_version(sim::Fiber& fiber, Coordinator& coordinator) {
-    if (version_of_ == coordinator.found_at()) return;
+wire::ErrorCode TransactionSender::learn_version(sim::Fiber& fiber, Coordinator& coordinator) {
+    if (version_of_ == coordinator.found_at()) return wire::ErrorCode::kNone;
     const wire::ApiVersionsRequest question{.client_software_name = "apache-kafka-java",
                                             .client_software_version = "4.4.0"};
     const auto answer = coordinator.call(fiber, question, versions::kApiVersions);
-    if (!answer) return;  // The request itself will also fail.
+    if (!answer) return answer.error();  // The request itself will also fail.
     version_of_ = coordinator.found_at();
     std::int16_t version = 0;
     for (const auto& feature : answer->finalized_features) {
         if (feature.name == "transaction.version") version = feature.max_version_level;
     }
     state_.learn_version(answer->finalized_features_epoch, version);
+    return wire::ErrorCode::kNone;
 }
 
 Coordinator& TransactionSender::coordinator_for(const TransactionRequest& request) {

@@ -58,7 +58,7 @@ private:
     template <class Body>
     void ask(sim::Fiber& fiber, const TransactionRequest& request, const Body& body,
              Coordinator& coordinator);
-    void learn_version(sim::Fiber& fiber, Coordinator& coordinator);
+    wire::ErrorCode learn_version(sim::Fiber& fiber, Coordinator& coordinator);
     Coordinator& coordinator_for(const TransactionRequest& request);
 
     sim::Fiber& owner_;

@@ -127,6 +127,9 @@ public:
     bool has_request() const {
         return !sequences_.identity() || !new_partitions_.empty() || has_error();
     }
+    /// Returns the error if the first producer id was denied, and makes the producer uninitialized
+    /// again: its batches have to fail, and it may ask anew (KAFKA-14053).
+    std::optional<wire::ErrorCode> take_denial_of_producer_id();
     enum class Batches : std::uint8_t { kNoneLeft, kSomeLeft };
     /// Does the work before the next request: resolves sequence numbers, and starts a new epoch. An
     /// idempotent producer requests its first producer id when there are batches.
@@ -143,7 +146,7 @@ public:
     /// Called when the request could not be sent, or had no response. It is sent again.
     enum class NoAnswer : std::uint8_t { kNotSent, kSent };
     void on_no_answer(const TransactionRequest& request, NoAnswer reason);
-    /// Called when the coordinator for the request cannot be found.
+    /// Called when the coordinator for the request cannot be found, or the login is refused.
     void on_no_coordinator(const TransactionRequest& request, wire::ErrorCode error);
     /// Sets the level of transaction.version that a broker returned, with the epoch of its
     /// features.

@@ -15,7 +15,8 @@ BrokerChannel::BrokerChannel(sim::Fiber& owner, const metadata::Endpoint& endpoi
     client_.emplace(*address,
                     rpc::ClientOptions{.client_id = std::to_string(config.node_id.value()),
                                        .reconnect_backoff = sim::Duration::zero(),
-                                       .reconnect_backoff_max = sim::Duration::zero()});
+                                       .reconnect_backoff_max = sim::Duration::zero(),
+                                       .security = config.inter_broker_security});
     sender_.spawn([this](sim::Fiber& fiber) { run(fiber); });
 }
 

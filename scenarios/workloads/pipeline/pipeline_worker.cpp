@@ -26,7 +26,7 @@ constexpr sim::Duration kBeforeConsumerCommits = 1_us;
 PipelineWorker::PipelineWorker(sim::Fiber& fiber, const Setup& setup, Lasting lasting)
     : plan_(setup.plan),
       lasting_(lasting),
-      restorer_(setup.bootstrap, setup.consumer.release, setup.plan.to),
+      restorer_(setup.bootstrap, setup.consumer, setup.plan.to),
       inputs_(RecordOffsets(setup.plan.commit_leader_epoch)),
       writer_(fiber, setup.bootstrap, setup.producer),
       consumer_(fiber, setup.bootstrap, setup.consumer, setup.bug) {}

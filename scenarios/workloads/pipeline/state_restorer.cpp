@@ -49,6 +49,7 @@ void StateRestorer::restore(sim::Fiber& fiber, const std::vector<model::TopicPar
     if (ends.empty()) return;
     model::config::ConsumerConfig config;
     config.release = release_;
+    config.security = security_;
     config.isolation_level = model::config::IsolationLevel::kReadCommitted;
     config.auto_offset_reset = model::config::AutoOffsetReset::kEarliest;
     config.request_timeout = 5_s;
@@ -83,6 +84,7 @@ void StateRestorer::restore(sim::Fiber& fiber, const std::vector<model::TopicPar
 StateRestorer::Ends StateRestorer::high_watermarks(sim::Fiber& fiber, OutputEpochs& epochs) const {
     model::config::AdminConfig config;
     config.release = release_;
+    config.security = security_;
     config.request_timeout = 5_s;
     config.default_api_timeout = 15_s;
     std::vector<sim::Address> bootstrap = bootstrap_;

@@ -24,10 +24,13 @@ class StateRestorer {
 public:
     using Ends = std::map<model::TopicPartition, model::Offset>;
 
-    /// `release`: of the brokers. `topic`: the topic with the outputs.
-    StateRestorer(std::vector<sim::Address> bootstrap, model::config::Release release,
+    /// `like`: has the brokers' release and the login. `topic`: the topic with the outputs.
+    StateRestorer(std::vector<sim::Address> bootstrap, const model::config::ConsumerConfig& like,
                   std::string topic)
-        : bootstrap_(std::move(bootstrap)), release_(release), topic_(std::move(topic)) {}
+        : bootstrap_(std::move(bootstrap)),
+          release_(like.release),
+          security_(like.security),
+          topic_(std::move(topic)) {}
 
     /// Restores the states of the keys in these input partitions. `epochs` has the checkpoints
     /// of their last owners: end offsets of older leaders are not accepted. Afterwards it has the
@@ -40,6 +43,7 @@ private:
 
     const std::vector<sim::Address> bootstrap_;
     const model::config::Release release_;
+    const model::config::ClientSecurity security_;
     const std::string topic_;
 };
 

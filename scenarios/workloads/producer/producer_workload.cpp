@@ -6,6 +6,13 @@
 
 namespace assize::scenarios {
 
+namespace {
+
+/// The pause before the application replaces a producer that was refused for good.
+constexpr sim::Duration kPauseAfterRefusal = sim::Duration::seconds(1);
+
+}  // namespace
+
 ProducerWorkload::ProducerWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
                                    std::vector<sim::Address> bootstrap, sim::Instant begin)
     : plan_(plan),
@@ -37,10 +44,21 @@ void ProducerWorkload::run(sim::Fiber& fiber) {
     if (std::exchange(lived_before_, true)) {
         while (next_ < plan_.sends.size() && begin_ + plan_.sends[next_].at < world.now()) ++next_;
     }
+    while (!use_producer(fiber)) fiber.sleep(kPauseAfterRefusal);
+}
+
+/// Returns false if the producer has failed for good because of its login or its rights.
+bool ProducerWorkload::use_producer(sim::Fiber& fiber) {
+    const sim::Simulation& world = fiber.process().simulation();
     model::client::Producer producer(fiber, bootstrap_, config_);
     for (;;) {
         const auto due = next_due();
         if (due && *due <= world.now()) {
+            const auto error = producer.fatal_error();
+            if (error && model::rpc::is_security_error(*error)) {
+                producer.flush(fiber);
+                return false;
+            }
             send(fiber, producer, take_next());
         } else if (due) {
             // The wait uses the clock of the host, which may be wrong. So the time is checked
@@ -53,6 +71,7 @@ void ProducerWorkload::run(sim::Fiber& fiber) {
         }
     }
     producer.flush(fiber);
+    return true;
 }
 
 std::optional<sim::Instant> ProducerWorkload::next_due() const {

@@ -25,7 +25,7 @@ namespace assize::scenarios {
 /// A send that waits for memory or metadata delays the following ones. Records that were due while
 /// the process was down are skipped. Sends in progress when the process crashed end with an unknown
 /// outcome (SendOutcome::kInfo) when it restarts. If the plan has a `resend`, a record whose send
-/// failed is sent again, as a new send.
+/// failed is sent again, as a new send. A producer that a refusal has ended is replaced.
 class ProducerWorkload final : public SendingWorkload {
 public:
     /// `begin` is the start of the warm-up. Requires: `plan` outlives this object.
@@ -53,6 +53,7 @@ private:
         Attempt attempt;
     };
 
+    bool use_producer(sim::Fiber& fiber);
     std::optional<sim::Instant> next_due() const;
     Attempt take_next();
     void send(sim::Fiber& fiber, model::client::Producer& producer, const Attempt& attempt);

@@ -64,7 +64,7 @@ set(admin
     "/model/controller/[a-z_]+.cpp$"
     "/model/client/admin"
     "/handlers/(acls|alter_configs|client_quotas|config_resources|delegation_tokens)"
-    "/handlers/(delete_records|describe_|group_admin|list_config_resources|log_dirs|sasl|scram)"
+    "/handlers/(delete_records|describe_|group_admin|list_config_resources|log_dirs|scram)"
     "^(cluster|legend).cpp$")
 list(JOIN admin "|" admin)
 assize_unit(assize_model admin -O1 MATCHING "${admin}")

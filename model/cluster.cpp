@@ -22,6 +22,8 @@ namespace {
 using config::ProcessRoles;
 
 constexpr std::int32_t kFirstController = 101;
+constexpr std::string_view kNoScramWithZooKeeper =
+    "SCRAM credentials in ZooKeeper are not simulated; use PLAIN, certificates or KRaft";
 
 ClusterError refusal(std::string key, std::string value, std::string_view allowed,
                      wire::ErrorCode code = wire::ErrorCode::kInvalidConfig) {
@@ -90,6 +92,18 @@ std::optional<ClusterError> check_cluster(const ClusterConfig& config) {
         }
         if (node.cpu.cores == 0) return refusal("cpu.cores", "0", "at least 1");
     }
+    for (const security::ScramUser& user : config.scram_users) {
+        if (config.zookeepers > 0) {
+            return ClusterError{"scram_users", user.name, std::string(kNoScramWithZooKeeper),
+                                wire::ErrorCode::kInvalidConfig};
+        }
+        if (user.name.empty() || user.mechanism == security::Mechanism::kPlain ||
+            user.iterations < security::kScramIterationsMin ||
+            user.iterations > security::kScramIterationsMax) {
+            return refusal("scram_users", user.name,
+                           "a name, a mechanism of SCRAM, and 4096 to 16384 iterations");
+        }
+    }
     return check_features(config.features);
 }
 
@@ -150,11 +164,25 @@ config::Settings server_properties(const ClusterConfig& cluster, const NodeConfi
     const auto listener = [&](std::string_view name, sim::Port port) {
         return fmt::format("{}://{}:{}", name, node.name(), port.value());
     };
+    std::vector<std::string> names = broker::secure_listener_names(
+        node.is_broker() && node.settings.contains("listeners") ? cluster.settings : file);
+    if (names.empty()) {
+        names = {"PLAINTEXT"};
+        file["listener.security.protocol.map"] = cluster.zookeepers > 0
+                                                     ? "PLAINTEXT:PLAINTEXT"
+                                                     : "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT";
+    } else {
+        broker::rename_controller_listener(file);
+    }
     std::string listeners;
     if (node.is_broker()) {
-        listeners = listener("PLAINTEXT", rpc::kBrokerPort);
+        listeners = listener(names.front(), rpc::kBrokerPort);
+        for (std::size_t i = 1; i < names.size(); ++i) {
+            const auto port = static_cast<std::uint16_t>(rpc::kControllerPort.value() + i);
+            listeners += "," + listener(names[i], sim::Port(port));
+        }
         file["advertised.listeners"] = listeners;
-        file["inter.broker.listener.name"] = "PLAINTEXT";
+        file["inter.broker.listener.name"] = names.front();
     }
     if (node.is_controller()) {
         if (!listeners.empty()) listeners += ",";
@@ -166,11 +194,9 @@ config::Settings server_properties(const ClusterConfig& cluster, const NodeConfi
              {"controller.listener.names", "controller.quorum.voters", "process.roles"}) {
             file.erase(key);
         }
-        file["listener.security.protocol.map"] = "PLAINTEXT:PLAINTEXT";
         file["zookeeper.connect"] = ensemble_text(cluster);
     } else {
         file["controller.listener.names"] = "CONTROLLER";
-        file["listener.security.protocol.map"] = "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT";
         file["controller.quorum.voters"] = voters_text(cluster);
         file["process.roles"] = roles_text(node.roles);
     }
@@ -186,6 +212,58 @@ config::Settings server_properties(const ClusterConfig& cluster, const NodeConfi
     return file;
 }
 
+/// Returns `config` with the node's logins at other nodes. Fails: also for invalid listeners.
+sim::Result<config::BrokerConfig, config::ConfigError> with_logins(config::BrokerConfig config,
+                                                                   const config::Settings& file,
+                                                                   const NodeConfig& node) {
+    const auto invalid = [](const std::string& key, std::string_view why) {
+        return sim::Failure(config::ConfigError{
+            key, fmt::format("Invalid value for configuration {}: {}", key, why)});
+    };
+    const bool has_zookeeper = config.release == config::Release::k3_9;
+    const auto log_in =
+        [&](std::string_view name, const security::ListenerSecurity& listener,
+            const std::string& key) -> sim::Result<config::ClientSecurity, config::ConfigError> {
+        auto login = security::node_login(file, name, key);
+        if (!login || !uses_sasl(login->protocol)) return login;
+        const security::Mechanism mechanism = *security::mechanism_named(login->sasl_mechanism);
+        if (!listener.mechanisms.empty() && !listener.mechanisms.contains(mechanism)) {
+            return invalid(key, "it must be one of sasl.enabled.mechanisms");
+        }
+        if (name == broker::kControllerListener && mechanism != security::Mechanism::kPlain &&
+            config.controller_quorum_voters.size() > 1) {
+            return invalid(key,
+                           "SCRAM credentials exist only after the controllers have elected "
+                           "a leader (KAFKA-15513); use PLAIN or certificates");
+        }
+        return login;
+    };
+    if (node.is_broker()) {
+        const auto listeners = broker::listeners_of(file, node.name());
+        if (!listeners) return sim::Failure(listeners.error());
+        for (const broker::BrokerListener& each : *listeners) {
+            const auto& mechanisms = each.security.mechanisms;
+            if (has_zookeeper &&
+                mechanisms.size() > mechanisms.count(security::Mechanism::kPlain)) {
+                return invalid("sasl.enabled.mechanisms", kNoScramWithZooKeeper);
+            }
+        }
+        const auto login = log_in(listeners->front().advertised.name, listeners->front().security,
+                                  "sasl.mechanism.inter.broker.protocol");
+        if (!login) return sim::Failure(login.error());
+        config.inter_broker_security = *login;
+    }
+    if (has_zookeeper) return config;
+    sim::Result<security::ListenerSecurity, config::ConfigError> own;
+    if (node.is_controller()) own = security::listener_security(file, broker::kControllerListener);
+    if (!own) return sim::Failure(own.error());
+    const auto login =
+        log_in(broker::kControllerListener, *own, "sasl.mechanism.controller.protocol");
+    if (!login) return sim::Failure(login.error());
+    config.controller_security = *login;
+    return config;
+}
+
 }  // namespace
 
 sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& cluster,
@@ -193,10 +271,7 @@ sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& c
     config::Settings file = server_properties(cluster, node);
     auto parsed = config::parse_onto(config::broker_defaults(cluster.release()), file,
                                      config::UnknownKeys::kIgnored);
-    if (parsed && node.is_broker()) {
-        const auto listeners = broker::listeners_of(file, node.name());
-        if (!listeners) parsed = sim::Failure(listeners.error());
-    }
+    if (parsed) parsed = with_logins(std::move(*parsed), file, node);
     if (!parsed) {
         const std::string& key = parsed.error().key;
         return sim::Failure(
@@ -287,6 +362,10 @@ sim::Result<std::unique_ptr<Cluster>, ClusterError> Cluster::make(sim::Simulatio
     cluster->add_ensemble(simulation, config);
     for (auto& [name, node] : cluster->nodes_) {
         node.setup.voters = voters;
+        if (node.setup.is_controller()) {
+            node.setup.controller_listener = *security::listener_security(
+                node.setup.config.settings_of_file(), broker::kControllerListener);
+        }
         if (!node.is_broker()) continue;
         node.setup.zookeepers = cluster->zookeeper_addresses_;
         node.setup.listeners = *broker::listeners_of(node.setup.config.settings_of_file(), name);
@@ -406,12 +485,16 @@ const config::BrokerConfig& Cluster::config_of(std::string_view name) const {
     return node(name).setup.config;
 }
 
-std::vector<sim::Address> Cluster::bootstrap() const {
+std::vector<sim::Address> Cluster::bootstrap(
+    std::optional<config::SecurityProtocol> protocol) const {
     std::vector<sim::Address> addresses;
     for (const auto& [id, name] : names_) {
         const Node& one = node(name);
         if (!one.setup.is_broker()) continue;
-        addresses.push_back({one.host->id(), one.setup.listeners.front().port});
+        const auto& all = one.setup.listeners;
+        const auto found = std::ranges::find_if(
+            all, [&](const auto& each) { return each.security.protocol == protocol; });
+        addresses.push_back({one.host->id(), (found == all.end() ? all.front() : *found).port});
     }
     return addresses;
 }

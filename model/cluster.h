@@ -94,6 +94,8 @@ struct ClusterConfig {
     /// all nodes are brokers, one of them is elected controller, and there are no features.
     std::int32_t zookeepers = 0;
     EnsembleConfig ensemble = {};  // Without effect in KRaft.
+    /// The SCRAM credentials that the first controller writes to the metadata log.
+    std::vector<security::ScramUser> scram_users = {};
 
     /// Returns brokers 1, 2, ... and controllers 101, 102, ..., each on its own host.
     static ClusterConfig separate(std::int32_t brokers, std::int32_t controllers);
@@ -119,7 +121,8 @@ struct ClusterError {
 /// Returns the error with which Cluster::make() would fail, or none.
 std::optional<ClusterError> check(const ClusterConfig& config);
 /// Returns the configuration of a node: its own settings override the cluster's. The list of nodes
-/// overrides both (node.id, ...). Listeners count only in a broker's own settings. Unknown keys are
+/// overrides both (node.id, ...). The addresses of listeners count only in a broker's own settings;
+/// their names and protocols also in the cluster's, if one of them is secure. Unknown keys are
 /// ignored. Fails: like Cluster::make(), for errors of this node. Requires: `node` is one of the
 /// nodes.
 sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& cluster,
@@ -178,8 +181,10 @@ public:
     sim::Host& host(std::string_view node) const { return process(node).host(); }
     /// Requires: the node exists, and is not a ZooKeeper server.
     const config::BrokerConfig& config_of(std::string_view node) const;
-    /// Returns the addresses of all brokers, for clients: their inter-broker listeners.
-    std::vector<sim::Address> bootstrap() const;
+    /// Returns the addresses of all brokers, for clients: of the first listener with that
+    /// protocol, or else of the one for other brokers.
+    std::vector<sim::Address> bootstrap(
+        std::optional<config::SecurityProtocol> protocol = std::nullopt) const;
     /// Returns the addresses of the ZooKeeper servers 1, 2, ..., for clients. Empty in KRaft.
     const std::vector<sim::Address>& zookeeper_addresses() const { return zookeeper_addresses_; }
 

@@ -17,7 +17,7 @@ struct Described {
 };
 
 // In the order of the enum.
-constexpr std::array<Described, 49> kDescribed{{
+constexpr std::array<Described, 51> kDescribed{{
     {PlantedBug::kAcknowledgeBeforeIsr, "acknowledge_before_isr",
      "acks=all is answered before the ISR has the records", ""},
     {PlantedBug::kTruncateToHighWatermark, "truncate_to_high_watermark",
@@ -106,6 +106,10 @@ constexpr std::array<Described, 49> kDescribed{{
      "a client is still throttled after its last quota was removed", "KAFKA-9658"},
     {PlantedBug::kFetchLargerThanQuota, "fetch_larger_than_quota",
      "a fetch that exceeds the quota of all windows is answered empty for ever", "KAFKA-9677"},
+    {PlantedBug::kBareLoginNeverExpires, "bare_login_never_expires",
+     "a login with bare SASL tokens never expires", "KAFKA-9241"},
+    {PlantedBug::kScramNonceNotChecked, "scram_nonce_not_checked",
+     "a server accepts a final SCRAM message with another nonce", "CVE-2024-56128"},
     {PlantedBug::kNoControllerEpochFencing, "no_controller_epoch_fencing",
      "ZooKeeper and the brokers obey a controller that was replaced", "KAFKA-6082"},
     {PlantedBug::kNoBrokerEpochs, "no_broker_epochs",
@@ -149,8 +153,8 @@ BugScope scope_of(PlantedBug bug) {
     constexpr std::array kOfKraft{
         kElectOutsideIsr,          kCommitMetadataWithMinority, kAlterPartitionWithoutBrokerEpoch,
         kNoEligibleLeaderReplicas, kMetadataNotFlushed,         kElrForgetsMembers,
-        kSilentBrokerNotFenced,    kMissedHighWatermark,        kRemovedQuotaStays,
-        kFetchLargerThanQuota};
+        kSilentBrokerNotFenced,    kScramNonceNotChecked,       kMissedHighWatermark,
+        kRemovedQuotaStays,        kFetchLargerThanQuota};
     constexpr std::array kOfZooKeeper{kNoControllerEpochFencing, kNoBrokerEpochs, kStaleZkVersion,
                                       kResignKeepsControllerZnode, kAckNewleaderBeforeSync};
     if (std::ranges::count(kOfKraft, bug) > 0) return BugScope::kKraft;

@@ -131,6 +131,10 @@ enum class PlantedBug : std::uint8_t {
     /// A broker does not limit a fetch to the bytes that the client's quota allows in all windows.
     /// A larger one is answered empty, and so is each retry (KAFKA-9677).
     kFetchLargerThanQuota,
+    /// A login by SaslHandshake v0 and bare tokens outlasts connections.max.reauth.ms (KAFKA-9241).
+    kBareLoginNeverExpires,
+    /// The nonce in SCRAM's final message is not compared with the server's (CVE-2024-56128).
+    kScramNonceNotChecked,
 
     // These have an effect only in a cluster with ZooKeeper.
 

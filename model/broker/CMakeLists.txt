@@ -86,7 +86,6 @@ assize_sources(
   handlers/partition_status.cpp
   handlers/produce.cpp
   handlers/produce_transaction.cpp
-  handlers/sasl.cpp
   handlers/scram_credentials.cpp
   handlers/transactions.cpp
   handlers/write_txn_markers.cpp

@@ -129,13 +129,18 @@ void Broker::serve(sim::TaskGroup& serving) {
 
 void Broker::serve(sim::Fiber& fiber, const BrokerListener& listener) {
     const config::BrokerConfig& config = context_.setup.config;
+    const RequestDispatch<BrokerServices> dispatch(context_.requests, services_, context_.cpu);
+    const auto image = [this]() -> auto& {
+        return context_.controllers.image();
+    };
     rpc::Server server(
         {.port = listener.port,
          .apis = context_.offered,
          .request_bytes_max = static_cast<std::size_t>(config.socket_request_max_bytes),
          .idle_max = config.connections_max_idle,
-         .listener = listener.advertised.name},
-        RequestDispatch<BrokerServices>(context_.requests, services_, context_.cpu));
+         .listener = listener.advertised.name,
+         .security = dispatch.security_of(context_.setup, listener.security, image)},
+        dispatch);
     [[maybe_unused]] const auto ended = server.serve(fiber);
     context_.membership.shut_down();
 }

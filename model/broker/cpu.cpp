@@ -11,8 +11,7 @@ Cpu::Cpu(CpuProfile profile)
     INVARIANT(profile.cores > 0, "a processor has cores");
 }
 
-void Cpu::spend(sim::Fiber& fiber, std::size_t bytes) {
-    const sim::Duration cost = profile_.cost_of(bytes);
+void Cpu::compute(sim::Fiber& fiber, sim::Duration cost) {
     if (cost <= sim::Duration::zero()) return;
     sim::MonotonicInstant& free_at = *std::ranges::min_element(free_at_);
     free_at = std::max(free_at, fiber.now()) + cost;

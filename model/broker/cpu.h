@@ -34,7 +34,9 @@ public:
     explicit Cpu(CpuProfile profile);
 
     /// Waits until a core has processed a request of so many bytes.
-    void spend(sim::Fiber& fiber, std::size_t bytes);
+    void spend(sim::Fiber& fiber, std::size_t bytes) { compute(fiber, profile_.cost_of(bytes)); }
+    /// Waits until a core has computed for so long.
+    void compute(sim::Fiber& fiber, sim::Duration cost);
 
 private:
     CpuProfile profile_;

@@ -49,11 +49,10 @@ public:
         return all;
     }
 
-    bool is_plaintext(const std::string& name) const {
-        for (const auto entry : config::Words(value_of("listener.security.protocol.map"), ',')) {
-            if (in_capitals(config::trimmed(entry)) == name + ":PLAINTEXT") return true;
-        }
-        return false;
+    std::string controller_listener() const {
+        const std::string_view names = value_of("controller.listener.names");
+        const std::string_view first = config::trimmed(names.substr(0, names.find(',')));
+        return in_capitals(first.empty() ? kControllerListener : first);
     }
 
     /// Returns null if no endpoint has that name.
@@ -116,11 +115,16 @@ sim::Result<std::vector<BrokerListener>, config::ConfigError> listeners_of(
         if (!ports.insert(one.port).second) {
             return keys.invalid("listeners", fmt::format("port {} is used twice", each.port));
         }
-        if (!keys.is_plaintext(each.name)) {
+        if (!security::protocol_of(file, each.name)) {
             return keys.invalid(
                 "listener.security.protocol.map",
-                fmt::format("it needs {}:PLAINTEXT; TLS and SASL are not simulated", each.name));
+                fmt::format("it needs {} with one of PLAINTEXT, SSL, SASL_PLAINTEXT and SASL_SSL",
+                            each.name));
         }
+        auto security = security::listener_security(file, each.name);
+        if (!security) return sim::Failure(security.error());
+        one.advertised.security_protocol = static_cast<std::int16_t>(security->protocol);
+        one.security = std::move(*security);
         if (one.advertised.host == "0.0.0.0") {
             return keys.invalid("advertised.listeners", "clients cannot connect to 0.0.0.0");
         }
@@ -128,6 +132,38 @@ sim::Result<std::vector<BrokerListener>, config::ConfigError> listeners_of(
         all.insert(each.name == inner ? all.begin() : all.end(), std::move(one));
     }
     return all;
+}
+
+std::vector<std::string> secure_listener_names(const config::Settings& settings) {
+    const ListenerKeys keys(settings);
+    std::vector<std::string> names;
+    const auto add = [&](std::string_view entry) {
+        std::string name =
+            ListenerKeys::in_capitals(config::trimmed(entry.substr(0, entry.find(':'))));
+        if (name.empty() || name == keys.controller_listener()) return;
+        if (std::ranges::count(names, name) == 0) names.push_back(std::move(name));
+    };
+    add(keys.value_of("inter.broker.listener.name"));
+    if (names.empty()) add(keys.value_of("security.inter.broker.protocol"));
+    for (const std::string_view entry : config::Words(keys.value_of("listeners"), ',')) add(entry);
+    if (names.empty()) add("PLAINTEXT");
+    const auto is_secure = [&](const std::string& name) {
+        return security::protocol_of(settings, name) > config::SecurityProtocol::kPlaintext;
+    };
+    if (!is_secure(keys.controller_listener()) && std::ranges::none_of(names, is_secure)) return {};
+    return names;
+}
+
+void rename_controller_listener(config::Settings& file) {
+    const std::string name = ListenerKeys(file).controller_listener();
+    const auto protocol = security::protocol_of(file, name);
+    if (name == kControllerListener || !protocol) return;
+    file["listener.security.protocol.map"] += fmt::format(",CONTROLLER:{}", to_string(*protocol));
+    const std::string prefix = config::lowered("listener.name." + name + ".");
+    for (const auto& [key, value] : config::Settings(file)) {
+        if (!key.starts_with(prefix)) continue;
+        file["listener.name.controller." + key.substr(prefix.size())] = value;
+    }
 }
 
 }  // namespace assize::model::broker

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <vector>
@@ -25,9 +26,15 @@ struct NodeSetup {
     CpuProfile cpu = {};
     metadata::FeatureLevels features = metadata::initial_levels({});  // For a new cluster.
     sim::Duration start_up = sim::Duration::zero();                   // Of the process.
-    std::vector<BrokerListener> listeners = {};  // Of a broker: see listeners_of().
-    std::vector<sim::Address> zookeepers = {};   // Empty in KRaft.
+    std::vector<BrokerListener> listeners = {};           // Of a broker: see listeners_of().
+    std::vector<sim::Address> zookeepers = {};            // Empty in KRaft.
+    security::ListenerSecurity controller_listener = {};  // Of a controller.
 
+    /// Returns true if the node has a secure listener or an authorizer.
+    bool has_security() const {
+        return config.has_authorizer() || controller_listener.is_secure() ||
+               std::ranges::any_of(listeners, [](auto& each) { return each.security.is_secure(); });
+    }
     bool is_broker() const { return config.process_roles != config::ProcessRoles::kController; }
     bool is_controller() const { return config.process_roles != config::ProcessRoles::kBroker; }
     /// Returns the name of the node in facts and as a client: "broker-1", "controller-3".

@@ -2,9 +2,13 @@
 
 #include <array>
 #include <cstddef>
+#include <functional>
+#include <optional>
 
 #include "model/broker/cpu.h"
+#include "model/broker/node_setup.h"
 #include "model/broker/request_table.h"
+#include "model/metadata/image.h"
 #include "model/rpc/server.h"
 #include "model/wire/reader.h"
 #include "sim/fiber.h"
@@ -17,7 +21,7 @@ template <class Services>
 class RequestDispatch {
 public:
     RequestDispatch(const RequestTable<Services>& table, Services& services, Cpu& cpu)
-        : services_(services), cpu_(cpu) {
+        : table_(table), services_(services), cpu_(cpu) {
         for (const RequestRow<Services>& row : table) {
             handles_[static_cast<std::size_t>(row.range.key)] = row.handle;
         }
@@ -30,10 +34,38 @@ public:
         return handle(fiber, services_, context, body);
     }
 
+    /// Returns the security for the server of a listener. `image` returns the node's current
+    /// metadata. Requires: this object outlives the result.
+    std::optional<rpc::ServerSecurity> security_of(
+        const NodeSetup& setup, const security::ListenerSecurity& listener,
+        const std::function<const metadata::MetadataImage&()>& image) const {
+        if (!setup.has_security()) return std::nullopt;
+        return rpc::ServerSecurity{
+            .listener = listener,
+            .credentials = setup.config.credentials,
+            .find_credential =
+                [image](const std::string& user, security::Mechanism mechanism) {
+                    const auto& users = *image().scram_users;
+                    const auto found = users.find({user, static_cast<std::int8_t>(mechanism)});
+                    return found == users.end() ? nullptr : &found->second;
+                },
+            .error_response =
+                [this](const rpc::RequestContext& context, wire::ErrorCode error) {
+                    for (const RequestRow<Services>& row : table_) {
+                        if (row.range.key != context.header.api_key || !row.fail) continue;
+                        return row.fail(context, error);
+                    }
+                    return rpc::HandlerResult::none();
+                },
+            .compute = [this](sim::Fiber& fiber, sim::Duration cost) { cpu_.compute(fiber, cost); },
+            .bug = setup.config.bug};
+    }
+
 private:
     static constexpr std::size_t kKeys = 128;
 
     std::array<typename RequestRow<Services>::Handle, kKeys> handles_{};  // By API key.
+    const RequestTable<Services>& table_;
     Services& services_;
     Cpu& cpu_;
 };

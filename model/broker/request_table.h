@@ -21,6 +21,9 @@ struct RequestRow {
 
     rpc::ApiVersionRange range;
     Handle handle;
+    /// Answers with an error, without the request. Null unless the response has an error of its
+    /// own.
+    rpc::HandlerResult (*fail)(const rpc::RequestContext&, wire::ErrorCode) = nullptr;
 };
 
 template <class Services>
@@ -62,14 +65,25 @@ template <class Services, class Request,
           typename Request::Response (*handle)(sim::Fiber&, Services&, const rpc::RequestContext&,
                                                const Request&)>
 RequestRow<Services> row(std::int16_t min, std::int16_t max) {
-    return {{Request::kApiKey, min, max},
-            [](sim::Fiber& fiber, Services& services, const rpc::RequestContext& context,
-               wire::Reader& body) {
-                const auto request = read_request<Request>(context, body);
-                if (!request) return rpc::HandlerResult::close(request.error());
-                return rpc::HandlerResult::with(context,
-                                                handle(fiber, services, context, *request));
-            }};
+    RequestRow<Services> made{{Request::kApiKey, min, max},
+                              [](sim::Fiber& fiber, Services& services,
+                                 const rpc::RequestContext& context, wire::Reader& body) {
+                                  const auto request = read_request<Request>(context, body);
+                                  if (!request) return rpc::HandlerResult::close(request.error());
+                                  return rpc::HandlerResult::with(
+                                      context, handle(fiber, services, context, *request));
+                              }};
+    if constexpr (requires(typename Request::Response response) { response.error_code; }) {
+        made.fail = [](const rpc::RequestContext& context, wire::ErrorCode error) {
+            if (!wire::has_version<Request>(context.header.api_version)) {
+                return rpc::HandlerResult::none();
+            }
+            typename Request::Response response;
+            response.error_code = error;
+            return rpc::HandlerResult::with(context, response);
+        };
+    }
+    return made;
 }
 
 }  // namespace assize::model::broker

@@ -19,12 +19,10 @@ std::int32_t supported_operations(ResourceType type) {
     switch (type) {
         case ResourceType::kTopic:
             return kOnConfigs | bits_of({kRead, kWrite, kCreate, kDelete, kAlter});
-        case ResourceType::kGroup:
-            return kOnConfigs | bits_of({kRead, kDelete});
+        case ResourceType::kGroup: return kOnConfigs | bits_of({kRead, kDelete});
         case ResourceType::kCluster:
             return kOnConfigs | bits_of({kCreate, kAlter, kClusterAction, kIdempotentWrite});
-        default:
-            return 0;  // No response has the operations of another type.
+        default: return 0;  // No response has the operations of another type.
     }
 }
 

@@ -22,6 +22,8 @@ using namespace sim::literals;
 /// An optional without a value is Kafka's -1 or null. Duration::max() is Kafka's Long.MAX.
 struct BrokerConfig {
     static constexpr std::int64_t kUnlimited = std::numeric_limits<std::int64_t>::max();
+    static constexpr std::string_view kStandardAuthorizer =
+        "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
     // Identity.
     BrokerId node_id{0};
@@ -167,6 +169,24 @@ struct BrokerConfig {
     sim::Duration controller_quorum_request_timeout = 2_s;
     sim::Duration controller_quorum_retry_backoff = 20_ms;
 
+    // Security. A listener can have values of its own: see security::listener_security().
+    SecurityProtocol security_inter_broker_protocol = SecurityProtocol::kPlaintext;
+    std::vector<std::string> sasl_enabled_mechanisms = {"GSSAPI"};
+    std::string sasl_mechanism_inter_broker_protocol = "GSSAPI";
+    std::string sasl_mechanism_controller_protocol = "GSSAPI";
+    std::optional<std::string> sasl_jaas_config = std::nullopt;
+    std::int32_t sasl_server_max_receive_size = 512 << 10;
+    sim::Duration connections_max_reauth = 0_s;
+    sim::Duration connection_failed_authentication_delay = 100_ms;
+    SslClientAuth ssl_client_auth = SslClientAuth::kNone;
+    std::string ssl_principal_mapping_rules = "DEFAULT";
+    std::string ssl_endpoint_identification_algorithm = "https";
+    std::string ssl_protocol = "TLSv1.3";
+    std::vector<std::string> ssl_enabled_protocols = {"TLSv1.2", "TLSv1.3"};
+    std::string authorizer_class_name = {};  // Empty, or kStandardAuthorizer.
+    std::string super_users = {};            // "User:a;User:b"
+    bool allow_everyone_if_no_acl_found = false;
+
     // With ZooKeeper.
     sim::Duration zookeeper_session_timeout = 18_s;
     /// The time to wait for the first connection. None: the session timeout.
@@ -191,6 +211,7 @@ struct BrokerConfig {
     /// ClusterConfig::bug.
     std::optional<PlantedBug> bug = std::nullopt;
 
+    bool has_authorizer() const { return !authorizer_class_name.empty(); }
     const Settings& settings_of_file() const {
         static const Settings kNone;
         return file ? *file : kNone;

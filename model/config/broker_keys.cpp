@@ -168,6 +168,28 @@ std::vector<Key<B>> keys_of_cluster() {
     };
 }
 
+std::vector<Key<B>> keys_of_security() {
+    return {
+        key<&B::security_inter_broker_protocol>("security.inter.broker.protocol"),
+        key<&B::sasl_enabled_mechanisms>("sasl.enabled.mechanisms"),
+        key<&B::sasl_mechanism_inter_broker_protocol>("sasl.mechanism.inter.broker.protocol"),
+        key<&B::sasl_mechanism_controller_protocol>("sasl.mechanism.controller.protocol"),
+        key<&B::sasl_jaas_config>("sasl.jaas.config"),
+        key<&B::sasl_server_max_receive_size>("sasl.server.max.receive.size"),
+        key<&B::connections_max_reauth>("connections.max.reauth.ms"),
+        key<&B::connection_failed_authentication_delay>(
+            "connection.failed.authentication.delay.ms"),
+        key<&B::ssl_client_auth>("ssl.client.auth"),
+        key<&B::ssl_principal_mapping_rules>("ssl.principal.mapping.rules"),
+        key<&B::ssl_endpoint_identification_algorithm>("ssl.endpoint.identification.algorithm"),
+        key<&B::ssl_protocol>("ssl.protocol"),
+        key<&B::ssl_enabled_protocols>("ssl.enabled.protocols"),
+        key<&B::authorizer_class_name>("authorizer.class.name"),
+        key<&B::super_users>("super.users"),
+        key<&B::allow_everyone_if_no_acl_found>("allow.everyone.if.no.acl.found"),
+    };
+}
+
 std::vector<Key<B>> keys_of_zookeeper_mode() {
     return {
         key<&B::zookeeper_session_timeout>("zookeeper.session.timeout.ms"),
@@ -189,6 +211,7 @@ const std::vector<Key<BrokerConfig>>& keys() {
         for (const Key<B>& each : keys_of_groups()) all.push_back(each);
         for (const Key<B>& each : keys_of_transactions()) all.push_back(each);
         for (const Key<B>& each : keys_of_cluster()) all.push_back(each);
+        for (const Key<B>& each : keys_of_security()) all.push_back(each);
         for (const Key<B>& each : keys_of_zookeeper_mode()) all.push_back(each);
         return all;
     }();
@@ -222,6 +245,14 @@ std::optional<ConfigError> find_conflict(const BrokerConfig& config) {
             fmt::format("Invalid value {} for configuration controller.quorum.voters: allowed is "
                         "a list of id@host:port",
                         voter)};
+    }
+    if (config.has_authorizer() && (config.authorizer_class_name != B::kStandardAuthorizer ||
+                                    config.release == Release::k3_9)) {
+        return ConfigError{
+            "authorizer.class.name",
+            fmt::format("Invalid value {} for configuration authorizer.class.name: only {} is "
+                        "simulated, which needs KRaft for its ACLs",
+                        config.authorizer_class_name, B::kStandardAuthorizer)};
     }
     if (config.log_dirs.empty()) {
         return ConfigError{"log.dirs",

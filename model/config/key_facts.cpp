@@ -12,6 +12,15 @@ const KeyFacts* find_key(Scope scope, std::string_view name) {
     return found != facts.end() && found->name == name ? &*found : nullptr;
 }
 
+const KeyFacts* find_listener_key(std::string_view name) {
+    constexpr std::string_view kPrefix = "listener.name.";
+    if (!name.starts_with(kPrefix)) return nullptr;
+    name.remove_prefix(kPrefix.size());
+    name.remove_prefix(name.find('.') + 1);
+    const KeyFacts* key = find_key(Scope::kBroker, name);
+    return key ? key : find_key(Scope::kBroker, name.substr(name.find('.') + 1));
+}
+
 std::string_view broker_synonyms(std::string_view name) {
     for (const KeyFacts& topic : facts_of(Scope::kTopic)) {
         for (const std::string_view each : Words(topic.broker_keys)) {

@@ -63,6 +63,10 @@ std::span<const KeyFacts> facts_of(Scope scope);
 /// Returns null if the scope has no such key.
 const KeyFacts* find_key(Scope scope, std::string_view name);
 
+/// Returns the broker's key at the end of `listener.name.LISTENER.[MECHANISM.]KEY`. Null for all
+/// other names.
+const KeyFacts* find_listener_key(std::string_view name);
+
 /// Returns the synonyms of a broker's key, including `name`, separated by blanks, the strongest
 /// first.
 std::string_view broker_synonyms(std::string_view name);

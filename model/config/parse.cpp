@@ -51,10 +51,11 @@ sim::Result<Settings, ConfigError> canonical_settings(Scope scope, const Setting
     Settings canonical;
     for (const auto& [name, value] : settings) {
         const KeyFacts* key = find_key(scope, name);
+        if (!key && scope == Scope::kBroker) key = find_listener_key(name);
         if (!key && unknown == UnknownKeys::kIgnored) continue;
         if (!key) return sim::Failure(unknown_key(scope, name));
         auto text = canonical_text(*key, value);
-        if (!text) return sim::Failure(bad_value(*key, value));
+        if (!text) return sim::Failure(ConfigError{name, bad_value(*key, value).message});
         canonical.emplace(name, std::move(*text));
     }
     return canonical;

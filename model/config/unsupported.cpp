@@ -71,11 +71,13 @@ std::vector<std::string> notes_on(Scope scope, const Settings& settings, Release
     std::vector<std::pair<std::string, std::vector<std::string>>> by_reason;
     for (const auto& [key, value] : settings) {
         std::string reason;
-        if (!find_key(scope, key)) {
+        const KeyFacts* of_listener = scope == Scope::kBroker ? find_listener_key(key) : nullptr;
+        const std::string_view name = of_listener ? of_listener->name : key;
+        if (!find_key(scope, name)) {
             reason = reason_unknown(scope, key);
         } else if (const auto other = why_unavailable(release, scope, key, value)) {
             reason = *other;
-        } else if (const auto known = reason_without_effect(scope, key)) {
+        } else if (const auto known = reason_without_effect(scope, name)) {
             reason = *known;
         } else {
             continue;

@@ -40,11 +40,18 @@ inline constexpr WithoutEffect kWithoutEffect[] = {
      "`[cluster.link]` determines the behaviour of connections"},
 
     // Not simulated.
+    {WithoutEffect::Of::kAll, "ssl.keystore.* ssl.truststore.* ssl.key.password",
+     "simulated certificates come from `[security]`; only `assize serve` reads such files"},
     {WithoutEffect::Of::kAll,
-     "ssl.* sasl.* security.* authorizer.class.name principal.builder.class delegation.token.* "
-     "connection.failed.authentication.delay.ms connections.max.reauth.ms zookeeper.ssl.* "
-     "zookeeper.set.acl zookeeper.clientCnxnSocket",
-     "connections are neither encrypted nor authenticated"},
+     "ssl.cipher.suites ssl.*manager.algorithm ssl.provider ssl.secure.random.implementation "
+     "ssl.allow.* ssl.engine.factory.class security.providers",
+     "simulated TLS has no ciphers, and `assize serve` uses the defaults of OpenSSL"},
+    {WithoutEffect::Of::kAll,
+     "sasl.kerberos.* sasl.oauthbearer.* sasl.login.* sasl.*.callback.handler.class "
+     "principal.builder.class delegation.token.*",
+     "logins use certificates, PLAIN or SCRAM, with Kafka's own classes"},
+    {WithoutEffect::Of::kNodes, "zookeeper.ssl.* zookeeper.set.acl zookeeper.clientCnxnSocket",
+     "connections to ZooKeeper are neither encrypted nor authenticated"},
     {WithoutEffect::Of::kNodes,
      "remote.* log.remote.* local.retention.* log.local.retention.* "
      "follower.fetch.last.tiered.offset.enable",

@@ -13,6 +13,8 @@
 
 #include "model/metadata/client_quotas.h"
 
+#include "model/metadata/delta.h"
+
 namespace assize::model::controller {
 
 namespace {
@@ -163,8 +165,6 @@ ControllerResult<wire::AlterClientQuotasResponse> alter_client_quotas(
 namespace {
 
 constexpr std::int8_t kMechanisms = 2;  // SCRAM-SHA-256 and SCRAM-SHA-512, from 1.
-constexpr std::int32_t kIterationsMin = 4096;
-constexpr std::int32_t kIterationsMax = 16384;
 
 Decision<void> check_user(const std::string& name, std::int8_t mechanism) {
     if (name.empty()) {
@@ -194,17 +194,17 @@ Decision<MetadataRecord> alter_credential(const MetadataImage&, const Upsertion&
     if (auto checked = check_user(upsertion.name, upsertion.mechanism); !checked) {
         return sim::Failure(checked.error());
     }
-    if (upsertion.iterations < kIterationsMin || upsertion.iterations > kIterationsMax) {
+    if (upsertion.iterations < security::kScramIterationsMin ||
+        upsertion.iterations > security::kScramIterationsMax) {
         return refuse(ErrorCode::kUnacceptableCredential,
-                      fmt::format("The iterations must be between {} and {}.", kIterationsMin,
-                                  kIterationsMax));
+                      fmt::format("The iterations must be between {} and {}.",
+                                  security::kScramIterationsMin, security::kScramIterationsMax));
     }
-    wire::UserScramCredentialRecord record;
-    record.name = upsertion.name;
-    record.mechanism = upsertion.mechanism;
-    record.salt = upsertion.salt;
-    record.iterations = upsertion.iterations;
-    return MetadataRecord(std::move(record));
+    return MetadataRecord(metadata::to_record(
+        metadata::ScramUser(upsertion.name, upsertion.mechanism),
+        security::scram_credential(static_cast<security::Mechanism>(upsertion.mechanism),
+                                   upsertion.salted_password.text(), upsertion.salt.text(),
+                                   upsertion.iterations)));
 }
 
 using CredentialChanges = std::map<std::string, Decision<MetadataRecord>>;  // By user.

@@ -13,8 +13,7 @@ ControllerResult<wire::AlterClientQuotasResponse> alter_client_quotas(
     const ClusterView& view, const wire::AlterClientQuotasRequest& request);
 
 /// Sets and removes credentials, with one result for each user.
-/// Source: ScramControlManager. Departs: clients do not log in, so no keys are derived from
-/// passwords.
+/// Source: ScramControlManager.
 /// Codes: kUnacceptableCredential, kUnsupportedSaslMechanism, kResourceNotFound,
 /// kDuplicateResource.
 ControllerResult<wire::AlterUserScramCredentialsResponse> alter_scram_credentials(

@@ -6,6 +6,7 @@
 #include "model/controller/leadership_updates.h"
 #include "model/facts/controller.h"
 #include "model/facts/quota.h"
+#include "model/facts/security.h"
 #include "sim/simulation.h"
 
 namespace assize::model::controller {
@@ -209,6 +210,23 @@ struct Statement {
         });
     }
 
+    void operator()(const wire::UserScramCredentialRecord& record) const {
+        credential_changed(record, fingerprint(record.stored_key.text()));
+    }
+    void operator()(const wire::RemoveUserScramCredentialRecord& record) const {
+        credential_changed(record, std::nullopt);
+    }
+    void credential_changed(const auto& record, std::optional<std::uint32_t> credential) const {
+        emit(CredentialChanged{
+            .controller = controller(),
+            .epoch = epoch(),
+            .offset = offset.value(),
+            .user = record.name,
+            .mechanism = to_string(static_cast<security::Mechanism>(record.mechanism)),
+            .credential = credential,
+        });
+    }
+
     // An empty name means all topics.
     void operator()(const wire::ClearElrRecord& record) const {
         for_each_partition(before.image, [&](const PartitionRef& partition) {
@@ -222,8 +240,6 @@ struct Statement {
     // They change nothing, or are never written.
     void operator()(const wire::NoOpRecord&) const {}
     void operator()(const wire::RegisterControllerRecord&) const {}
-    void operator()(const wire::UserScramCredentialRecord&) const {}
-    void operator()(const wire::RemoveUserScramCredentialRecord&) const {}
     void operator()(const wire::BeginTransactionRecord&) const {}
     void operator()(const wire::EndTransactionRecord&) const {}
     void operator()(const wire::AbortTransactionRecord&) const {}

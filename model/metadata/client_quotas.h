@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "model/security/scram.h"
 #include "model/wire/float64.h"
 
 namespace assize::model::metadata {
@@ -30,7 +31,6 @@ using ClientQuotas = std::map<QuotaEntity, std::map<std::string, wire::Float64>>
 /// A user with one of its SCRAM mechanisms, by Kafka's number.
 using ScramUser = std::pair<std::string, std::int8_t>;
 
-/// The number of iterations of each SCRAM credential.
-using ScramIterations = std::map<ScramUser, std::int32_t>;
+using ScramCredentials = std::map<ScramUser, security::ScramCredential>;
 
 }  // namespace assize::model::metadata

@@ -80,6 +80,8 @@ wire::RegisterBrokerRecord to_record(const BrokerRegistration& broker);
 wire::ConfigRecord to_record(const ConfigResource& resource, std::string key,
                              std::optional<std::string> value);
 wire::RegisterControllerRecord to_record(const ControllerRegistration& controller);
+wire::UserScramCredentialRecord to_record(const ScramUser& user,
+                                          const security::ScramCredential& credential);
 wire::PartitionRecord to_record(const Uuid& topic, std::int32_t index,
                                 const PartitionRegistration& partition);
 

@@ -245,12 +245,16 @@ std::uint64_t digest_of(const ClientQuotas& quotas) {
     return hash.value();
 }
 
-std::uint64_t digest_of(const ScramIterations& users) {
+std::uint64_t digest_of(const ScramCredentials& users) {
     sim::RunningHash hash;
-    for (const auto& [user, iterations] : users) {
+    for (const auto& [user, credential] : users) {
         hash.add(std::string_view(user.first));
         add(hash, user.second);
-        add(hash, iterations);
+        add(hash, credential.iterations);
+        for (const auto* bytes :
+             {&credential.salt, &credential.stored_key, &credential.server_key}) {
+            hash.add(std::string_view(*bytes));
+        }
     }
     return hash.value();
 }

@@ -84,7 +84,7 @@ struct MetadataImage {
     Shared<std::map<ConfigResource, config::Settings>> configs = {};
     Shared<FeatureLevels> features = {};
     Shared<ClientQuotas> client_quotas = {};
-    Shared<ScramIterations> scram_users = {};
+    Shared<ScramCredentials> scram_users = {};
     std::int64_t next_producer_id = 0;
 
     /// Returns the offset after the last applied record.

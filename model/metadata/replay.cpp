@@ -289,8 +289,12 @@ struct RecordReplay {
     }
 
     Replayed operator()(const wire::UserScramCredentialRecord& record) const {
-        image.scram_users.edit().insert_or_assign({record.name, record.mechanism},
-                                                  record.iterations);
+        image.scram_users.edit().insert_or_assign(
+            {record.name, record.mechanism},
+            security::ScramCredential{.salt = std::string(record.salt.text()),
+                                      .stored_key = std::string(record.stored_key.text()),
+                                      .server_key = std::string(record.server_key.text()),
+                                      .iterations = record.iterations});
         return Touched{.clients = true};
     }
     Replayed operator()(const wire::RemoveUserScramCredentialRecord& record) const {

@@ -49,6 +49,16 @@ wire::RegisterControllerRecord to_record(const ControllerRegistration& controlle
     return record;
 }
 
+wire::UserScramCredentialRecord to_record(const ScramUser& user,
+                                          const security::ScramCredential& credential) {
+    return {.name = user.first,
+            .mechanism = user.second,
+            .salt = wire::Bytes::copy_of(credential.salt),
+            .stored_key = wire::Bytes::copy_of(credential.stored_key),
+            .server_key = wire::Bytes::copy_of(credential.server_key),
+            .iterations = credential.iterations};
+}
+
 wire::PartitionRecord to_record(const Uuid& topic, std::int32_t index,
                                 const PartitionRegistration& partition) {
     wire::PartitionRecord record;
@@ -103,12 +113,8 @@ void add_clients(const MetadataImage& image, std::vector<MetadataRecord>& record
             records.push_back(record);
         }
     }
-    for (const auto& [user, iterations] : *image.scram_users) {
-        wire::UserScramCredentialRecord record;
-        record.name = user.first;
-        record.mechanism = user.second;
-        record.iterations = iterations;
-        records.push_back(record);
+    for (const auto& [user, credential] : *image.scram_users) {
+        records.push_back(to_record(user, credential));
     }
 }
 

@@ -32,12 +32,18 @@ void ControllerNode::run(sim::Fiber& fiber) {
     });
     tasks.spawn([&](sim::Fiber& task) {
         const config::BrokerConfig& config = services_.setup.config;
+        const RequestDispatch<ControllerServices> dispatch(controller_requests(), services_, cpu_);
+        const auto image = [this]() -> auto& {
+            return controller_.committed_image();
+        };
         rpc::Server server(
             {.port = rpc::kControllerPort,
              .apis = versions_of(controller_requests()),
              .request_bytes_max = static_cast<std::size_t>(config.socket_request_max_bytes),
-             .idle_max = config.connections_max_idle},
-            RequestDispatch<ControllerServices>(controller_requests(), services_, cpu_));
+             .idle_max = config.connections_max_idle,
+             .security =
+                 dispatch.security_of(services_.setup, services_.setup.controller_listener, image)},
+            dispatch);
         [[maybe_unused]] const auto served = server.serve(task);
         ended = true;
         end.notify_all();

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "model/broker/api_versions_response.h"
+#include "model/broker/handlers/sasl.h"
 #include "model/node/quorum_changes.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/begin_quorum_epoch.h"
@@ -280,6 +281,8 @@ RequestTable<ControllerServices> make_controller_table() {
         to_controller<wire::UnregisterBrokerRequest>(0, 0),
         to_controller<wire::AlterClientQuotasRequest>(0, 1),
         to_controller<wire::AlterUserScramCredentialsRequest>(0, 0),
+        sasl_row<ControllerServices, wire::SaslHandshakeRequest>(1),
+        sasl_row<ControllerServices, wire::SaslAuthenticateRequest>(2),
         row<ControllerServices, wire::ApiVersionsRequest, &on_api_versions>(0, 5),
         row<ControllerServices, wire::AddRaftVoterRequest, &on_add_raft_voter>(0, 1),
         row<ControllerServices, wire::RemoveRaftVoterRequest, &on_remove_raft_voter>(0, 0),

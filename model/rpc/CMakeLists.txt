@@ -12,6 +12,7 @@ assize_sources(
   resolve.h
   sampled_rate.h
   server.h
+  server_channel.h
   tls.h
   SOURCES
   api_versions.cpp
@@ -24,4 +25,5 @@ assize_sources(
   resolve.cpp
   sampled_rate.cpp
   server.cpp
+  server_channel.cpp
   tls.cpp)

@@ -28,6 +28,9 @@ class FrameReader {
 public:
     explicit FrameReader(std::size_t frame_bytes_max) : frame_bytes_max_(frame_bytes_max) {}
 
+    /// Changes the maximum size, from the next frame on.
+    void limit_to(std::size_t frame_bytes_max) { frame_bytes_max_ = frame_bytes_max; }
+
     /// Returns the next frame, without its size.
     sim::Result<wire::Bytes, FrameError> next(sim::Fiber& fiber, sim::Connection& connection,
                                               sim::Deadline deadline);

@@ -6,6 +6,7 @@
 
 #include "model/rpc/frame_reader.h"
 #include "model/rpc/message_facts.h"
+#include "model/rpc/server_channel.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/api_versions.h"
 #include "sim/network/listener.h"
@@ -38,6 +39,17 @@ Message message(const RequestContext& context, MessageSide side, std::size_t byt
 sim::Result<void, sim::NetworkError> Server::serve(sim::Fiber& fiber) {
     auto listener = fiber.process().simulation().network().listen(fiber, options_.port);
     if (!listener) return sim::Failure(listener.error());
+    if (options_.security) {
+        nonces_ = fiber.process()
+                      .simulation()
+                      .random("sasl.server")
+                      .split(fiber.process().name(), fiber.incarnation().id().value())
+                      .split("port", options_.port.value());
+        for (const auto& [user, password] : options_.security->listener.plain_passwords) {
+            fiber.incarnation().emit(PasswordConfigured{options_.port, user, fingerprint(password)},
+                                     {.changed = sim::Changed::kYes});
+        }
+    }
     sim::TaskGroup connections(fiber);
     for (;;) {
         auto accepted = listener->accept(fiber);
@@ -50,15 +62,26 @@ sim::Result<void, sim::NetworkError> Server::serve(sim::Fiber& fiber) {
     }
 }
 
-void Server::serve_connection(sim::Fiber& fiber, sim::Connection& connection) const {
-    FrameReader frames(options_.request_bytes_max);
+void Server::serve_connection(sim::Fiber& fiber, sim::Connection& connection) {
     RequestContext context{.header = {},
                            .peer = connection.remote(),
                            .message = {},
                            .size_bytes = 0,
                            .listener = options_.listener};
-    for (;;) {
-        auto frame = frames.next(fiber, connection, fiber.after(options_.idle_max));
+    if (!options_.security) return serve_requests(fiber, connection, context, nullptr);
+    ServerChannel channel(options_, context, *nonces_);
+    if (channel.open(fiber, connection)) serve_requests(fiber, connection, context, &channel);
+    fiber.incarnation().emit(ConnectionEnded{context.peer.host, context.peer.port},
+                             {.changed = sim::Changed::kNo});
+}
+
+void Server::serve_requests(sim::Fiber& fiber, sim::Connection& connection, RequestContext& context,
+                            ServerChannel* channel) const {
+    FrameReader frames(options_.request_bytes_max);
+    while (!channel || !channel->has_failed()) {
+        if (channel) frames.limit_to(channel->frame_bytes_max());
+        auto frame = frames.next(
+            fiber, connection, channel ? channel->deadline(fiber) : fiber.after(options_.idle_max));
         context.message = connection.last_received();
         if (!frame) {
             if (frame.error() == FrameError::kBadSize) {
@@ -69,7 +92,9 @@ void Server::serve_connection(sim::Fiber& fiber, sim::Connection& connection) co
         }
         context.size_bytes = frame->size();
         wire::Reader reader(*frame);
-        HandlerResult answer = answer_to(fiber, context, reader);
+        HandlerResult answer = channel && channel->expects_bare_token()
+                                   ? channel->on_bare_token(fiber, frame->text())
+                                   : answer_to(fiber, context, reader, channel);
         if (answer.refusal()) {
             return refuse(fiber, context, *answer.refusal(), hex_of_first(frame->span()));
         }
@@ -91,8 +116,8 @@ bool Server::send(sim::Fiber& fiber, sim::Connection& connection, const RequestC
     return true;
 }
 
-HandlerResult Server::answer_to(sim::Fiber& fiber, RequestContext& context,
-                                wire::Reader& reader) const {
+HandlerResult Server::answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader,
+                                ServerChannel* channel) const {
     auto header = wire::decode_request_header(reader);
     if (!header) {
         context.header = kNoHeader;
@@ -103,12 +128,21 @@ HandlerResult Server::answer_to(sim::Fiber& fiber, RequestContext& context,
     emit_received(fiber.incarnation(),
                   message(context, MessageSide::kRequest, bytes, wire::ErrorCode::kNone),
                   context.message);
+    if (channel) {
+        if (auto answer = channel->on_request(fiber, reader)) return std::move(*answer);
+    }
     const wire::ApiKey key = context.header.api_key;
     const ApiVersionRange* range = options_.apis.find(key);
     if (!range) return HandlerResult::close(RefusalReason::kUnsupportedApi);
     if (!options_.apis.offers(key, context.header.api_version)) {
         if (key == wire::ApiKey::kApiVersions) return unsupported_version_response(context);
         return HandlerResult::close(RefusalReason::kUnsupportedVersion);
+    }
+    if (channel) {
+        const std::string principal = context.principal.text();
+        fiber.incarnation().emit(
+            RequestAdmitted{context.peer.host, context.peer.port, to_string(key), principal},
+            {.changed = sim::Changed::kNo, .message = context.message});
     }
     return handler_(fiber, context, reader);
 }
@@ -127,6 +161,11 @@ HandlerResult Server::unsupported_version_response(const RequestContext& context
 
 void Server::refuse(sim::Fiber& fiber, const RequestContext& context, RefusalReason reason,
                     std::string first_bytes) const {
+    // A frame that is out of place may be a token, with a password.
+    if (context.header.api_key == wire::ApiKey::kSaslAuthenticate ||
+        (options_.security && uses_sasl(options_.security->listener.protocol))) {
+        first_bytes.clear();
+    }
     fiber.incarnation().emit(
         RequestRefused{.peer = context.peer.host,
                        .peer_port = context.peer.port,

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,7 +12,9 @@
 
 #include "model/facts/rpc.h"
 #include "model/rpc/api_versions.h"
+#include "model/security/certificate.h"
 #include "model/security/principal.h"
+#include "model/security/sasl_server.h"
 #include "model/wire/error_code.h"
 #include "model/wire/frame.h"
 #include "model/wire/reader.h"
@@ -20,6 +23,7 @@
 #include "sim/network/address.h"
 #include "sim/network/connection.h"
 #include "sim/network/error.h"
+#include "sim/random.h"
 #include "sim/result.h"
 #include "sim/time.h"
 
@@ -86,19 +90,35 @@ private:
 using Handler =
     std::function<HandlerResult(sim::Fiber&, const RequestContext&, wire::Reader& body)>;
 
+/// The security of a listener, and the parts of its node that logins use.
+struct ServerSecurity {
+    security::ListenerSecurity listener;
+    std::shared_ptr<const security::Credentials> credentials;  // For TLS.
+    security::ScramLookup find_credential;
+    /// Returns the response of a request's API with that error, or none() if it has no such form.
+    std::function<HandlerResult(const RequestContext&, wire::ErrorCode)> error_response;
+    std::function<void(sim::Fiber&, sim::Duration)> compute;  // See TlsOptions.
+    std::optional<PlantedBug> bug;
+};
+
+class ServerChannel;
+
 struct ServerOptions {
     sim::Port port;
     ApiVersionTable apis;
     std::size_t request_bytes_max = 100u << 20;                // socket.request.max.bytes
     sim::Duration idle_max = sim::Duration::seconds(10 * 60);  // connections.max.idle.ms
     std::string listener = {};                                 // Its name, for the handler.
+    /// None if the node has neither a secure listener nor an authorizer.
+    std::optional<ServerSecurity> security = std::nullopt;
 };
 
 /// Listens on a port. A fiber for each connection reads a request, calls the handler, and sends the
 /// response before it reads the next request, like Kafka, which mutes the channel.
 ///
 /// Invalid and unsupported requests close their connection with a fact; other connections are not
-/// affected. ApiVersions is answered in any version.
+/// affected. ApiVersions is answered in any version. With security, a ServerChannel sees each
+/// frame first.
 class Server {
 public:
     Server(ServerOptions options, Handler handler)
@@ -108,16 +128,21 @@ public:
     sim::Result<void, sim::NetworkError> serve(sim::Fiber& fiber);
 
 private:
-    void serve_connection(sim::Fiber& fiber, sim::Connection& connection) const;
+    void serve_connection(sim::Fiber& fiber, sim::Connection& connection);
+    /// `channel` is null without security.
+    void serve_requests(sim::Fiber& fiber, sim::Connection& connection, RequestContext& context,
+                        ServerChannel* channel) const;
     bool send(sim::Fiber& fiber, sim::Connection& connection, const RequestContext& context,
               HandlerResult& answer) const;
-    HandlerResult answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader) const;
+    HandlerResult answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader,
+                            ServerChannel* channel) const;
     HandlerResult unsupported_version_response(const RequestContext& context) const;
     void refuse(sim::Fiber& fiber, const RequestContext& context, RefusalReason reason,
                 std::string first_bytes) const;
 
     const ServerOptions options_;
     const Handler handler_;
+    std::optional<sim::Random> nonces_;  // Of SCRAM. None without security.
 };
 
 }  // namespace assize::model::rpc

@@ -1,4 +1,5 @@
 #include "model/zk/data.h"
+#include "model/config/value.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -134,7 +135,8 @@ std::string encode_broker(const BrokerInfo& broker, sim::WallInstant now) {
     Json protocols = Json::object();
     Json endpoints = Json::array();
     for (const metadata::Endpoint& endpoint : broker.endpoints) {
-        protocols[endpoint.name] = "PLAINTEXT";
+        protocols[endpoint.name] =
+            to_string(static_cast<config::SecurityProtocol>(endpoint.security_protocol));
         endpoints.push_back(fmt::format("{}://{}:{}", endpoint.name, endpoint.host, endpoint.port));
     }
     return fmt::format(
@@ -147,8 +149,15 @@ std::string encode_broker(const BrokerInfo& broker, sim::WallInstant now) {
 
 std::optional<BrokerInfo> decode_broker(const Data& data) {
     const Json json = parse_json(data);
-    const auto endpoints = as_list<metadata::Endpoint>(member(json, "endpoints"), as_endpoint);
+    auto endpoints = as_list<metadata::Endpoint>(member(json, "endpoints"), as_endpoint);
     if (!endpoints || endpoints->empty()) return std::nullopt;
+    for (metadata::Endpoint& each : *endpoints) {
+        const Json& protocols = member(json, "listener_security_protocol_map");
+        const auto name = as_text(member(protocols, each.name));
+        for (const auto& [protocol, known] : config::names<config::SecurityProtocol>()) {
+            if (name == known) each.security_protocol = static_cast<std::int16_t>(protocol);
+        }
+    }
     return BrokerInfo{.endpoints = *endpoints, .rack = as_text(member(json, "rack"))};
 }
 

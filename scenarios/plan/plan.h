@@ -77,7 +77,7 @@ struct ProducerPlan {
     std::vector<RecordTimestamp> timestamps = {};
     std::vector<SendPlan> sends = {};                 // In order of time.
     std::optional<ResendPlan> resend = std::nullopt;  // None: no retries.
-    std::string user = {};  // Empty: kDefaultUser.
+    std::string user = {};                            // Empty: kDefaultUser.
     bool operator==(const ProducerPlan&) const = default;
 };
 

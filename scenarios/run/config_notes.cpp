@@ -32,7 +32,11 @@ private:
 
 SettingsByScope settings_in(const Plan& plan) {
     SettingsByScope settings;
-    settings.add(Scope::kBroker, plan.cluster.settings);
+    Settings of_cluster = plan.cluster.settings;
+    if (!model::broker::secure_listener_names(of_cluster).empty()) {
+        for (const char* key : model::broker::kListenerKeys) of_cluster.erase(key);
+    }
+    settings.add(Scope::kBroker, of_cluster);
     for (const auto& node : plan.cluster.nodes) {
         Settings own = node.settings;
         for (const char* key : model::broker::kListenerKeys) {

@@ -16,7 +16,7 @@ std::map<std::string, int> asked_users(const metadata::MetadataImage& image,
     if (request.users && !request.users->empty()) {
         for (const auto& user : *request.users) users[user.name] += 1;
     } else {
-        for (const auto& [user, iterations] : *image.scram_users) users[user.first] = 1;
+        for (const auto& [user, credential] : *image.scram_users) users[user.first] = 1;
     }
     return users;
 }
@@ -38,8 +38,9 @@ wire::DescribeUserScramCredentialsResponse on_describe_user_scram_credentials(
             result.error_message = "The request names the user more than once.";
             continue;
         }
-        for (const auto& [user, iterations] : *image.scram_users) {
-            if (user.first == name) result.credential_infos.push_back({user.second, iterations});
+        for (const auto& [user, credential] : *image.scram_users) {
+            if (user.first != name) continue;
+            result.credential_infos.push_back({user.second, credential.iterations});
         }
         if (!result.credential_infos.empty()) continue;
         result.error_code = wire::ErrorCode::kResourceNotFound;

@@ -81,7 +81,7 @@ TEST(ClusterListeners, an_invalid_value_is_refused_with_its_key) {
         {"listeners", "INNER://:9092,PUBLIC://:9093"},
         {"advertised.listeners", "PUBLIC://0.0.0.0:9094"},
         {"advertised.listeners", "OTHER://host:1"},
-        {"listener.security.protocol.map", "PUBLIC:SSL,INNER:PLAINTEXT"},
+        {"listener.security.protocol.map", "PUBLIC:TLS,INNER:PLAINTEXT"},
         {"inter.broker.listener.name", "CONTROLLER"}};
     for (const auto& [key, value] : invalid) {
         ClusterConfig config = with_public_listeners();

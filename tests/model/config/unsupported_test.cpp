@@ -16,11 +16,13 @@ TEST(UnsupportedTest, a_key_without_effect_is_noted_with_the_reason) {
 }
 
 TEST(UnsupportedTest, keys_with_the_same_reason_share_a_sentence) {
-    EXPECT_EQ(notes_on(Scope::kBroker, {{"ssl.client.auth", "none"},
-                                        {"sasl.enabled.mechanisms", "PLAIN"},
-                                        {"ssl.protocol", "TLSv1.3"}}),
-              Notes{"`sasl.enabled.mechanisms`, `ssl.client.auth` and `ssl.protocol` have no "
-                    "effect here: connections are neither encrypted nor authenticated"});
+    EXPECT_EQ(notes_on(Scope::kBroker, {{"num.io.threads", "8"},
+                                        {"background.threads", "4"},
+                                        {"listener.name.inner.num.network.threads", "2"},
+                                        {"listener.name.inner.plain.sasl.jaas.config", "x"}}),
+              Notes{"`background.threads`, `listener.name.inner.num.network.threads` and "
+                    "`num.io.threads` have no effect here: requests cost CPU time by "
+                    "`[cluster.cpu]`"});
 }
 
 TEST(UnsupportedTest, an_unknown_key_is_noted_with_the_one_that_was_probably_meant) {

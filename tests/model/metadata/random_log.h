@@ -97,6 +97,7 @@ private:
             record.name = "u" + std::to_string(small());
             record.mechanism = 1;
             record.iterations = 4096 + small();
+            record.stored_key = wire::Bytes::copy_of(std::to_string(record.iterations));
             return record;
         }
         wire::ClientQuotaRecord record;

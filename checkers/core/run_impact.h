@@ -44,7 +44,7 @@ struct FailedSends {
 };
 
 /// The logins or requests that were refused for one reason.
-struct Refusal {
+struct AccessRefusal {
     std::string principal = {};  // "User:alice", or a certificate's subject; empty if unknown.
     std::string operation = {};  // That of an ACL, "login" or "handshake".
     std::string resource = {};   // "Topic:orders"; empty for a login or a handshake.
@@ -124,8 +124,8 @@ struct RunImpact {
     std::vector<LatencySummary> latency =
         {};  // By period; those without an acknowledged send are not here.
     std::vector<ThrottledClient> throttled = {};  // The one that waited longest first.
-    std::vector<ImpactTotal> impacts = {};  // The worst first; empty if nothing befell anybody.
-    std::vector<Refusal> refusals = {};     // In the order of time.
+    std::vector<ImpactTotal> impacts = {};     // The worst first; empty if nothing befell anybody.
+    std::vector<AccessRefusal> refusals = {};  // In the order of time.
 };
 
 }  // namespace assize::checkers

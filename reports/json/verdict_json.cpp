@@ -199,7 +199,7 @@ static void members(JsonMembers& json, checkers::DeletedUnread& deleted) {
     json.required("records", deleted.records);
 }
 
-static void members(JsonMembers& json, checkers::Refusal& refusal) {
+static void members(JsonMembers& json, checkers::AccessRefusal& refusal) {
     json.required("principal", refusal.principal);
     json.required("operation", refusal.operation);
     json.required("resource", refusal.resource);

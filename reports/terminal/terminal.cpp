@@ -237,8 +237,8 @@ private:
 
     // The most frequent reasons for which logins and requests were refused.
     void write_refusals() {
-        std::vector<checkers::Refusal> all = run_.verdict.run_impact.refusals;
-        std::ranges::stable_sort(all, std::greater(), &checkers::Refusal::times);
+        std::vector<checkers::AccessRefusal> all = run_.verdict.run_impact.refusals;
+        std::ranges::stable_sort(all, std::greater(), &checkers::AccessRefusal::times);
         for (std::size_t i = 0; i < std::min(all.size(), kRefusals); ++i) {
             const std::string times =
                 all[i].times > 1 ? fmt::format("{} times from ", grouped(all[i].times)) : "";

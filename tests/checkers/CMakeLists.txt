@@ -41,6 +41,7 @@ assize_test(
   properties/order/producer_sequence_test.cpp
   properties/liveness/sends_end_test.cpp
   properties/quota/quota_respected_test.cpp
+  properties/security/security_test.cpp
   properties/told_trial.cpp
   properties/white_box_property_test.cpp
   invariants/log/retention_settings_test.cpp

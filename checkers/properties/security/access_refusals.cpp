@@ -38,21 +38,21 @@ std::string acl_options(model::AclAction operation, model::AclResource type,
            (name.empty() ? "NAME" : shell_word(name));
 }
 
-Refusal explain_login(const model::LoginFailed& fact, std::string_view by) {
+AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by) {
     using enum model::LoginFailure;
     const std::string user = fact.name.empty() ? "a client" : fmt::format("User:{}", fact.name);
     const auto login = [&](std::string_view why, std::string remedy) {
-        return Refusal{.principal = fact.name.empty() ? "" : user,
-                       .operation = "login",
-                       .reason = fmt::format("{} could not log in: {}", user, why),
-                       .remedy = std::move(remedy)};
+        return AccessRefusal{.principal = fact.name.empty() ? "" : user,
+                             .operation = "login",
+                             .reason = fmt::format("{} could not log in: {}", user, why),
+                             .remedy = std::move(remedy)};
     };
     const auto handshake = [&](std::string_view why, std::string remedy) {
-        return Refusal{.principal = std::string(fact.name),
-                       .operation = "handshake",
-                       .reason = fmt::format("{} refused the certificate{}{}: {}", by,
-                                             fact.name.empty() ? "" : " ", fact.name, why),
-                       .remedy = std::move(remedy)};
+        return AccessRefusal{.principal = std::string(fact.name),
+                             .operation = "handshake",
+                             .reason = fmt::format("{} refused the certificate{}{}: {}", by,
+                                                   fact.name.empty() ? "" : " ", fact.name, why),
+                             .remedy = std::move(remedy)};
     };
     const std::string detail = fact.detail.empty() ? "" : fmt::format(" ({})", fact.detail);
     switch (fact.reason) {
@@ -124,7 +124,7 @@ void AccessRefusals::on_event(const Events& event) {
     }
 }
 
-Refusal AccessRefusals::explain(const model::AccessDecided& fact, const Events& event) const {
+AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Events& event) const {
     const SecurityLog::Node& node = log_.node(*event.emitter);
     const SecurityLog::Answer right = log_.answer(fact, node, fact.metadata_end);
     std::string why = "no ACL allows it";
@@ -160,7 +160,7 @@ Refusal AccessRefusals::explain(const model::AccessDecided& fact, const Events& 
         .remedy = std::move(remedy)};
 }
 
-void AccessRefusals::add(Refusal refusal, sim::HostId peer, const Events& event) {
+void AccessRefusals::add(AccessRefusal refusal, sim::HostId peer, const Events& event) {
     for (std::string* text :
          {&refusal.principal, &refusal.resource, &refusal.reason, &refusal.remedy}) {
         *text = printable(*text);
@@ -168,7 +168,7 @@ void AccessRefusals::add(Refusal refusal, sim::HostId peer, const Events& event)
     count_ += 1;
     by_host_.insert_or_assign(peer.value(), Last{event.id, event.at, refusal.reason});
     refusal.first = event.id;
-    const auto known = std::ranges::find(all_, refusal.reason, &Refusal::reason);
+    const auto known = std::ranges::find(all_, refusal.reason, &AccessRefusal::reason);
     if (known != all_.end()) {
         known->times += 1;
     } else if (all_.size() < kReasonsKept) {

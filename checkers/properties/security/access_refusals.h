@@ -32,7 +32,7 @@ public:
     void on_event(const Events& event);
 
     /// Returns one for each reason, in the order of time. Keeps the first 100 reasons.
-    const std::vector<Refusal>& all() const { return all_; }
+    const std::vector<AccessRefusal>& all() const { return all_; }
     std::int64_t count() const { return count_; }
     std::int64_t failed_logins() const { return failed_logins_; }
     /// Returns the last refusal of a connection from a host; null if there was none.
@@ -41,12 +41,12 @@ public:
     const Last* seen_by(std::string_view process) const;
 
 private:
-    Refusal explain(const model::AccessDecided& fact, const Events& event) const;
-    void add(Refusal refusal, sim::HostId peer, const Events& event);
+    AccessRefusal explain(const model::AccessDecided& fact, const Events& event) const;
+    void add(AccessRefusal refusal, sim::HostId peer, const Events& event);
 
     const sim::Trace& trace_;
     const SecurityLog& log_;
-    std::vector<Refusal> all_;
+    std::vector<AccessRefusal> all_;
     std::int64_t count_ = 0;
     std::int64_t failed_logins_ = 0;
     std::map<std::int64_t, Last> by_host_;

@@ -59,6 +59,25 @@ wrote      out/rolling_crash-41/   reproduce  assize run scenarios/rolling_crash
 )");
 }
 
+TEST(Terminal, TheMostFrequentRefusalsAreNamedWithTheirRemedies) {
+    RunSummary run = quiet_run();
+    auto& refusals = run.verdict.run_impact.refusals;
+    refusals.assign(4, {.reason = "rare", .remedy = "wait", .first = sim::EventId(5)});
+    refusals.back() = {
+        .reason = "often", .remedy = "add an ACL", .times = 12, .first = sim::EventId(9)};
+    EXPECT_NE(report(run).find(R"(
+refused   often (12 times from #9)
+remedy    add an ACL
+refused   rare (#5)
+remedy    wait
+refused   rare (#5)
+remedy    wait
+refused   and 1 more in verdict.json
+)"),
+              std::string::npos)
+        << report(run);
+}
+
 TEST(Terminal, ABugThatWasPlantedIsNamedAtTheTop) {
     RunSummary run = quiet_run();
     run.bug = "elect_outside_isr";

@@ -35,8 +35,20 @@ TEST(BothModes, each_property_is_put_to_the_test_with_zookeeper_and_with_kraft) 
         for (const PropertyVerdict& each : verdict_in_mode(name, {kWithZooKeeper}).properties)
             held_with_zookeeper[each.name] |= each.status == Status::kHeld;
     }
+    for (const char* name : {"access_refused", "quota_throttles"}) {
+        for (const PropertyVerdict& each : verdict_in_mode(name, {}).properties)
+            held_with_kraft[each.name] |= each.status == Status::kHeld;
+    }
+    const checkers::Verdict secure =
+        verdict_in_mode("leader_crash", {kWithZooKeeper, "security.protocol=sasl_ssl"});
+    held_with_zookeeper["security.authenticated"] =
+        secure.find(Property::kAuthenticated)->status == Status::kHeld;
     for (const checkers::PropertyRow& row : checkers::all_properties()) {
         EXPECT_TRUE(held_with_kraft[std::string(row.name)]) << row.name;
+        // With ZooKeeper, an authorizer, SCRAM and quotas are refused.
+        if (row.property == Property::kAuthorized || row.property == Property::kAclsSurvive ||
+            row.property == Property::kQuotaRespected)
+            continue;
         EXPECT_TRUE(held_with_zookeeper[std::string(row.name)]) << row.name;
     }
 }

@@ -99,7 +99,8 @@ std::vector<std::string_view> caveat_ids() {
 // --- Violations that are moved.
 
 /// The cause affects a client or a group, in all of its partitions.
-const std::set<std::string_view> kInAnyPartition{"assignment-sent-once",
+const std::set<std::string_view> kInAnyPartition{"access-refused",
+                                                 "assignment-sent-once",
                                                  "damaged-client-message",
                                                  "high-watermark-waits-for-follower",
                                                  "internal-topic-needs-more-brokers",
@@ -213,6 +214,7 @@ void PrintTo(const Pairing& pairing, std::ostream* out) {
 /// The bugs cause anomalies that the caveat explains. Where no planted bug does, or the cluster is
 /// too impaired for it, another one is used, most often the one that skips records.
 const std::vector<Pairing> kPairings{
+    {"access-refused", kAfter, {kStuckGroup}},
     {"acks-zero-reconnects", kAfter, {kSkip}},
     {"all-replicas-lose-data",
      kAfter,

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "model/config/release.h"
+#include "model/metadata/acls.h"
 #include "model/node/zookeeper/server_node.h"
 #include "model/node/zookeeper/zk_node.h"
 #include "model/rpc/resolve.h"
@@ -71,6 +72,20 @@ std::optional<ClusterError> check_ensemble(const ClusterConfig& config) {
     return std::nullopt;
 }
 
+metadata::MetadataImage bootstrap_of(const ClusterConfig& config) {
+    metadata::MetadataImage image;
+    image.client_quotas.edit() = config.client_quotas;
+    for (const security::ScramUser& user : config.scram_users) {
+        const auto mechanism = static_cast<std::int8_t>(user.mechanism);
+        image.scram_users.edit()[{user.name, mechanism}] = user.credential();
+    }
+    std::uint64_t number = 0;
+    for (const security::AclBinding& acl : config.acls) {
+        image.acls.edit().add({acl, Uuid(1, ++number)});
+    }
+    return image;
+}
+
 // Checks everything except the settings of the nodes.
 std::optional<ClusterError> check_cluster(const ClusterConfig& config) {
     const auto brokers = std::ranges::count_if(config.nodes, &NodeConfig::is_broker);
@@ -103,6 +118,15 @@ std::optional<ClusterError> check_cluster(const ClusterConfig& config) {
             return refusal("scram_users", user.name,
                            "a name, a mechanism of SCRAM, and 4096 to 16384 iterations");
         }
+    }
+    if (config.zookeepers > 0 && (!config.acls.empty() || !config.client_quotas.empty())) {
+        return refusal("zookeepers", std::to_string(config.zookeepers),
+                       "0 in a cluster with ACLs or quotas, which are only simulated with KRaft");
+    }
+    for (const security::AclBinding& acl : config.acls) {
+        const auto checked = metadata::check_new_acl(acl);
+        if (checked) continue;
+        return ClusterError{"acls", to_string(acl), checked.error().message, checked.error().code};
     }
     return check_features(config.features);
 }
@@ -360,7 +384,9 @@ sim::Result<std::unique_ptr<Cluster>, ClusterError> Cluster::make(sim::Simulatio
                                            .credentials = credentials});
     }
     cluster->add_ensemble(simulation, config);
+    const metadata::MetadataImage bootstrap = bootstrap_of(config);
     for (auto& [name, node] : cluster->nodes_) {
+        node.setup.bootstrap = bootstrap;
         node.setup.voters = voters;
         if (node.setup.is_controller()) {
             node.setup.controller_listener = *security::listener_security(

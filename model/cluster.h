@@ -10,10 +10,12 @@
 
 #include "model/broker/cpu.h"
 #include "model/config/parse.h"
+#include "model/metadata/client_quotas.h"
 #include "model/metadata/features.h"
 #include "model/metadata/image.h"
 #include "model/node/node.h"
 #include "model/planted_bug.h"
+#include "model/security/acl.h"
 #include "model/security/certificate.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
@@ -96,6 +98,9 @@ struct ClusterConfig {
     EnsembleConfig ensemble = {};  // Without effect in KRaft.
     /// The SCRAM credentials that the first controller writes to the metadata log.
     std::vector<security::ScramUser> scram_users = {};
+    /// The first controller writes these to the metadata log, before any client is served.
+    std::vector<security::AclBinding> acls = {};
+    metadata::ClientQuotas client_quotas = {};
 
     /// Returns brokers 1, 2, ... and controllers 101, 102, ..., each on its own host.
     static ClusterConfig separate(std::int32_t brokers, std::int32_t controllers);

@@ -17,7 +17,7 @@ struct Described {
 };
 
 // In the order of the enum.
-constexpr std::array<Described, 51> kDescribed{{
+constexpr std::array<Described, 55> kDescribed{{
     {PlantedBug::kAcknowledgeBeforeIsr, "acknowledge_before_isr",
      "acks=all is answered before the ISR has the records", ""},
     {PlantedBug::kTruncateToHighWatermark, "truncate_to_high_watermark",
@@ -110,6 +110,14 @@ constexpr std::array<Described, 51> kDescribed{{
      "a login with bare SASL tokens never expires", "KAFKA-9241"},
     {PlantedBug::kScramNonceNotChecked, "scram_nonce_not_checked",
      "a server accepts a final SCRAM message with another nonce", "CVE-2024-56128"},
+    {PlantedBug::kAuthorizerNotLoaded, "authorizer_not_loaded",
+     "a starting broker decides before it has loaded the ACLs", "KAFKA-13649"},
+    {PlantedBug::kPrefixScanStopsEarly, "prefix_scan_stops_early",
+     "the authorizer misses a prefixed ACL that sorts before another name", "KAFKA-14265"},
+    {PlantedBug::kNoAclFoundForRequest, "no_acl_found_for_request",
+     "a resource with ACLs is open to users whom they do not name", "KAFKA-14435"},
+    {PlantedBug::kAclRemovalWithoutCreation, "acl_removal_without_creation",
+     "a broker fails on an ACL that is created and removed in one step", "KAFKA-13889"},
     {PlantedBug::kNoControllerEpochFencing, "no_controller_epoch_fencing",
      "ZooKeeper and the brokers obey a controller that was replaced", "KAFKA-6082"},
     {PlantedBug::kNoBrokerEpochs, "no_broker_epochs",
@@ -154,7 +162,8 @@ BugScope scope_of(PlantedBug bug) {
         kElectOutsideIsr,          kCommitMetadataWithMinority, kAlterPartitionWithoutBrokerEpoch,
         kNoEligibleLeaderReplicas, kMetadataNotFlushed,         kElrForgetsMembers,
         kSilentBrokerNotFenced,    kScramNonceNotChecked,       kMissedHighWatermark,
-        kRemovedQuotaStays,        kFetchLargerThanQuota};
+        kRemovedQuotaStays,        kFetchLargerThanQuota,       kAuthorizerNotLoaded,
+        kPrefixScanStopsEarly,     kNoAclFoundForRequest,       kAclRemovalWithoutCreation};
     constexpr std::array kOfZooKeeper{kNoControllerEpochFencing, kNoBrokerEpochs, kStaleZkVersion,
                                       kResignKeepsControllerZnode, kAckNewleaderBeforeSync};
     if (std::ranges::count(kOfKraft, bug) > 0) return BugScope::kKraft;

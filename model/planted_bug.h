@@ -136,6 +136,21 @@ enum class PlantedBug : std::uint8_t {
     /// The nonce in SCRAM's final message is not compared with the server's (CVE-2024-56128).
     kScramNonceNotChecked,
 
+    // These have an effect only in a cluster with an authorizer.
+
+    /// A starting broker serves clients before it has read the metadata log, and decides without
+    /// the ACLs (KAFKA-13649).
+    kAuthorizerNotLoaded,
+    /// The search among the sorted ACLs ends at the first name that is no prefix of the resource's,
+    /// and misses shorter prefixes (KAFKA-14265).
+    kPrefixScanStopsEarly,
+    /// allow.everyone.if.no.acl.found applies if no ACL matches the request, although the resource
+    /// has ACLs (KAFKA-14435).
+    kNoAclFoundForRequest,
+    /// A broker that reads the creation and the removal of an ACL in one step applies only the
+    /// removal, and fails because it does not have that ACL (KAFKA-13889).
+    kAclRemovalWithoutCreation,
+
     // These have an effect only in a cluster with ZooKeeper.
 
     /// The controller's writes do not depend on the version of /controller_epoch, and brokers obey

@@ -46,6 +46,7 @@ assize_sources(
   lifecycle.h
   listeners.h
   membership.h
+  node_authorizer.h
   node_setup.h
   request_dispatch.h
   request_needs.h
@@ -92,5 +93,6 @@ assize_sources(
   kraft_membership.cpp
   lifecycle.cpp
   listeners.cpp
+  node_authorizer.cpp
   rights.cpp
   topic_creation.cpp)

@@ -83,7 +83,8 @@ Broker::Broker(sim::Fiber& owner, const BrokerContext& context)
                 .groups = groups_,
                 .transactions = transactions_,
                 .offered = context_.offered,
-                .zookeeper = context_.zookeeper},
+                .zookeeper = context_.zookeeper,
+                .authorizer = context_.authorizer},
       tasks_(owner) {
     replicas_.add_listener(groups_);
     replicas_.add_listener(transactions_);

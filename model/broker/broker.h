@@ -34,7 +34,8 @@ struct BrokerContext {
     Membership& membership;
     const RequestTable<BrokerServices>& requests;
     const rpc::ApiVersionTable& offered;
-    ZkServices* zookeeper = nullptr;  // Null in KRaft.
+    ZkServices* zookeeper = nullptr;             // Null in KRaft.
+    const NodeAuthorizer* authorizer = nullptr;  // Null if none is configured.
 };
 
 /// The parts of a broker that are the same with KRaft and with ZooKeeper, for one incarnation:

@@ -17,10 +17,12 @@ constexpr sim::Duration kControlledShutdownMax = sim::Duration::seconds(300);
 }  // namespace
 
 KraftMembership::KraftMembership(sim::Fiber& owner, const NodeSetup& setup, log::LogManager& logs,
-                                 Cpu& cpu, BrokerControlPlane& controllers)
+                                 Cpu& cpu, BrokerControlPlane& controllers,
+                                 NodeAuthorizer* authorizer)
     : setup_(setup),
       logs_(logs),
       controllers_(controllers),
+      authorizer_(authorizer),
       incarnation_(owner.incarnation()),
       lifecycle_(incarnation_, lifecycle_options(), [this] { return controllers_.applied(); }),
       directories_(setup.config.node_id, logs),
@@ -30,7 +32,8 @@ KraftMembership::KraftMembership(sim::Fiber& owner, const NodeSetup& setup, log:
                       .controllers = controllers,
                       .membership = *this,
                       .requests = broker_requests(),
-                      .offered = offered_versions(setup.config)}) {}
+                      .offered = offered_versions(setup.config),
+                      .authorizer = authorizer}) {}
 
 LifecycleOptions KraftMembership::lifecycle_options() const {
     const config::BrokerConfig& config = setup_.config;
@@ -59,6 +62,9 @@ void KraftMembership::run(sim::Fiber& fiber) {
         lifecycle_.wait_for(task, BrokerState::kShuttingDown);
         start_done_.notify_all();
     });
+    std::optional<sim::TaskGroup> serving(std::in_place, fiber);
+    const bool serves_early = authorizer_ && setup_.config.bug == PlantedBug::kAuthorizerNotLoaded;
+    if (serves_early) broker_.serve(*serving);
     lifecycle_.wait_for(fiber, BrokerState::kRecovery);
     if (lifecycle_.state() < BrokerState::kShuttingDown) {
         controllers_.publish_to(*this);
@@ -66,14 +72,14 @@ void KraftMembership::run(sim::Fiber& fiber) {
             return started_ || lifecycle_.state() == BrokerState::kShuttingDown;
         });
     }
-    {
-        sim::TaskGroup serving(fiber);
-        if (started_) {
-            broker_.serve(serving);
-            lifecycle_.set_ready_to_unfence();
-        }
-        lifecycle_.wait_for(fiber, BrokerState::kShuttingDown);
+    if (started_) {
+        // The broker has read its own registration, and so all ACLs from before its start.
+        if (authorizer_) authorizer_->complete_initial_load();
+        if (!serves_early) broker_.serve(*serving);
+        lifecycle_.set_ready_to_unfence();
     }
+    lifecycle_.wait_for(fiber, BrokerState::kShuttingDown);
+    serving.reset();
     end_in_order(fiber);
 }
 

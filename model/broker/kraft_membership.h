@@ -7,6 +7,7 @@
 #include "model/broker/directory_assignments.h"
 #include "model/broker/lifecycle.h"
 #include "model/broker/membership.h"
+#include "model/broker/node_authorizer.h"
 #include "sim/sync/condition.h"
 #include "sim/sync/mutex.h"
 
@@ -21,7 +22,7 @@ public:
     /// Requires: the arguments outlive this object; the directories of `logs` are open; `owner`
     /// runs when this object is destroyed, and the metadata feed does not.
     KraftMembership(sim::Fiber& owner, const NodeSetup& setup, log::LogManager& logs, Cpu& cpu,
-                    BrokerControlPlane& controllers);
+                    BrokerControlPlane& controllers, NodeAuthorizer* authorizer);
 
     void run(sim::Fiber& fiber) override;
     void begin_controlled_shutdown() override;
@@ -44,6 +45,7 @@ private:
     const NodeSetup& setup_;
     log::LogManager& logs_;
     BrokerControlPlane& controllers_;
+    NodeAuthorizer* const authorizer_;  // Null if none is configured.
     const sim::Incarnation incarnation_;
     Lifecycle lifecycle_;
     DirectoryAssignments directories_;

@@ -9,6 +9,7 @@
 #include "model/broker/listeners.h"
 #include "model/config/broker_config.h"
 #include "model/metadata/features.h"
+#include "model/metadata/image.h"
 #include "model/types.h"
 #include "sim/network/address.h"
 #include "sim/time.h"
@@ -29,6 +30,7 @@ struct NodeSetup {
     std::vector<BrokerListener> listeners = {};           // Of a broker: see listeners_of().
     std::vector<sim::Address> zookeepers = {};            // Empty in KRaft.
     security::ListenerSecurity controller_listener = {};  // Of a controller.
+    metadata::MetadataImage bootstrap = {};  // ACLs, credentials and quotas of a new cluster.
 
     /// Returns true if the node has a secure listener or an authorizer.
     bool has_security() const {

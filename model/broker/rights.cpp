@@ -2,6 +2,8 @@
 
 #include <initializer_list>
 
+#include "model/broker/node_authorizer.h"
+
 namespace assize::model::broker {
 
 namespace {
@@ -28,8 +30,9 @@ std::int32_t supported_operations(ResourceType type) {
 
 }  // namespace
 
-bool Rights::allows_on_some(AclOperation, ResourceType) const {
-    return !authorizer_;
+bool Rights::allows_on_some(AclOperation operation, ResourceType type) const {
+    return !authorizer_ ||
+           authorizer_->decide(request_, operation, type, "", AccessQuestion::kAnyOfType);
 }
 
 std::int32_t Rights::authorized_operations(ResourceType type, std::string_view name) const {
@@ -41,8 +44,11 @@ std::int32_t Rights::authorized_operations(ResourceType type, std::string_view n
     return bits;
 }
 
-bool Rights::decide(AclOperation, ResourceType, std::string_view, Audit) const {
-    return request_.principal == security::Principal();
+bool Rights::decide(AclOperation operation, ResourceType type, std::string_view name,
+                    Audit audit) const {
+    const auto question =
+        audit == Audit::kQuiet ? AccessQuestion::kOptional : AccessQuestion::kRequired;
+    return authorizer_->decide(request_, operation, type, name, question);
 }
 
 }  // namespace assize::model::broker

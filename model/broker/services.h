@@ -44,6 +44,10 @@ struct BrokerServices {
     const metadata::MetadataImage& image() const { return controllers.image(); }
 };
 
+inline metadata::Requester requester_of(const rpc::RequestContext& request) {
+    return {request.principal, request.header.client_id};
+}
+
 /// Returns the number in the protocol: -1 for none.
 template <class Id>
 typename Id::rep or_minus_one(const std::optional<Id>& id) {

@@ -16,21 +16,23 @@ constexpr sim::Duration kCreationTimeout = sim::Duration::seconds(30);
 }  // namespace
 
 wire::ErrorCode TopicCreation::create(sim::Fiber& fiber, BrokerServices& broker,
-                                      const std::string& topic) {
+                                      const std::string& topic,
+                                      const std::optional<metadata::Requester>& client) {
     if (!under_way_.insert(topic).second) return wire::ErrorCode::kUnknownTopicOrPartition;
     if (broker.zookeeper) {
         const wire::ErrorCode error = create_topic_in_zookeeper(fiber, broker, describe(topic));
         under_way_.erase(topic);
         return error;
     }
-    tasks_.spawn([this, topic](sim::Fiber& task) {
-        ask(task, topic);
+    tasks_.spawn([this, topic, client](sim::Fiber& task) {
+        ask(task, topic, client);
         under_way_.erase(topic);
     });
     return wire::ErrorCode::kUnknownTopicOrPartition;
 }
 
-void TopicCreation::ask(sim::Fiber& fiber, const std::string& topic) {
+void TopicCreation::ask(sim::Fiber& fiber, const std::string& topic,
+                        const std::optional<metadata::Requester>& client) {
     wire::CreateTopicsRequest request;
     request.timeout_ms =
         static_cast<std::int32_t>(kCreationTimeout / sim::Duration::milliseconds(1));
@@ -39,7 +41,7 @@ void TopicCreation::ask(sim::Fiber& fiber, const std::string& topic) {
     // The response is not needed: clients repeat their request for the topic.
     [[maybe_unused]] const auto answer = controllers_.forward(
         fiber, wire::ApiKey::kCreateTopics, kVersion,
-        wire::Bytes(wire::encode_whole(request, kVersion)), fiber.after(kCreationTimeout));
+        wire::Bytes(wire::encode_whole(request, kVersion)), client, fiber.after(kCreationTimeout));
 }
 
 wire::CreateTopicsRequest::Topic TopicCreation::describe(const std::string& topic) const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 
@@ -25,11 +26,13 @@ public:
     /// Begins to create a topic, unless that is under way; it appears in the metadata later if
     /// successful. Returns the topic's error for a response to Metadata. In KRaft this sends a
     /// request to the controller, and does not wait. With ZooKeeper it waits until it has written
-    /// the znodes itself.
-    wire::ErrorCode create(sim::Fiber& fiber, BrokerServices& broker, const std::string& topic);
+    /// the znodes itself. The topic is created with the rights of `client`, or of the broker.
+    wire::ErrorCode create(sim::Fiber& fiber, BrokerServices& broker, const std::string& topic,
+                           const std::optional<metadata::Requester>& client = std::nullopt);
 
 private:
-    void ask(sim::Fiber& fiber, const std::string& topic);
+    void ask(sim::Fiber& fiber, const std::string& topic,
+             const std::optional<metadata::Requester>& client);
     wire::CreateTopicsRequest::Topic describe(const std::string& topic) const;
 
     metadata::ControlPlane& controllers_;

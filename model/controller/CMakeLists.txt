@@ -2,6 +2,7 @@
 assize_sources(
   model
   HEADERS
+  acl_control.h
   alter_partition.h
   broker_heartbeats.h
   client_control.h
@@ -19,6 +20,7 @@ assize_sources(
   raft_client.h
   topic_control.h
   SOURCES
+  acl_control.cpp
   alter_partition.cpp
   broker_heartbeats.cpp
   client_control.cpp

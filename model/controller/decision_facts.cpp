@@ -226,6 +226,28 @@ struct Statement {
             .credential = credential,
         });
     }
+    void operator()(const wire::AccessControlEntryRecord& record) const {
+        const auto permission = security::AclPermissionType(record.permission_type);
+        emit(AclChanged{.controller = controller(),
+                        .epoch = epoch(),
+                        .offset = offset.value(),
+                        .id = to_string(record.id),
+                        .removed = false,
+                        .allows = permission == security::AclPermissionType::kAllow,
+                        .principal = record.principal,
+                        .host = record.host,
+                        .operation = AclAction(record.operation),
+                        .resource_type = AclResource(record.resource_type),
+                        .pattern = AclPattern(record.pattern_type),
+                        .resource = record.resource_name});
+    }
+    void operator()(const wire::RemoveAccessControlEntryRecord& record) const {
+        emit(AclChanged{.controller = controller(),
+                        .epoch = epoch(),
+                        .offset = offset.value(),
+                        .id = to_string(record.id),
+                        .removed = true});
+    }
 
     // An empty name means all topics.
     void operator()(const wire::ClearElrRecord& record) const {

@@ -177,6 +177,7 @@ std::vector<MetadataRecord> QuorumController::activation_records() const {
                                               "min.insync.replicas",
                                               std::to_string(options_.config.min_insync_replicas)));
     }
+    for (auto& record : to_records(options_.bootstrap)) records.push_back(std::move(record));
     return records;
 }
 

@@ -25,8 +25,10 @@
 #include "model/wire/messages/broker_heartbeat.h"
 #include "model/wire/messages/broker_registration.h"
 #include "model/wire/messages/controller_registration.h"
+#include "model/wire/messages/create_acls.h"
 #include "model/wire/messages/create_partitions.h"
 #include "model/wire/messages/create_topics.h"
+#include "model/wire/messages/delete_acls.h"
 #include "model/wire/messages/delete_topics.h"
 #include "model/wire/messages/elect_leaders.h"
 #include "model/wire/messages/incremental_alter_configs.h"
@@ -55,6 +57,8 @@ struct ControllerOptions {
     config::BrokerConfig config = {};  // Its node_id is the controller's id.
     /// The levels of a new cluster. The first active controller writes them to the metadata log.
     metadata::FeatureLevels features = metadata::initial_levels({});
+    /// The ACLs, credentials and quotas of a new cluster, which are written after the levels.
+    metadata::MetadataImage bootstrap = {};
 };
 
 /// One of the controllers. The leader of the metadata log is active: it makes decisions and writes
@@ -143,6 +147,10 @@ public:
     wire::AlterUserScramCredentialsResponse handle(
         sim::Fiber& fiber, const wire::AlterUserScramCredentialsRequest& request,
         sim::Deadline deadline);
+    wire::CreateAclsResponse handle(sim::Fiber& fiber, const wire::CreateAclsRequest& request,
+                                    sim::Deadline deadline);
+    wire::DeleteAclsResponse handle(sim::Fiber& fiber, const wire::DeleteAclsRequest& request,
+                                    sim::Deadline deadline);
 
     // --- Implementation of kraft::RaftListener.
 

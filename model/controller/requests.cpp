@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "model/controller/acl_control.h"
 #include "model/controller/alter_partition.h"
 #include "model/controller/client_control.h"
 #include "model/controller/cluster_control.h"
@@ -251,6 +252,20 @@ wire::AlterUserScramCredentialsResponse QuorumController::handle(
                       return Decision<ControllerResult<wire::AlterUserScramCredentialsResponse>>(
                           alter_scram_credentials(view, request));
                   });
+}
+
+wire::CreateAclsResponse QuorumController::handle(sim::Fiber& fiber,
+                                                  const wire::CreateAclsRequest& request,
+                                                  sim::Deadline deadline) {
+    return answer(fiber, "create_acls", request, deadline,
+                  [&](const ClusterView& view) { return create_acls(view, request, random_); });
+}
+
+wire::DeleteAclsResponse QuorumController::handle(sim::Fiber& fiber,
+                                                  const wire::DeleteAclsRequest& request,
+                                                  sim::Deadline deadline) {
+    return answer(fiber, "delete_acls", request, deadline,
+                  [&](const ClusterView& view) { return delete_acls(view, request); });
 }
 
 }  // namespace assize::model::controller

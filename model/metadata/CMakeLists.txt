@@ -2,6 +2,7 @@
 assize_sources(
   model
   HEADERS
+  acls.h
   admin_rules.h
   client_quotas.h
   control_plane.h
@@ -18,6 +19,7 @@ assize_sources(
   shared.h
   topic_name.h
   SOURCES
+  acls.cpp
   admin_rules.cpp
   client_quotas.cpp
   control_plane.cpp

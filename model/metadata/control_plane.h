@@ -3,10 +3,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "model/metadata/delta.h"
 #include "model/metadata/image.h"
+#include "model/security/principal.h"
 #include "model/types.h"
 #include "model/wire/bytes.h"
 #include "sim/fiber.h"
@@ -33,6 +35,12 @@ std::string_view to_string(ControlPlaneError error);
 template <class T>
 using ControlPlaneResult = sim::Result<T, ControlPlaneError>;
 
+/// The client on whose behalf a broker sends a request to the controller.
+struct Requester {
+    security::Principal principal;
+    std::optional<std::string> client_id;
+};
+
 /// Receives each change of the metadata, in order and without gaps.
 class MetadataPublisher {
 public:
@@ -57,9 +65,11 @@ public:
         sim::Deadline deadline) = 0;
 
     /// Forwards a client's admin request unchanged and returns the controller's response. Both are
-    /// bodies without a header, in that version of that API. Fails with ZooKeeper: kStopped.
+    /// bodies without a header, in that version of that API. The controller checks the rights of
+    /// `client`, or without one those of this broker. Fails with ZooKeeper: kStopped.
     virtual ControlPlaneResult<wire::Bytes> forward(sim::Fiber& fiber, wire::ApiKey api,
                                                     std::int16_t version, wire::Bytes request,
+                                                    const std::optional<Requester>& client,
                                                     sim::Deadline deadline) = 0;
 
     /// Returns the active controller, if known.

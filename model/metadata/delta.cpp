@@ -58,7 +58,8 @@ void MetadataDelta::replace_by(MetadataImage loaded) {
     configs_ = differing(*before_.configs, *image_.configs);
     features_changed_ = !(before_.features == image_.features);
     clients_changed_ = !(before_.client_quotas == image_.client_quotas) ||
-                       !(before_.scram_users == image_.scram_users);
+                       !(before_.scram_users == image_.scram_users) ||
+                       !(before_.acls == image_.acls);
 }
 
 bool MetadataDelta::is_empty() const {

@@ -82,6 +82,7 @@ wire::ConfigRecord to_record(const ConfigResource& resource, std::string key,
 wire::RegisterControllerRecord to_record(const ControllerRegistration& controller);
 wire::UserScramCredentialRecord to_record(const ScramUser& user,
                                           const security::ScramCredential& credential);
+wire::AccessControlEntryRecord to_record(const security::StandardAcl& acl);
 wire::PartitionRecord to_record(const Uuid& topic, std::int32_t index,
                                 const PartitionRegistration& partition);
 

@@ -259,6 +259,15 @@ std::uint64_t digest_of(const ScramCredentials& users) {
     return hash.value();
 }
 
+std::uint64_t digest_of(const security::AclSet& acls) {
+    sim::RunningHash hash;
+    for (const auto& acl : acls.entries()) {
+        hash.add(std::string_view(to_string(acl->binding)));
+        hash.add(std::string_view(to_string(acl->id)));
+    }
+    return hash.value();
+}
+
 }  // namespace
 
 std::uint64_t TopicsImage::digest() const {
@@ -280,6 +289,9 @@ std::uint64_t digest(const MetadataImage& image) {
     hash.add(image.features.digest([](const auto& map) { return digest_of(map); }));
     hash.add(image.client_quotas.digest([](const auto& map) { return digest_of(map); }));
     hash.add(image.scram_users.digest([](const auto& map) { return digest_of(map); }));
+    if (!image.acls->entries().empty()) {
+        hash.add(image.acls.digest([](const auto& acls) { return digest_of(acls); }));
+    }
     add(hash, image.next_producer_id);
     return hash.value();
 }

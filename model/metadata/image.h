@@ -14,6 +14,7 @@
 #include "model/metadata/features.h"
 #include "model/metadata/registration.h"
 #include "model/metadata/shared.h"
+#include "model/security/authorizer.h"
 #include "model/types.h"
 
 namespace assize::model::metadata {
@@ -85,6 +86,7 @@ struct MetadataImage {
     Shared<FeatureLevels> features = {};
     Shared<ClientQuotas> client_quotas = {};
     Shared<ScramCredentials> scram_users = {};
+    Shared<security::AclSet> acls = {};
     std::int64_t next_producer_id = 0;
 
     /// Returns the offset after the last applied record.

@@ -6,10 +6,25 @@
 #include <variant>
 
 #include "model/facts/metadata.h"
+#include "model/facts/security.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"
 
 namespace assize::model::metadata {
+
+namespace {
+
+SecurityLoaded security_loaded(BrokerId node, const MetadataImage& image) {
+    SecurityLoaded loaded{
+        .node = node.value(), .end = image.end_offset().value(), .acls = 0, .credentials = 0};
+    for (const auto& acl : image.acls->entries()) loaded.acls += fingerprint(to_string(acl->id));
+    for (const auto& [user, credential] : *image.scram_users) {
+        loaded.credentials += fingerprint(credential.stored_key);
+    }
+    return loaded;
+}
+
+}  // namespace
 
 sim::Result<void, ReplayError> MetadataLoader::add(const CommittedRecords& batch) {
     // A voter that lost its disk can vote twice, and then committed records can be lost.
@@ -38,6 +53,11 @@ sim::Result<void, ReplayError> MetadataLoader::add(const MetadataRecord& record)
     } else if (std::holds_alternative<wire::AbortTransactionRecord>(record)) {
         if (before_transaction_) delta_ = std::move(*before_transaction_);
         before_transaction_.reset();
+    }
+    const auto* removal = std::get_if<wire::RemoveAccessControlEntryRecord>(&record);
+    if (removal && bug_ == PlantedBug::kAclRemovalWithoutCreation &&
+        !image().acls->contains(removal->id)) {
+        return sim::Failure(ReplayError{"ACL " + to_string(removal->id) + " is not loaded"});
     }
     return delta_.apply(record);
 }
@@ -88,6 +108,10 @@ MetadataDelta MetadataLoader::take_step(const sim::Incarnation& incarnation) {
         },
         {.changed = step.is_empty() ? sim::Changed::kNo : sim::Changed::kYes,
          .subjects = {{"records", *log_name_, from, end}}});
+    if (step.image().acls != step.before().acls ||
+        step.image().scram_users != step.before().scram_users) {
+        incarnation.emit(security_loaded(node_, step.image()), {.changed = sim::Changed::kYes});
+    }
     return step;
 }
 

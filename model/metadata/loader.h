@@ -8,6 +8,7 @@
 #include "model/metadata/delta.h"
 #include "model/metadata/image.h"
 #include "model/metadata/record.h"
+#include "model/planted_bug.h"
 #include "model/types.h"
 #include "model/wire/bytes.h"
 #include "sim/process.h"
@@ -32,7 +33,8 @@ struct CommittedRecords {
 class MetadataLoader {
 public:
     /// `node` is the node in facts.
-    explicit MetadataLoader(BrokerId node) : node_(node), delta_(MetadataImage()) {}
+    explicit MetadataLoader(BrokerId node, std::optional<PlantedBug> bug = std::nullopt)
+        : node_(node), bug_(bug), delta_(MetadataImage()) {}
 
     /// Fails: a record that is invalid or does not match the image; a batch that does not begin at
     /// the end of the last one. Then the log is corrupt, or a controller has a bug: the node cannot
@@ -44,7 +46,8 @@ public:
     /// Returns true if there are new records. False within a metadata transaction.
     bool has_step() const;
     /// Returns the changes since the last step. Their image is then image().
-    /// Requires: has_step(). Emits MetadataApplied.
+    /// Requires: has_step(). Emits MetadataApplied, and SecurityLoaded if ACLs or credentials
+    /// changed.
     MetadataDelta take_step(const sim::Incarnation& incarnation);
 
     /// Returns the image of the last step.
@@ -55,6 +58,7 @@ private:
     sim::Result<void, ReplayError> add(const MetadataRecord& record);
 
     BrokerId node_;
+    std::optional<PlantedBug> bug_;
     MetadataDelta delta_;  // Changes since the last step.
     std::optional<MetadataDelta> before_transaction_ = std::nullopt;
     bool from_snapshot_ = false;

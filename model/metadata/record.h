@@ -5,6 +5,7 @@
 
 #include "model/wire/bytes.h"
 #include "model/wire/messages/abort_transaction_record.h"
+#include "model/wire/messages/access_control_entry_record.h"
 #include "model/wire/messages/begin_transaction_record.h"
 #include "model/wire/messages/broker_registration_change_record.h"
 #include "model/wire/messages/clear_elr_record.h"
@@ -19,6 +20,7 @@
 #include "model/wire/messages/producer_ids_record.h"
 #include "model/wire/messages/register_broker_record.h"
 #include "model/wire/messages/register_controller_record.h"
+#include "model/wire/messages/remove_access_control_entry_record.h"
 #include "model/wire/messages/remove_topic_record.h"
 #include "model/wire/messages/remove_user_scram_credential_record.h"
 #include "model/wire/messages/topic_record.h"
@@ -30,7 +32,7 @@
 namespace assize::model::metadata {
 
 /// A record of the metadata log.
-/// Departs: no ACLs, delegation tokens or ZooKeeper migration.
+/// Departs: no delegation tokens or ZooKeeper migration.
 using MetadataRecord = std::variant<
     wire::RegisterBrokerRecord, wire::UnregisterBrokerRecord, wire::TopicRecord,
     wire::PartitionRecord, wire::ConfigRecord, wire::PartitionChangeRecord, wire::FenceBrokerRecord,
@@ -38,7 +40,8 @@ using MetadataRecord = std::variant<
     wire::ProducerIdsRecord, wire::BrokerRegistrationChangeRecord, wire::NoOpRecord,
     wire::BeginTransactionRecord, wire::EndTransactionRecord, wire::AbortTransactionRecord,
     wire::RegisterControllerRecord, wire::ClearElrRecord, wire::ClientQuotaRecord,
-    wire::UserScramCredentialRecord, wire::RemoveUserScramCredentialRecord>;
+    wire::UserScramCredentialRecord, wire::RemoveUserScramCredentialRecord,
+    wire::AccessControlEntryRecord, wire::RemoveAccessControlEntryRecord>;
 
 /// Error of a record that is invalid or does not match the image.
 struct ReplayError {

@@ -149,4 +149,16 @@ wire::AlterUserScramCredentialsResponse refused(
     return response;
 }
 
+wire::CreateAclsResponse refused(const wire::CreateAclsRequest& request, const Refusal& refusal) {
+    wire::CreateAclsResponse response;
+    response.results.assign(request.creations.size(), {refusal.code, refusal.message});
+    return response;
+}
+
+wire::DeleteAclsResponse refused(const wire::DeleteAclsRequest& request, const Refusal& refusal) {
+    wire::DeleteAclsResponse response;
+    response.filter_results.assign(request.filters.size(), {refusal.code, refusal.message});
+    return response;
+}
+
 }  // namespace assize::model::metadata

@@ -5,8 +5,10 @@
 #include "model/wire/messages/alter_configs.h"
 #include "model/wire/messages/alter_partition_reassignments.h"
 #include "model/wire/messages/alter_user_scram_credentials.h"
+#include "model/wire/messages/create_acls.h"
 #include "model/wire/messages/create_partitions.h"
 #include "model/wire/messages/create_topics.h"
+#include "model/wire/messages/delete_acls.h"
 #include "model/wire/messages/delete_topics.h"
 #include "model/wire/messages/elect_leaders.h"
 #include "model/wire/messages/incremental_alter_configs.h"
@@ -37,6 +39,8 @@ wire::AlterClientQuotasResponse refused(const wire::AlterClientQuotasRequest& re
                                         const Refusal& refusal);
 wire::AlterUserScramCredentialsResponse refused(
     const wire::AlterUserScramCredentialsRequest& request, const Refusal& refusal);
+wire::CreateAclsResponse refused(const wire::CreateAclsRequest& request, const Refusal& refusal);
+wire::DeleteAclsResponse refused(const wire::DeleteAclsRequest& request, const Refusal& refusal);
 
 template <class Request>
 typename Request::Response refused(const Request&, const Refusal& refusal) {

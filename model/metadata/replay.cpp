@@ -1,4 +1,5 @@
 #include "model/metadata/replay.h"
+#include "model/metadata/acls.h"
 
 #include <fmt/format.h>
 
@@ -300,6 +301,19 @@ struct RecordReplay {
     Replayed operator()(const wire::RemoveUserScramCredentialRecord& record) const {
         if (image.scram_users.edit().erase({record.name, record.mechanism}) == 0) {
             return misfit("removed credential of user {} does not exist", record.name);
+        }
+        return Touched{.clients = true};
+    }
+
+    Replayed operator()(const wire::AccessControlEntryRecord& record) const {
+        if (!image.acls.edit().add({to_binding(record, record.pattern_type), record.id})) {
+            return misfit("ACL {} exists already", to_string(record.id));
+        }
+        return Touched{.clients = true};
+    }
+    Replayed operator()(const wire::RemoveAccessControlEntryRecord& record) const {
+        if (!image.acls.edit().remove(record.id)) {
+            return misfit("removed ACL {} does not exist", to_string(record.id));
         }
         return Touched{.clients = true};
     }

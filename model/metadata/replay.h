@@ -19,7 +19,7 @@ struct Touched {
     std::optional<BrokerId> broker = std::nullopt;
     std::optional<ConfigResource> config = std::nullopt;
     bool features = false;
-    bool clients = false;  // Quotas or credentials of clients changed.
+    bool clients = false;  // Quotas, credentials or ACLs of clients changed.
 };
 
 /// Applies a record of the metadata log. Ignores the beginning and end of a metadata transaction:

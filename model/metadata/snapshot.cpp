@@ -1,3 +1,4 @@
+#include "model/metadata/acls.h"
 #include "model/metadata/delta.h"
 
 namespace assize::model::metadata {
@@ -120,6 +121,12 @@ void add_clients(const MetadataImage& image, std::vector<MetadataRecord>& record
 
 }  // namespace
 
+wire::AccessControlEntryRecord to_record(const security::StandardAcl& acl) {
+    auto record = from_binding<wire::AccessControlEntryRecord>(acl.binding);
+    record.id = acl.id;
+    return record;
+}
+
 std::vector<MetadataRecord> to_records(const MetadataImage& image) {
     std::vector<MetadataRecord> records;
     for (const auto& [name, level] : *image.features) {
@@ -134,6 +141,7 @@ std::vector<MetadataRecord> to_records(const MetadataImage& image) {
     add_topics(image, records);
     add_configs(image, records);
     add_clients(image, records);
+    for (const auto& acl : image.acls->entries()) records.push_back(to_record(*acl));
     if (image.next_producer_id > 0) {
         wire::ProducerIdsRecord record;
         record.broker_id = -1;

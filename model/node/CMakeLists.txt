@@ -4,6 +4,7 @@ assize_sources(
   HEADERS
   controller_node.h
   controller_requests.h
+  entry_rights.h
   kraft_control_plane.h
   metadata_feed.h
   node.h
@@ -15,6 +16,7 @@ assize_sources(
   SOURCES
   controller_node.cpp
   controller_requests.cpp
+  entry_rights.cpp
   kraft_control_plane.cpp
   metadata_feed.cpp
   node.cpp

@@ -11,14 +11,27 @@
 namespace assize::model::broker {
 
 ControllerNode::ControllerNode(const sim::Incarnation& incarnation, const NodeSetup& setup,
-                               kraft::RaftNode& quorum, Cpu& cpu)
+                               kraft::RaftNode& quorum, Cpu& cpu, NodeAuthorizer* authorizer)
     : log_(quorum),
-      controller_(
-          incarnation,
-          {.cluster_id = setup.cluster_id, .config = setup.config, .features = setup.features}),
-      services_{.setup = setup, .quorum = quorum, .controller = controller_},
-      cpu_(cpu) {
+      controller_(incarnation, {.cluster_id = setup.cluster_id,
+                                .config = setup.config,
+                                .features = setup.features,
+                                .bootstrap = setup.bootstrap}),
+      services_{
+          .setup = setup, .quorum = quorum, .controller = controller_, .authorizer = authorizer},
+      cpu_(cpu),
+      authorizer_(authorizer) {
     controller_.write_to(log_);
+    if (authorizer_) controller_.tell(*this);
+}
+
+// The first records of a new cluster have its level of metadata.version and its ACLs.
+void ControllerNode::on_step(const metadata::MetadataDelta& delta) {
+    const std::optional<Offset> committed = services_.quorum.high_watermark();
+    if (committed && delta.image().end_offset() >= *committed &&
+        delta.image().feature_level(metadata::kMetadataVersion) > 0) {
+        authorizer_->complete_initial_load();
+    }
 }
 
 void ControllerNode::run(sim::Fiber& fiber) {

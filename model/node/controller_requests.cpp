@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
+#include <optional>
 #include <span>
 #include <string>
 #include <type_traits>
@@ -12,9 +13,15 @@
 
 #include "model/broker/api_versions_response.h"
 #include "model/broker/handlers/sasl.h"
+#include "model/broker/node_authorizer.h"
+#include "model/broker/request_needs.h"
+#include "model/metadata/acls.h"
+#include "model/metadata/refused_responses.h"
+#include "model/node/entry_rights.h"
 #include "model/node/quorum_changes.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/begin_quorum_epoch.h"
+#include "model/wire/messages/default_principal_data.h"
 #include "model/wire/messages/describe_quorum.h"
 #include "model/wire/messages/end_quorum_epoch.h"
 #include "model/wire/messages/envelope.h"
@@ -151,6 +158,37 @@ wire::UnregisterControllerResponse on_unregister_controller(
     return unregister_controller(node.setup.voters, request);
 }
 
+wire::DescribeAclsResponse on_list_acls(sim::Fiber&, ControllerServices& node,
+                                        const rpc::RequestContext&,
+                                        const wire::DescribeAclsRequest& request) {
+    if (!node.authorizer) return metadata::refused(request, metadata::no_authorizer());
+    return metadata::describe_acls(*node.controller.committed_image().acls, request);
+}
+
+/// Calls the handler with as much of the request as its principal has the rights for.
+template <class Request, auto handle>
+typename Request::Response with_rights(sim::Fiber& fiber, ControllerServices& node,
+                                       const rpc::RequestContext& context, const Request& request) {
+    if (!node.authorizer) return handle(fiber, node, context, request);
+    if (!node.authorizer->is_ready_for(context.principal)) {
+        return metadata::refused(
+            request, {ErrorCode::kUnknownServerError, "The authorizer has not loaded its ACLs."});
+    }
+    constexpr RequestNeeds kNeeds = *needs_at_controller(Request::kApiKey);
+    const Rights rights = node.rights(context);
+    if (const ErrorCode error = denial_of_request(rights, kNeeds, request);
+        error != ErrorCode::kNone) {
+        return metadata::refused(request, {error, "Cluster authorization failed."});
+    }
+    if constexpr (kNeeds.in_handler[0].is_used()) {
+        const EntryRights entries{rights, {node.controller.latest_image(), node.setup.config}};
+        return entries.answer(
+            request, [&](const Request& allowed) { return handle(fiber, node, context, allowed); });
+    } else {
+        return handle(fiber, node, context, request);
+    }
+}
+
 // --- Envelopes.
 
 /// Returns true if the response or a part of it has the error kNotController.
@@ -199,7 +237,7 @@ struct EmbeddedRequestRow {
 
 template <class Request, auto handle>
 constexpr EmbeddedRequestRow to_node() {
-    return {Request::kApiKey, &respond_to_embedded<Request, handle>};
+    return {Request::kApiKey, &respond_to_embedded<Request, &with_rights<Request, handle>>};
 }
 
 template <class Request>
@@ -220,11 +258,25 @@ constexpr EmbeddedRequestRow kEnclosed[] = {
     to_controller<wire::UnregisterBrokerRequest>(),
     to_controller<wire::AlterClientQuotasRequest>(),
     to_controller<wire::AlterUserScramCredentialsRequest>(),
+    to_controller<wire::CreateAclsRequest>(),
+    to_controller<wire::DeleteAclsRequest>(),
     to_node<wire::DescribeQuorumRequest, &on_describe_quorum>(),
     to_node<wire::AddRaftVoterRequest, &on_add_raft_voter>(),
     to_node<wire::RemoveRaftVoterRequest, &on_remove_raft_voter>(),
     to_node<wire::UnregisterControllerRequest, &on_unregister_controller>(),
 };
+
+/// Returns the principal that an envelope names: see KraftControlPlane::forward().
+std::optional<security::Principal> principal_in(const wire::EnvelopeRequest& envelope,
+                                                const security::Principal& sender) {
+    if (!envelope.request_principal) return sender;
+    if (envelope.request_principal->empty()) return security::Principal();
+    wire::Reader reader(*envelope.request_principal);
+    if (reader.int16() != 0) return std::nullopt;
+    const auto data = wire::decode<wire::DefaultPrincipalData>(reader, 0);
+    if (!data || data->type != "User") return std::nullopt;
+    return security::Principal{data->name};
+}
 
 wire::EnvelopeResponse on_envelope(sim::Fiber& fiber, ControllerServices& node,
                                    const rpc::RequestContext& context,
@@ -235,24 +287,32 @@ wire::EnvelopeResponse on_envelope(sim::Fiber& fiber, ControllerServices& node,
     if (!header) return refused(ErrorCode::kInvalidRequest);
     const auto row = std::ranges::find(kEnclosed, header->api_key, &EmbeddedRequestRow::key);
     if (row == std::end(kEnclosed)) return refused(ErrorCode::kInvalidRequest);
+    const auto principal = principal_in(envelope, context.principal);
+    if (!principal) return refused(ErrorCode::kPrincipalDeserializationFailure);
     EmbeddedRequest enclosed{{.header = std::move(*header),
                               .peer = context.peer,
                               .message = context.message,
-                              .size_bytes = envelope.request_data.size()},
+                              .size_bytes = envelope.request_data.size(),
+                              .principal = *principal},
                              std::move(reader)};
     return row->open(fiber, node, enclosed);
 }
 
 // --- The table.
 
+template <class Request, auto handle>
+RequestRow<ControllerServices> to_node(std::int16_t min, std::int16_t max) {
+    return row<ControllerServices, Request, &with_rights<Request, handle>>(min, max);
+}
+
 template <class Request>
 RequestRow<ControllerServices> to_quorum(std::int16_t min, std::int16_t max) {
-    return row<ControllerServices, Request, &ask_quorum<Request>>(min, max);
+    return to_node<Request, &ask_quorum<Request>>(min, max);
 }
 
 template <class Request>
 RequestRow<ControllerServices> to_controller(std::int16_t min, std::int16_t max) {
-    return row<ControllerServices, Request, &ask_controller<Request>>(min, max);
+    return to_node<Request, &ask_controller<Request>>(min, max);
 }
 
 RequestTable<ControllerServices> make_controller_table() {
@@ -261,7 +321,7 @@ RequestTable<ControllerServices> make_controller_table() {
         to_quorum<wire::VoteRequest>(0, 2),
         to_quorum<wire::BeginQuorumEpochRequest>(0, 1),
         to_quorum<wire::EndQuorumEpochRequest>(0, 1),
-        row<ControllerServices, wire::DescribeQuorumRequest, &on_describe_quorum>(0, 2),
+        to_node<wire::DescribeQuorumRequest, &on_describe_quorum>(0, 2),
         to_quorum<wire::FetchSnapshotRequest>(0, 1),
         to_controller<wire::AlterPartitionRequest>(2, 3),
         to_controller<wire::BrokerRegistrationRequest>(0, 4),
@@ -283,11 +343,14 @@ RequestTable<ControllerServices> make_controller_table() {
         to_controller<wire::AlterUserScramCredentialsRequest>(0, 0),
         sasl_row<ControllerServices, wire::SaslHandshakeRequest>(1),
         sasl_row<ControllerServices, wire::SaslAuthenticateRequest>(2),
+        to_controller<wire::CreateAclsRequest>(1, 3),
+        to_controller<wire::DeleteAclsRequest>(1, 3),
+        to_node<wire::DescribeAclsRequest, &on_list_acls>(1, 3),
         row<ControllerServices, wire::ApiVersionsRequest, &on_api_versions>(0, 5),
-        row<ControllerServices, wire::AddRaftVoterRequest, &on_add_raft_voter>(0, 1),
-        row<ControllerServices, wire::RemoveRaftVoterRequest, &on_remove_raft_voter>(0, 0),
-        row<ControllerServices, wire::UnregisterControllerRequest, &on_unregister_controller>(0, 0),
-        row<ControllerServices, wire::EnvelopeRequest, &on_envelope>(0, 0),
+        to_node<wire::AddRaftVoterRequest, &on_add_raft_voter>(0, 1),
+        to_node<wire::RemoveRaftVoterRequest, &on_remove_raft_voter>(0, 0),
+        to_node<wire::UnregisterControllerRequest, &on_unregister_controller>(0, 0),
+        to_node<wire::EnvelopeRequest, &on_envelope>(0, 0),
     };
 }
 

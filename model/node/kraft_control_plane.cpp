@@ -6,11 +6,13 @@
 #include "model/controller/kraft/raft_node.h"
 #include "model/wire/error_code.h"
 #include "model/wire/frame.h"
+#include "model/wire/message.h"
 #include "model/wire/messages/allocate_producer_ids.h"
 #include "model/wire/messages/alter_partition.h"
 #include "model/wire/messages/assign_replicas_to_dirs.h"
 #include "model/wire/messages/broker_heartbeat.h"
 #include "model/wire/messages/broker_registration.h"
+#include "model/wire/messages/default_principal_data.h"
 #include "model/wire/messages/envelope.h"
 
 namespace assize::model::broker {
@@ -22,6 +24,15 @@ using metadata::ControlPlaneResult;
 
 // Backoff before the next attempt if no active controller is known.
 constexpr sim::Duration kRetryBackoff = sim::Duration::milliseconds(50);
+
+/// Source: DefaultKafkaPrincipalBuilder.serialize.
+wire::Bytes serialize(const security::Principal& principal) {
+    const wire::DefaultPrincipalData data{.type = "User", .name = principal.name};
+    wire::Writer writer(sizeof(std::int16_t) + wire::encoded_size(data, 0));
+    writer.int16(0);
+    wire::encode(data, 0, writer);
+    return wire::Bytes(writer.take());
+}
 
 }  // namespace
 
@@ -75,16 +86,23 @@ ControlPlaneResult<wire::AssignReplicasToDirsResponse> KraftControlPlane::assign
     return ask(fiber, directories_, request, deadline);
 }
 
-ControlPlaneResult<wire::Bytes> KraftControlPlane::forward(sim::Fiber& fiber, wire::ApiKey api,
-                                                           std::int16_t version,
-                                                           wire::Bytes request,
-                                                           sim::Deadline deadline) {
-    const wire::RequestHeader header{
+ControlPlaneResult<wire::Bytes> KraftControlPlane::forward(
+    sim::Fiber& fiber, wire::ApiKey api, std::int16_t version, wire::Bytes request,
+    const std::optional<metadata::Requester>& client, sim::Deadline deadline) {
+    wire::RequestHeader header{
         .api_key = api, .api_version = version, .correlation_id = 0, .client_id = client_id_};
+    wire::EnvelopeRequest envelope;
+    if (!client) {
+        envelope.request_principal.reset();
+    } else if (client->principal != security::Principal() || !image().client_quotas->empty()) {
+        constexpr std::byte kLoopback[] = {std::byte{127}, {}, {}, std::byte{1}};
+        header.client_id = client->client_id;
+        envelope.request_principal = serialize(client->principal);
+        envelope.client_host_address = wire::Bytes::copy_of(kLoopback);
+    }
     wire::Writer writer(wire::encoded_size(header) + request.size());
     wire::encode(header, writer);
     writer.raw(request.span());
-    wire::EnvelopeRequest envelope;
     envelope.request_data = wire::Bytes(writer.take());
     const auto response = ask(fiber, forwarding_, envelope, deadline);
     if (!response) return sim::Failure(response.error());

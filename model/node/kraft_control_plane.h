@@ -44,9 +44,11 @@ public:
     metadata::ControlPlaneResult<wire::AllocateProducerIdsResponse> allocate_producer_ids(
         sim::Fiber& fiber, const wire::AllocateProducerIdsRequest& request,
         sim::Deadline deadline) override;
-    metadata::ControlPlaneResult<wire::Bytes> forward(sim::Fiber& fiber, wire::ApiKey api,
-                                                      std::int16_t version, wire::Bytes request,
-                                                      sim::Deadline deadline) override;
+    /// Departs: the principal in the Envelope is null for a request of the broker itself, and empty
+    /// for an anonymous client unless there are quotas.
+    metadata::ControlPlaneResult<wire::Bytes> forward(
+        sim::Fiber& fiber, wire::ApiKey api, std::int16_t version, wire::Bytes request,
+        const std::optional<metadata::Requester>& client, sim::Deadline deadline) override;
 
     std::optional<BrokerId> active_controller() const override;
     const metadata::MetadataImage& image() const override { return feed_.image(); }

@@ -38,8 +38,8 @@ struct SnapshotPolicy {
 /// Source: Kafka, MetadataLoader and SnapshotGenerator.
 class MetadataFeed final : public kraft::RaftListener, public controller::CommittedSteps {
 public:
-    MetadataFeed(BrokerId node, SnapshotPolicy policy)
-        : policy_(policy), loader_(node), node_(node) {}
+    MetadataFeed(BrokerId node, SnapshotPolicy policy, std::optional<PlantedBug> bug = std::nullopt)
+        : policy_(policy), loader_(node, bug), node_(node) {}
 
     void on_commit(const std::vector<kraft::CommittedBatch>& batches) override;
     void on_load_snapshot(const kraft::SnapshotContents& snapshot) override;

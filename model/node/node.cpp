@@ -8,6 +8,7 @@
 
 #include "model/broker/cpu.h"
 #include "model/broker/kraft_membership.h"
+#include "model/broker/node_authorizer.h"
 #include "model/controller/kraft/raft_node.h"
 #include "model/log/log_manager.h"
 #include "model/node/controller_node.h"
@@ -58,7 +59,8 @@ public:
           cpu_(setup.cpu),
           feed_(setup.config.node_id,
                 {.bytes_between = setup.config.metadata_log_max_record_bytes_between_snapshots,
-                 .interval = setup.config.metadata_log_max_snapshot_interval}) {
+                 .interval = setup.config.metadata_log_max_snapshot_interval},
+                setup.config.bug) {
         controls_.view_ = this;
     }
     ~Node() override { controls_.view_ = nullptr; }
@@ -94,6 +96,7 @@ private:
     Cpu cpu_;
     MetadataFeed feed_;
     QuorumListeners listeners_;
+    std::unique_ptr<NodeAuthorizer> authorizer_;  // Null if none is configured.
     std::unique_ptr<kraft::RaftNode> quorum_;
     controller::QuorumController* controller_ = nullptr;  // Null if not running, or if none.
     Membership* broker_ = nullptr;                        // Null if not running.
@@ -127,9 +130,14 @@ void Node::run_with(sim::Fiber& fiber, log::LogManager& logs,
 }
 
 void Node::run_in_quorum(sim::Fiber& fiber, log::LogManager& logs) {
+    if (setup_.config.has_authorizer()) {
+        authorizer_ = std::make_unique<NodeAuthorizer>(
+            fiber.incarnation(), setup_.config,
+            [this]() -> const metadata::MetadataImage& { return image(); });
+    }
     std::optional<ControllerNode> controller;
     if (setup_.is_controller()) {
-        controller.emplace(fiber.incarnation(), setup_, *quorum_, cpu_);
+        controller.emplace(fiber.incarnation(), setup_, *quorum_, cpu_, authorizer_.get());
         controller_ = &controller->controller();
         listeners_.add(*controller_);
         feed_.follow(*controller_);
@@ -155,7 +163,7 @@ void Node::run_in_quorum(sim::Fiber& fiber, log::LogManager& logs) {
 
 void Node::run_broker(sim::Fiber& fiber, log::LogManager& logs) {
     KraftControlPlane controllers(*quorum_, feed_, setup_);
-    KraftMembership broker(fiber, setup_, logs, cpu_, controllers);
+    KraftMembership broker(fiber, setup_, logs, cpu_, controllers, authorizer_.get());
     sim::TaskGroup tasks(fiber);
     tasks.spawn([this](sim::Fiber& task) { drive_feed(task); });
     tasks.spawn([&](sim::Fiber& task) {

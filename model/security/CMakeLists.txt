@@ -3,6 +3,7 @@ assize_sources(
   model
   HEADERS
   acl.h
+  authorizer.h
   certificate.h
   jaas.h
   listener_security.h
@@ -11,6 +12,7 @@ assize_sources(
   scram.h
   SOURCES
   acl.cpp
+  authorizer.cpp
   certificate.cpp
   jaas.cpp
   listener_security.cpp

@@ -55,6 +55,8 @@ inline constexpr std::string_view kClusterName = "kafka-cluster";
 /// A literal name that matches all resources, or a host that matches all hosts.
 inline constexpr std::string_view kWildcard = "*";
 inline constexpr std::string_view kWildcardPrincipal = "User:*";
+/// The address of every client, for the hosts of ACLs. Simulated hosts have no IP addresses.
+inline constexpr std::string_view kClientAddress = "127.0.0.1";
 
 /// An ACL. The order keeps the ACLs of a resource pattern together.
 /// Source: AclBinding, StandardAcl.

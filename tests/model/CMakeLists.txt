@@ -9,6 +9,7 @@ assize_test(
 
 add_subdirectory(wire)
 add_subdirectory(config)
+add_subdirectory(security)
 add_subdirectory(rpc)
 add_subdirectory(zookeeper)
 add_subdirectory(zookeeper/zab)

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "model/broker/handlers/forwarding.h"
+#include "model/broker/request_needs.h"
 #include "model/broker/request_table.h"
+#include "model/metadata/acls.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/create_acls.h"
 #include "model/wire/messages/delete_acls.h"
@@ -12,62 +15,66 @@ namespace assize::model::broker {
 
 namespace {
 
-constexpr std::string_view kNoAuthorizer = "No Authorizer is configured on the broker";
-
-template <class Filter>
-bool is_known(const Filter& filter) {
-    return filter.resource_type_filter != 0 && filter.pattern_type_filter != 0 &&
-           filter.operation != 0 && filter.permission_type != 0;
+/// `acl` is a binding or a filter.
+template <class Acl>
+bool has_known_values(const Acl& acl) {
+    const auto is_known = [](auto value) { return to_string(value) != "UNKNOWN"; };
+    return is_known(acl.resource_type) && is_known(acl.pattern_type) && is_known(acl.operation) &&
+           is_known(acl.permission);
 }
 
-bool is_known(const wire::CreateAclsRequest::Creation& acl) {
-    return acl.resource_type != 0 && acl.resource_pattern_type != 0 && acl.operation != 0 &&
-           acl.permission_type != 0;
+bool is_known(const wire::DescribeAclsRequest& request) {
+    return has_known_values(metadata::to_filter(request));
 }
 
-template <class Result>
-void refuse(Result& result) {
-    result.error_code = wire::ErrorCode::kSecurityDisabled;
-    result.error_message.emplace(kNoAuthorizer);
+bool is_known(const wire::CreateAclsRequest& request) {
+    return std::ranges::all_of(request.creations, [](const auto& acl) {
+        return has_known_values(metadata::to_binding(acl, acl.resource_pattern_type));
+    });
 }
 
-template <class Acls>
-bool all_known(const Acls& acls) {
-    return std::ranges::all_of(acls, [](const auto& acl) { return is_known(acl); });
+bool is_known(const wire::DeleteAclsRequest& request) {
+    return std::ranges::all_of(request.filters, [](const auto& filter) {
+        return has_known_values(metadata::to_filter(filter));
+    });
+}
+
+template <class Request, class Answer>
+rpc::HandlerResult handle_acls(const BrokerServices& broker, const rpc::RequestContext& context,
+                               wire::Reader& body, Answer answer) {
+    const auto request = read_request<Request>(context, body);
+    if (!request) return rpc::HandlerResult::close(request.error());
+    if (!is_known(*request)) return rpc::HandlerResult::close(RefusalReason::kBadBody);
+    if (broker.authorizer) return rpc::HandlerResult::with(context, answer(*request));
+    return rpc::HandlerResult::with(context,
+                                    metadata::refused(*request, metadata::no_authorizer()));
 }
 
 }  // namespace
 
-rpc::HandlerResult on_describe_acls(sim::Fiber&, BrokerServices&,
+rpc::HandlerResult on_describe_acls(sim::Fiber&, BrokerServices& broker,
                                     const rpc::RequestContext& context, wire::Reader& body) {
-    const auto request = read_request<wire::DescribeAclsRequest>(context, body);
-    if (!request) return rpc::HandlerResult::close(request.error());
-    if (!is_known(*request)) return rpc::HandlerResult::close(RefusalReason::kBadBody);
-    wire::DescribeAclsResponse response;
-    refuse(response);
-    return rpc::HandlerResult::with(context, response);
+    using Request = wire::DescribeAclsRequest;
+    return handle_acls<Request>(broker, context, body, [&](const Request& request) {
+        const wire::ErrorCode denial =
+            denial_of_request(broker.rights(context), *needs_of(Request::kApiKey), request);
+        if (denial != wire::ErrorCode::kNone) return metadata::refused(request, {denial});
+        return metadata::describe_acls(*broker.image().acls, request);
+    });
 }
 
-rpc::HandlerResult on_create_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
-                                  wire::Reader& body) {
-    const auto request = read_request<wire::CreateAclsRequest>(context, body);
-    if (!request) return rpc::HandlerResult::close(request.error());
-    if (!all_known(request->creations)) return rpc::HandlerResult::close(RefusalReason::kBadBody);
-    wire::CreateAclsResponse response;
-    response.results.resize(request->creations.size());
-    for (auto& result : response.results) refuse(result);
-    return rpc::HandlerResult::with(context, response);
+rpc::HandlerResult on_create_acls(sim::Fiber& fiber, BrokerServices& broker,
+                                  const rpc::RequestContext& context, wire::Reader& body) {
+    return handle_acls<wire::CreateAclsRequest>(broker, context, body, [&](const auto& request) {
+        return forward_decoded(fiber, broker, context, request);
+    });
 }
 
-rpc::HandlerResult on_delete_acls(sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
-                                  wire::Reader& body) {
-    const auto request = read_request<wire::DeleteAclsRequest>(context, body);
-    if (!request) return rpc::HandlerResult::close(request.error());
-    if (!all_known(request->filters)) return rpc::HandlerResult::close(RefusalReason::kBadBody);
-    wire::DeleteAclsResponse response;
-    response.filter_results.resize(request->filters.size());
-    for (auto& result : response.filter_results) refuse(result);
-    return rpc::HandlerResult::with(context, response);
+rpc::HandlerResult on_delete_acls(sim::Fiber& fiber, BrokerServices& broker,
+                                  const rpc::RequestContext& context, wire::Reader& body) {
+    return handle_acls<wire::DeleteAclsRequest>(broker, context, body, [&](const auto& request) {
+        return forward_decoded(fiber, broker, context, request);
+    });
 }
 
 }  // namespace assize::model::broker

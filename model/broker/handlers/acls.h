@@ -7,9 +7,9 @@
 
 namespace assize::model::broker {
 
-// ACLs. There is no authorizer (`authorizer.class.name` is empty), so each of these returns
-// SECURITY_DISABLED. A request with an unknown (0) type of resource, pattern, operation or
-// permission closes the connection.
+// ACLs. A broker describes those that it has applied, and forwards changes to the controller.
+// Without an authorizer, each of these returns SECURITY_DISABLED. A request with an unknown type of
+// resource, pattern, operation or permission closes the connection.
 
 rpc::HandlerResult on_describe_acls(sim::Fiber& fiber, BrokerServices& broker,
                                     const rpc::RequestContext& context, wire::Reader& body);

@@ -180,22 +180,6 @@ std::vector<std::optional<Outcome>> check_resources(const BrokerServices& broker
     return outcomes;
 }
 
-/// Returns the controller's response, or the same error for all resources if there is none.
-template <class Request>
-typename Request::Response forward_resources(sim::Fiber& fiber, BrokerServices& broker,
-                                             const rpc::RequestContext& context,
-                                             const Request& request) {
-    const std::int16_t version = context.header.api_version;
-    const auto body = broker.controllers.forward(fiber, Request::kApiKey, version,
-                                                 wire::Bytes(wire::encode_whole(request, version)),
-                                                 fiber.after(kForwardTimeout));
-    if (body) {
-        auto answer = wire::decode_whole<typename Request::Response>(*body, version);
-        if (answer) return std::move(*answer);
-    }
-    return timed_out_response(request);
-}
-
 }  // namespace
 
 template <class Request>
@@ -235,14 +219,14 @@ wire::IncrementalAlterConfigsResponse on_incremental_alter_configs(
     sim::Fiber& fiber, BrokerServices& broker, const rpc::RequestContext& context,
     const wire::IncrementalAlterConfigsRequest& request) {
     return check_and_alter(fiber, broker, context, request,
-                           &forward_resources<wire::IncrementalAlterConfigsRequest>);
+                           &forward_decoded<wire::IncrementalAlterConfigsRequest>);
 }
 
 wire::AlterConfigsResponse on_alter_configs(sim::Fiber& fiber, BrokerServices& broker,
                                             const rpc::RequestContext& context,
                                             const wire::AlterConfigsRequest& request) {
     return check_and_alter(fiber, broker, context, request,
-                           &forward_resources<wire::AlterConfigsRequest>);
+                           &forward_decoded<wire::AlterConfigsRequest>);
 }
 
 }  // namespace assize::model::broker

@@ -42,7 +42,7 @@ rpc::HandlerResult forward(sim::Fiber& fiber, BrokerServices& broker,
     if (!request) return rpc::HandlerResult::close(request.error());
     const auto answer =
         broker.controllers.forward(fiber, context.header.api_key, context.header.api_version, body,
-                                   fiber.after(kForwardTimeout));
+                                   requester_of(context), fiber.after(kForwardTimeout));
     if (!answer) return rpc::HandlerResult::with(context, timed_out_response(*request));
     const auto response =
         wire::decode_whole<typename Request::Response>(*answer, context.header.api_version);

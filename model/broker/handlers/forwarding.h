@@ -1,5 +1,8 @@
 #pragma once
 
+#include <cstdint>
+#include <utility>
+
 #include "model/broker/request_table.h"
 #include "model/broker/services.h"
 #include "model/metadata/refused_responses.h"
@@ -16,6 +19,22 @@ template <class Request>
 typename Request::Response timed_out_response(const Request& request) {
     return metadata::refused(
         request, {wire::ErrorCode::kRequestTimedOut, "No controller answered in time."});
+}
+
+/// Returns the controller's response, or timed_out_response().
+template <class Request>
+typename Request::Response forward_decoded(sim::Fiber& fiber, BrokerServices& broker,
+                                           const rpc::RequestContext& context,
+                                           const Request& request) {
+    const std::int16_t version = context.header.api_version;
+    const auto body = broker.controllers.forward(
+        fiber, Request::kApiKey, version, wire::Bytes(wire::encode_whole(request, version)),
+        requester_of(context), fiber.after(kForwardTimeout));
+    if (body) {
+        auto answer = wire::decode_whole<typename Request::Response>(*body, version);
+        if (answer) return std::move(*answer);
+    }
+    return timed_out_response(request);
 }
 
 /// Requests that a broker forwards unchanged to the active controller. The client gets the

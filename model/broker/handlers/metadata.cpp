@@ -117,7 +117,8 @@ bool may_create(const Rights& rights, std::string_view topic) {
 /// Describes a topic that does not exist. Creates it if the client and `auto.create.topics.enable`
 /// allow that.
 DescribedTopic describe_missing(sim::Fiber& fiber, BrokerServices& broker,
-                                const wire::MetadataRequest& request, const std::string& name) {
+                                const wire::MetadataRequest& request,
+                                const rpc::RequestContext& context, const std::string& name) {
     DescribedTopic topic;
     topic.name = name;
     topic.is_internal = metadata::is_internal_topic(name);
@@ -125,7 +126,7 @@ DescribedTopic describe_missing(sim::Fiber& fiber, BrokerServices& broker,
     if (!metadata::is_valid_topic_name(name)) return topic;
     topic.error_code = ErrorCode::kUnknownTopicOrPartition;
     if (creates_topics(broker, request)) {
-        topic.error_code = broker.topic_creation.create(fiber, broker, name);
+        topic.error_code = broker.topic_creation.create(fiber, broker, name, requester_of(context));
     } else if (broker.zookeeper) {
         topic.topic_id = broker.zookeeper->cache.leftover_id(name);
     }
@@ -154,7 +155,7 @@ std::vector<DescribedTopic> describe_by_name(sim::Fiber& fiber, BrokerServices& 
             continue;
         }
         topics.push_back(topic ? describe(broker.image(), *topic, context)
-                               : describe_missing(fiber, broker, request, name));
+                               : describe_missing(fiber, broker, request, context, name));
     }
     return refused;
 }

@@ -59,6 +59,7 @@ public:
         return sim::Failure(ControlPlaneError::kStopped);
     }
     ControlPlaneResult<wire::Bytes> forward(sim::Fiber&, wire::ApiKey, std::int16_t, wire::Bytes,
+                                            const std::optional<metadata::Requester>&,
                                             sim::Deadline) override {
         return sim::Failure(ControlPlaneError::kStopped);
     }

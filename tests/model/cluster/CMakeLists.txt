@@ -2,6 +2,7 @@ assize_test(
   model_cluster_test
   LABEL model
   SOURCES
+  acls_test.cpp
   config_test.cpp
   death_test.cpp
   disk_test.cpp

@@ -79,7 +79,7 @@ private:
 
     MetadataRecord rare() {
         if (random_.below(3) != 0) return wire::NoOpRecord();
-        if (random_.below(2) == 0) return of_clients();
+        if (random_.below(2) == 0) return random_.below(2) == 0 ? of_clients() : of_acls();
         if (random_.below(2) == 0) {
             wire::RemoveTopicRecord record;
             record.topic_id = topic_id();
@@ -106,6 +106,13 @@ private:
         record.value = small();
         record.remove = random_.below(3) == 0;
         return record;
+    }
+
+    MetadataRecord of_acls() {
+        const Uuid id(3, static_cast<std::uint64_t>(small()));
+        if (image().acls->contains(id)) return wire::RemoveAccessControlEntryRecord{id};
+        return wire::AccessControlEntryRecord{
+            id, 2, "t" + std::to_string(small()), 3, "User:alice", "*", 3, 3};
     }
 
     MetadataRecord register_broker() {

@@ -103,7 +103,9 @@ public:
         return sim::Failure(metadata::ControlPlaneError::kStopped);
     }
     metadata::ControlPlaneResult<wire::Bytes> forward(sim::Fiber&, wire::ApiKey, std::int16_t,
-                                                      wire::Bytes, sim::Deadline) override {
+                                                      wire::Bytes,
+                                                      const std::optional<metadata::Requester>&,
+                                                      sim::Deadline) override {
         return sim::Failure(metadata::ControlPlaneError::kStopped);
     }
     std::optional<BrokerId> active_controller() const override { return std::nullopt; }

@@ -1,0 +1,7 @@
+assize_test(
+  model_security_test
+  LABEL model
+  SOURCES
+  authorizer_test.cpp
+  DEPENDS
+  assize::model)

@@ -8,5 +8,6 @@ assize_test(
   garbage_test.cpp
   message_facts_test.cpp
   server_test.cpp
+  tls_test.cpp
   DEPENDS
   assize::model)

@@ -40,6 +40,27 @@ TEST(Client, requests_are_pipelined_and_answered_in_order) {
     EXPECT_EQ(took, 1004_ms);
 }
 
+TEST(Client, a_throttle_time_delays_new_requests_and_lets_none_time_out) {
+    World world;
+    world.serve();
+    Texts answers;
+    world.use([&](sim::Fiber& fiber, Client& client) {
+        auto first = client.send(fiber, ask("throttled"), kVersion);
+        auto second = client.send(fiber, ask("two"), kVersion);
+        answers.push_back(text_of(first->get(fiber)));
+        EXPECT_TRUE(client.is_throttled(fiber.now()));
+        sim::TaskGroup tasks(fiber);
+        tasks.spawn([&](sim::Fiber& task) { answers.push_back(text_of(second->get(task))); });
+        auto third = client.send(fiber, ask("three"), kVersion);
+        EXPECT_GT(fiber.now().since_origin(), 7_s);  // The request timeout is 5 s.
+        const std::string last = text_of(third->get(fiber));
+        answers.push_back(last);
+    });
+    world.sim.run_for(10_s);
+    EXPECT_EQ(answers, (Texts{"throttled", "two", "three"}));
+    EXPECT_EQ(world.facts.count("connection_opened"), 1u);
+}
+
 TEST(Client, any_number_of_fibers_may_wait_for_their_answers) {
     World world;
     world.serve();

@@ -7,6 +7,7 @@
 #include "model/rpc/frame_reader.h"
 #include "model/rpc/message_facts.h"
 #include "model/rpc/server_channel.h"
+#include "model/rpc/tls.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/api_versions.h"
 #include "sim/network/listener.h"
@@ -107,8 +108,12 @@ void Server::serve_requests(sim::Fiber& fiber, sim::Connection& connection, Requ
 bool Server::send(sim::Fiber& fiber, sim::Connection& connection, const RequestContext& context,
                   HandlerResult& answer) const {
     std::vector<std::byte> response = answer.take_frame();
-    if (response.empty()) return true;
     const std::size_t bytes = response.size();
+    if (const auto& secured = options_.security;
+        secured && secured->compute && uses_tls(secured->listener.protocol)) {
+        secured->compute(fiber, encryption_time(context.size_bytes + bytes));
+    }
+    if (response.empty()) return true;
     const auto sent = connection.send(fiber, std::move(response));
     if (!sent) return false;
     emit_sent(fiber.incarnation(), message(context, MessageSide::kResponse, bytes, answer.error()),

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -60,6 +61,12 @@ struct TlsOptions {
     /// Waits for a core that computes for so long. Null: the host has cores to spare.
     std::function<void(sim::Fiber&, sim::Duration)> compute = nullptr;
 };
+
+/// Returns the CPU time of AES-GCM for so many bytes, at 2 GB/s. Only whole KiB count, so that
+/// small requests cause no further event.
+constexpr sim::Duration encryption_time(std::size_t bytes) {
+    return sim::Duration::nanoseconds(500) * static_cast<std::int64_t>(bytes / 1024);
+}
 
 /// Runs the client's half on a new connection. Certificates are judged by the host's wall clock.
 /// The caller closes the connection after a failure.

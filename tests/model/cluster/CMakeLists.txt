@@ -9,6 +9,7 @@ assize_test(
   groups_test.cpp
   listeners_test.cpp
   requests_test.cpp
+  secure_clients_test.cpp
   snapshot_test.cpp
   start_test.cpp
   transactions_test.cpp

@@ -45,7 +45,8 @@ inline wire::MetadataRequest ask(std::string_view what) {
 
 /// A server that supports ApiVersions 0-3 and Metadata 0-12. The requested topic determines the
 /// response: "slow" is answered after a second, "silence" never, "close" closes the connection,
-/// "unknown" has an error, "throttled" a throttle time of 7 s, and all others are answered at once with that topic.
+/// "unknown" has an error, "throttled" a throttle time of 7 s, and all others are answered at once
+/// with that topic.
 inline HandlerResult answer_to(sim::Fiber& fiber, const RequestContext& context,
                                wire::Reader& body) {
     const auto request = wire::decode<wire::MetadataRequest>(body, context.header.api_version);

@@ -306,6 +306,20 @@ void add_loss(Observation& seen, const Loss& loss, const Cause& cause) {
     LossConsequences(seen, loss, cause).add_all();
 }
 
+void add_loss_without_leader(Observation& seen, const std::string& partition, std::int64_t from,
+                             Loss::Cause kind, const Cause& cause) {
+    const LossOracle::PartitionState* state = seen.losses().in_force(partition);
+    add_loss(seen,
+             {.partition = partition,
+              .begin = from,
+              .end = from,
+              .leader = -1,
+              .leader_epoch = state ? state->leader_epoch + 1 : 0,
+              .elected_at = cause.event,
+              .cause = kind},
+             cause);
+}
+
 void add_losses(Observation& seen, Loss::Cause cause) {
     if (!seen.wants(kOfLosses)) return;
     for (const Loss& loss : seen.losses().losses()) {

@@ -18,6 +18,9 @@ inline constexpr Anomalies kOfDivergence =
 /// The records are gone. That affects their producers, readers and transactions, or, in an internal
 /// topic, the groups and transactional ids of that partition.
 void add_loss(Observation& seen, const Loss& loss, const Cause& cause);
+/// The same for the records from an offset on, of a partition that has had no leader since `cause`.
+void add_loss_without_leader(Observation& seen, const std::string& partition, std::int64_t from,
+                             Loss::Cause kind, const Cause& cause);
 /// The same for all losses with one cause.
 void add_losses(Observation& seen, Loss::Cause cause);
 /// A replica differs from the others without Kafka noticing. Its invariants do not hold, and if it

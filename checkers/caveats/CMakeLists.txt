@@ -57,6 +57,7 @@ assize_sources(
   producer_snapshot_keeps_one_batch.cpp
   producer_state_deleted.cpp
   quorum_stays_down.cpp
+  reassignment_drops_isr.cpp
   rebootstrap_disabled.cpp
   rebootstrap_reaches_stale_leader.cpp
   rebootstrap_waits_for_trigger.cpp

@@ -20,19 +20,11 @@ void observe_all_replicas_lose_data(Observation& seen) {
             const sim::EventId struck(seen.run().white_box().damage().struck_at(logs, broker));
             if (struck != ledger::kNoEvent) first_fault = std::min(first_fault, struck);
         }
-        const Loss loss{.partition = partition,
-                        .begin = *from,
-                        .end = *from,
-                        .leader = -1,
-                        .leader_epoch = seen.losses().in_force(partition)
-                                            ? seen.losses().in_force(partition)->leader_epoch + 1
-                                            : 0,
-                        .elected_at = first_fault,
-                        .cause = Loss::Cause::kAllLost};
-        add_loss(seen, loss,
-                 {first_fault, fmt::format("faults took records from all members of ISR and ELR of "
-                                           "{}, and no replica has led it since",
-                                           partition)});
+        add_loss_without_leader(
+            seen, partition, *from, Loss::Cause::kAllLost,
+            {first_fault, fmt::format("faults took records from all members of ISR and ELR of {}, "
+                                      "and no replica has led it since",
+                                      partition)});
     }
 }
 

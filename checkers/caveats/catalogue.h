@@ -22,7 +22,7 @@ extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, k
     kMarkersSkippedAtFailover, kMoreThanFiveBatches, kOffsetFetchBelowHighWatermark,
     kOffsetsRemoved, kOpenTransactionStartDeleted, kPipelineRecordsDeleted,
     kPositionSetByApplication, kProcessingExceedsPollInterval, kProducerIdExpired,
-    kProducerSnapshotKeepsOneBatch, kProducerStateDeleted, kQuorumStaysDown, kRebootstrapDisabled,
+    kProducerSnapshotKeepsOneBatch, kProducerStateDeleted, kQuorumStaysDown, kReassignmentDropsIsr, kRebootstrapDisabled,
     kRebootstrapReachesStaleLeader, kRebootstrapWaitsForTrigger, kRegistrationBlockedByOwnSession,
     kRepeatedMarkerForgottenProducer, kReplacedCoordinatorAnswers, kResetToLatest,
     kRestartUnnoticed, kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata,

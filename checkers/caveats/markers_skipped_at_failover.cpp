@@ -15,7 +15,8 @@ void observe_markers_skipped_at_failover(Observation& seen) {
             each.due,
             fmt::format("the coordinator of {} did not know {} yet, and took it for deleted",
                         each.transactional_id, each.partition)};
-        seen.add(kTransactionInvariants, {.transactional_id = each.transactional_id}, cause);
+        seen.add(kTransactionInvariants,
+                 {.partition = each.partition, .transactional_id = each.transactional_id}, cause);
         add_broken_transactions(seen, each.transactional_id, each.decided, each.decided, cause);
         add_stuck_transaction(seen, each.transactional_id, cause);
     }

@@ -27,6 +27,8 @@ std::string Loss::cause_in_words() const {
                 leader, partition);
         case Cause::kStaleIsrExpansion:
             return elected + "; it had joined the ISR by a request from before it lost its records";
+        case Cause::kIsrDropped:
+            return elected + " after a cancelled reassignment had deleted the logs of the ISR";
         case Cause::kMetadataLost:
             return fmt::format("the controllers had lost committed metadata of {}", partition);
     }

@@ -25,6 +25,8 @@ struct Loss {
         // Only with ZooKeeper. A fault took records from the new leader, which was in the ISR ...
         kUnnoticedRestart,   // ... since no controller saw it go.
         kStaleIsrExpansion,  // ... by a request from before the fault.
+        /// Only with ZooKeeper. A change of a reassignment deleted the logs of the whole ISR.
+        kIsrDropped,
     };
     std::string partition;  // "orders-0"
     std::int64_t begin;     // The first missing offset ...

@@ -189,6 +189,13 @@ std::optional<std::int64_t> LossOracle::may_be_gone_from(std::string_view partit
     return from;
 }
 
+std::optional<sim::EventId> LossOracle::isr_dropped_at(std::string_view partition) const {
+    const Ghost* ghost = latest_ghost(partition);
+    if (!ghost || !ghost->unclean || ghost->unclean->cause != Loss::Cause::kIsrDropped)
+        return std::nullopt;
+    return ghost->unclean->at;
+}
+
 const PartitionShadow* LossOracle::logs_of(std::string_view partition) const {
     const Ghost* ghost = latest_ghost(partition);
     return ghost ? ghost->partition : nullptr;

@@ -96,6 +96,13 @@ void LossOracle::note_election(const PartitionShadow& partition, const Partition
     if (const auto from = ghost.stale_min_isr.may_lack_from(state.leader.value_or(-1))) {
         return note_unclean(Loss::Cause::kStaleMinIsr, *from);
     }
+    if (state.has_dropped_isr) {
+        if (isr_dropped_at(partition.label)) return;
+        note_unclean(Loss::Cause::kIsrDropped, 0);
+        // The leader of this state may still begin to lead, before its log is deleted.
+        if (state.leader) ++ghost.last_unclean_epoch;
+        return;
+    }
     if (!is_from_outside(ghost, state)) return;
     ghost.is_led_from_outside = true;
     if (!may_elect_last_leader(partition, state)) {

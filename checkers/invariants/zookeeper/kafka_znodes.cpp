@@ -371,6 +371,10 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
         fact.replicas.push_back(broker);
         leaving.push_back(broker);
     }
+    if (before) partition.ever_adding.insert(before->adding.begin(), before->adding.end());
+    const bool has_dropped_isr = std::ranges::all_of(fact.isr, [&](std::int32_t broker) {
+        return !contains(partition.replicas, broker) && partition.ever_adding.contains(broker);
+    });
     fact.leader_elected = fact.leader && (!before || before->leader != fact.leader);
     fact.unclean = before && fact.leader && !contains(before->isr, *fact.leader);
     if (fact.leader_elected && std::exchange(partition.is_unclean_election_requested, false)) {
@@ -382,7 +386,8 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
                         .logs = &shadows_.find_by_label(name_of(fact), fact.topic_id),
                         .decided_at = deleted_at.value_or(write.transaction.changed_at),
                         .is_of_assignment = state.written_at != write.transaction.changed_at,
-                        .leaving = std::move(leaving)});
+                        .leaving = std::move(leaving),
+                        .has_dropped_isr = has_dropped_isr});
     if (!deleted_at) restate(write, std::move(fact));
 }
 

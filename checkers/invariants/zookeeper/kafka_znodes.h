@@ -46,6 +46,7 @@ public:
         std::vector<std::int32_t> replicas = {};
         std::vector<std::int32_t> adding = {};
         std::vector<std::int32_t> removing = {};
+        std::set<std::int32_t> ever_adding = {};
         std::string topic_id = {};       // When its state was created: the id in its logs.
         std::vector<State> states = {};  // By version.
         sim::Instant changed_at = sim::Instant::origin();

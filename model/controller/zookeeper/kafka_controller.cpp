@@ -8,6 +8,7 @@
 #include "model/facts/controller.h"
 #include "model/facts/zk.h"
 #include "model/zk/paths.h"
+#include "model/zookeeper/scope_exit.h"
 #include "sim/simulation.h"
 #include "sim/sync/future.h"
 
@@ -49,12 +50,6 @@ std::optional<WonElection> claim_controller_znode(sim::Fiber& fiber, zk::KafkaZk
     return WonElection{epoch, now[1].stat};
 }
 
-/// Destroys the term when the fiber of run() ends, since that fiber owns its senders.
-struct TermGuard {
-    std::shared_ptr<Term>& term;
-    ~TermGuard() { term.reset(); }
-};
-
 }  // namespace
 
 KafkaController::KafkaController(sim::Incarnation incarnation, zk::KafkaZkClient& zookeeper,
@@ -76,7 +71,8 @@ KafkaController::KafkaController(sim::Incarnation incarnation, zk::KafkaZkClient
 }
 
 void KafkaController::run(sim::Fiber& fiber) {
-    const TermGuard guard{term_};
+    // This fiber owns the senders of the term.
+    const zookeeper::ScopeExit end_term([this] { term_.reset(); });
     while (!stopped_) {
         if (term_ && fiber.now() >= term_->next_rebalance.instant()) {
             term_->next_rebalance = sim::Deadline::never();

@@ -68,6 +68,46 @@ TEST_F(CaveatsWithZooKeeper, a_replica_that_joins_the_isr_after_its_loss_is_a_st
     EXPECT_EQ(after_election_of_broker_2(1), "stale-isr-expansion");
 }
 
+TEST_F(CaveatsWithZooKeeper, only_a_reassignment_that_drops_the_whole_isr_explains_a_loss) {
+    const auto cancel_with = [&](const ToldZnodes::Brokers& isr, std::int32_t epoch) {
+        znodes.reassign({1, 2, 3}, {3});
+        znodes.decide(3, epoch, isr);
+        znodes.assign({1, 2});
+        return trial.caveats_of_loss(0, 0);
+    };
+    EXPECT_EQ(cancel_with({2, 3}, 1), "");
+    EXPECT_EQ(cancel_with({3}, 2), "reassignment-drops-isr");
+    EXPECT_EQ(trial.caveats_of_loss(0, 0, "orders-1"), "");
+}
+
+TEST_F(CaveatsWithZooKeeper, a_controller_that_drops_an_isr_of_original_replicas_is_wrong) {
+    znodes.decide(3, 1, {3});
+    znodes.assign({1, 2});
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "");
+}
+
+TEST_F(CaveatsWithZooKeeper, only_a_marker_for_a_partition_that_its_coordinator_lacks_is_skipped) {
+    const auto cache = [&](const std::string& broker) {
+        trial.tell(broker, model::PartitionMetadataCached{0, 1, "orders", 0, 1, 0, {1, 2, 3}});
+    };
+    const auto commit = [&](const std::string& broker, std::string_view id) {
+        trial.tell(broker, model::TransactionStateChanged{id, 7, 0, 0, "Ongoing", "PrepareCommit",
+                                                          "orders-0", 60'000, "", 0});
+    };
+    const auto caveats_of = [&](const std::string& id, const char* partition = "orders-0") {
+        return trial.caveats(Anomaly::kTransactionInvariant,
+                             {.partition = partition, .transactional_id = id});
+    };
+    cache("broker-1");
+    commit("broker-1", "cached");
+    commit("broker-2", "uncached");
+    EXPECT_EQ(caveats_of("uncached"), "");  // So far the partition may have been deleted.
+    cache("broker-2");
+    EXPECT_EQ(caveats_of("uncached"), "markers-skipped-at-failover");
+    EXPECT_EQ(caveats_of("cached"), "");
+    EXPECT_EQ(caveats_of("uncached", "other-0"), "");
+}
+
 TEST_F(CaveatsWithZooKeeper, only_a_topic_id_that_a_tool_dropped_is_explained) {
     znodes.assign({1, 2, 3}, "", 9);
     znodes.assign({1, 2, 3}, "another-id");

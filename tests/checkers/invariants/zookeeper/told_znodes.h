@@ -76,6 +76,12 @@ public:
                                 id.empty() ? "" : R"(,"topic_id":")" + id + '"'));
         commit(session);
     }
+    void reassign(const Brokers& replicas, const Brokers& adding) {
+        put(kTopic, fmt::format(R"({{"partitions":{{"0":[{}]}},"adding_replicas":{{"0":[{}]}},)"
+                                R"("topic_id":"orders-id"}})",
+                                fmt::join(replicas, ","), fmt::join(adding, ",")));
+        commit(controller);
+    }
     void decide(std::int32_t leader, std::int32_t leader_epoch, const Brokers& isr) {
         put(kState,
             fmt::format(R"({{"controller_epoch":{},"leader":{},"leader_epoch":{},"isr":[{}]}})",

@@ -1,0 +1,45 @@
+#include <fmt/format.h>
+
+#include "checkers/attribution/losses.h"
+#include "checkers/attribution/stalls.h"
+#include "checkers/caveats/catalogue.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The last member stays in the ISR, so no replica is elected until a reassignment adds it again.
+void observe_reassignment_drops_isr(Observation& seen) {
+    add_losses(seen, Loss::Cause::kIsrDropped);
+    for (const std::string& partition : seen.run().partitions()) {
+        const auto dropped_at = seen.losses().isr_dropped_at(partition);
+        if (!dropped_at) continue;
+        const Cause cause{*dropped_at,
+                          fmt::format("a cancelled reassignment deleted the logs of all members of "
+                                      "the ISR of {}, and no replica has led it since",
+                                      partition)};
+        add_loss_without_leader(seen, partition, 0, Loss::Cause::kIsrDropped, cause);
+        add_impaired(seen, partition, cause);
+    }
+}
+
+}  // namespace
+
+const Caveat kReassignmentDropsIsr{
+    .info = {.id = "reassignment-drops-isr",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary = "A reassignment is cancelled or replaced while only its new replicas are "
+                        "in the ISR, so their logs are deleted: the partition has no leader, or "
+                        "gets one without records",
+             .reference = "KafkaController.updateCurrentReassignment; "
+                          "tests/conformance/zookeeper/cancelled_reassignment_of_the_isr.transcript",
+             .versions = "3.9.2 with ZooKeeper",
+             .workaround = "cancel or change a reassignment only while one of the original "
+                           "replicas is in the ISR; or use KRaft, which refuses it",
+             .scenario = "reassignment_drops_isr"},
+    .explains = kOfLosses | kStuckClients | Anomalies{Anomaly::kNoRecovery},
+    .observe = observe_reassignment_drops_isr,
+    .release = CaveatRelease::kWithZooKeeper};
+
+}  // namespace assize::checkers

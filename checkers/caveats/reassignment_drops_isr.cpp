@@ -32,8 +32,9 @@ const Caveat kReassignmentDropsIsr{
              .summary = "A reassignment is cancelled or replaced while only its new replicas are "
                         "in the ISR, so their logs are deleted: the partition has no leader, or "
                         "gets one without records",
-             .reference = "KafkaController.updateCurrentReassignment; "
-                          "tests/conformance/zookeeper/cancelled_reassignment_of_the_isr.transcript",
+             .reference =
+                 "KafkaController.updateCurrentReassignment; "
+                 "tests/conformance/zookeeper/cancelled_reassignment_of_the_isr.transcript",
              .versions = "3.9.2 with ZooKeeper",
              .workaround = "cancel or change a reassignment only while one of the original "
                            "replicas is in the ISR; or use KRaft, which refuses it",

@@ -170,6 +170,7 @@ void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
     sim::EventId last{0};
     for (auto& [key, all] : log.records) {
         all.on_loaded(loaded, fact.end);
+        all.forget_absent_of(fact.coordinator_epoch);
         const std::vector<Record>& records = all.present;
         if (records.empty() || records.back().is_tombstone) continue;
         offsets += 1;

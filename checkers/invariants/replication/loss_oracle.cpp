@@ -52,9 +52,11 @@ void LossOracle::on_event(const Events& event) {
         });
     for (const LogDamage::Hit& hit : damage_.hits()) {
         Ghost& ghost = ghost_of(*hit.partition);
-        const Taint taint{.from = hit.from, .since = event.id};
-        const auto [known, is_new] = ghost.tainted.try_emplace(hit.broker, taint);
-        if (!is_new) known->second = {std::min(known->second.from, hit.from), event.id};
+        const auto known = ghost.tainted.try_emplace(hit.broker, Taint{hit.from, event.id}).first;
+        known->second = {
+            .from = std::min(known->second.from, hit.from),
+            .since = event.id,
+            .end_before = std::max(known->second.end_before, hit.partition->find(hit.broker)->end)};
         const auto found = ghost.all_lost ? ghost.all_lost->find(hit.broker) : Taints::iterator();
         if (ghost.all_lost && found != ghost.all_lost->end()) found->second = known->second;
     }
@@ -81,9 +83,6 @@ void LossOracle::on_event(const Events& event) {
         }
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
         deleted_.insert_or_assign(deleted->topic, event.id);
-        // The losses of a deleted topic allow nothing in a later topic of the same name.
-        std::erase_if(losses_,
-                      [&](const Loss& loss) { return topic_of(loss.partition) == deleted->topic; });
     }
 }
 
@@ -103,6 +102,10 @@ bool LossOracle::is_tainted(const PartitionShadow& partition, std::int32_t broke
                           shadow->loaded_at.value() > damage_.struck_at(partition, broker);
     if (!was_read || shadow->end < std::max(ghost.committed_end, ghost.late_end) ||
         first_committed_missing(partition, broker))
+        return true;
+    const ReplicaShadow* leader = partition.find(ghost.latest_leader.value_or(-1));
+    if (has_zookeeper_ && leader &&
+        shadow->end < std::min(ghost.tainted.at(broker).end_before, leader->end))
         return true;
     ghost.tainted.erase(broker);
     ghost.overlooked.erase(broker);

@@ -29,10 +29,10 @@ namespace assize::checkers {
 /// until they are deleted. E is the set of brokers in the ISR or the ELR of the committed metadata,
 /// and, if ELRs are enabled, those that must be in the ELR (EligibleReplicas).
 /// A member of E is tainted from the offset where a fault may have taken its records (LogDamage),
-/// until it has all committed records again. A log that became shorter without a fault taints
-/// nothing.
-/// O1: each member of E that is not tainted has all committed records.
-/// O2: a loss is allowed after an unclean election that was permitted; or, from the offset on where
+/// until it has all committed records again; with ZooKeeper also those that the leader may still
+/// commit by a fetch from before the fault. A log that became shorter without a fault taints
+/// nothing. O1: each member of E that is not tainted has all committed records. O2: a loss is
+/// allowed after an unclean election that was permitted; or, from the offset on where
 ///     the new leader is tainted, after all of E were tainted; or from the UndetectedDivergence of
 ///     the new leader on; or after an election from the ELR that a StaleMinIsr has made unclean;
 ///     or, with ZooKeeper, from the offset on where the new leader is tainted, if it stayed in the
@@ -66,7 +66,7 @@ public:
         std::int32_t min_isr = 1;
         bool by_operator = false;           // An operator asked for an unclean election.
         bool adds_removed_replica = false;  // A reassignment adds and removes the same replica.
-        Brokers leaving = {};  // The replicas that a reassignment removes, or has dropped.
+        Brokers leaving = {};          // The replicas that a reassignment removes, or has dropped.
         bool has_dropped_isr = false;  // The ISR has only replicas of a cancelled reassignment.
         sim::EventId decided_at{0};
 
@@ -154,6 +154,7 @@ private:
         std::int64_t from;
         sim::EventId since;
         Loss::Cause cause = Loss::Cause::kAllLost;  // The cause of a loss if this replica leads.
+        std::int64_t end_before = 0;                // Its log end before the fault.
     };
     using Taints = std::map<std::int32_t, Taint>;  // By broker.
     /// An election of a replica that need not have the committed records.

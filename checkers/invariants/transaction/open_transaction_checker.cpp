@@ -18,7 +18,10 @@ bool writes_in_transaction(const BatchAppended& fact) {
 /// A leader that does not know yet that it was replaced may append records whose transaction was
 /// verified before, and has ended since. They cannot be committed: it will truncate them.
 bool is_of_replaced_leader(const BatchAppended& fact, const PartitionShadow& partition) {
-    return !partition.epochs.empty() && fact.leader_epoch < partition.epochs.rbegin()->first;
+    const auto has_later = [&](const auto& by_epoch) {
+        return by_epoch.upper_bound(fact.leader_epoch) != by_epoch.end();
+    };
+    return has_later(partition.epochs) || has_later(partition.leaders);
 }
 
 }  // namespace

@@ -38,6 +38,15 @@ struct CoordinatorRecords {
         std::ranges::stable_sort(present, {}, &Record::written_at);
     }
 
+    /// Called after on_loaded(). A coordinator that leads again in the same epoch, after it has
+    /// lost records, writes others with their offsets and that epoch: the lost ones must not pass
+    /// for them.
+    void forget_absent_of(std::int32_t coordinator_epoch) {
+        std::erase_if(absent, [&](const Record& each) {
+            return each.coordinator_epoch == coordinator_epoch;
+        });
+    }
+
     struct Found {
         const Record* record;  // Null if there is none.
         bool is_present;

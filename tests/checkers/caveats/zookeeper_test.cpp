@@ -53,6 +53,25 @@ TEST_F(CaveatsWithZooKeeper, a_later_controller_cannot_know_of_the_restart) {
     EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kHeld);
 }
 
+TEST_F(CaveatsWithZooKeeper, a_fetch_from_before_an_unnoticed_restart_commits_a_lost_record) {
+    trial.append(1, 1, 0);
+    for (const std::int32_t follower : {2, 3}) trial.copy(follower, 1, 0);
+    trial.lose_from(2, 1);
+    change_controller();
+    trial.high_watermark(1, 2);
+    after_election_of_broker_2(1);
+    EXPECT_EQ(trial.caveats_of_loss(1, 0), "restart-unnoticed");
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "");
+}
+
+TEST_F(CaveatsWithZooKeeper, an_explained_loss_stays_explained_when_its_topic_is_deleted) {
+    trial.lose_from(2, 0);
+    change_controller();
+    after_election_of_broker_2(1);
+    trial.tell("broker-3", model::TopicDeleted{3, 2, 0, "orders", ToldTrial::kTopicId});
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "restart-unnoticed");
+}
+
 TEST_F(CaveatsWithZooKeeper, a_leader_whose_restart_is_unnoticed_loses_records_in_its_own_epoch) {
     trial.lose_from(1, 0);
     change_controller();

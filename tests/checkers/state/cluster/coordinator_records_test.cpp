@@ -25,6 +25,16 @@ TEST(CoordinatorRecords, ARecordThatOneCoordinatorLacksReturnsWithTheNext) {
     EXPECT_EQ(records.absent, (std::vector<StoredAt>{{1, 2}}));
 }
 
+TEST(CoordinatorRecords, ALostRecordIsNotTakenForAnotherOfTheSameOffsetAndEpoch) {
+    CoordinatorRecords<StoredAt> records{.present = {{0, 1}}};
+    EpochRuns log;
+    records.on_loaded(log, 0);
+    records.forget_absent_of(1);
+    log.append(0, 1, 1);
+    records.on_loaded(log, 1);
+    EXPECT_TRUE(records.present.empty());
+}
+
 TEST(CoordinatorRecords, NoRecordReturnsIfTheLogIsUnknown) {
     CoordinatorRecords<StoredAt> records{.present = {{0, 1}, {1, 1}}};
     records.on_loaded({}, 1);

@@ -50,9 +50,9 @@ assize_test(
   assize_all_messages
   assize_conformance)
 
-# One test for each transcript.
-assize_test(conformance_scripts_test LABEL conformance SOURCES scripts_test.cpp DEPENDS
-            assize_conformance)
+# One test for each transcript, and the tests of rights that use one as their setup.
+assize_test(conformance_scripts_test LABEL conformance SOURCES every_api_test.cpp scripts_test.cpp
+            DEPENDS assize_conformance)
 target_compile_definitions(conformance_scripts_test
                            PRIVATE "ASSIZE_CONFORMANCE_FOLDER=\"${CMAKE_CURRENT_SOURCE_DIR}\"")
 add_dependencies(conformance_tests conformance)

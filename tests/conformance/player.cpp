@@ -36,7 +36,8 @@ struct Trouble {
 
 class Player {
 public:
-    Player(const Script& script, TestCluster& cluster) : script_(script), cluster_(cluster) {}
+    Player(const Script& script, TestCluster& cluster, Bindings& bindings)
+        : script_(script), cluster_(cluster), bindings_(bindings) {}
 
     sim::Result<std::vector<StepDifference>, ScriptError> play() {
         for (const Step& step : script_.steps) {
@@ -219,7 +220,7 @@ private:
 
     const Script& script_;
     TestCluster& cluster_;
-    Bindings bindings_;
+    Bindings& bindings_;
     std::map<std::string, Request> sent_;  // By their names in the script.
     std::int32_t correlation_id_ = 0;
     std::vector<StepDifference> found_;
@@ -227,10 +228,17 @@ private:
 
 }  // namespace
 
+sim::Result<std::vector<StepDifference>, ScriptError> play(const Script& script,
+                                                           TestCluster& cluster,
+                                                           Bindings& bindings) {
+    return Player(script, cluster, bindings).play();
+}
+
 sim::Result<Played, ScriptError> play(const Script& script) {
     const auto cluster = TestCluster::make(script.cluster);
     if (!cluster) return sim::Failure(ScriptError{1, cluster.error()});
-    auto found = Player(script, **cluster).play();
+    Bindings bindings;
+    auto found = play(script, **cluster, bindings);
     if (!found) return sim::Failure(std::move(found.error()));
     return Played{std::move(*found), (*cluster)->notes()};
 }

@@ -32,4 +32,9 @@ struct Played {
 /// Fails: a step that cannot be done, such as a request with a field that Kafka does not have.
 sim::Result<Played, ScriptError> play(const Script& script);
 
+/// Like play(), to a cluster that exists. Adds the values that the steps bind to `bindings`.
+sim::Result<std::vector<StepDifference>, ScriptError> play(const Script& script,
+                                                           TestCluster& cluster,
+                                                           Bindings& bindings);
+
 }  // namespace assize::conformance

@@ -84,6 +84,21 @@ TEST(ConformanceScripts, that_are_damaged_do_no_harm) {
     }
 }
 
+TEST(ConformanceExceptions, of_security_are_only_the_steps_of_share_and_streams_groups) {
+    auto script = read_script_file(
+        (kFolder / "security/rights_to_share_and_streams_groups.transcript").string());
+    ASSERT_TRUE(script) << script.error();
+    std::erase_if(script->steps, [](const Step& step) {
+        const std::string api = step.text("ask");
+        return api.find("Share") != std::string::npos || api.starts_with("Streams");
+    });
+    const auto played = play(*script);
+    ASSERT_TRUE(played) << played.error().message;
+    for (const auto& [line, difference] : played->differences) {
+        ADD_FAILURE() << line << ": " << difference.path << ": " << difference.actual;
+    }
+}
+
 TEST(ConformanceExceptions, name_scripts_and_give_reasons) {
     const std::vector<std::string> all = scripts();
     for (const auto& [script, reason] : exceptions()) {

@@ -173,7 +173,9 @@ bool TestCluster::is_connection(std::string_view name) const {
 }
 
 sim::Address TestCluster::address_of(std::string_view connection) const {
-    return {cluster_->host(name_of(node_of(connection))).id(), model::rpc::kBrokerPort};
+    return {cluster_->host(name_of(node_of(connection))).id(), connection.ends_with(":controller")
+                                                                   ? model::rpc::kControllerPort
+                                                                   : model::rpc::kBrokerPort};
 }
 
 void TestCluster::run(const sim::FiberBody& body) {

@@ -28,8 +28,8 @@ enum class NoFrame : std::uint8_t {
 /// The simulated cluster of a script, and the connections to it. Functions that take virtual time
 /// run the simulation until they are done.
 ///
-/// Connections have names: "c1" leads to node 1, "c1@2" to node 2. They are opened at the first
-/// use.
+/// Connections have names: "c1" leads to node 1, "c1@2" to node 2, "c1@2:controller" to its
+/// controller. They are opened at the first use.
 class TestCluster {
 public:
     /// Builds and starts the cluster. Fails: if it cannot be built or does not start, with a
@@ -38,6 +38,9 @@ public:
 
     /// Returns a message for each setting or feature that the simulated cluster lacks.
     const std::vector<std::string>& notes() const { return notes_; }
+
+    const model::Cluster& nodes() const { return *cluster_; }
+    sim::Trace& trace() { return simulation_.trace(); }
 
     void pass(sim::Duration duration) { simulation_.run_for(duration); }
     sim::Instant now() const { return simulation_.now(); }

@@ -16,6 +16,11 @@ wire::ErrorCode refusal_of_tokens(const rpc::RequestContext& context) {
                : wire::ErrorCode::kDelegationTokenAuthDisabled;
 }
 
+/// Kafka's controller leaves the default in its refusal, and the broker writes -1.
+std::int64_t no_timestamp(wire::ErrorCode error) {
+    return error == wire::ErrorCode::kDelegationTokenAuthDisabled ? 0 : -1;
+}
+
 }  // namespace
 
 wire::CreateDelegationTokenResponse on_create_delegation_token(
@@ -34,9 +39,9 @@ wire::CreateDelegationTokenResponse on_create_delegation_token(
         !broker.rights(context).allows(AclOperation::kCreateTokens, ResourceType::kUser, owner)) {
         response.error_code = wire::ErrorCode::kDelegationTokenAuthorizationFailed;
     }
-    response.issue_timestamp_ms = -1;
-    response.expiry_timestamp_ms = -1;
-    response.max_timestamp_ms = -1;
+    response.issue_timestamp_ms = no_timestamp(response.error_code);
+    response.expiry_timestamp_ms = response.issue_timestamp_ms;
+    response.max_timestamp_ms = response.issue_timestamp_ms;
     return response;
 }
 
@@ -45,7 +50,7 @@ wire::RenewDelegationTokenResponse on_renew_delegation_token(
     const wire::RenewDelegationTokenRequest&) {
     wire::RenewDelegationTokenResponse response;
     response.error_code = refusal_of_tokens(context);
-    response.expiry_timestamp_ms = -1;
+    response.expiry_timestamp_ms = no_timestamp(response.error_code);
     return response;
 }
 
@@ -54,7 +59,7 @@ wire::ExpireDelegationTokenResponse on_expire_delegation_token(
     const wire::ExpireDelegationTokenRequest&) {
     wire::ExpireDelegationTokenResponse response;
     response.error_code = refusal_of_tokens(context);
-    response.expiry_timestamp_ms = -1;
+    response.expiry_timestamp_ms = no_timestamp(response.error_code);
     return response;
 }
 

@@ -21,4 +21,5 @@ assize_sources(
   operator_faults.cpp
   process_faults.cpp
   response_watch.cpp
+  security_faults.cpp
   transactional_id.cpp)

@@ -46,6 +46,12 @@ struct Effect {
     std::vector<Names> sides = {};
 };
 
+template <class T>
+Effect::Answer answer_of(const model::client::AdminResult<T>& result) {
+    if (result) return {};
+    return {std::string(to_string(result.error().code)), result.error().message};
+}
+
 /// Fails: with a description, if there is no target at this time.
 using EffectResult = sim::Result<Effect, std::string>;
 
@@ -57,6 +63,7 @@ EffectResult effect_in_family(const fault::DiskFault& action, const FaultTools& 
 EffectResult effect_in_family(const fault::ClockFault& action, const FaultTools& tools);
 EffectResult effect_in_family(const fault::OperatorFault& action, const FaultTools& tools);
 EffectResult effect_in_family(const fault::GroupFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::SecurityFault& action, const FaultTools& tools);
 
 EffectResult effect_of(const FaultAction& action, const FaultTools& tools);
 

@@ -24,12 +24,6 @@ using model::client::ConfigResource;
 
 constexpr sim::Duration kWaitForZooKeeper = sim::Duration::seconds(30);
 
-template <class T>
-Effect::Answer answer_of(const model::client::AdminResult<T>& result) {
-    if (result) return {};
-    return {std::string(to_string(result.error().code)), result.error().message};
-}
-
 sim::Result<model::TopicPartition, std::string> partition_named(const std::string& name) {
     const auto partition = file::parse_partition(name);
     if (!partition) return sim::Failure(fmt::format("'{}' is not a partition", name));

@@ -44,6 +44,7 @@ assize_sources(
   parse_context.cpp
   scenario_tables.cpp
   schema.cpp
+  security_tables.cpp
   settings_codec.cpp
   units.cpp
   value.cpp

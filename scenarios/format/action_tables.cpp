@@ -67,6 +67,8 @@ struct KeyCodecs {
     static UsedTransactionalIdCodec of(fault::as::TransactionalId) { return {}; }
     static FlagCodec of(fault::as::Flag) { return {}; }
     static ApiCodec of(fault::as::Api) { return {}; }
+    static UserCodec of(fault::as::User) { return {}; }
+    static ScramUserCodec of(fault::as::ScramUser) { return {}; }
     static PartitionCount of(fault::as::PartitionCount) { return {}; }
     template <class Integer, std::int64_t... limits>
     static NumberCodec<Integer, limits...> of(fault::as::Number<Integer, limits...>) {
@@ -121,6 +123,16 @@ template <>
 struct ActionCodec<fault::Disk> : DiskCodec {};
 template <>
 struct ActionCodec<fault::CreateTopic> : CreateTopicCodec {};
+template <class A>
+requires std::is_class_v<decltype(A::table)>
+struct ActionCodec<A> {
+    using Keys = StructCodec<decltype(A::table)>;
+    static std::optional<A> read(ParseContext& context, const Value& value) {
+        return A{{*Keys::read(context, value)}};
+    }
+    static Value write(const A& action) { return Keys::write(action.table); }
+    static Table schema(Language language) { return Keys::schema(language); }
+};
 
 template <class A>
 Field<FaultTable> action() {

@@ -5,6 +5,7 @@
 #include "scenarios/format/settings_codec.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/cluster_mode.h"
+#include "scenarios/plan/secured_cluster.h"
 #include "scenarios/plan/topology.h"
 #include "sim/clock.h"
 
@@ -454,7 +455,10 @@ void StructValidator<ClusterScenario>::validate(ParseContext& context, const Val
 }
 
 void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario) {
-    const model::ClusterConfig cluster = cluster_of(scenario.cluster);
+    Plan plan{
+        .scenario = {}, .cluster = cluster_of(scenario.cluster), .security = scenario.security};
+    plan.security.acls.clear();  // They may have errors, and do not change Kafka's keys.
+    const model::ClusterConfig cluster = secured_cluster(plan);
     const auto location_of_key = [&](const std::string& node, const std::string& key) {
         for (const std::string& whose : {node, std::string()}) {
             for (const ParseContext::NodeKey& each : context.node_keys) {
@@ -467,6 +471,7 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
         !wrong.empty()) {
         context.refuse(location_of(file, "variant"), std::move(wrong));
     }
+    if (context.has_failed() && !scenario.security.empty()) return;
     if (context.has_discounted_errors()) return;  // These errors were already reported.
     for (const model::NodeConfig& node : cluster.nodes) {
         if (const auto config = model::config_of(cluster, node); !config) {

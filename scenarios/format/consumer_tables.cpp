@@ -78,6 +78,7 @@ const std::vector<Field<ConsumerScenario>>& fields() {
         field<&C::config, SettingsCodec<model::config::ConsumerConfig>>(
             "config", "Kafka's keys of consumers"),
         field_onto<&C::host>("host", "the host that it runs on"),
+        field<&C::user, UserCodec>("user", "its [[security.user]]; default: client"),
     };
     return kFields;
 }

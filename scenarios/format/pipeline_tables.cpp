@@ -98,6 +98,7 @@ const std::vector<Field<PipelinePlan>>& fields() {
         field<&P::producer_config, SettingsCodec<model::config::ProducerConfig>>(
             "producer_config", "Kafka's keys of its producers"),
         field_onto<&P::host>("host", "the host that each worker runs on"),
+        field<&P::user, UserCodec>("user", "its [[security.user]]; default: client"),
     };
     return kFields;
 }

@@ -79,6 +79,7 @@ Scenario scenario_of(const Plan& plan) {
         .faults = plan.faults,
         .expect = plan.expect,
         .expected_caveats = plan.expected_caveats,
+        .security = plan.security,
     };
     if (plan.schedule != SchedulePlan{}) scenario.schedule = plan.schedule;
     for (const ProducerPlan& each : plan.producers) {

@@ -227,6 +227,8 @@ const std::vector<Field<Scenario>>& fields() {
             "the bug that is planted in the cluster, unless --bug says another: assize list "
             "variants"),
         defining(field_onto<&S::cluster>("cluster", "the cluster"), read_cluster),
+        field<&S::security, StructCodec<SecurityPlan>>("security",
+                                                       "encryption, logins, ACLs and quotas"),
         field<&S::phases, ExplicitCodec<PhaseScenario>>(
             "phases", "the phases of the run and their durations"),
         defining(field<&S::topics, ListCodec<ExplicitCodec<TopicPlan>>>(

@@ -57,6 +57,15 @@ struct BrokerCodec {
     static Table schema(Language) { return number_schema(0, 1 << 30); }
 };
 
+/// The name of a [[security.user]], or the default user.
+struct UserCodec : TextCodec {
+    static std::optional<type> read(ParseContext& context, const Value& value);
+};
+/// The same, if clients log in with SCRAM.
+struct ScramUserCodec : TextCodec {
+    static std::optional<type> read(ParseContext& context, const Value& value);
+};
+
 using PartitionCount = NumberCodec<std::int32_t, 1, kPartitionsMost>;
 
 /// The maximum number of clients in one table.
@@ -120,6 +129,14 @@ const std::vector<Field<SchedulePlan>>& fields();
 template <>
 const std::vector<Field<HuntScenario>>& fields();
 template <>
+const std::vector<Field<AclPlan>>& fields();
+template <>
+const std::vector<Field<QuotaPlan>>& fields();
+template <>
+const std::vector<Field<CertificatePlan>>& fields();
+template <>
+const std::vector<Field<SecurityPlan>>& fields();
+template <>
 const std::vector<Field<Scenario>>& fields();
 
 template <>
@@ -161,6 +178,22 @@ struct StructValidator<HuntScenario> {
 template <>
 struct StructValidator<EventPattern> {
     static void validate(ParseContext& context, const Value& value, EventPattern& pattern);
+};
+template <>
+struct StructValidator<AclPlan> {
+    static void validate(ParseContext& context, const Value& value, AclPlan& acl);
+};
+template <>
+struct StructValidator<QuotaPlan> {
+    static void validate(ParseContext& context, const Value& value, QuotaPlan& quota);
+};
+template <>
+struct StructValidator<CertificatePlan> {
+    static void validate(ParseContext& context, const Value& value, CertificatePlan& certificate);
+};
+template <>
+struct StructValidator<SecurityPlan> {
+    static void validate(ParseContext& context, const Value& value, SecurityPlan& security);
 };
 
 /// Returns the position of a key, or of the table if the key is missing.

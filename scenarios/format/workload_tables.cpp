@@ -322,6 +322,7 @@ const std::vector<Field<ProducerScenario>>& fields() {
             Presence::kOptional, In::kScenarios),
         field<&P::config, SettingsCodec<ProducerConfig>>("config", "Kafka's keys of producers"),
         field_onto<&P::host>("host", "the host that it runs on"),
+        field<&P::user, UserCodec>("user", "its [[security.user]]; default: client"),
         field<&P::starts, DurationCodec<0>>("starts",
                                             "the start time of its process, from the beginning of "
                                             "the faults phase; default: with the warm-up"),

@@ -23,6 +23,7 @@ assize_sources(
   swarm/draw_faults.cpp
   swarm/draw_from_scenario.cpp
   swarm/draw_schedule.cpp
+  swarm/draw_security.cpp
   swarm/draw_workload.cpp
   swarm/episode.cpp
   swarm/features.cpp

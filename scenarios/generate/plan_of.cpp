@@ -35,7 +35,8 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, const sim::Rand
                 .transactions = file::transactions_of(each, static_cast<std::size_t>(i)),
                 .timestamps = each.timestamps,
                 .sends = each.sends,
-                .resend = each.resend};
+                .resend = each.resend,
+                .user = each.user};
             if (producer.sends.empty()) {
                 producer.sends = file::draw_sends(each, scenario.phases, random.split(name));
             }
@@ -56,7 +57,8 @@ std::vector<ConsumerPlan> consumers_of(const Scenario& scenario) {
                 .config = client_config(scenario, Scope::kConsumer, file::own_config(each, index)),
                 .host = each.host,
                 .topics = each.topics,
-                .membership = file::membership_of(each, index)};
+                .membership = file::membership_of(each, index),
+                .user = each.user};
             for (const auto& own : file::kDefaultsOfConsumers) {
                 consumer.config.emplace(own.key, own.in_file);
             }
@@ -127,6 +129,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
         .schedule = scenario.schedule.value_or(SchedulePlan{}),
         .expect = scenario.expect,
         .expected_caveats = scenario.expected_caveats,
+        .security = scenario.security,
     };
     plan.cluster.bug = scenario.bug;
     return plan;

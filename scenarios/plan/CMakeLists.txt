@@ -15,6 +15,7 @@ assize_sources(
   faults/network_faults.h
   faults/operator_faults.h
   faults/process_faults.h
+  faults/security_faults.h
   gateway_facts.h
   membership.h
   plan.h
@@ -22,6 +23,7 @@ assize_sources(
   quantity_text.h
   scenario.h
   secrets.h
+  secured_cluster.h
   security_plan.h
   suggest.h
   target_text.h
@@ -38,6 +40,7 @@ assize_sources(
   property_names.cpp
   quantity_text.cpp
   secrets.cpp
+  secured_cluster.cpp
   suggest.cpp
   target_text.cpp
   topology.cpp)

@@ -15,6 +15,7 @@
 #include "scenarios/plan/faults/network_faults.h"
 #include "scenarios/plan/faults/operator_faults.h"
 #include "scenarios/plan/faults/process_faults.h"
+#include "scenarios/plan/faults/security_faults.h"
 
 namespace assize::scenarios {
 
@@ -28,9 +29,9 @@ struct JoinedVariants<std::variant<A...>, std::variant<B...>, Others...>
     : JoinedVariants<std::variant<A..., B...>, Others...> {};
 
 /// A fault or operator action of any family, with its parameters.
-using FaultAction =
-    JoinedVariants<fault::ProcessFault, fault::NetworkFault, fault::MessageFault, fault::DiskFault,
-                   fault::ClockFault, fault::OperatorFault, fault::GroupFault>::type;
+using FaultAction = JoinedVariants<fault::ProcessFault, fault::NetworkFault, fault::MessageFault,
+                                   fault::DiskFault, fault::ClockFault, fault::OperatorFault,
+                                   fault::GroupFault, fault::SecurityFault>::type;
 
 /// Returns the kinds in the order of the variant.
 std::span<const FaultKind> fault_kinds();

@@ -61,7 +61,8 @@ ProducerScenario producer_table(const ProducerPlan& producer) {
                               .starts = producer.starts,
                               .timestamps = producer.timestamps,
                               .sends = producer.sends,
-                              .resend = producer.resend};
+                              .resend = producer.resend,
+                              .user = producer.user};
     if (!producer.transactions) return scenario;
     scenario.transactional_id = producer.transactions->transactional_id;
     scenario.records_per_transaction = producer.transactions->records;
@@ -73,7 +74,8 @@ ConsumerScenario consumer_table(const ConsumerPlan& consumer) {
     ConsumerScenario scenario{.name = consumer.name,
                               .topics = consumer.topics,
                               .config = consumer.config,
-                              .host = consumer.host};
+                              .host = consumer.host,
+                              .user = consumer.user};
     if (!consumer.membership) return scenario;
     const MembershipPlan& membership = *consumer.membership;
     scenario.group = membership.group;

@@ -1,11 +1,15 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "model/config/values.h"
+#include "model/security/scram.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {
@@ -18,19 +22,17 @@ inline constexpr std::string_view kNodeUser = "node";
 /// The user or client id of a quota for all that have none of their own.
 inline constexpr std::string_view kDefaultEntity = "<default>";
 
-enum class ListenerProtocol : std::uint8_t { kPlaintext, kSsl, kSaslPlaintext, kSaslSsl };
-enum class LoginMechanism : std::uint8_t { kPlain, kScramSha256, kScramSha512 };
+using model::config::SecurityProtocol;
+using model::security::Mechanism;
 
 /// The security of one kind of connection.
 struct ListenerPlan {
-    ListenerProtocol protocol = ListenerProtocol::kPlaintext;
-    LoginMechanism mechanism = LoginMechanism::kPlain;  // Without effect unless it has SASL.
+    SecurityProtocol protocol = SecurityProtocol::kPlaintext;
+    Mechanism mechanism = Mechanism::kPlain;  // Without effect unless it has SASL.
 
-    bool has_sasl() const { return protocol >= ListenerProtocol::kSaslPlaintext; }
-    bool has_scram() const { return has_sasl() && mechanism != LoginMechanism::kPlain; }
-    bool has_tls() const {
-        return protocol == ListenerProtocol::kSsl || protocol == ListenerProtocol::kSaslSsl;
-    }
+    bool has_sasl() const { return uses_sasl(protocol); }
+    bool has_scram() const { return has_sasl() && mechanism != Mechanism::kPlain; }
+    bool has_tls() const { return uses_tls(protocol); }
     bool operator==(const ListenerPlan&) const = default;
 };
 
@@ -62,6 +64,13 @@ struct QuotaPlan {
     std::optional<std::int64_t> producer_byte_rate = std::nullopt;  // Bytes per second.
     std::optional<std::int64_t> consumer_byte_rate = std::nullopt;
     std::optional<std::int64_t> controller_mutation_rate = std::nullopt;  // Partitions per second.
+
+    /// Returns the three rates with Kafka's keys.
+    auto rates() const {
+        return std::array{std::pair{"producer_byte_rate", producer_byte_rate},
+                          std::pair{"consumer_byte_rate", consumer_byte_rate},
+                          std::pair{"controller_mutation_rate", controller_mutation_rate}};
+    }
     bool operator==(const QuotaPlan&) const = default;
 };
 
@@ -78,8 +87,8 @@ struct CertificatePlan {
 /// The table [security]: a short form of Kafka's keys, and the state that the operator creates
 /// before the clients start.
 struct SecurityPlan {
-    ListenerProtocol protocol = ListenerProtocol::kPlaintext;  // For clients.
-    LoginMechanism mechanism = LoginMechanism::kPlain;
+    SecurityProtocol protocol = SecurityProtocol::kPlaintext;  // For clients.
+    Mechanism mechanism = Mechanism::kPlain;
     std::optional<ListenerPlan> between_brokers = std::nullopt;  // None: as for clients.
     /// None: as between brokers, but PLAIN in place of SCRAM, which controllers do not support.
     std::optional<ListenerPlan> to_controllers = std::nullopt;
@@ -92,6 +101,7 @@ struct SecurityPlan {
     std::vector<QuotaPlan> quotas = {};
     std::vector<CertificatePlan> certificates = {};
 
+    ListenerPlan clients() const { return {protocol, mechanism}; }
     bool empty() const { return *this == SecurityPlan{}; }
     bool operator==(const SecurityPlan&) const = default;
 };

@@ -19,6 +19,7 @@ model::config::ConsumerConfig reader_config(const World& world,
                                             model::config::IsolationLevel isolation) {
     model::config::ConsumerConfig config;
     config.release = world.cluster().release();
+    config.security = world.logins().security_of(kOperatorUser);
     config.auto_offset_reset = model::config::AutoOffsetReset::kEarliest;
     config.isolation_level = isolation;
     config.fetch_max_bytes = 256 * 1024;
@@ -40,9 +41,10 @@ void FinalRead::read(sim::Fiber& fiber) {
 FinalRead::Spans FinalRead::ask_leaders(sim::Fiber& fiber) {
     model::config::AdminConfig config;
     config.release = world_.cluster().release();
+    config.security = world_.logins().security_of(kOperatorUser);
     config.request_timeout = 5_s;
     config.default_api_timeout = 15_s;
-    model::client::Admin admin(fiber, world_.cluster().bootstrap(), config);
+    model::client::Admin admin(fiber, world_.bootstrap(), config);
     Spans spans;
     for (const model::TopicPartition& partition : world_.partitions()) {
         const auto* state = world_.registration(partition);
@@ -58,7 +60,7 @@ FinalRead::Spans FinalRead::ask_leaders(sim::Fiber& fiber) {
 
 void FinalRead::read(sim::Fiber& fiber, Spans spans) {
     model::client::Consumer consumer(
-        fiber, world_.cluster().bootstrap(),
+        fiber, world_.bootstrap(),
         reader_config(world_, model::config::IsolationLevel::kReadUncommitted));
     std::vector<model::TopicPartition> partitions;
     for (const auto& [partition, span] : spans) partitions.push_back(partition);
@@ -113,7 +115,7 @@ void FinalRead::drop_finished_spans(sim::Fiber& fiber, model::client::Consumer& 
 
 CommittedRead::CommittedRead(World& world)
     : user_(world.partitions(), reader_config(world, model::config::IsolationLevel::kReadCommitted),
-            world.cluster().bootstrap()) {
+            world.bootstrap()) {
     world.add_helper(std::string(kCommittedReader),
                      [this](sim::Fiber& fiber) { user_.run(fiber); });
 }

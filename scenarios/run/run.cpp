@@ -78,6 +78,10 @@ sim::Duration longest_start_up(const model::ClusterConfig& cluster) {
     return longest;
 }
 
+sim::Duration date_shift_of(const RunOptions& options) {
+    return options.external_clients ? options.external_clients->date_shift() : 0_s;
+}
+
 /// A run, from phase to phase. Each phase returns false if the run cannot continue.
 class Run {
 public:
@@ -89,9 +93,7 @@ public:
                        .priority_changes = plan.schedule.changes,
                        .link = plan.link,
                        .reproduce = options.reproduce,
-                       .date_shift = options.external_clients
-                                         ? options.external_clients->date_shift()
-                                         : 0_s}),
+                       .date_shift = date_shift_of(options)}),
           checkers_(run_config(plan), simulation_.trace(),
                     {.on_violation = [this](checkers::Property) { violated_ = true; }}) {}
     /// Ends the fibers first: in a run that was stopped, they still use the objects below.
@@ -191,7 +193,7 @@ bool Run::open_files() {
 }
 
 bool Run::boot() {
-    auto world = World::make(simulation_, plan_);
+    auto world = World::make(simulation_, plan_, date_shift_of(options_));
     if (!world) {
         give_up(world.error());
         return false;
@@ -209,7 +211,11 @@ bool Run::boot() {
         kBootLimit, [&] { return topics_->are_topics_ready() || !topics_->errors().empty(); });
     for (const std::string& error : topics_->errors()) give_up(error);
     if (!there && !result_.stopped_early) give_up("the topics were not created in time");
-    return there && result_.errors.empty();
+    if (!there || !result_.errors.empty()) return false;
+    operator_->set_quotas();
+    if (await(kBootLimit, [&] { return operator_->jobs() == 0; })) return true;
+    if (!result_.stopped_early) give_up("the quotas were not set in time");
+    return false;
 }
 
 bool Run::warm_up() {
@@ -253,6 +259,8 @@ bool Run::heal() {
     workload_->stop_sending();
     if (!find_living()) return false;
     faults_->heal(living_);
+    world_->logins().heal();
+    operator_->remove_quotas();
     while (is_serving() && go_on(kStep)) faults_->tend(living_);
     const RecoveryCheck recovery_check(*world_, living_);
     const bool whole = await(plan_.phases.healing.within, [&] {

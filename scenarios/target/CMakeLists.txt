@@ -4,12 +4,14 @@ assize_sources(
   HEADERS
   external_clients.h
   fault_targets.h
+  logins.h
   operator.h
   recovery_check.h
   workload.h
   world.h
   SOURCES
   fault_targets.cpp
+  logins.cpp
   operator.cpp
   recovery_check.cpp
   world.cpp)

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "scenarios/plan/secured_cluster.h"
 #include "sim/sync/condition.h"
 
 namespace assize::scenarios {
@@ -20,12 +21,48 @@ void Operator::begin(Job job) {
     process_.spawn([this, job = std::move(job)](sim::Fiber& fiber) {
         model::config::AdminConfig config;
         config.release = world_.cluster().release();
+        config.security = world_.logins().security_of(kOperatorUser);
         config.request_timeout = 5_s;
         config.default_api_timeout = 30_s;
-        model::client::Admin admin(fiber, world_.cluster().bootstrap(), config);
+        model::client::Admin admin(fiber, world_.bootstrap(), config);
         job(fiber, admin);
         jobs_ -= 1;
     });
+}
+
+void Operator::set_quotas() {
+    const Plan& plan = world_.plan();
+    for (const QuotaPlan& quota : plan.security.quotas) {
+        begin([&plan, &quota](sim::Fiber& fiber, model::client::Admin& admin) {
+            while (!set_quota(fiber, admin, plan, quota)) fiber.sleep(500_ms);
+        });
+    }
+}
+
+void Operator::remove_quotas() {
+    const Plan& plan = world_.plan();
+    if (plan.security.quotas.empty()) return;
+    begin([this, &plan](sim::Fiber& fiber, model::client::Admin& admin) {
+        while (jobs_ > 1) fiber.sleep(50_ms);
+        for (const QuotaPlan& quota : plan.security.quotas) {
+            while (!set_quota(fiber, admin, plan, {quota.user, quota.client_id})) {
+                fiber.sleep(500_ms);
+            }
+        }
+    });
+}
+
+model::client::AdminResult<void> set_quota(sim::Fiber& fiber, model::client::Admin& admin,
+                                           const Plan& plan, const QuotaPlan& quota) {
+    model::client::QuotaEntity entity;
+    if (quota.user) entity["user"] = principal_name(plan, *quota.user);
+    if (quota.client_id) entity["client-id"] = quota.client_id;
+    if (quota.user == kDefaultEntity) entity["user"].reset();
+    if (quota.client_id == kDefaultEntity) entity["client-id"].reset();
+    for (const auto& [key, rate] : quota.rates()) {
+        if (auto set = admin.alter_quota(fiber, entity, key, rate); !set) return set;
+    }
+    return {};
 }
 
 model::client::NewTopic new_topic(const TopicPlan& plan) {

@@ -24,6 +24,12 @@ public:
     /// Held by a job that moves a partition. In Kafka 4.4.0 a move may never end if another one
     /// begins between its cancellation and its replacement: see Admin::reassign_anew().
     sim::Mutex& moves() { return moves_; }
+    /// Held by a job that changes a password, so that the last one is known.
+    sim::Mutex& passwords() { return passwords_; }
+    /// Starts jobs that set the quotas of the plan.
+    void set_quotas();
+    /// The same to remove them, after all other jobs: consumers have to catch up at the end.
+    void remove_quotas();
     /// Returns the number of jobs that have not ended.
     int jobs() const { return jobs_; }
 
@@ -31,8 +37,13 @@ private:
     World& world_;
     sim::Process& process_;
     sim::Mutex moves_;
+    sim::Mutex passwords_;
     int jobs_ = 0;
 };
+
+/// Sets the rates that a quota has, and removes the others.
+model::client::AdminResult<void> set_quota(sim::Fiber& fiber, model::client::Admin& admin,
+                                           const Plan& plan, const QuotaPlan& quota);
 
 /// Returns the request that creates a topic of a plan.
 model::client::NewTopic new_topic(const TopicPlan& plan);

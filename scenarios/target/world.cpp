@@ -4,8 +4,10 @@
 #include <iterator>
 #include <utility>
 
+#include "model/broker/listeners.h"
 #include "model/coordinator/java_text.h"
 #include "model/metadata/topic_name.h"
+#include "scenarios/plan/secured_cluster.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/target/external_clients.h"
 #include "sim/invariant.h"
@@ -14,11 +16,13 @@
 namespace assize::scenarios {
 
 sim::Result<std::unique_ptr<World>, std::string> World::make(sim::Simulation& simulation,
-                                                             const Plan& plan) {
-    auto cluster = model::Cluster::make(simulation, plan.cluster);
+                                                             const Plan& plan,
+                                                             sim::Duration date_shift) {
+    auto cluster = model::Cluster::make(simulation, secured_cluster(plan));
     if (!cluster) return sim::Failure(cluster.error().message);
     std::unique_ptr<World> world(new World(simulation, plan));
     world->cluster_ = std::move(*cluster);
+    world->logins_ = std::make_unique<Logins>(plan, *world->cluster_, sim::kWallEpoch + date_shift);
     for (const model::NodeConfig& node : plan.cluster.nodes) {
         using model::config::ProcessRoles;
         const std::string& name = world->cluster_->name_of(node.id);
@@ -37,6 +41,24 @@ sim::Result<std::unique_ptr<World>, std::string> World::make(sim::Simulation& si
                           std::back_inserter(world->fixed_partitions_));
     }
     return world;
+}
+
+std::vector<sim::Address> World::bootstrap() const {
+    std::vector<sim::Address> addresses = cluster_->bootstrap();
+    if (!logins_->is_secure()) return addresses;
+    for (const std::string& broker : brokers_) {
+        const sim::Address own = address_of(broker);
+        std::ranges::find(addresses, own.host, &sim::Address::host)->port = own.port;
+    }
+    return addresses;
+}
+
+sim::Address World::address_of(const std::string& broker) const {
+    const auto all =
+        *model::broker::listeners_of(cluster_->config_of(broker).settings_of_file(), broker);
+    const auto found = std::ranges::find(all, client_listener(plan_),
+                                         [](const auto& each) { return each.advertised.name; });
+    return {host(broker).id(), (found == all.end() ? all.front() : *found).port};
 }
 
 bool World::is_node(std::string_view name) const {

@@ -11,6 +11,7 @@
 #include "model/cluster.h"
 #include "model/types.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/target/logins.h"
 #include "scenarios/target/workload.h"
 #include "sim/host.h"
 #include "sim/network/host_set.h"
@@ -26,15 +27,22 @@ class ExternalClients;
 /// processes are identified by name: "broker-1", "producer-1".
 class World {
 public:
+    /// `date_shift`: that of the simulation.
     /// Fails: with a description, if the plan has no valid cluster.
     static sim::Result<std::unique_ptr<World>, std::string> make(sim::Simulation& simulation,
-                                                                 const Plan& plan);
+                                                                 const Plan& plan,
+                                                                 sim::Duration date_shift);
     World(const World&) = delete;
     World& operator=(const World&) = delete;
 
     sim::Simulation& simulation() const { return simulation_; }
     model::Cluster& cluster() const { return *cluster_; }
     const Plan& plan() const { return plan_; }
+    Logins& logins() const { return *logins_; }
+    /// Returns the addresses of all brokers for simulated clients.
+    std::vector<sim::Address> bootstrap() const;
+    /// Returns the address of a broker's listener for the users of a secure cluster.
+    sim::Address address_of(const std::string& broker) const;
 
     // --- Nodes and clients, ordered by number.
 
@@ -103,6 +111,7 @@ private:
     const Plan& plan_;
     const ExternalClients* external_clients_ = nullptr;
     std::unique_ptr<model::Cluster> cluster_;
+    std::unique_ptr<Logins> logins_;
     std::vector<std::string> brokers_;
     std::vector<std::string> controllers_;
     std::vector<std::string> zookeepers_;

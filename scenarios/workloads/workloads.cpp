@@ -16,8 +16,9 @@ namespace {
 
 template <class Config>
 sim::Result<Config, std::string> config_of(const World& world, const std::string& client,
+                                           const std::string& user,
                                            const model::config::Settings& settings) {
-    auto config = model::config::parse<Config>(settings);
+    auto config = world.logins().config_of<Config>(user, settings);
     if (!config) return sim::Failure(fmt::format("{}: {}", client, config.error().message));
     config->release = world.cluster().release();
     return *config;
@@ -52,9 +53,10 @@ sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& wor
 }
 
 Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
-    auto config = config_of<model::config::ConsumerConfig>(world_, plan.name, settings_of(plan));
+    auto config =
+        config_of<model::config::ConsumerConfig>(world_, plan.name, plan.user, settings_of(plan));
     if (!config) return sim::Failure(std::move(config.error()));
-    const auto bootstrap = world_.cluster().bootstrap();
+    const auto bootstrap = world_.bootstrap();
     if (!plan.membership) {
         consumers_.push_back(
             std::make_unique<ConsumerWorkload>(partitions_of(world_, plan), *config, bootstrap));
@@ -69,9 +71,10 @@ Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
 }
 
 Workloads::Status Workloads::add_producer(const ProducerPlan& plan) {
-    auto config = config_of<model::config::ProducerConfig>(world_, plan.name, settings_of(plan));
+    auto config =
+        config_of<model::config::ProducerConfig>(world_, plan.name, plan.user, settings_of(plan));
     if (!config) return sim::Failure(std::move(config.error()));
-    const auto bootstrap = world_.cluster().bootstrap();
+    const auto bootstrap = world_.bootstrap();
     config->bug = world_.plan().cluster.bug;
     const sim::Instant begin = world_.simulation().now();
     if (plan.transactions) {
@@ -89,18 +92,18 @@ Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
     group.is_of_pipeline = true;
     std::ranges::copy(plan.from, std::back_inserter(group.topics));
     for (const WorkerPlan& worker : workers_of(plan)) {
-        auto consumer =
-            config_of<model::config::ConsumerConfig>(world_, worker.name, worker.consumer);
+        auto consumer = config_of<model::config::ConsumerConfig>(world_, worker.name, plan.user,
+                                                                 worker.consumer);
         if (!consumer) return sim::Failure(std::move(consumer.error()));
-        auto producer =
-            config_of<model::config::ProducerConfig>(world_, worker.name, worker.producer);
+        auto producer = config_of<model::config::ProducerConfig>(world_, worker.name, plan.user,
+                                                                 worker.producer);
         if (!producer) return sim::Failure(std::move(producer.error()));
         producer->bug = world_.plan().cluster.bug;
         workers_.push_back(std::make_unique<PipelineWorkload>(
             plan, PipelineWorkload::Setup{.name = worker.name,
                                           .consumer = *consumer,
                                           .producer = *producer,
-                                          .bootstrap = world_.cluster().bootstrap(),
+                                          .bootstrap = world_.bootstrap(),
                                           .bug = world_.plan().cluster.bug,
                                           .seed = world_.plan().seed}));
         group.members.push_back(workers_.back().get());

@@ -27,6 +27,7 @@ constexpr auto kFeatures = std::to_array<Feature>({
     {&Features::old_protocols, "old_protocols", "old protocols", 15},
     {&Features::bad_disks, "bad_disks", "bad disks", 8},
     {&Features::bad_clocks, "bad_clocks", "bad clocks", 5},
+    {&Features::security, "security", "security", 10},
 });
 
 }  // namespace
@@ -39,9 +40,12 @@ std::vector<std::string_view> feature_names() {
 
 Features draw_features(const FeatureChances& chances, Draws draws) {
     Features features;
+    // A stream of its own: the runs without security have the same plans as before it existed.
+    Draws of_security = draws.split("security");
     for (const Feature& each : kFeatures) {
         const auto given = chances.find(each.name);
-        features.*each.is_used = draws.happens(
+        Draws& stream = each.is_used == &Features::security ? of_security : draws;
+        features.*each.is_used = stream.happens(
             given == chances.end() ? sim::Chance::percent(each.percent) : given->second);
     }
     // Retention would delete the inputs of a pipeline, and compaction its state.

@@ -24,6 +24,7 @@ struct Features {
     bool old_protocols = false;   // Defaults and features of older releases.
     bool bad_disks = false;       // Disks that fail, lie or rot.
     bool bad_clocks = false;
+    bool security = false;
     std::int32_t zookeepers = 0;  // 0: KRaft.
 
     bool has_transactions() const { return transactions || pipeline; }
@@ -49,6 +50,8 @@ void draw_workload(const Features& features, const Draws& source, Scenario& scen
 /// Draws the phases, an episode or random faults, and the times at which members are slow.
 void draw_faults(const Features& features, sim::Duration length, const Draws& source,
                  Scenario& scenario);
+/// Draws protocols, users and ACLs, and the changes that an operator makes to them.
+void draw_security(const Features& features, const Draws& source, Scenario& scenario);
 
 /// Makes nodes write snapshots of the metadata often, and delete the log before them.
 void keep_little_metadata(ClusterScenario& cluster);

@@ -34,6 +34,7 @@ Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Dra
     draw_cluster(features, source.split("cluster"), scenario.cluster);
     draw_workload(features, source.split("workload"), scenario);
     draw_faults(features, settings.faults, source.split("faults"), scenario);
+    if (features.security) draw_security(features, source.split("security"), scenario);
     scenario.schedule = draw_schedule(source.split("schedule"));
     return scenario;
 }

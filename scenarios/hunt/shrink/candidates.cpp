@@ -11,7 +11,10 @@ namespace {
 
 bool keeps_fixed_parts(const Plan& plan, const Plan& candidate, Fixed fixed) {
     if (fixed == Fixed::kNothing) return true;
-    if (candidate.cluster != plan.cluster || candidate.link != plan.link) return false;
+    if (candidate.cluster != plan.cluster || candidate.link != plan.link ||
+        candidate.security != plan.security) {
+        return false;
+    }
     if (fixed == Fixed::kCluster) return true;
     const auto without_sends = [](std::vector<ProducerPlan> producers) {
         for (ProducerPlan& each : producers) each.sends.clear();

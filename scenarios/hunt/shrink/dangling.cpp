@@ -49,6 +49,14 @@ public:
         });
     }
     bool has(const Target& target) const;
+    bool has_user(const std::string& name) const {
+        return name == kDefaultUser || name == "*" || name == kDefaultEntity ||
+               std::ranges::count(plan_.security.users, name, &UserPlan::name) > 0;
+    }
+    /// Each returns true if the user or the node in the table is defined.
+    bool has(const AclPlan& acl) const { return has_user(acl.user); }
+    bool has(const QuotaPlan& quota) const { return has_user(quota.user.value_or("*")); }
+    bool has(const CertificatePlan& one) const { return has_user(one.of) || has_process(one.of); }
 
 private:
     bool has_process(const std::string& name) const;
@@ -90,7 +98,13 @@ bool Defined::has(const Target& target) const {
 bool fit(FaultAction& action, const Defined& defined) {
     const FaultReferences used = references_of(action);
     const auto is_gone = [&](const Target& target) { return !defined.has(target); };
-    bool is_valid = true;
+    bool is_valid = std::visit(
+        [&](const auto& one) {
+            if constexpr (requires { one.table; }) return defined.has(one.table);
+            if constexpr (requires { one.user; }) return defined.has_user(one.user);
+            return true;
+        },
+        action);
     for (auto* targets : used.target_lists) {
         // An empty list would mean any target.
         if (std::erase_if(*targets, is_gone) > 0) is_valid &= !targets->empty();
@@ -159,6 +173,19 @@ void fit_clients(Plan& plan, const Defined& defined) {
     });
 }
 
+void fit_users(Plan& plan, const Defined& defined) {
+    const auto is_gone = [&](const auto& table) { return !defined.has(table); };
+    std::erase_if(plan.security.acls, is_gone);
+    std::erase_if(plan.security.quotas, is_gone);
+    std::erase_if(plan.security.certificates, is_gone);
+    const auto fit_user = [&](auto& client) {
+        if (!defined.has_user(client.user)) client.user.clear();
+    };
+    std::ranges::for_each(plan.producers, fit_user);
+    std::ranges::for_each(plan.consumers, fit_user);
+    std::ranges::for_each(plan.pipelines, fit_user);
+}
+
 }  // namespace
 
 void drop_dangling(Plan& plan) {
@@ -170,6 +197,7 @@ void drop_dangling(Plan& plan) {
         {
             const Defined defined(plan);
             fit_clients(plan, defined);
+            fit_users(plan, defined);
         }
         const Plan before = plan;
         const Defined defined(before);

@@ -30,6 +30,15 @@ constexpr Parts list_parts(std::string_view name) {
                          std::size_t end) { erase_range(plan.*member, begin, end); }};
 }
 
+/// The elements of one list of [security].
+template <auto member>
+constexpr Parts security_parts(std::string_view name) {
+    return {.name = name,
+            .count = [](const Plan& plan) { return (plan.security.*member).size(); },
+            .remove = [](Plan& plan, std::size_t begin,
+                         std::size_t end) { erase_range(plan.security.*member, begin, end); }};
+}
+
 // --- Records: the sends of all producers, one after the other.
 
 void remove_records(Plan& plan, std::size_t begin, std::size_t end) {
@@ -144,6 +153,10 @@ constexpr std::array kAllParts{
     Parts{.name = "zookeepers",
           .count = count_pairs_of_zookeepers,
           .remove = remove_pairs_of_zookeepers},
+    security_parts<&SecurityPlan::acls>("acls"),
+    security_parts<&SecurityPlan::quotas>("quotas"),
+    security_parts<&SecurityPlan::certificates>("certificates"),
+    security_parts<&SecurityPlan::users>("users"),
     Parts{.name = "settings", .count = count_settings, .remove = remove_settings},
 };
 

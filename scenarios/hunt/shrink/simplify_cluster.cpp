@@ -124,6 +124,20 @@ void reset_hardware(Plan& plan) {
 using ClusterChange = void (*)(Plan& plan);
 constexpr ClusterChange kClusterChanges[] = {
     [](Plan& plan) {
+        plan.security = {};
+        drop_dangling(plan);
+    },
+    [](Plan& plan) {
+        plan.security.authorizer = false;
+        plan.security.acls.clear();
+    },
+    [](Plan& plan) { plan.security.mechanism = Mechanism::kPlain; },
+    [](Plan& plan) { plan.security.reauthenticate.reset(); },
+    [](Plan& plan) {
+        plan.security.between_brokers.reset();
+        plan.security.to_controllers.reset();
+    },
+    [](Plan& plan) {
         plan.link = {};
         reset_hardware(plan);
     },

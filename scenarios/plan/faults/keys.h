@@ -54,6 +54,8 @@ struct Plain {};
 struct Flag : Plain {};
 struct Api : Plain {};  // Kafka's name for a request.
 struct PartitionCount : Plain {};
+struct User : Plain {};
+struct ScramUser : Plain {};
 /// `limits`: the minimum, and optionally the maximum; for durations in nanoseconds.
 template <class Integer, std::int64_t... limits>
 struct Number : Plain {};

@@ -60,6 +60,12 @@ TABLES = {
     "delete_records": {"partition": "a-0"},
     "slow_processing": {"target": "consumer-1"},
     "read_offsets": {"group": "g"},
+    "quota": {"user": "client"},
+    "set_quota": {"user": "client"},
+    "certificate": {"of": "broker-1"},
+    "rotate_certificate": {"of": "broker-1"},
+    "rotate_password": {"user": "client"},
+    "log_in": {"user": "client", "topic": "a"},
 }
 DISK_FAULT = {**BROKER, "operation": "write", "effect": "slow", "by": "1ms"}
 # Kafka's settings are tried in one place each.
@@ -107,9 +113,12 @@ def scenario_with(path, value):
     if "zookeeper" in ".".join(path) or path[-1].startswith("controlled.shutdown"):
         del scenario["cluster"]["controllers"]
         scenario["cluster"]["zookeepers"] = 3
+    if re.search("^security|set_quota|rotate_|log_in", ".".join(path[:2])):
+        scenario["security"] = {"protocol": "sasl_ssl", "mechanism": "SCRAM-SHA-256"}
     for key in path[:-1]:
         new = dict(DISK_FAULT if (path[0], key) == ("fault", "disk") else TABLES.get(key, {}))
         is_array = table is scenario and key in ("pipeline", "fault", "random_faults")
+        is_array = is_array or key in ("quota", "certificate")
         table = table.setdefault(key, [new] if is_array else new)
         table = table[0] if isinstance(table, list) else table
     table[path[-1]] = value

@@ -11,6 +11,7 @@ assize_test(
   plan_of_test.cpp
   refusals_test.cpp
   schema_test.cpp
+  security_test.cpp
   settings_test.cpp
   transactions_test.cpp
   zookeeper_test.cpp

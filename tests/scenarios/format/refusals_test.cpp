@@ -215,7 +215,8 @@ TEST(Refusals, AreContradictionsOfAFault) {
               "reset, corrupt, "
               "message, disk, disk_full, rot_log, clock_jump, clock_drift, reassign, elect_leader, "
               "create_topic, delete_topic, add_partitions, alter_topic, alter_brokers, "
-              "delete_records, slow_processing, read_offsets\n");
+              "delete_records, slow_processing, read_offsets, grant, revoke, set_quota, "
+              "rotate_password, rotate_certificate, log_in\n");
     EXPECT_EQ(refusal(with("for = \"2s\"", "pause = \"broker-1\"")),
               "s.toml:21:9: a fault has one action, and this one already has 'crash'\n");
     EXPECT_EQ(refusal(with("at = \"1s\"", "at = \"1s\"\nwhen = { event = \"host_booted\" }")),

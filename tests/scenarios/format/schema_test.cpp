@@ -108,6 +108,10 @@ TEST(Manual, HasEveryKey) {
     expect_documented<Scenario>(manual);
     expect_documented<ClusterScenario>(manual);
     expect_documented<NodeScenario>(manual);
+    expect_documented<SecurityPlan>(manual);
+    expect_documented<AclPlan>(manual);
+    expect_documented<QuotaPlan>(manual);
+    expect_documented<CertificatePlan>(manual);
     expect_documented<TopicPlan>(manual);
     expect_documented<ProducerScenario>(manual);
     expect_documented<ConsumerScenario>(manual);

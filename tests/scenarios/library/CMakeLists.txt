@@ -2,11 +2,13 @@ assize_test(
   scenarios_library_test
   LABEL scenarios
   SOURCES
+  ../run/recorded.cpp
   both_modes_test.cpp
   clients_only_test.cpp
   caveat_scope_test.cpp
   library_file.cpp
   library_test.cpp
+  security_test.cpp
   with_zookeeper_test.cpp
   DEPENDS
   assize::scenarios)

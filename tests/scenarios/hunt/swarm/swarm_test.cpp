@@ -73,6 +73,26 @@ TEST(Swarm, UsesZooKeeperInAFifthOfItsRunsAndLeavesTheOthersAlone) {
     EXPECT_NEAR(with_zookeeper, 40, 15);
 }
 
+TEST(Swarm, UsesSecurityInATenthOfItsRunsAndLeavesTheOthersAlone) {
+    int secured = 0;
+    for (std::uint64_t seed = 1; seed <= 400; ++seed) {
+        const Scenario scenario = draw_swarm(seed);
+        secured += scenario.security.empty() ? 0 : 1;
+        EXPECT_EQ(scenario == draw_swarm(seed, {.features = {{"security", sim::Chance::never()}}}),
+                  scenario.security.empty());
+    }
+    EXPECT_NEAR(secured, 40, 15);
+}
+
+TEST(Swarm, DrawsSecurePlansThatAFileCanHold) {
+    for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        const Plan plan = draw_plan(seed, {.features = {{"security", sim::Chance::always()}}});
+        const auto back = read_plan(to_toml(plan), "plan.toml");
+        ASSERT_TRUE(back) << seed << ": " << to_string(back.error());
+        EXPECT_EQ(back->security, plan.security);
+    }
+}
+
 TEST(Swarm, HasTheModeThatItsPlantedBugNeeds) {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         EXPECT_GT(draw_swarm(seed, {.bug = kZooKeeperBugs.front()}).cluster.zookeepers, 0);

@@ -1,0 +1,161 @@
+// Changes of rights, quotas and credentials.
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "scenarios/faults/effect.h"
+#include "scenarios/plan/quantity_text.h"
+#include "scenarios/plan/secured_cluster.h"
+
+namespace assize::scenarios {
+
+using namespace sim::literals;
+
+namespace {
+
+using model::client::Admin;
+using Bindings = std::vector<model::security::AclBinding>;
+
+std::string acl_words(const AclPlan& acl) {
+    std::vector<std::string> words;
+    if (!acl.allow.empty()) words.push_back(fmt::format("allow {}", fmt::join(acl.allow, ",")));
+    if (!acl.deny.empty()) words.push_back(fmt::format("deny {}", fmt::join(acl.deny, ",")));
+    const std::string resource = acl.topic     ? "topic " + *acl.topic
+                                 : acl.group   ? "group " + *acl.group
+                                 : acl.cluster ? "the cluster"
+                                               : "transactional id " + *acl.transactional_id;
+    return fmt::format("{} on {} for {}", fmt::join(words, " and "), resource, acl.user);
+}
+
+auto changing_acls(Bindings created, Bindings deleted) {
+    return [created = std::move(created), deleted = std::move(deleted)](sim::Fiber& fiber,
+                                                                        Admin& admin) {
+        for (const auto& acl : created) {
+            if (const auto made = admin.create_acl(fiber, acl); !made) return answer_of(made);
+        }
+        for (const auto& acl : deleted) {
+            if (const auto gone = admin.delete_acl(fiber, acl); !gone) return answer_of(gone);
+        }
+        return Effect::Answer{};
+    };
+}
+
+/// Returns a request after which these ACLs exist exactly if they did at the start.
+auto restoring_acls(const Plan& plan, const Bindings& changed) {
+    const Bindings at_start = secured_cluster(plan).acls;
+    Bindings created;
+    Bindings deleted;
+    for (const auto& acl : changed) {
+        (std::ranges::count(at_start, acl) > 0 ? created : deleted).push_back(acl);
+    }
+    return changing_acls(std::move(created), std::move(deleted));
+}
+
+EffectResult make_effect(const fault::Grant& grant, const FaultTools& tools) {
+    const Bindings acls = bindings_of(tools.world.plan(), grant.table);
+    return Effect{.targets = {},
+                  .what = "create the ACL: " + acl_words(grant.table),
+                  .ask = changing_acls(acls, {}),
+                  .ask_back = restoring_acls(tools.world.plan(), acls)};
+}
+
+EffectResult make_effect(const fault::Revoke& revoke, const FaultTools& tools) {
+    const Bindings acls = bindings_of(tools.world.plan(), revoke.table);
+    return Effect{.targets = {},
+                  .what = "delete the ACL: " + acl_words(revoke.table),
+                  .ask = changing_acls({}, acls),
+                  .ask_back = restoring_acls(tools.world.plan(), acls)};
+}
+
+EffectResult make_effect(const fault::SetQuota& set, const FaultTools& tools) {
+    const Plan& plan = tools.world.plan();
+    const QuotaPlan& quota = set.table;
+    QuotaPlan at_start{.user = quota.user, .client_id = quota.client_id};
+    for (const QuotaPlan& each : plan.security.quotas) {
+        if (each.user == quota.user && each.client_id == quota.client_id) at_start = each;
+    }
+    std::string what = fmt::format("set the quota of {}{}{}:", quota.user.value_or(""),
+                                   quota.client_id ? (quota.user ? ", client " : "client ") : "",
+                                   quota.client_id.value_or(""));
+    for (const auto& [key, rate] : quota.rates()) {
+        if (rate) what += fmt::format(" {}={}", key, *rate);
+    }
+    if (what.ends_with(':')) what += " none";
+    const auto setting = [&plan](const QuotaPlan& wanted) {
+        return [&plan, wanted](sim::Fiber& fiber, Admin& admin) {
+            return answer_of(set_quota(fiber, admin, plan, wanted));
+        };
+    };
+    return Effect{
+        .targets = {}, .what = what, .ask = setting(quota), .ask_back = setting(at_start)};
+}
+
+EffectResult make_effect(const fault::RotatePassword& rotate, const FaultTools& tools) {
+    const auto ask = [rotate, &world = tools.world, &by = tools.by_operator](sim::Fiber& fiber,
+                                                                             Admin& admin) {
+        const auto alone = by.passwords().lock(fiber);
+        Logins& logins = world.logins();
+        const std::string password = logins.new_password();
+        const std::string mechanism = logins.security_of(rotate.user).sasl_mechanism;
+        // After a failure it is not known which password the cluster has.
+        while (!admin.alter_scram_credential(fiber, rotate.user, mechanism, password)) {
+            fiber.sleep(500_ms);
+        }
+        logins.note_password(rotate.user, password);
+        world.simulation().at(world.simulation().now() + rotate.learned_after,
+                              [&logins, user = rotate.user] { logins.learn(user); });
+        return Effect::Answer{};
+    };
+    return Effect{.targets = {},
+                  .what = fmt::format("change the password of {}; its clients learn it after {}",
+                                      rotate.user, to_words(rotate.learned_after)),
+                  .ask = ask};
+}
+
+EffectResult make_effect(const fault::RotateCertificate& rotate, const FaultTools& tools) {
+    const CertificatePlan& certificate = rotate.table;
+    std::string what = fmt::format("give {} a new certificate", certificate.of);
+    if (certificate.issuer) what += " from " + *certificate.issuer;
+    for (const std::string& host : certificate.hosts) what += " for " + host;
+    if (certificate.lifetime) what += " that expires after " + to_words(*certificate.lifetime);
+    return Effect{.targets = {}, .what = what, .act = [certificate, &world = tools.world] {
+                      world.logins().issue(certificate, world.simulation().now().since_origin());
+                  }};
+}
+
+EffectResult make_effect(const fault::LogIn& login, const FaultTools& tools) {
+    model::config::AdminConfig config;
+    config.release = tools.world.cluster().release();
+    config.request_timeout = config.default_api_timeout = 1_s;
+    config.security = tools.world.logins().security_of(login.user);
+    config.security.sends_bare_tokens = login.way == fault::LogIn::Way::kBareTokens;
+    config.security.forges_scram_nonce = login.way == fault::LogIn::Way::kForgedNonce;
+    const std::string broker = tools.world.name_of(model::BrokerId(login.broker));
+    const sim::Address address = tools.world.address_of(broker);
+    const auto stopped = std::make_shared<bool>(false);
+    const auto ask = [=, topic = login.topic](sim::Fiber& fiber, Admin&) {
+        while (!*stopped) {
+            Admin admin(fiber, {address}, config);
+            while (!*stopped && admin.describe_topic(fiber, topic)) fiber.sleep(200_ms);
+            fiber.sleep(100_ms);
+        }
+    };
+    return Effect{
+        .targets = {},
+        .what = fmt::format("log in at {} as {} ({}) and describe {}", broker, login.user,
+                            fault::LogIn::kWays[static_cast<std::size_t>(login.way)], login.topic),
+        .act = [&by = tools.by_operator, ask] { by.begin(ask); },
+        .revert = [stopped] { *stopped = true; }};
+}
+
+}  // namespace
+
+EffectResult effect_in_family(const fault::SecurityFault& action, const FaultTools& tools) {
+    return std::visit([&](const auto& one) { return make_effect(one, tools); }, action);
+}
+
+}  // namespace assize::scenarios

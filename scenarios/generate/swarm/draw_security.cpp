@@ -1,0 +1,154 @@
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "scenarios/generate/swarm/episode.h"
+#include "scenarios/generate/swarm/features.h"
+
+namespace assize::scenarios {
+
+using namespace sim::literals;
+
+namespace {
+
+const std::string kWriter = "writer";
+const std::string kReader = "reader";
+const std::string kGuest = "guest";  // It has no ACL of its own.
+
+ListenerPlan draw_listener(const Features& features, Draws& draws) {
+    using enum SecurityProtocol;
+    ListenerPlan listener{.protocol = draws.one_of({kSsl, kSaslPlaintext, kSaslSsl, kSaslSsl})};
+    if (listener.has_sasl() && !features.has_zookeeper()) {
+        listener.mechanism =
+            draws.one_of({Mechanism::kPlain, Mechanism::kScramSha256, Mechanism::kScramSha512});
+    }
+    return listener;
+}
+
+void draw_logins(const Features& features, Draws draws, Scenario& scenario) {
+    SecurityPlan& security = scenario.security;
+    const ListenerPlan clients = draw_listener(features, draws);
+    security.protocol = clients.protocol;
+    security.mechanism = clients.mechanism;
+    if (draws.percent(50)) {
+        security.between_brokers =
+            draws.percent(30) ? ListenerPlan{} : draw_listener(features, draws);
+    }
+    if (clients.has_sasl() && draws.percent(60)) {
+        security.reauthenticate = draws.duration(2_s, 8_s);
+    }
+    security.users = {{.name = kWriter}, {.name = kReader}, {.name = kGuest}};
+    for (ProducerScenario& each : scenario.producers) each.user = kWriter;
+    for (ConsumerScenario& each : scenario.consumers) each.user = kReader;
+    for (PipelinePlan& each : scenario.pipelines) each.user = kReader;
+}
+
+/// Returns a pattern that matches the name.
+std::string draw_pattern(const std::string& name, Draws& draws) {
+    return draws.one_of<std::string>({name, name, name.substr(0, 1) + "*", name + "*", "*"});
+}
+
+void draw_acls(const Features& features, Draws draws, Scenario& scenario) {
+    scenario.security.authorizer = true;
+    if (draws.percent(30)) scenario.cluster.config["allow.everyone.if.no.acl.found"] = "true";
+    std::vector<AclPlan>& acls = scenario.security.acls;
+    const auto allow = [&](const std::string& user, std::vector<std::string> operations,
+                           std::optional<std::string> AclPlan::*resource, const std::string& name) {
+        AclPlan acl{.user = draws.percent(15) ? "*" : user, .allow = std::move(operations)};
+        acl.*resource = draw_pattern(name, draws);
+        acls.push_back(std::move(acl));
+    };
+    allow(kWriter, {"Write"}, &AclPlan::topic, "orders");
+    allow(kReader, {"Read"}, &AclPlan::topic, "orders");
+    if (features.groups) allow(kReader, {"Read"}, &AclPlan::group, "billing");
+    if (features.transactions) allow(kWriter, {"Write"}, &AclPlan::transactional_id, "payments");
+    if (features.pipeline) {
+        allow(kReader, {"Read", "Write"}, &AclPlan::topic, "totals");
+        allow(kReader, {"Read"}, &AclPlan::group, "accounting");
+        acls.push_back({.user = kReader, .allow = {"Write"}, .transactional_id = "accounting-*"});
+    }
+    // The number of a producer follows the transactional id of its table.
+    for (AclPlan& acl : acls) {
+        if (acl.transactional_id == "payments") *acl.transactional_id += "*";
+    }
+    // Names that match nothing, but are sorted between a topic and its prefixes.
+    for (const char* other : {"oak*", "ordeal*", "order", "orders-eu*"}) {
+        if (draws.percent(40)) acls.push_back({.user = "*", .deny = {"All"}, .topic = other});
+    }
+}
+
+FaultAction draw_acl_change(const SecurityPlan& security, Draws& draws) {
+    AclPlan acl = draws.in_any_order(security.acls).front();
+    if (draws.percent(50)) return fault::Revoke{{acl}};
+    acl = {.user = draws.one_of({kWriter, kReader}), .topic = draw_pattern("orders", draws)};
+    std::vector<std::string>& operations = draws.percent(60) ? acl.deny : acl.allow;
+    operations = draws.some_of<std::string>({"Read", "Write", "Describe", "All"}, 25);
+    return fault::Grant{{acl}};
+}
+
+FaultAction draw_certificate_change(Draws& draws) {
+    CertificatePlan certificate{
+        .of = draws.one_of<std::string>({"broker-1", "broker-2", kWriter, kReader})};
+    if (draws.percent(70)) {
+        certificate.lifetime = draws.duration(0_s, 2_s);
+    } else if (draws.percent(50)) {
+        certificate.issuer = "CN=another-ca";
+    } else {
+        certificate.hosts = {"another-host"};
+    }
+    return fault::RotateCertificate{{certificate}};
+}
+
+fault::LogIn draw_login(const SecurityPlan& security, Draws& draws) {
+    fault::LogIn login{.user = draws.one_of({kWriter, kReader, kGuest}),
+                       .broker = draws.number(1, 3),
+                       .topic = "orders"};
+    if (security.clients().has_sasl() && draws.percent(40)) {
+        login.way = fault::LogIn::Way::kBareTokens;
+    } else if (security.clients().has_scram() && draws.percent(50)) {
+        login.way = fault::LogIn::Way::kForgedNonce;
+    }
+    return login;
+}
+
+/// Adds one change of the operator that suits the cluster, if any.
+void add_security_change(Episode& episode, Draws& draws) {
+    const SecurityPlan& security = episode.scenario().security;
+    const sim::Duration lasts = draws.one_of({10_ms, 300_ms, 1_s, 3_s});
+    if (draws.percent(25)) {
+        const fault::LogIn login = draw_login(security, draws);
+        const Target broker = "broker-" + std::to_string(login.broker);
+        if (draws.percent(40)) episode.add(fault::Crash{broker}, lasts);
+        episode.add(login, lasts + security.reauthenticate.value_or(1_s) + 1_s);
+    } else if (security.authorizer && draws.percent(60)) {
+        // A broker that is away gets several changes at once.
+        if (draws.percent(30)) episode.add(draw_stop("random broker", draws), lasts + 500_ms);
+        episode.add(draw_acl_change(security, draws), lasts);
+    } else if (security.clients().has_scram() && draws.percent(60)) {
+        episode.add(fault::RotatePassword{draws.one_of({kWriter, kReader}), lasts});
+    } else if (security.clients().has_tls() && draws.percent(50)) {
+        const FaultAction spoil = draw_certificate_change(draws);
+        episode.add(spoil);
+        episode.wait(lasts);
+        if (episode.now() >= episode.scenario().phases.faults) return;
+        const std::string& of = std::get<fault::RotateCertificate>(spoil).table.of;
+        episode.add(fault::RotateCertificate{{{.of = of}}});
+    }
+}
+
+}  // namespace
+
+void draw_security(const Features& features, const Draws& source, Scenario& scenario) {
+    draw_logins(features, source.split("logins"), scenario);
+    Draws draws = source.split("changes");
+    if (!features.has_zookeeper() && draws.percent(75)) {
+        draw_acls(features, source.split("acls"), scenario);
+    }
+    Episode episode(scenario, draws.duration(0_s, 2_s));
+    while (episode.now() < scenario.phases.faults) {
+        add_security_change(episode, draws);
+        episode.wait(draws.duration(500_ms, 5_s));
+    }
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,96 @@
+// Each scenario about security shows what it describes, and other scenarios can be secured.
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "scenarios/generate/plan_of.h"
+#include "tests/scenarios/library/library_file.h"
+#include "tests/scenarios/run/recorded.h"
+
+namespace assize::scenarios {
+namespace {
+
+using Texts = std::vector<std::string>;
+
+Recorded run_secured(const std::string& name, const Texts& settings = {}) {
+    const Scenario scenario = read_library_file(name, settings);
+    Recorded run = record(plan_of(scenario, scenario.seed));
+    EXPECT_TRUE(run.result.errors.empty()) << run.result.errors.front().what;
+    EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld) << name;
+    EXPECT_GT(run.result.stats.records_acked, 0);
+    return run;
+}
+
+bool has_field(const Recorded& run, const char* kind, const char* field, const char* text) {
+    return std::ranges::count(run.texts(kind, field), text) > 0;
+}
+
+/// Expects that the client was refused, and that it sent records before and afterwards.
+void expect_outage_of(const Recorded& run, const std::string& client) {
+    const std::vector<std::size_t> refusals = run.all_by("client_refused", client);
+    const std::vector<std::size_t> appends = run.all_by("send_ended", client);
+    ASSERT_FALSE(refusals.empty());
+    ASSERT_FALSE(appends.empty());
+    EXPECT_LT(appends.front(), refusals.front());
+    EXPECT_GT(appends.back(), refusals.back());
+}
+
+TEST(SecureScenario, RefusesAnExpiredCertificateOnlyOnNewConnections) {
+    const Recorded run = run_secured("certificate_expires");
+    expect_outage_of(run, "producer-1");
+    EXPECT_TRUE(has_field(run, "login_failed", "reason", "certificate_expired"));
+    EXPECT_TRUE(run.all_by("client_refused", "producer-2").empty());
+}
+
+TEST(SecureScenario, RefusesAnOldPasswordUntilTheClientLearnsTheNewOne) {
+    const Recorded run = run_secured("password_rotated");
+    expect_outage_of(run, "producer-1");
+    EXPECT_TRUE(has_field(run, "login_failed", "reason", "wrong_password"));
+}
+
+TEST(SecureScenario, RefusesATransactionalIdUntilItsAclReturns) {
+    const Recorded run = run_secured("acl_revoked_in_transaction");
+    expect_outage_of(run, "producer-1");
+    EXPECT_TRUE(has_field(run, "client_refused", "error", "TRANSACTIONAL_ID_AUTHORIZATION_FAILED"));
+}
+
+TEST(SecureScenario, HasNobodyRefusedWithAnyProtocol) {
+    for (const Texts& settings :
+         std::vector<Texts>{{"security.protocol=ssl", "security.authorizer=true"},
+                            {"security.protocol=sasl_plaintext", "security.mechanism=SCRAM-SHA-256",
+                             "security.authorizer=true", "security.reauthenticate=3s"},
+                            {"security.protocol=sasl_ssl", "cluster.zookeepers=1"}}) {
+        const Recorded run = run_secured("exactly_once_pipeline", settings);
+        EXPECT_GT(run.count("request_admitted"), 0u) << settings.front();
+        EXPECT_EQ(run.count("client_refused") + run.count("login_failed"), 0u) << settings.front();
+    }
+}
+
+TEST(SecureScenario, TakesItsSecurityFromTheKeysOfAServerPropertiesFile) {
+    Texts settings{
+        "listeners=INTERNAL://:9092,EXTERNAL://:9093,CTRL://:9094",
+        "listener.security.protocol.map=INTERNAL:SSL,EXTERNAL:SASL_SSL,CTRL:SSL",
+        "inter.broker.listener.name=INTERNAL",
+        "controller.listener.names=CTRL",
+        "ssl.client.auth=required",
+        "ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/",
+        "listener.name.external.sasl.enabled.mechanisms=PLAIN",
+        "listener.name.external.plain.sasl.jaas.config=org.apache.kafka.common.security.plain."
+        "PlainLoginModule required user_alice=\"sesame\";",
+        "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+        "super.users=User:admin"};
+    for (std::string& each : settings) {
+        each = "cluster.config.\"" + each.insert(each.find('='), "\"");
+    }
+    const Recorded run = run_secured("quiet", settings);
+    EXPECT_TRUE(has_field(run, "password_configured", "user", "alice"));
+    EXPECT_TRUE(has_field(run, "access_decided", "principal", "User:client"));
+    EXPECT_TRUE(has_field(run, "access_decided", "principal", "User:broker-1"));
+    EXPECT_EQ(run.count("client_refused"), 0u);
+}
+
+}  // namespace
+}  // namespace assize::scenarios

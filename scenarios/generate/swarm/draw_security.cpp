@@ -136,6 +136,30 @@ void add_security_change(Episode& episode, Draws& draws) {
     }
 }
 
+/// The rates are below those of most workloads, and the windows short, so that clients are
+/// throttled within a run.
+void draw_quotas(Draws draws, Scenario& scenario) {
+    scenario.cluster.config["quota.window.num"] = draws.one_of<std::string>({"2", "2", "3"});
+    // A batch that exceeds the quota of all windows is never fetched.
+    for (ProducerScenario& each : scenario.producers) each.config["batch.size"] = "512";
+    for (PipelinePlan& each : scenario.pipelines) each.producer_config["batch.size"] = "512";
+    const std::string any(kDefaultEntity);
+    for (const std::string& user : draws.some_of<std::string>({kWriter, kReader, any}, 50)) {
+        QuotaPlan quota{.user = user};
+        if (draws.percent(30)) quota.client_id = any;
+        if (draws.percent(60)) quota.producer_byte_rate = draws.one_of({600, 1200, 5000});
+        if (!quota.producer_byte_rate || draws.percent(60)) {
+            quota.consumer_byte_rate = draws.one_of({400, 400, 1200});
+        }
+        if (draws.percent(50)) {
+            scenario.security.quotas.push_back(quota);
+            continue;
+        }
+        Episode episode(scenario, draws.duration(0_s, scenario.phases.faults / 2));
+        episode.add(fault::SetQuota{{quota}}, draws.one_of({1_s, 3_s, 6_s}));
+    }
+}
+
 }  // namespace
 
 void draw_security(const Features& features, const Draws& source, Scenario& scenario) {
@@ -144,6 +168,8 @@ void draw_security(const Features& features, const Draws& source, Scenario& scen
     if (!features.has_zookeeper() && draws.percent(75)) {
         draw_acls(features, source.split("acls"), scenario);
     }
+    Draws of_quotas = source.split("quotas");
+    if (!features.has_zookeeper() && of_quotas.percent(40)) draw_quotas(of_quotas, scenario);
     Episode episode(scenario, draws.duration(0_s, 2_s));
     while (episode.now() < scenario.phases.faults) {
         add_security_change(episode, draws);

@@ -155,6 +155,12 @@ void member_joins_late(Plan& plan) {
     plan.consumers.back().membership->joins = first_moment(plan);
 }
 
+// The consumer gets a backlog that is larger than its quota of all windows.
+void consumer_is_paused(Plan& plan) {
+    plan.faults = {fault_at(0_s, fault::Pause{"consumer-1"}, 6_s)};
+    plan.phases.faults = 16_s;
+}
+
 struct Case {
     PlantedBug bug;
     Property property;
@@ -296,6 +302,10 @@ INSTANTIATE_TEST_SUITE_P(
              "exactly_once_pipeline"},
         Case{PlantedBug::kTransactionNeverTimesOut, Property::kTimeoutsEnforced, nothing_happens,
              "transaction_timeout"},
+        Case{PlantedBug::kRemovedQuotaStays, Property::kQuotaRespected, nothing_happens,
+             "quota_throttles"},
+        Case{PlantedBug::kFetchLargerThanQuota, Property::kQuotaRespected, consumer_is_paused,
+             "quota_throttles"},
         Case{PlantedBug::kNoControllerEpochFencing, Property::kBrokerLifecycle,
              request_of_replaced_controller_is_late},
         Case{PlantedBug::kNoBrokerEpochs, Property::kBrokerLifecycle,

@@ -69,6 +69,8 @@ void register_cluster_benchmarks() {
     benchmark::RegisterBenchmark("cluster_batched", cluster_batched, Mode::kKraft);
     benchmark::RegisterBenchmark("zookeeper_single", cluster_single, Mode::kZooKeeper);
     benchmark::RegisterBenchmark("zookeeper_batched", cluster_batched, Mode::kZooKeeper);
+    benchmark::RegisterBenchmark("secure_single", cluster_single, Mode::kSecure);
+    benchmark::RegisterBenchmark("secure_batched", cluster_batched, Mode::kSecure);
     benchmark::RegisterBenchmark("cluster_transactions", cluster_transactions);
     benchmark::RegisterBenchmark("cluster_exactly_once", cluster_exactly_once);
     for (const std::int64_t records : kRecordsBefore) {

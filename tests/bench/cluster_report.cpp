@@ -136,11 +136,23 @@ std::optional<Figures> measure_cluster() {
     figures["rebalance_members"] = measure_rebalances("classic");
     figures["rebalance_members_kip848"] = measure_rebalances("consumer");
     figures["failover"] = measure_failovers(model::ClusterConfig::combined(3));
+    figures["secure"]["single_records_per_s"] = per_second("secure_single");
+    figures["secure"]["batched_records_per_s"] = per_second("secure_batched");
     Figures& zookeeper = figures["zookeeper"];
     zookeeper["single_records_per_s"] = per_second("zookeeper_single");
     zookeeper["batched_records_per_s"] = per_second("zookeeper_batched");
     zookeeper["failover"] = measure_failovers(model::ClusterConfig::with_zookeeper(3, 3));
     return figures;
+}
+
+void print_cost_of_security(const Figures& figures, const Rates& rates) {
+    fmt::print("\n{:<50}{:>12}{:>12}{:>8}\n", "In a second, with SASL_SSL and 1 000 ACLs",
+               "without", "with", "ratio");
+    for (const auto& [what, key] : rates) {
+        const auto plain = figures[key].get<double>();
+        const auto secure = figures["secure"][key].get<double>();
+        fmt::print("{:<50}{:>12.0f}{:>12.0f}{:>8.2f}\n", what, plain, secure, secure / plain);
+    }
 }
 
 void print_cluster(const Figures& figures) {
@@ -162,6 +174,8 @@ void print_cluster(const Figures& figures) {
     }
     print_rebalances("classic", figures["rebalance_members"]);
     print_rebalances("consumer", figures["rebalance_members_kip848"]);
+    print_cost_of_security(figures, {{"Records, one a request", "single_records_per_s"},
+                                     {"Records in batches", "batched_records_per_s"}});
     print_modes(figures);
     print_failovers("KRaft", figures["failover"]);
     print_failovers("ZooKeeper", figures["zookeeper"]["failover"]);

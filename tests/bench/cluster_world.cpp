@@ -5,6 +5,8 @@
 #include <vector>
 
 #include "model/client/admin.h"
+#include "scenarios/plan/secured_cluster.h"
+#include "scenarios/target/logins.h"
 #include "sim/disk/disk.h"
 #include "sim/invariant.h"
 
@@ -25,16 +27,33 @@ client::ProducerRecord record() {
     return {.topic = "orders", .value = value};
 }
 
+scenarios::Plan plan_to_measure(Mode mode) {
+    scenarios::Plan plan;
+    plan.cluster = mode == Mode::kZooKeeper ? ClusterConfig::with_zookeeper(3, 3)
+                                            : ClusterConfig::separate(3, 3);
+    if (mode != Mode::kSecure) return plan;
+    plan.security.protocol = config::SecurityProtocol::kSaslSsl;
+    plan.security.between_brokers = {.protocol = config::SecurityProtocol::kSsl};
+    plan.security.authorizer = true;
+    // Names that are sorted on both sides of the topic, and half of them prefixes.
+    for (int i = 0; i < 1000; ++i) {
+        const std::string topic = (i % 4 < 2 ? "order-" : "ordinal-") + std::to_string(i);
+        plan.security.acls.push_back(
+            {.user = "*", .allow = {"Read"}, .topic = i % 2 == 0 ? topic : topic + "*"});
+    }
+    return plan;
+}
+
 std::unique_ptr<Cluster> make_cluster(sim::Simulation& simulation, Mode mode) {
-    auto cluster =
-        Cluster::make(simulation, mode == Mode::kKraft ? ClusterConfig::separate(3, 3)
-                                                       : ClusterConfig::with_zookeeper(3, 3));
+    auto cluster = Cluster::make(simulation, scenarios::secured_cluster(plan_to_measure(mode)));
     INVARIANT(cluster, "the cluster to be measured is a possible one");
     return std::move(*cluster);
 }
 
-config::ProducerConfig producer_config(config::Release release) {
+config::ProducerConfig producer_config(config::Release release,
+                                       const config::ClientSecurity& security) {
     config::ProducerConfig config;
+    config.security = security;
     config.release = release;
     config.acks = config::Acks::kAll;
     config.linger = 0_ms;  // A record alone does not wait for others.
@@ -45,6 +64,10 @@ config::ProducerConfig producer_config(config::Release release) {
 
 ClusterWorld::ClusterWorld(Writing writing, Mode mode)
     : writing_(writing), simulation_({.seed = 1}), cluster_(make_cluster(simulation_, mode)) {
+    const scenarios::Logins logins(plan_to_measure(mode), *cluster_, sim::WallInstant::origin());
+    of_admin_ = logins.security_of(scenarios::kOperatorUser);
+    of_clients_ = logins.security_of(scenarios::kDefaultUser);
+    bootstrap_ = cluster_->bootstrap(of_clients_.protocol);
     cluster_->start();
     while (!cluster_->is_up()) simulation_.run_for(100_ms);
     create_topic();
@@ -54,7 +77,8 @@ ClusterWorld::ClusterWorld(Writing writing, Mode mode)
 
 void ClusterWorld::create_topic() {
     simulation_.add_host({.name = "admin"}).start("admin", [this](sim::Fiber& fiber) {
-        client::Admin admin(fiber, cluster_->bootstrap(), {.release = cluster_->release()});
+        client::Admin admin(fiber, bootstrap_,
+                            {.security = of_admin_, .release = cluster_->release()});
         const auto created = admin.create_topic(fiber, {.name = "orders",
                                                         .partitions = kPartitions,
                                                         .replication_factor = 3,
@@ -81,7 +105,7 @@ void ClusterWorld::start_clients() {
 }
 
 void ClusterWorld::write(sim::Fiber& fiber) {
-    client::Producer producer(fiber, cluster_->bootstrap(), producer_config(cluster_->release()));
+    client::Producer producer(fiber, bootstrap_, producer_config(cluster_->release(), of_clients_));
     const client::ProducerRecord one = record();
     for (;;) {
         more_.wait_until(fiber, sim::Deadline::never(), [this] { return to_write_ > 0; });
@@ -98,9 +122,10 @@ void ClusterWorld::write(sim::Fiber& fiber) {
 }
 
 void ClusterWorld::read(sim::Fiber& fiber, std::uint64_t& count) {
-    client::Consumer consumer(
-        fiber, cluster_->bootstrap(),
-        {.auto_offset_reset = config::AutoOffsetReset::kEarliest, .release = cluster_->release()});
+    client::Consumer consumer(fiber, bootstrap_,
+                              {.auto_offset_reset = config::AutoOffsetReset::kEarliest,
+                               .security = of_clients_,
+                               .release = cluster_->release()});
     std::vector<TopicPartition> all;
     for (std::int32_t i = 0; i < kPartitions; ++i) all.push_back({"orders", i});
     consumer.assign(all);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <memory>
+#include <vector>
 
 #include "model/client/consumer.h"
 #include "model/client/producer.h"
@@ -18,7 +19,8 @@ enum class Writing : std::uint8_t {
     kBatched,   // As fast as they can, in batches of 16 KiB.
 };
 
-enum class Mode : std::uint8_t { kKraft, kZooKeeper };
+/// kSecure: KRaft with SASL_SSL for clients, SSL between nodes, and 1 000 ACLs.
+enum class Mode : std::uint8_t { kKraft, kZooKeeper, kSecure };
 
 /// 3 brokers and 3 controllers or ZooKeeper servers; a topic of 6 partitions on 3 replicas with
 /// min.insync.replicas 2; 4 producers with acks=all and values of 100 bytes; 2 consumers, each of
@@ -57,6 +59,9 @@ private:
     bool topic_ready_ = false;
     sim::Simulation simulation_;  // Goes before all that its fibers use.
     std::unique_ptr<model::Cluster> cluster_;
+    std::vector<sim::Address> bootstrap_;
+    model::config::ClientSecurity of_admin_;
+    model::config::ClientSecurity of_clients_;
 };
 
 }  // namespace assize::bench

@@ -2,6 +2,8 @@
 
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <utility>
+#include <vector>
 
 namespace assize::bench {
 
@@ -25,5 +27,10 @@ void print_hunt(const Figures& figures);
 
 std::optional<Figures> measure_serve();
 void print_serve(const Figures& figures);
+
+/// Pairs of a description and the key of a figure.
+using Rates = std::vector<std::pair<const char*, const char*>>;
+/// Prints each of these figures beside the one in `figures["secure"]`, with their ratio.
+void print_cost_of_security(const Figures& figures, const Rates& rates);
 
 }  // namespace assize::bench

@@ -14,6 +14,14 @@ enum class DropReason : std::uint8_t {
     kTooManyBytes,    // The buffers of all connections are full, and its own are the largest.
     kTooManyRecords,  // In one request.
     kTooManyClients,
+    kLargeBeforeLogin,  // Above `sasl.server.max.receive.size`.
+    kUnexpectedTls,
+    kNotTls,
+    kHalfHandshake,  // The client closed the connection within it, or took too long.
+    kNoCertificate,
+    kCertificateNotTrusted,
+    kCertificateExpired,  // Also one that is not valid yet.
+    kTlsFailed,
 };
 constexpr std::string_view to_string(DropReason reason) {
     switch (reason) {
@@ -24,6 +32,14 @@ constexpr std::string_view to_string(DropReason reason) {
         case DropReason::kTooManyBytes: return "too_many_bytes";
         case DropReason::kTooManyRecords: return "too_many_records";
         case DropReason::kTooManyClients: return "too_many_clients";
+        case DropReason::kLargeBeforeLogin: return "large_before_login";
+        case DropReason::kUnexpectedTls: return "unexpected_tls";
+        case DropReason::kNotTls: return "not_tls";
+        case DropReason::kHalfHandshake: return "half_handshake";
+        case DropReason::kNoCertificate: return "no_certificate";
+        case DropReason::kCertificateNotTrusted: return "certificate_not_trusted";
+        case DropReason::kCertificateExpired: return "certificate_expired";
+        case DropReason::kTlsFailed: return "tls_failed";
     }
     return "?";
 }

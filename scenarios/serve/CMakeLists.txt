@@ -7,7 +7,9 @@ assize_sources(
   live/client_socket.h
   live/key_store.h
   live/live_source.h
+  live/secret_filter.h
   live/sockets.h
+  live/tls.h
   real_clients.h
   recorder.h
   recorder/client_processes.h
@@ -26,7 +28,9 @@ assize_sources(
   live/client_socket.cpp
   live/key_store.cpp
   live/live_source.cpp
+  live/secret_filter.cpp
   live/sockets.cpp
+  live/tls.cpp
   real_clients.cpp
   recorder.cpp
   recorder/client_processes.cpp

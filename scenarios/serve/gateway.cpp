@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "model/rpc/message_facts.h"
+#include "model/rpc/tls.h"
 #include "model/zookeeper/jute.h"
 #include "sim/network/facts.h"
 #include "sim/network/network.h"
@@ -62,7 +63,7 @@ void Gateway::apply(const Input& input) {
     const auto found = links_.find(input.socket);
     const bool is_open = found != links_.end() && !found->second.is_closed;
     switch (input.kind) {
-        case Input::Kind::kOpen: return open(input.socket, input.detail);
+        case Input::Kind::kOpen: return open(input.socket, input.detail, input.frame);
         case Input::Kind::kDrop: return drop(input.socket, static_cast<DropReason>(input.detail));
         case Input::Kind::kFrame:
             if (is_open) enqueue(found->second, input.frame);
@@ -78,7 +79,7 @@ void Gateway::apply(const Input& input) {
     }
 }
 
-void Gateway::open(SocketId socket, std::size_t listener) {
+void Gateway::open(SocketId socket, std::size_t listener, const model::wire::Bytes& certificate) {
     if (listener >= listeners_.size() || links_.contains(socket)) return;
     if (links_.size() >= kLinksMax) {
         outputs_.push_back({Output::Kind::kReset, socket});
@@ -87,6 +88,10 @@ void Gateway::open(SocketId socket, std::size_t listener) {
     Link& link = links_[socket];
     link.socket = socket;
     link.listener = &listeners_[listener];
+    if (const auto& issuers = link.listener->tls_issuers; issuers && !issuers->empty()) {
+        link.credentials = {certificate_in(certificate), *issuers};
+        if (link.credentials.certificate) link.credentials.certificate->issuer = issuers->front();
+    }
     process_.spawn([this, &link, socket](sim::Fiber& fiber) {
         own(fiber, link);
         links_.erase(socket);
@@ -142,6 +147,12 @@ void Gateway::own(sim::Fiber& fiber, Link& link) {
 sim::NetworkError Gateway::carry(sim::Fiber& fiber, Link& link) {
     auto connection = simulation().network().connect(fiber, link.listener->address);
     if (!connection) return connection.error();
+    // The real client has verified the host name.
+    if (link.listener->tls_issuers &&
+        !model::rpc::tls_connect(fiber, *connection, {.credentials = &link.credentials},
+                                 sim::Deadline::never())) {
+        return sim::NetworkError::kEnd;
+    }
     sim::TaskGroup sending(fiber);
     sending.spawn([&](sim::Fiber& task) { send_all(task, link, *connection); });
     for (;;) {

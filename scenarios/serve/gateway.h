@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -20,6 +21,8 @@ struct ServedListener {
     std::optional<model::BrokerId> broker;  // None for ZooKeeper.
     sim::Address address;
     std::size_t request_bytes_max;  // socket.request.max.bytes, or jute.maxbuffer
+    /// With TLS: the issuers that the broker trusts. They stand for those of real TLS.
+    std::optional<std::vector<std::string>> tls_issuers = std::nullopt;
     bool listens = true;
 };
 
@@ -70,6 +73,7 @@ private:
     struct Link {
         SocketId socket = 0;
         const ServedListener* listener = nullptr;
+        model::security::Credentials credentials;
         std::deque<std::shared_ptr<Request>> unsent;
         std::deque<std::shared_ptr<Request>> unanswered;  // Sent or not.
         Backlog backlog;
@@ -81,7 +85,7 @@ private:
         }
     };
 
-    void open(SocketId socket, std::size_t listener);
+    void open(SocketId socket, std::size_t listener, const model::wire::Bytes& certificate);
     void enqueue(Link& link, const model::wire::Bytes& frame);
     void drop(SocketId socket, DropReason reason);
     void close(Link& link, Output::Kind how);

@@ -72,6 +72,24 @@ std::vector<std::byte> to_bytes(const Input& input) {
     return entry_after("", body.take());
 }
 
+model::wire::Bytes to_bytes(const model::security::Certificate& certificate) {
+    model::wire::Writer body;
+    body.int64(certificate.not_before.since_origin().nanoseconds());
+    body.int64(certificate.not_after.since_origin().nanoseconds());
+    body.raw(std::as_bytes(std::span(certificate.subject)));
+    return model::wire::Bytes(body.take());
+}
+
+std::optional<model::security::Certificate> certificate_in(const model::wire::Bytes& bytes) {
+    model::wire::Reader reader(bytes);
+    model::security::Certificate certificate;
+    certificate.not_before = sim::WallInstant::at(sim::Duration::nanoseconds(reader.int64()));
+    certificate.not_after = sim::WallInstant::at(sim::Duration::nanoseconds(reader.int64()));
+    if (!reader.ok()) return std::nullopt;
+    certificate.subject = bytes.text().substr(2 * sizeof(std::int64_t));
+    return certificate;
+}
+
 sim::Result<Session, std::string> read_session(const model::wire::Bytes& file) {
     if (!file.text().starts_with(kSessionMagic)) {
         return sim::Failure(std::string("it is not a session of this version of Assize"));

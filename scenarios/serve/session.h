@@ -2,9 +2,11 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "model/security/certificate.h"
 #include "model/wire/bytes.h"
 #include "sim/result.h"
 #include "sim/time.h"
@@ -17,7 +19,7 @@ using SocketId = std::uint32_t;
 /// An action of a real client. Nothing else enters the simulation from outside.
 struct Input {
     enum class Kind : std::uint8_t {
-        kOpen,   // `detail` is the index of the port.
+        kOpen,   // `detail` is the index of the port; `frame` is empty, or a client certificate.
         kFrame,  // A whole request.
         kClose,  // By the client.
         kDrop,   // `detail` is a DropReason.
@@ -52,6 +54,10 @@ struct Session {
 /// Return the parts of a session file: its header, then each input. Each has a checksum.
 std::vector<std::byte> to_bytes(const SessionHeader& header);
 std::vector<std::byte> to_bytes(const Input& input);
+
+/// Convert the subject and the validity of a certificate that real TLS has verified.
+model::wire::Bytes to_bytes(const model::security::Certificate& certificate);
+std::optional<model::security::Certificate> certificate_in(const model::wire::Bytes& bytes);
 
 /// Reads a session file, and ignores an incomplete input at its end.
 /// Fails: with a description, if the file is damaged or of another format.

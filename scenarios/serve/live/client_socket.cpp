@@ -32,11 +32,16 @@ void ClientSocket::on_ready(short events) {
 void ClientSocket::receive() {
     std::array<std::byte, kBytesPerRead> bytes;
     const ssize_t count = recv(socket_.get(), bytes.data(), bytes.size(), 0);
-    if (count > 0) {
-        in_.insert(in_.end(), bytes.begin(), bytes.begin() + count);
-    } else if (count == 0 || (errno != EAGAIN && errno != EINTR)) {
-        has_ended_ = true;
+    if (count <= 0) {
+        if (count == 0 || (errno != EAGAIN && errno != EINTR)) has_ended_ = true;
+        return;
     }
+    has_received_bytes_ = true;
+    const auto received = std::span(bytes).first(static_cast<std::size_t>(count));
+    if (!tls_) return void(in_.insert(in_.end(), received.begin(), received.end()));
+    tls_->decrypt(received, in_);
+    if (tls_->has_ended()) has_ended_ = true;
+    send({});
 }
 
 std::size_t ClientSocket::next_size() const {
@@ -64,7 +69,8 @@ model::wire::Bytes ClientSocket::take_frame() {
 }
 
 void ClientSocket::send(model::wire::Bytes bytes) {
-    out_.push_back(std::move(bytes));
+    if (tls_) bytes = model::wire::Bytes(tls_->encrypt(bytes.span()));
+    if (!bytes.empty()) out_.push_back(std::move(bytes));
     flush();
 }
 

@@ -4,11 +4,13 @@
 
 #include <cstddef>
 #include <deque>
+#include <optional>
 #include <utility>
 #include <vector>
 
 #include "model/wire/bytes.h"
 #include "scenarios/os/owned_descriptor.h"
+#include "scenarios/serve/live/tls.h"
 
 namespace assize::scenarios::serve {
 
@@ -20,9 +22,15 @@ enum class Words : bool { kRefused, kAccepted };
 /// that have arrived, not with the size that a frame claims.
 class ClientSocket {
 public:
+    /// With `tls`, frames are the decrypted bytes.
     ClientSocket(OwnedDescriptor socket, std::size_t request_bytes_max,
-                 Words words = Words::kRefused)
-        : socket_(std::move(socket)), request_bytes_max_(request_bytes_max), words_(words) {}
+                 Words words = Words::kRefused, const TlsContext& tls = nullptr)
+        : socket_(std::move(socket)), request_bytes_max_(request_bytes_max), words_(words) {
+        if (tls) tls_.emplace(tls);
+    }
+
+    void set_request_bytes_max(std::size_t bytes) { request_bytes_max_ = bytes; }
+    const std::optional<TlsSession>& tls() const { return tls_; }
 
     /// Returns the events to poll for. It does not read far beyond a frame that was not taken.
     pollfd interest() const;
@@ -37,9 +45,12 @@ public:
     void reset_on_close();
 
     bool has_bad_size() const { return next_size() > request_bytes_max_; }
+    /// True if the unread bytes begin like a handshake of TLS.
+    bool has_tls_record() const { return next_size() >> 16 == 0x1603; }
     bool has_half_frame() const { return unread() > 0 && !has_frame(); }
     bool has_unsent() const { return !out_.empty(); }
-    /// True once a frame was taken.
+    /// True once a byte has arrived, and once a frame was taken.
+    bool has_received_bytes() const { return has_received_bytes_; }
     bool has_received_frame() const { return has_received_frame_; }
     /// True if the client has closed or reset the connection.
     bool has_ended() const { return has_ended_; }
@@ -55,9 +66,11 @@ private:
     OwnedDescriptor socket_;
     std::size_t request_bytes_max_;
     Words words_;
+    std::optional<TlsSession> tls_;
     std::vector<std::byte> in_;
     std::size_t taken_ = 0;  // Bytes at the front of in_.
     std::deque<model::wire::Bytes> out_;
+    bool has_received_bytes_ = false;
     bool has_received_frame_ = false;
     bool has_ended_ = false;
 };

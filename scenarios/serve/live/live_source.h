@@ -25,8 +25,8 @@ struct LiveSourceOptions {
 /// behind and does not catch up more than a moment, since clients could not keep that pace.
 class LiveSource final : public InputSource {
 public:
-    LiveSource(std::vector<ListeningPort> ports, LiveSourceOptions options)
-        : sockets_(std::move(ports)), options_(std::move(options)) {}
+    LiveSource(std::vector<ListeningPort> ports, SocketSecurity security, LiveSourceOptions options)
+        : sockets_(std::move(ports), std::move(security)), options_(std::move(options)) {}
 
     void on_ready(Gateway& gateway) override;
     void run_until(Gateway& gateway, sim::Instant limit) override;

@@ -1,22 +1,42 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <functional>
 #include <map>
+#include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "scenarios/os/listening_port.h"
 #include "scenarios/serve/gateway.h"
 #include "scenarios/serve/live/client_socket.h"
+#include "scenarios/serve/live/secret_filter.h"
 
 namespace assize::scenarios::serve {
 
+/// The part of a listener's security that is real.
+struct PortSecurity {
+    TlsContext tls = nullptr;
+    /// `sasl.server.max.receive.size`; none without SASL.
+    std::optional<std::size_t> bytes_before_login = std::nullopt;
+};
+
+struct SocketSecurity {
+    std::vector<PortSecurity> ports = {};  // Ports beyond these have none.
+    Secrets secrets = {};
+    /// Called with the reason, as a sentence, when a connection ends before its login.
+    std::function<void(const std::string&)> on_refused = [](const std::string&) {};
+};
+
 /// The real ports and connections of a session. Turns their traffic into inputs of the gateway,
-/// and its outputs into traffic. Limits the number of connections and their memory.
+/// and its outputs into traffic. Limits the number of connections and their memory. TLS ends here:
+/// a connection opens for the gateway after its handshake, and its frames hold no secrets.
 class Sockets {
 public:
     /// Takes one port for each listener of the gateway.
-    explicit Sockets(std::vector<ListeningPort> ports);
+    Sockets(std::vector<ListeningPort> ports, SocketSecurity security);
 
     /// Waits until there is an input, but at most for `timeout` of real time.
     void wait(const Gateway& gateway, sim::Duration timeout);
@@ -28,14 +48,28 @@ public:
     bool is_idle() const { return clients_.empty() && inputs_.empty(); }
 
 private:
-    void accept(std::size_t index, const ServedListener& listener);
+    struct Client {
+        ClientSocket socket;
+        std::uint8_t port;
+        std::optional<SecretFilter> filter;  // None for ZooKeeper.
+        /// The deadline of its TLS handshake; none once the gateway knows the connection.
+        std::optional<sim::Instant> opens_by;
+
+        bool needs_login() const { return filter && filter->needs_login(); }
+        bool waits() const { return filter && filter->waits(); }
+    };
+
+    void accept(std::uint8_t port, const Gateway& gateway);
     void collect(const Gateway& gateway);
+    void collect_frames(SocketId id, Client& client, const Gateway& gateway);
     void limit_memory(const Gateway& gateway);
-    void drop(SocketId socket, DropReason reason);
+    void drop(SocketId socket, DropReason reason, const std::string& detail = "");
 
     std::vector<ListeningPort> ports_;
+    SocketSecurity security_;
+    SessionSecrets secrets_;
     std::size_t clients_max_;
-    std::map<SocketId, ClientSocket> clients_;
+    std::map<SocketId, Client> clients_;
     SocketId last_id_ = 0;
     std::vector<Input> inputs_;
 };

@@ -21,6 +21,7 @@ add_subdirectory(scenarios/random)
 add_subdirectory(scenarios/run)
 add_subdirectory(scenarios/serve)
 add_subdirectory(serve)
+add_subdirectory(peers)
 add_subdirectory(determinism)
 add_subdirectory(fuzz)
 

@@ -75,7 +75,7 @@ class Tree(unittest.TestCase):
         tree.chmod(0o777)
         shutil.copy(ROOT / "assize", tree)
         (tree / "packages.txt").write_text("# Build\ncmake\n\nlibfmt-dev  # formats\n\n"
-                                                "# Tests\nclang\n")
+                                                "# Tests\nclang\n\n# Peers\nmaven\n")
         (tree / "CMakePresets.json").touch()
 
     def command(self, *arguments, program=None, prefix=()):
@@ -272,6 +272,14 @@ class Packages(Tree):
         self.assert_ran(self.run_it("doctor"), said=SAYS_CONFIGURING)
         answer = self.run_it("test")
         self.assertEqual(answer.stderr, "assize: installing clang\n" + SAYS_CONFIGURING)
+
+    def test_what_only_peers_need_is_installed_for_them(self):
+        (self.tree / "absent").write_text("maven\n")
+        (self.tree / "sudoer").touch()
+        self.assertEqual(self.run_it("test").stderr, SAYS_CONFIGURING)
+        answer = self.run_it("test", "-R", "java", "--peers")
+        self.assertEqual((answer.stderr, answer.stdout),
+                         ("assize: installing maven\n", "ctest --preset peers -R java\n"))
 
     @unittest.skipUnless(os.geteuid() == 0, "only root is root")
     def test_root_installs_what_is_missing(self):

@@ -29,8 +29,7 @@ class JavaClient(SecureTest):
 
 class Tools(SecureTest):
     def tool(self, server, name: str, config, *arguments) -> subprocess.CompletedProcess:
-        return run(java(f"org.apache.kafka.tools.{name}" if name == "AclCommand" else
-                        f"kafka.admin.{name}"),
+        return run(java(f"org.apache.kafka.tools.{name}"),
                    "--bootstrap-server", f"127.0.0.1:{server.ports[0]}",
                    "--command-config", config / "java.properties", *arguments)
 

@@ -1,6 +1,8 @@
 # `assize serve` with real sockets, on free ports of the loopback interface.
-foreach(name IN ITEMS command hostile programs random_sessions verdict zookeeper)
+foreach(name IN ITEMS command hostile programs random_sessions secure_programs security verdict
+                       zookeeper)
   assize_script_test(serve_${name} SCRIPT ${name}_test.py LABEL serve ARGUMENTS
                      $<TARGET_FILE:assize>)
 endforeach()
-set_tests_properties(serve_hostile serve_programs serve_random_sessions PROPERTIES TIMEOUT 900)
+set_tests_properties(serve_hostile serve_programs serve_random_sessions serve_secure_programs
+                     PROPERTIES TIMEOUT 900)

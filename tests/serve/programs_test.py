@@ -4,14 +4,10 @@
     programs_test.py PROGRAM
 """
 
-import os
-import subprocess
 import unittest
 
-from serving import HERE, ROOT, ServeTest, assize, property_of, violated
-
-DEBIAN_PYTHON = "/usr/bin/python3"  # Only this Python has Debian's packages.
-PROGRAMS = HERE / "programs"
+from serving import (DEBIAN_PYTHON, PROGRAMS, ROOT, ServeTest, assize, go_program, property_of,
+                     violated)
 
 
 class Programs(ServeTest):
@@ -43,12 +39,7 @@ class Programs(ServeTest):
         self.check(12, "bash", PROGRAMS / "with_kcat.sh")
 
     def test_sarama_works(self):
-        program = self.folder / "with_sarama"
-        debian = {"PATH": os.defpath, "GO111MODULE": "off", "GOPATH": "/usr/share/gocode",
-                  "GOCACHE": str(self.folder / "cache")}
-        subprocess.run(["go", "build", "-o", program, PROGRAMS / "with_sarama.go"], env=debian,
-                       check=True)
-        self.check(60, program)
+        self.check(60, go_program(PROGRAMS / "with_sarama.go", self.folder))
 
     def test_the_example_of_the_readme_loses_nothing_in_a_crash(self):
         server = self.serve("leader_crash", "--",

@@ -1,6 +1,7 @@
 """Starts `assize serve` for tests. The first argument of a test script is the program."""
 
 import json
+import os
 import subprocess
 import sys
 import tempfile
@@ -10,6 +11,8 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
+PROGRAMS = HERE / "programs"
+DEBIAN_PYTHON = "/usr/bin/python3"  # Only this Python has Debian's packages.
 
 # One partition that broker-1 leads. Tests append faults.
 CLUSTER = """
@@ -34,6 +37,14 @@ faults = "1h"
 def assize(*arguments) -> subprocess.CompletedProcess:
     return subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True, text=True,
                           errors="replace", check=False)
+
+
+def go_program(source: Path, folder: Path) -> Path:
+    """Builds a program with Debian's packages. The tests share a cache beside Assize."""
+    debian = {"PATH": os.defpath, "GO111MODULE": "off", "GOPATH": "/usr/share/gocode",
+              "GOCACHE": str(PROGRAM.parent.parent / "go-cache")}
+    subprocess.run(["go", "build", "-o", folder / source.stem, source], env=debian, check=True)
+    return folder / source.stem
 
 
 def violated(verdict: dict) -> set[str]:

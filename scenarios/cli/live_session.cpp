@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
@@ -9,6 +10,7 @@
 #include <cstring>
 #include <utility>
 
+#include "model/facts/security.h"
 #include "model/facts/trial.h"
 #include "scenarios/cli/exit_code.h"
 #include "scenarios/cli/interrupt.h"
@@ -48,6 +50,7 @@ void LiveSession::on_ready(sim::Trace& trace) {
     };
     publish("KAFKA_BOOTSTRAP_SERVERS", options_.bootstrap_servers);
     publish("ZOOKEEPER_CONNECT", options_.zookeeper_connect);
+    publish("ASSIZE_CLIENT_CONFIG", options_.client_config);
     if (options_.command.empty()) return say("Ctrl-C ends the session and prints the verdict.");
     const auto output = common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared;
     const auto started = child_.start(options_.command, output);
@@ -65,6 +68,25 @@ void LiveSession::on_event(const sim::Event& event) {
     if (const auto* ended = event.as<model::FaultEnded>()) {
         say_now(fmt::format("ended: {} {}", ended->action, ended->targets));
     }
+    if (const auto* failed = event.as<model::LoginFailed>()) {
+        on_refused(fmt::format("login failed: {} {} {}", to_string(failed->reason), failed->detail,
+                               failed->name));
+    }
+    const auto* access = event.as<model::AccessDecided>();
+    if (access && !access->allowed && access->question == model::AccessQuestion::kRequired) {
+        on_refused(fmt::format("denied: {} may not {} {} {}", access->principal,
+                               to_string(access->operation), to_string(access->resource_type),
+                               access->resource));
+    }
+}
+
+void LiveSession::on_refused(const std::string& line) {
+    constexpr std::size_t kLinesMax = 100;
+    constexpr std::size_t kLineBytesMax = 200;
+    // Clients choose the names in it.
+    std::string shown = line.substr(0, kLineBytesMax);
+    std::ranges::replace_if(shown, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
+    if (refusals_.size() < kLinesMax && refusals_.insert(shown).second) say(shown);
 }
 
 bool LiveSession::is_over(sim::Duration elapsed) {

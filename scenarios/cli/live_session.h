@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,7 @@ namespace assize::scenarios {
 struct LiveSessionOptions {
     std::string bootstrap_servers;
     std::string zookeeper_connect;        // Empty in KRaft.
+    std::string client_config;            // A folder; empty without security.
     std::filesystem::path file;           // For the recording.
     std::vector<std::string> command;     // Empty: the user starts the clients.
     std::optional<sim::Duration> length;  // Real time.
@@ -32,6 +34,8 @@ public:
 
     /// Returns the options of a source that this object controls.
     serve::LiveSourceOptions source_options(double speed);
+    /// Prints why a client was refused, once for each text, and at most 100 texts.
+    void on_refused(const std::string& line);
     void on_event(const sim::Event& event) override;
 
     /// Returns a message if the recording could not be written.
@@ -55,6 +59,7 @@ private:
     const CommonOptions& common_;
     std::ofstream file_;
     std::optional<std::string> file_error_;
+    std::set<std::string> refusals_;
     ChildProcess child_;
     std::optional<CommandFailure> command_failure_;
     std::optional<sim::Duration> stopping_since_;

@@ -8,6 +8,7 @@ assize_sources(
   memory.h
   output_file.h
   owned_descriptor.h
+  private_folder.h
   stopwatch.h
   subprocess.h
   SOURCES
@@ -16,5 +17,6 @@ assize_sources(
   listening_port.cpp
   memory.cpp
   output_file.cpp
+  private_folder.cpp
   stopwatch.cpp
   subprocess.cpp)

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
 namespace assize::scenarios {
 
 namespace {
@@ -37,6 +39,11 @@ void Secrets::reserve(std::string_view text) {
 std::string Secrets::add_stand_in() {
     while (!taken_.insert(stand_in(++last_)).second) continue;
     return stand_in(last_);
+}
+
+void Secrets::assign_if_unknown(const std::string& hidden, std::string password) {
+    taken_.insert(hidden);
+    if (!password_of(hidden)) stand_ins_.emplace(std::move(password), hidden);
 }
 
 const std::string* Secrets::password_of(std::string_view hidden) const {

@@ -25,6 +25,8 @@ public:
     void reserve(std::string_view text);
     /// Returns a new stand-in that belongs to no password.
     std::string add_stand_in();
+    /// Gives a password to a stand-in that has none. Requires: no other has that password.
+    void assign_if_unknown(const std::string& hidden, std::string password);
 
     /// Returns the password of a stand-in, or null if it is unknown.
     const std::string* password_of(std::string_view hidden) const;

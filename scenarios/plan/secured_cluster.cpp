@@ -91,7 +91,7 @@ Settings with_listeners_of(const SecurityPlan& security, Settings file) {
         protocols.push_back(fmt::format("{}:{}", name, to_string(listener.protocol)));
         const std::string prefix = fmt::format("listener.name.{}.", lowered(name));
         if (listener.has_sasl()) {
-            file[prefix + "sasl.enabled.mechanisms"] = to_string(listener.mechanism);
+            file.emplace(prefix + "sasl.enabled.mechanisms", to_string(listener.mechanism));
         }
         if (listener.has_tls() && security.client_certificates.value_or(!listener.has_sasl())) {
             file[prefix + "ssl.client.auth"] = "required";

@@ -8,6 +8,7 @@ assize_sources(
   live/key_store.h
   live/live_source.h
   live/secret_filter.h
+  live/session_security.h
   live/sockets.h
   live/tls.h
   real_clients.h
@@ -29,6 +30,7 @@ assize_sources(
   live/key_store.cpp
   live/live_source.cpp
   live/secret_filter.cpp
+  live/session_security.cpp
   live/sockets.cpp
   live/tls.cpp
   real_clients.cpp

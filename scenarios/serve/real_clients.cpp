@@ -28,12 +28,15 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     std::vector<ServedListener> listeners;
     for (const std::string& name : world.brokers()) {
         const model::config::BrokerConfig& config = world.cluster().config_of(name);
-        const auto port = external_port(config);
-        INVARIANT(port.has_value(), "each served broker has an external listener");
+        const auto external = external_listener(config);
+        INVARIANT(external.has_value(), "each served broker has an external listener");
         listeners.push_back(
             {.broker = config.node_id,
-             .address = {world.host(name).id(), *port},
+             .address = {world.host(name).id(), external->port},
              .request_bytes_max = static_cast<std::size_t>(config.socket_request_max_bytes)});
+        if (uses_tls(external->security.protocol)) {
+            listeners.back().tls_issuers = config.credentials->trusted_issuers;
+        }
     }
     for (const sim::Address& address : world.cluster().zookeeper_addresses()) {
         listeners.push_back({std::nullopt, address, model::zookeeper::kFrameBytesMax});

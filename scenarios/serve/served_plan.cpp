@@ -5,7 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/broker/listeners.h"
+#include "model/config/key_text.h"
+#include "scenarios/plan/secured_cluster.h"
 
 namespace assize::scenarios::serve {
 
@@ -27,31 +28,45 @@ sim::Result<Plan, std::string> with_listeners(Plan plan, const SessionHeader& he
             fmt::format("the session had {} brokers{}, but the plan has {}", header.ports.size(),
                         servers > brokers ? " and ZooKeeper servers" : "", servers));
     }
+    const model::ClusterConfig secured = secured_cluster(plan);
+    const bool is_taken =
+        std::ranges::count(model::broker::secure_listener_names(secured.settings), "EXTERNAL") > 0;
+    const std::string name = is_taken ? "SERVED" : "EXTERNAL";
+    const auto prefix_of = [](const std::string& listener) {
+        return model::config::lowered("listener.name." + listener + ".");
+    };
+    const std::string original = prefix_of(client_listener(plan));
+    const SecurityProtocol protocol = completed(plan.security, plan.cluster).protocol;
     auto port = header.ports.begin();
     for (model::NodeConfig& node : plan.cluster.nodes) {
         if (!node.is_broker()) continue;
         const std::string address = host_and_port(header.host, *port++);
-        const auto config = model::config_of(plan.cluster, node);
-        if (!config || external_port(*config)) continue;
+        const auto config = model::config_of(secured, node);
+        if (!config || (!is_taken && external_listener(*config))) continue;
         model::config::Settings file = config->settings_of_file();
-        const auto add = [&](const std::string& key, const std::string& rest) {
+        const auto add = [&](const std::string& key, std::string_view rest) {
             const std::string& list = file[key];
-            node.settings[key] =
-                fmt::format("{}{}{}:{}", list, list.empty() ? "" : ",", kExternalListener, rest);
+            node.settings[key] = fmt::format("{}{}{}:{}", list, list.empty() ? "" : ",", name, rest);
         };
         add("listeners", fmt::format("//:{}", kSimulatedPort));
         add("advertised.listeners", "//" + address);
-        add("listener.security.protocol.map", "PLAINTEXT");
+        add("listener.security.protocol.map", to_string(protocol));
+        for (const auto& [key, value] : file) {
+            if (!key.starts_with(original)) continue;
+            node.settings[prefix_of(name) + key.substr(original.size())] = value;
+        }
     }
-    if (auto error = model::check(plan.cluster)) return sim::Failure(std::move(error->message));
+    if (auto error = model::check(secured_cluster(plan))) return sim::Failure(std::move(error->message));
     return plan;
 }
 
-std::optional<sim::Port> external_port(const model::config::BrokerConfig& broker) {
+std::optional<model::broker::BrokerListener> external_listener(const model::config::BrokerConfig& broker) {
     const auto listeners = model::broker::listeners_of(broker.settings_of_file(), "");
     if (!listeners) return std::nullopt;
-    for (const model::broker::BrokerListener& each : *listeners) {
-        if (each.advertised.name == kExternalListener) return each.port;
+    for (const std::string_view name : {"SERVED", "EXTERNAL"}) {
+        for (const model::broker::BrokerListener& each : *listeners) {
+            if (each.advertised.name == name) return each;
+        }
     }
     return std::nullopt;
 }

@@ -69,7 +69,7 @@ class Keytool(SecureTest):
         run([need("keytool"), "-genkeypair", "-keyalg", "EC", "-storetype", "JKS", "-keystore",
              store, "-storepass", PASSWORD, "-keypass", PASSWORD, "-dname", "CN=broker"])
         options = ["--security", "ssl", "--set", f"cluster.config.ssl.keystore.password={PASSWORD}",
-                   "--set"]
+                   "--set", "cluster.config.ssl.keystore.type=PKCS12", "--set"]
         refusal = assize("serve", *options, f"cluster.config.ssl.keystore.location={store}").stderr
         run(refusal[refusal.index("keytool"):].split(), "-srcstorepass", PASSWORD,
             "-deststorepass", PASSWORD)

@@ -252,7 +252,8 @@ class OwnFiles(SecureTest):
         self.assertEqual(done.returncode, 0, done.stdout)
 
     def properties(self, *lines: str) -> list[str]:
-        Path("server.properties").write_text("\n".join(lines))
+        Path("server.properties").write_text("\n".join(
+            ["ssl.keystore.type=PKCS12", "ssl.truststore.type=PKCS12", *lines]))
         return ["--broker-config", "server.properties"]
 
     def test_pem_and_pkcs12_work_and_the_subject_is_the_principal(self):

@@ -21,7 +21,10 @@
 #include "scenarios/cli/output/run_output.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/units.h"
+#include "scenarios/os/private_folder.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/secured_cluster.h"
+#include "scenarios/serve/live/session_security.h"
 #include "scenarios/serve/real_clients.h"
 #include "scenarios/serve/served_plan.h"
 
@@ -50,6 +53,7 @@ struct ServeOptions : PlanOptions {
     std::optional<std::string> length = std::nullopt;
     std::string listen = "127.0.0.1";
     std::optional<std::string> advertise = std::nullopt;
+    std::optional<std::string> security = std::nullopt;
     std::vector<std::string> command = {};
     Limits limits = {.events = kSessionEventsDefault};
 };
@@ -69,6 +73,10 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
     if (serve::kind_of_address(options.listen) == serve::AddressKind::kInvalid) {
         return fmt::format("--listen is '{}'; it is an IP address such as 0.0.0.0", options.listen);
     }
+    if (options.security && *options.security != "ssl" && *options.security != "sasl_plaintext" &&
+        *options.security != "sasl_ssl") {
+        return fmt::format("--security is '{}'; it is ssl, sasl_plaintext or sasl_ssl", *options.security);
+    }
     if (!options.advertise) return std::nullopt;
     const std::string& host = *options.advertise;
     const bool is_name =
@@ -79,9 +87,9 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
                        host);
 }
 
-sim::Result<Plan, LoadError> load_quiet_cluster(PlanChoice choice) {
+sim::Result<Plan, LoadError> load_quiet_cluster(PlanChoice choice, Secrets& secrets) {
     choice.path = "serve";
-    auto plan = load_plan(choice, kQuietCluster);
+    auto plan = load_plan(choice, kQuietCluster, &secrets);
     if (!plan) return plan;
     const auto brokers = std::ranges::count_if(plan->cluster.nodes, &model::NodeConfig::is_broker);
     const auto set_at_most = [&](const char* key, std::ptrdiff_t value) {
@@ -91,6 +99,31 @@ sim::Result<Plan, LoadError> load_quiet_cluster(PlanChoice choice) {
     set_at_most("offsets.topic.replication.factor", 3);
     set_at_most("transaction.state.log.replication.factor", 3);
     set_at_most("transaction.state.log.min.isr", 2);
+    return plan;
+}
+
+/// Adds the defaults of --security to a plan that was read with its protocol.
+sim::Result<Plan, LoadError> with_security_defaults(Plan plan) {
+    SecurityPlan& security = plan.security;
+    const SecurityPlan in_keys = completed({}, plan.cluster);
+    if (in_keys.protocol != SecurityProtocol::kPlaintext) {
+        // The table would replace the user's listeners, and with them their keys.
+        if (std::exchange(security.protocol, SecurityProtocol::kPlaintext) == in_keys.protocol) return plan;
+        return sim::Failure(LoadError{
+            ExitCode::kUsage, fmt::format("--security does not fit the listener {}, which is {}",
+                                          client_listener(plan), to_string(in_keys.protocol))});
+    }
+    if (!security.users.empty()) return plan;
+    if (!security.client_certificates && !security.authorizer && !in_keys.authorizer) {
+        security.client_certificates = false;
+    }
+    if (!security.clients().has_sasl() || plan.cluster.zookeepers > 0) return plan;
+    // The first is that of the made-up settings; the others serve an application's own.
+    std::string offered(to_string(security.mechanism));
+    for (const Mechanism each : {Mechanism::kPlain, Mechanism::kScramSha256, Mechanism::kScramSha512}) {
+        if (each != security.mechanism) offered += fmt::format(",{}", to_string(each));
+    }
+    plan.cluster.settings.emplace("listener.name.clients.sasl.enabled.mechanisms", offered);
     return plan;
 }
 
@@ -153,12 +186,41 @@ ExitCode with_command(ExitCode judged, const LiveSession& session, const ServeOp
                     options.command.front()));
 }
 
-ExitCode serve_plan(const Plan& plan, ServedPorts open, const ServeOptions& options,
+/// The security of a session, with the folder of settings for its clients if it has any.
+struct ServedSecurity {
+    serve::SocketSecurity sockets;
+    PrivateFolder client_config = nullptr;
+};
+
+sim::Result<ServedSecurity, LoadError> secure_ports(const Plan& served, Secrets secrets,
+                                                    const ServedPorts& open,
+                                                    const ServeOptions& options) {
+    const auto made = serve::SessionSecurity::make(served, std::move(secrets), open.header.host);
+    if (!made) return sim::Failure(LoadError{ExitCode::kBadInput, made.error()});
+    if (serve::kind_of_address(options.listen) != serve::AddressKind::kLoopback &&
+        !made->authenticates_all()) {
+        fmt::print(stderr,
+                   "assize: warning: anybody who can reach {} can use this cluster; {} has "
+                   "no authentication\n",
+                   options.listen, open.zookeeper_connect.empty() ? "it" : "ZooKeeper");
+    }
+    if (!made->is_secure()) return ServedSecurity{made->of_sockets()};
+    const auto folder = make_private_folder();
+    const auto written = folder.and_then([&](const PrivateFolder& path) {
+        return made->write_client_config(*path, open.bootstrap_servers);
+    });
+    if (!written) return sim::Failure(LoadError{ExitCode::kCannotWrite, written.error()});
+    return ServedSecurity{made->of_sockets(), *folder};
+}
+
+ExitCode serve_plan(const Plan& plan, Secrets secrets, ServedPorts open, const ServeOptions& options,
                     const CommonOptions& common) {
     StepTimer phases(common.verbose);
     const std::string path = options.path.empty() ? "serve" : options.path;
     const auto served = serve::with_listeners(plan, open.header);
     if (!served) return print_error(ExitCode::kBadInput, served.error());
+    auto security = secure_ports(*served, std::move(secrets), open, options);
+    if (!security) return print_error(security.error().code, security.error().why);
     // The port keeps the folders of simultaneous sessions apart.
     auto folder = RunFolder::create(
         options.out,
@@ -172,11 +234,13 @@ ExitCode serve_plan(const Plan& plan, ServedPorts open, const ServeOptions& opti
                                   policy_options(options.caveats, options.strict);
     LiveSession session({.bootstrap_servers = open.bootstrap_servers,
                          .zookeeper_connect = open.zookeeper_connect,
+                         .client_config = security->client_config ? security->client_config->string() : "",
                          .file = folder->path_of(kSessionFile),
                          .command = options.command,
                          .length = file::read_duration(options.length.value_or(""))},
                         open.header, common);
-    serve::LiveSource source(std::move(open.ports), session.source_options(options.speed));
+    security->sockets.on_refused = [&](const std::string& line) { session.on_refused(line); };
+    serve::LiveSource source(std::move(open.ports), std::move(security->sockets), session.source_options(options.speed));
     serve::RealClients clients(open.header, source);
     LiveRun live_run = run_live(*served,
                                 {.reproduce = reproduce,
@@ -186,6 +250,7 @@ ExitCode serve_plan(const Plan& plan, ServedPorts open, const ServeOptions& opti
                                  .limits = options.limits,
                                  .caveats = options.caveats},
                                 common);
+    security->client_config.reset();
     phases.done("the session");
 
     RunResult& result = live_run.result;
@@ -205,19 +270,16 @@ ExitCode serve_plan(const Plan& plan, ServedPorts open, const ServeOptions& opti
 ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
     if (const auto wrong = check_serve_options(options))
         return print_error(ExitCode::kUsage, *wrong);
-    const auto choice = choice_of(options);
+    auto choice = choice_of(options);
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
-    const auto plan = options.path.empty() ? load_quiet_cluster(*choice) : load_plan(*choice);
+    if (options.security) choice->settings.push_back("security.protocol=" + *options.security);
+    Secrets secrets;
+    auto plan = options.path.empty() ? load_quiet_cluster(*choice, secrets) : load_plan(*choice, &secrets);
+    if (plan && options.security) plan = with_security_defaults(std::move(*plan));
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
-    if (serve::kind_of_address(options.listen) != serve::AddressKind::kLoopback) {
-        fmt::print(stderr,
-                   "assize: warning: anybody who can reach {} can use this cluster; it has "
-                   "no authentication\n",
-                   options.listen);
-    }
     auto open = open_ports(*plan, options);
     if (!open) return print_error(open.error().code, open.error().why);
-    return serve_plan(serve::without_workload(*plan), std::move(*open), options, common);
+    return serve_plan(serve::without_workload(*plan), std::move(secrets), std::move(*open), options, common);
 }
 
 }  // namespace
@@ -228,7 +290,8 @@ Command add_serve(CLI::App& line, const CommonOptions& common,
         line.add_subcommand("serve", "Let real clients use a simulated cluster, and check them");
     parser->footer(
         "After the options: -- COMMAND [ARG...] runs with KAFKA_BOOTSTRAP_SERVERS set.\n"
-        "Its end is the end of the session.");
+        "Its end is the end of the session. With security, ASSIZE_CLIENT_CONFIG is a folder with\n"
+        "java.properties, librdkafka.properties and ca.pem.");
     const auto options = std::make_shared<ServeOptions>();
     options->command = std::move(client_command);
     parser->add_option("scenario", options->path, "Default: three brokers without faults")
@@ -243,6 +306,8 @@ Command add_serve(CLI::App& line, const CommonOptions& common,
         ->type_name("ADDRESS");
     parser->add_option("--advertise", options->advertise, "The host that brokers name to clients")
         ->type_name("HOST");
+    parser->add_option("--security", options->security, "ssl, sasl_plaintext or sasl_ssl; makes up certificates and a user")
+        ->type_name("PROTOCOL");
     add_plan_options(*parser, *options);
     add_limits(*parser, options->limits);
     return Command{.parser = parser,

@@ -116,8 +116,7 @@ sim::Result<KeyStore, std::string> read_key_store(std::string_view bytes, const 
                         "-srckeystore {0} -destkeystore {0}.p12 -deststoretype PKCS12",
                         path));
     }
-    auto store = bytes.find("-----BEGIN") == bytes.npos ? read_pkcs12(bytes, password)
-                                                        : read_pem(bytes, password);
+    auto store = is_pem(bytes) ? read_pem(bytes, password) : read_pkcs12(bytes, password);
     ERR_clear_error();
     if (store && !store->certificates.empty()) return store;
     return sim::Failure(path + ": " + (store ? "it has no certificate" : store.error()));

@@ -22,6 +22,10 @@ struct KeyStore {
     std::string pem() const;
 };
 
+inline bool is_pem(std::string_view bytes) {
+    return bytes.find("-----BEGIN") != bytes.npos;
+}
+
 /// Reads PEM or PKCS#12, whichever `bytes` are. `path` is for messages.
 /// Fails: with a description, for JKS, a wrong password, or bytes without a certificate.
 sim::Result<KeyStore, std::string> read_key_store(std::string_view bytes, const std::string& path,

@@ -38,9 +38,6 @@ sim::Result<TlsContext, std::string> make_tls_context(const KeyStore& own, const
     using model::config::SslClientAuth;
     const bool has_12 = std::ranges::count(protocols, "TLSv1.2") > 0;
     const bool has_13 = std::ranges::count(protocols, "TLSv1.3") > 0;
-    if (!has_12 && !has_13) {
-        return sim::Failure<std::string>("expected TLSv1.2 or TLSv1.3 in ssl.enabled.protocols");
-    }
     const TlsContext context(SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
     SSL_CTX* const raw = context.get();
     SSL_CTX_set_min_proto_version(raw, has_12 ? TLS1_2_VERSION : TLS1_3_VERSION);

@@ -24,8 +24,8 @@ using TlsContext = std::shared_ptr<ssl_ctx_st>;
 
 /// `protocols` is `ssl.enabled.protocols`. Sessions are never resumed or renegotiated, so each
 /// connection has exactly one full handshake.
-/// Fails: with a description, if the key does not fit its certificate or is too weak, or if neither
-/// TLS 1.2 nor 1.3 is enabled.
+/// Requires: `own` has a key; `protocols` has "TLSv1.2" or "TLSv1.3".
+/// Fails: with a description, if the key does not fit its certificate or is too weak.
 sim::Result<TlsContext, std::string> make_tls_context(const KeyStore& own, const KeyStore& trusted,
                                                       model::config::SslClientAuth client_auth,
                                                       const std::vector<std::string>& protocols);

@@ -85,7 +85,8 @@ void LiveSession::on_refused(const std::string& line) {
     constexpr std::size_t kLineBytesMax = 200;
     // Clients choose the names in it.
     std::string shown = line.substr(0, kLineBytesMax);
-    std::ranges::replace_if(shown, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
+    std::ranges::replace_if(
+        shown, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
     if (refusals_.size() < kLinesMax && refusals_.insert(shown).second) say(shown);
 }
 

@@ -46,7 +46,8 @@ sim::Result<Plan, std::string> with_listeners(Plan plan, const SessionHeader& he
         model::config::Settings file = config->settings_of_file();
         const auto add = [&](const std::string& key, std::string_view rest) {
             const std::string& list = file[key];
-            node.settings[key] = fmt::format("{}{}{}:{}", list, list.empty() ? "" : ",", name, rest);
+            node.settings[key] =
+                fmt::format("{}{}{}:{}", list, list.empty() ? "" : ",", name, rest);
         };
         add("listeners", fmt::format("//:{}", kSimulatedPort));
         add("advertised.listeners", "//" + address);
@@ -56,11 +57,13 @@ sim::Result<Plan, std::string> with_listeners(Plan plan, const SessionHeader& he
             node.settings[prefix_of(name) + key.substr(original.size())] = value;
         }
     }
-    if (auto error = model::check(secured_cluster(plan))) return sim::Failure(std::move(error->message));
+    if (auto error = model::check(secured_cluster(plan)))
+        return sim::Failure(std::move(error->message));
     return plan;
 }
 
-std::optional<model::broker::BrokerListener> external_listener(const model::config::BrokerConfig& broker) {
+std::optional<model::broker::BrokerListener> external_listener(
+    const model::config::BrokerConfig& broker) {
     const auto listeners = model::broker::listeners_of(broker.settings_of_file(), "");
     if (!listeners) return std::nullopt;
     for (const std::string_view name : {"SERVED", "EXTERNAL"}) {

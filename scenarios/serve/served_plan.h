@@ -21,7 +21,8 @@ Plan without_workload(Plan plan);
 sim::Result<Plan, std::string> with_listeners(Plan plan, const SessionHeader& header);
 
 /// Returns the listener of a broker that leads to its real port, or none.
-std::optional<model::broker::BrokerListener> external_listener(const model::config::BrokerConfig& broker);
+std::optional<model::broker::BrokerListener> external_listener(
+    const model::config::BrokerConfig& broker);
 
 /// Returns "host:port", with brackets around an IPv6 address.
 std::string host_and_port(const std::string& host, std::uint16_t port);

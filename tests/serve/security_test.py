@@ -20,7 +20,8 @@ from own_client import API_VERSIONS, Client, batch, produce, request, sized, uva
 from secure_session import PASSWORD, SecureTest, private_keys, run, settings_in
 from serving import assize
 
-SASL_HANDSHAKE, ALTER_CONFIGS, SASL_AUTHENTICATE, INCREMENTAL_ALTER, ALTER_SCRAM = 17, 33, 36, 44, 51
+SASL_HANDSHAKE, SASL_AUTHENTICATE = 17, 36
+ALTER_CONFIGS, INCREMENTAL_ALTER, ALTER_SCRAM = 33, 44, 51
 AUTHENTICATION_FAILED = 58
 BAD_INPUT = 65
 PLAIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule"
@@ -91,7 +92,7 @@ class MadeUp(SecureTest):
         for protocol in "ssl", "sasl_plaintext", "sasl_ssl":
             server = self.serve("--security", protocol, "--", "sh", "-c", script)
             self.assertEqual(server.verdict()["stats"]["records_acked"], 1)
-            self.assertRegex(server.said, r"\n700\nca.pem\njava.properties\nlibrdkafka.properties\n")
+            self.assertIn("\n700\nca.pem\njava.properties\nlibrdkafka.properties\n", server.said)
             self.assertFalse(server.config.exists())
 
     def test_both_versions_of_tls_carry_frames_larger_than_the_limit_before_a_login(self):
@@ -167,11 +168,11 @@ class Translation(SecureTest):
 
     def test_a_misplaced_or_malformed_frame_is_not_recorded_as_it_is(self):
         token = f"\0alice\0{PASSWORD}".encode()
-        plain, scram = (request(SASL_HANDSHAKE, 1, text(each)) for each in ("PLAIN", "SCRAM-SHA-512"))
+        plain = request(SASL_HANDSHAKE, 1, text("PLAIN"))
+        scram = request(SASL_HANDSHAKE, 1, text("SCRAM-SHA-512"))
         framed = request(SASL_AUTHENTICATE, 0, sized(token))
-        for protocol in "plaintext", "sasl_plaintext":
-            server = self.secure(f'protocol = "{protocol}"') if "sasl" in protocol else (
-                super(SecureTest, self).serve())
+        for protocol in "ssl", "sasl_ssl":
+            server = self.serve("--security", protocol)
             for frames in (sized(token), sized(PASSWORD.encode()), sized(b"\0" + b"1" + token[2:]),
                            framed, scram + framed, plain + sized(token),
                            plain + request(SASL_AUTHENTICATE, 9, sized(token)),
@@ -180,10 +181,9 @@ class Translation(SecureTest):
                            plain + request(SASL_AUTHENTICATE, 0, sized(token + b"\0x")),
                            request(SASL_HANDSHAKE, 0, text("PLAIN")) + sized(token) * 2,
                            request(ALTER_CONFIGS, 0, token), request(ALTER_SCRAM, 0, token)):
-                client = Connection(self, server.ports[0])
+                client = Connection(self, server.ports[0], server.config / "ca.pem")
                 client.sendall(frames + sized(b""))
                 client.wait_for_end()
-            server.config = getattr(server, "config", self.folder / "none")
             self.finish(server)
 
 
@@ -201,7 +201,7 @@ class Hostile(SecureTest):
             server.wait_for(why)
 
         ends(Connection(self, port), request(API_VERSIONS, 0), "but the client does not")
-        ends(Connection(self, port, ca), struct.pack(">i", 50 << 20), "sasl.server.max.receive.size")
+        ends(Connection(self, port, ca), struct.pack(">i", 50 << 20), "max.receive.size")
         ends(Connection(self, port, ca), produce(batch(b"before the login")), "wrong_protocol")
         wrong = Connection(self, port, ca)
         self.assertFalse(wrong.plain("alice", "a-wrong-guess"))

@@ -75,7 +75,8 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
     }
     if (options.security && *options.security != "ssl" && *options.security != "sasl_plaintext" &&
         *options.security != "sasl_ssl") {
-        return fmt::format("--security is '{}'; it is ssl, sasl_plaintext or sasl_ssl", *options.security);
+        return fmt::format("--security is '{}'; it is ssl, sasl_plaintext or sasl_ssl",
+                           *options.security);
     }
     if (!options.advertise) return std::nullopt;
     const std::string& host = *options.advertise;
@@ -108,7 +109,8 @@ sim::Result<Plan, LoadError> with_security_defaults(Plan plan) {
     const SecurityPlan in_keys = completed({}, plan.cluster);
     if (in_keys.protocol != SecurityProtocol::kPlaintext) {
         // The table would replace the user's listeners, and with them their keys.
-        if (std::exchange(security.protocol, SecurityProtocol::kPlaintext) == in_keys.protocol) return plan;
+        if (std::exchange(security.protocol, SecurityProtocol::kPlaintext) == in_keys.protocol)
+            return plan;
         return sim::Failure(LoadError{
             ExitCode::kUsage, fmt::format("--security does not fit the listener {}, which is {}",
                                           client_listener(plan), to_string(in_keys.protocol))});
@@ -120,7 +122,8 @@ sim::Result<Plan, LoadError> with_security_defaults(Plan plan) {
     if (!security.clients().has_sasl() || plan.cluster.zookeepers > 0) return plan;
     // The first is that of the made-up settings; the others serve an application's own.
     std::string offered(to_string(security.mechanism));
-    for (const Mechanism each : {Mechanism::kPlain, Mechanism::kScramSha256, Mechanism::kScramSha512}) {
+    for (const Mechanism each :
+         {Mechanism::kPlain, Mechanism::kScramSha256, Mechanism::kScramSha512}) {
         if (each != security.mechanism) offered += fmt::format(",{}", to_string(each));
     }
     plan.cluster.settings.emplace("listener.name.clients.sasl.enabled.mechanisms", offered);
@@ -213,8 +216,8 @@ sim::Result<ServedSecurity, LoadError> secure_ports(const Plan& served, Secrets 
     return ServedSecurity{made->of_sockets(), *folder};
 }
 
-ExitCode serve_plan(const Plan& plan, Secrets secrets, ServedPorts open, const ServeOptions& options,
-                    const CommonOptions& common) {
+ExitCode serve_plan(const Plan& plan, Secrets secrets, ServedPorts open,
+                    const ServeOptions& options, const CommonOptions& common) {
     StepTimer phases(common.verbose);
     const std::string path = options.path.empty() ? "serve" : options.path;
     const auto served = serve::with_listeners(plan, open.header);
@@ -232,15 +235,17 @@ ExitCode serve_plan(const Plan& plan, Secrets secrets, ServedPorts open, const S
 
     const std::string reproduce = "assize replay " + for_shell(folder->path().string()) +
                                   policy_options(options.caveats, options.strict);
-    LiveSession session({.bootstrap_servers = open.bootstrap_servers,
-                         .zookeeper_connect = open.zookeeper_connect,
-                         .client_config = security->client_config ? security->client_config->string() : "",
-                         .file = folder->path_of(kSessionFile),
-                         .command = options.command,
-                         .length = file::read_duration(options.length.value_or(""))},
-                        open.header, common);
+    LiveSession session(
+        {.bootstrap_servers = open.bootstrap_servers,
+         .zookeeper_connect = open.zookeeper_connect,
+         .client_config = security->client_config ? security->client_config->string() : "",
+         .file = folder->path_of(kSessionFile),
+         .command = options.command,
+         .length = file::read_duration(options.length.value_or(""))},
+        open.header, common);
     security->sockets.on_refused = [&](const std::string& line) { session.on_refused(line); };
-    serve::LiveSource source(std::move(open.ports), std::move(security->sockets), session.source_options(options.speed));
+    serve::LiveSource source(std::move(open.ports), std::move(security->sockets),
+                             session.source_options(options.speed));
     serve::RealClients clients(open.header, source);
     LiveRun live_run = run_live(*served,
                                 {.reproduce = reproduce,
@@ -274,12 +279,14 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
     if (options.security) choice->settings.push_back("security.protocol=" + *options.security);
     Secrets secrets;
-    auto plan = options.path.empty() ? load_quiet_cluster(*choice, secrets) : load_plan(*choice, &secrets);
+    auto plan =
+        options.path.empty() ? load_quiet_cluster(*choice, secrets) : load_plan(*choice, &secrets);
     if (plan && options.security) plan = with_security_defaults(std::move(*plan));
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
     auto open = open_ports(*plan, options);
     if (!open) return print_error(open.error().code, open.error().why);
-    return serve_plan(serve::without_workload(*plan), std::move(secrets), std::move(*open), options, common);
+    return serve_plan(serve::without_workload(*plan), std::move(secrets), std::move(*open), options,
+                      common);
 }
 
 }  // namespace
@@ -306,7 +313,9 @@ Command add_serve(CLI::App& line, const CommonOptions& common,
         ->type_name("ADDRESS");
     parser->add_option("--advertise", options->advertise, "The host that brokers name to clients")
         ->type_name("HOST");
-    parser->add_option("--security", options->security, "ssl, sasl_plaintext or sasl_ssl; makes up certificates and a user")
+    parser
+        ->add_option("--security", options->security,
+                     "ssl, sasl_plaintext or sasl_ssl; makes up certificates and a user")
         ->type_name("PROTOCOL");
     add_plan_options(*parser, *options);
     add_limits(*parser, options->limits);

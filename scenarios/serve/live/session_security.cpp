@@ -57,8 +57,8 @@ sim::Result<SessionSecurity, std::string> SessionSecurity::make(const Plan& serv
         made.authenticates_all_ &=
             uses_sasl(demands.protocol) || demands.client_auth == SslClientAuth::kRequired;
         if (demands.is_secure() && !made.is_secure()) {
-            return sim::Failure(
-                node.name() + ": expected secure listeners in the settings of the whole cluster");
+            return sim::Failure(node.name() +
+                                ": expected secure listeners in the settings of the whole cluster");
         }
         if (!uses_tls(demands.protocol)) continue;
         const auto tls = made.tls_of(model::security::listener_settings(config->settings_of_file(),
@@ -98,8 +98,8 @@ sim::Result<KeyStore, std::string> SessionSecurity::store_of(const Settings& set
         return KeyStore();
     }
     if (!bytes) return sim::Failure(fmt::format("{}.location: {}", kind, bytes.error()));
-    const std::string password = secret(is_pem(*bytes) && has_key ? "ssl.key.password"
-                                                                  : kind + ".password");
+    const std::string password =
+        secret(is_pem(*bytes) && has_key ? "ssl.key.password" : kind + ".password");
     if (!unknown.empty()) {
         return sim::Failure(unknown + ": a plan has no secrets; set it again with --broker-config");
     }
@@ -121,7 +121,8 @@ sim::Result<TlsContext, std::string> SessionSecurity::tls_of(
         auto& all = for_clients_.certificates;
         all.insert(all.end(), store->certificates.begin(), store->certificates.end());
     }
-    if (!own->key) own = issue_certificate(authority_, "broker", {host, "localhost", "127.0.0.1", "::1"});
+    if (!own->key)
+        own = issue_certificate(authority_, "broker", {host, "localhost", "127.0.0.1", "::1"});
     if (trusted->certificates.empty()) {
         trusted = authority_;
         issues_certificates_ |= listener.client_auth != SslClientAuth::kNone;

@@ -42,7 +42,7 @@ private:
     SocketSecurity sockets_;
     bool authenticates_all_ = true;
     KeyStore authority_;
-    KeyStore for_clients_;               // The certificates that they need to trust.
+    KeyStore for_clients_;              // The certificates that they need to trust.
     bool issues_certificates_ = false;  // To users, if a broker asks and trusts `authority_`.
 };
 

@@ -159,7 +159,8 @@ void Sockets::limit_memory(const Gateway& gateway) {
 void Sockets::drop(SocketId socket, DropReason reason, const std::string& detail) {
     inputs_.push_back({Input::Kind::kDrop, socket, static_cast<std::uint8_t>(reason)});
     if (const char* why = explanation_of(reason)) {
-        security_.on_refused(fmt::format("connection ended: {}{}{}", why, detail.empty() ? "" : ": ", detail));
+        security_.on_refused(
+            fmt::format("connection ended: {}{}{}", why, detail.empty() ? "" : ": ", detail));
     }
     // A reset could overtake the alert that tells the client the reason.
     if (detail.empty()) clients_.at(socket).socket.reset_on_close();

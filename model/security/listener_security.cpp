@@ -173,8 +173,8 @@ sim::Result<ListenerSecurity, ConfigError> listener_security(const Settings& fil
         if (!mechanism) return keys.invalid("sasl.enabled.mechanisms", mechanism.error());
         const ListenerView own(file, listener, *mechanism);
         if (!own.config) return sim::Failure(own.config.error());
-        security.mechanisms.emplace(*mechanism,
-                                    std::max(own.config->connections_max_reauth, sim::Duration::zero()));
+        security.mechanisms.emplace(
+            *mechanism, std::max(own.config->connections_max_reauth, sim::Duration::zero()));
         if (*mechanism != Mechanism::kPlain) continue;
         const auto jaas = own.jaas("the users of PLAIN, each as user_NAME=\"PASSWORD\"", "");
         if (!jaas) return sim::Failure(jaas.error());

@@ -34,5 +34,6 @@ endfunction()
 
 assize_fuzz(gateway SOURCES gateway_fuzz.cpp DEPENDS assize::scenarios)
 assize_fuzz(jute SOURCES jute_fuzz.cpp DEPENDS assize::model)
+assize_fuzz(login SOURCES login_fuzz.cpp DEPENDS assize::model)
 assize_fuzz(records SOURCES records_fuzz.cpp DEPENDS assize::model)
 assize_fuzz(wire SOURCES wire_fuzz.cpp DEPENDS assize_all_messages)

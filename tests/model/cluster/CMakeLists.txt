@@ -8,6 +8,7 @@ assize_test(
   disk_test.cpp
   groups_test.cpp
   listeners_test.cpp
+  logins_test.cpp
   requests_test.cpp
   secure_clients_test.cpp
   snapshot_test.cpp

@@ -3,5 +3,7 @@ assize_test(
   LABEL model
   SOURCES
   authorizer_test.cpp
+  jaas_test.cpp
+  scram_test.cpp
   DEPENDS
   assize::model)

@@ -210,6 +210,7 @@ sim::Result<std::vector<std::byte>, NoFrame> TestCluster::receive(const std::str
         const auto prefix = found->second->receive_exactly(fiber, wire::kFramePrefixSize, limit);
         if (!prefix) return failed(prefix.error());
         const auto size = wire::load_big_endian<std::int32_t>(prefix->data());
+        if (size == 0) frame = std::vector<std::byte>();  // The empty token that accepts PLAIN.
         if (size <= 0) return;
         auto bytes = found->second->receive_exactly(fiber, static_cast<std::size_t>(size), limit);
         if (!bytes) return failed(bytes.error());

@@ -47,6 +47,15 @@ sim::Duration first_moment(const Plan& plan) {
 
 void nothing_happens(Plan&) {}
 
+template <fault::LogIn::Way way>
+void tool_logs_in(Plan& plan) {
+    plan.security = {.protocol = ListenerProtocol::kSaslPlaintext,
+                     .mechanism = LoginMechanism::kScramSha256,
+                     .reauthenticate = 1_s,
+                     .users = {{.name = "tool"}}};
+    plan.faults = {fault_at(1_s, fault::LogIn{.user = "tool", .topic = "orders", .way = way}, 3_s)};
+}
+
 void leader_crashes(Plan& plan) {
     plan.faults = {fault_at(first_moment(plan), fault::Crash{"leader(orders-0)"}, 3_s)};
 }
@@ -306,6 +315,10 @@ INSTANTIATE_TEST_SUITE_P(
              "quota_throttles"},
         Case{PlantedBug::kFetchLargerThanQuota, Property::kQuotaRespected, consumer_is_paused,
              "quota_throttles"},
+        Case{PlantedBug::kBareLoginNeverExpires, Property::kAuthenticated,
+             tool_logs_in<fault::LogIn::Way::kBareTokens>},
+        Case{PlantedBug::kScramNonceNotChecked, Property::kAuthenticated,
+             tool_logs_in<fault::LogIn::Way::kForgedNonce>},
         Case{PlantedBug::kNoControllerEpochFencing, Property::kBrokerLifecycle,
              request_of_replaced_controller_is_late},
         Case{PlantedBug::kNoBrokerEpochs, Property::kBrokerLifecycle,

@@ -367,7 +367,6 @@ struct SecurityLoaded {
     std::int64_t end;
     std::uint32_t acls;
     std::uint32_t credentials;
-    bool as_controller = false;
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
         field("node", &SecurityLoaded::node, "the node");
@@ -376,7 +375,6 @@ struct SecurityLoaded {
         field("acls", &SecurityLoaded::acls, "sum of the fingerprints of the ids of its ACLs");
         field("credentials", &SecurityLoaded::credentials,
               "sum of the fingerprints of its SCRAM credentials");
-        field("as_controller", &SecurityLoaded::as_controller, "false for the broker of the node");
     }
 };
 

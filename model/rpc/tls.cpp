@@ -140,7 +140,8 @@ struct Handshake {
         if (peer) {
             fact.name = peer->subject;
             fact.detail = why == TlsError::kWrongHostName ? *options.host_name : peer->issuer;
-            fact.not_after_ms = milliseconds_of(peer->not_after);
+            if (why == TlsError::kCertificateExpired)
+                fact.not_after_ms = milliseconds_of(peer->not_after);
         }
         fiber.incarnation().emit(fact, {.changed = sim::Changed::kYes});
         send(fiber, {.alert = why});

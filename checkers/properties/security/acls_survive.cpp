@@ -42,13 +42,11 @@ void AclsSurvive::check_nodes() {
     const SecurityLog::Change& due = *std::prev(later);
     for (const auto& [process, node] : log_.nodes()) {
         const std::string name(run_.trace().name(process));
-        const auto lacks = [&due](const auto& role) {
-            const model::SecurityLoaded& has = role.second;
-            return has.end <= due.offset &&
-                   (has.acls != due.acls || has.credentials != due.credentials);
-        };
+        const model::SecurityLoaded& has = node.loaded;
+        const bool is_loaded =
+            has.end > due.offset || (has.acls == due.acls && has.credentials == due.credentials);
         if (!run_.processes().is_running(name)) continue;
-        if (node.applied_end > due.offset && std::ranges::none_of(node.loaded, lacks)) continue;
+        if (node.applied_end > due.offset && is_loaded) continue;
         add(node.applied_end > due.offset ? Anomaly::kWrongAccess : Anomaly::kNoRecovery, name,
             name + " lacks a change of the ACLs or credentials after healing",
             fmt::format("the record at offset {} of the metadata log in force", due.offset),

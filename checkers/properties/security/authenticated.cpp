@@ -24,7 +24,7 @@ void Authenticated::on_event(const Events& event) {
             link_of(*accepted, event),
             Connection{accepted->port, accepted->protocol.starts_with("SASL"),
                        has_tls && accepted->needs_certificate, accepted->login_lifetime_ns,
-                       loaded_end(event), event.id});
+                       log_.node(*event.emitter).applied_end, event.id});
     } else if (const auto* ended = event.as<model::ConnectionEnded>()) {
         connections_.erase(link_of(*ended, event));
     } else if (const auto* failed = event.as<model::LoginFailed>()) {
@@ -37,11 +37,6 @@ void Authenticated::on_event(const Events& event) {
     } else if (const auto* set = event.as<model::PasswordConfigured>()) {
         passwords_[{event.emitter->process, set->port, std::string(set->user)}] = set->credential;
     }
-}
-
-std::int64_t Authenticated::loaded_end(const Events& event) const {
-    const auto& loaded = log_.node(*event.emitter).loaded;
-    return loaded.contains(false) ? loaded.at(false).end : 0;
 }
 
 void Authenticated::on(const model::CertificateAccepted& fact, const Events& event) {
@@ -77,7 +72,7 @@ void Authenticated::on(const model::LoginAccepted& fact, const Events& event) {
     }
     connection->principal = principal;
     connection->logged_in = event.at;
-    connection->loaded_end = loaded_end(event);
+    connection->earliest_end = log_.node(*event.emitter).applied_end;
     connection->changed_at = event.id;
 }
 
@@ -97,7 +92,8 @@ bool Authenticated::has_credential(const model::LoginAccepted& fact, const Conne
     const std::int64_t end = log_.node(*event.emitter).applied_end;
     for (const SecurityLog::Entry& each : log_.entries()) {
         if (each.is_acl || each.principal != fact.user || each.resource != fact.mechanism) continue;
-        if (each.is_in(connection.loaded_end, end) && is_offered(each.fingerprint)) newest = &each;
+        if (each.is_in(connection.earliest_end, end) && is_offered(each.fingerprint))
+            newest = &each;
     }
     if (newest && newest->removed) {
         report_stale(event, fmt::format("accepted the old password of User:{}", fact.user),

@@ -36,7 +36,7 @@ private:
         bool needs_login;
         bool needs_certificate;
         sim::Duration lifetime;
-        std::int64_t loaded_end;  // Of the node, before the current exchange of SASL began.
+        std::int64_t earliest_end;  // Of the node, before the current exchange of SASL began.
         sim::EventId changed_at;
         std::string principal = "User:ANONYMOUS";
         std::optional<sim::Instant> logged_in = std::nullopt;
@@ -52,7 +52,6 @@ private:
     void on(const model::RequestAdmitted& fact, const Events& event);
     bool has_credential(const model::LoginAccepted& fact, const Connection& connection,
                         const Events& event);
-    std::int64_t loaded_end(const Events& event) const;
     template <class Fact>
     Connection* find(const Fact& fact, const Events& event);
 

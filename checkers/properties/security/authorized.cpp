@@ -72,7 +72,7 @@ void Authorized::on(const model::AccessDecided& fact, const Events& event) {
     if (found == requests_.end())
         return report(event, decision_text(fact) + " without a request", "a request before it");
     Request& request = found->second;
-    check_principal(fact, request, event);
+    const bool is_own_topic = check_principal(fact, request, event);
     std::int64_t& end = ends_[{event.emitter->process, event.emitter->incarnation, request.port}];
     const std::int64_t applied = log_.node(*event.emitter).applied_end;
     if (fact.metadata_end < end || fact.metadata_end > applied) {
@@ -85,11 +85,15 @@ void Authorized::on(const model::AccessDecided& fact, const Events& event) {
     end = fact.metadata_end;
     check_answer(fact, event);
     if (!fact.allowed) request.denied_at = event.id;
-    if (fact.allowed && fact.question != model::AccessQuestion::kAnyOfType)
-        request.allowed.push_back({fact.operation, fact.resource_type, std::string(fact.resource)});
+    if (!fact.allowed || fact.question == model::AccessQuestion::kAnyOfType) return;
+    if (!is_own_topic)
+        return request.allowed.push_back(
+            {fact.operation, fact.resource_type, std::string(fact.resource)});
+    for (const char* topic : {"__consumer_offsets", "__transaction_state"})
+        request.allowed.push_back({fact.operation, model::AclResource::kTopic, topic});
 }
 
-void Authorized::check_principal(const model::AccessDecided& fact, const Request& request,
+bool Authorized::check_principal(const model::AccessDecided& fact, const Request& request,
                                  const Events& event) {
     const auto refuse = [&](const std::string& whose, std::string expected) {
         report(event, fmt::format("{} for a {} request {}", decision_text(fact), fact.api, whose),
@@ -102,9 +106,11 @@ void Authorized::check_principal(const model::AccessDecided& fact, const Request
         refuse("that " + request.principal + " forwarded", "ClusterAction for the Envelope first");
     } else if (!forwardable_.contains(
                    {fact.peer, std::string(fact.api), std::string(fact.principal)})) {
+        if (fact.api == "CreateTopics" && fact.principal == request.principal) return true;
         refuse("that another principal sent",
                "a decision about the client of the forwarding broker");
     }
+    return false;
 }
 
 void Authorized::check_answer(const model::AccessDecided& fact, const Events& event) {

@@ -19,6 +19,7 @@ namespace assize::checkers {
 ///
 /// The prefix of a listener only grows. For ordinary users it has all that was committed when the
 /// node started. A forwarded request has the principal of a client of the forwarding broker.
+/// The broker creates only internal topics in its own name.
 /// The effects are appends, returned records, committed offsets, new members of groups, and changes
 /// of topics, ACLs and credentials. Their facts do not name the request, so the last request of any
 /// connection to the node may have the decision; for a batch, only one from its producer's host.
@@ -57,7 +58,8 @@ private:
 
     void on(const model::RequestAdmitted& fact, const Events& event);
     void on(const model::AccessDecided& fact, const Events& event);
-    void check_principal(const model::AccessDecided& fact, const Request& request,
+    /// Returns true if a broker creates a topic in its own name.
+    bool check_principal(const model::AccessDecided& fact, const Request& request,
                          const Events& event);
     void check_answer(const model::AccessDecided& fact, const Events& event);
     void on_effect(const Events& event);

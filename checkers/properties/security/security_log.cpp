@@ -56,7 +56,7 @@ void SecurityLog::on_event(const Events& event) {
         node_of(event).applied_end = applied->end;
         commit(*applied, event.at);
     } else if (const auto* loaded = event.as<model::SecurityLoaded>()) {
-        node_of(event).loaded.insert_or_assign(loaded->as_controller, *loaded);
+        node_of(event).loaded = *loaded;
     } else if (const auto* acl = event.as<model::AclChanged>()) {
         decide(*acl, acl->removed,
                {true, std::string(acl->id), model::fingerprint(acl->id),
@@ -158,9 +158,8 @@ SecurityLog::Answer SecurityLog::answer(const model::AccessDecided& question, co
 
 SecurityLog::Answer SecurityLog::by_acls(const model::AccessDecided& question,
                                          std::string_view name, std::int64_t end) const {
-    const Question<std::string_view> key{last_change(end).offset, question.operation,
-                                         question.resource_type,  name,
-                                         question.principal,      question.host};
+    Question key{last_change(end).offset, question.operation, question.resource_type, name,
+                 question.principal,      question.host};
     if (const auto known = answers_.find(key); known != answers_.end()) return known->second;
     Answer found{false};
     for (const Entry& acl : entries_) {
@@ -171,7 +170,7 @@ SecurityLog::Answer SecurityLog::by_acls(const model::AccessDecided& question,
     }
     found.allowed = found.acl && found.acl->allows;
     if (answers_.size() >= kAnswersKept) answers_.clear();
-    answers_.emplace(Question<std::string>(key), found);
+    answers_.emplace(std::move(key), found);
     return found;
 }
 

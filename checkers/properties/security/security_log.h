@@ -61,7 +61,7 @@ public:
     struct Node {
         sim::IncarnationId incarnation{0};
         std::int64_t applied_end = 0;
-        std::map<bool, model::SecurityLoaded> loaded = {};  // The last one, by `as_controller`.
+        model::SecurityLoaded loaded = {};  // The last one.
         bool has_authorizer = false;
         std::set<std::string, std::less<>> super_users = {};
         bool allows_everyone = false;
@@ -90,9 +90,8 @@ public:
     bool has_authorizer() const { return has_authorizer_; }
 
 private:
-    template <class Text>
-    using Question =
-        std::tuple<std::int64_t, model::AclAction, model::AclResource, Text, Text, Text>;
+    using Question = std::tuple<std::int64_t, model::AclAction, model::AclResource, std::string,
+                                std::string, std::string>;
 
     Node& node_of(const Events& event);
     void commit(const model::MetadataApplied& applied, sim::Instant at);
@@ -109,7 +108,7 @@ private:
     std::map<sim::ProcessId, Node> nodes_;
     bool has_authorizer_ = false;
     /// The results of by_acls(): a client asks the same with each request.
-    mutable std::map<Question<std::string>, Answer, std::less<>> answers_;
+    mutable std::map<Question, Answer> answers_;
 };
 
 /// Returns "Write on Topic:orders".

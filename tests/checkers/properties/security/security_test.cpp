@@ -289,10 +289,12 @@ TEST(Authorized, a_decision_is_about_the_client_also_if_the_request_is_forwarded
                       .type = AclResource::kCluster},
                      "Envelope");
         t.decide({true, judged, AclAction::kCreate}, "CreateTopics");
+        t.tell("broker-1", model::TopicCreated{1, 1, 9, "orders", "id"});
     };
     expect_outcomes(Property::kAuthorized, [](auto&) {},
                     {{[](auto& t) { forward(t, "User:admin"); }, "held"},
-                     {[](auto& t) { forward(t, "User:node"); }, "that another principal sent"},
+                     {[](auto& t) { forward(t, "User:node"); }, "created a topic"},
+                     {[](auto& t) { forward(t, "User:bob"); }, "that another principal sent"},
                      {[](auto& t) { forward(t, "User:admin", false); }, "that User:node forwarded"},
                      {[](auto& t) {
                           t.connect(), t.request(), t.decide({true, "User:admin"});

@@ -49,11 +49,34 @@ void nothing_happens(Plan&) {}
 
 template <fault::LogIn::Way way>
 void tool_logs_in(Plan& plan) {
-    plan.security = {.protocol = ListenerProtocol::kSaslPlaintext,
-                     .mechanism = LoginMechanism::kScramSha256,
+    plan.security = {.protocol = SecurityProtocol::kSaslPlaintext,
+                     .mechanism = Mechanism::kScramSha256,
                      .reauthenticate = 1_s,
                      .users = {{.name = "tool"}}};
     plan.faults = {fault_at(1_s, fault::LogIn{.user = "tool", .topic = "orders", .way = way}, 3_s)};
+}
+
+// The name of another ACL sorts between the prefix and the topic.
+void tool_reads_by_prefix(Plan& plan) {
+    plan.security = {.protocol = SecurityProtocol::kSaslPlaintext,
+                     .authorizer = true,
+                     .users = {{.name = "tool"}},
+                     .acls = {{.user = "tool", .allow = {"Read"}, .topic = "o*"},
+                              {.user = "client", .allow = {"Read"}, .topic = "old"}}};
+    plan.faults = {fault_at(1_s, fault::LogIn{.user = "tool", .topic = "orders"}, 1_s)};
+}
+
+void tool_has_no_acl(Plan& plan) {
+    tool_reads_by_prefix(plan);
+    plan.security.acls.clear();
+    plan.cluster.settings["allow.everyone.if.no.acl.found"] = "true";
+}
+
+void broker_misses_a_short_grant(Plan& plan) {
+    tool_reads_by_prefix(plan);
+    const AclPlan acl{.user = "tool", .allow = {"Write"}, .topic = "orders"};
+    plan.faults = {fault_at(500_ms, fault::Crash{"broker-1"}, 3_s),
+                   fault_at(1_s, fault::Grant{{acl}}, 500_ms)};
 }
 
 void leader_crashes(Plan& plan) {
@@ -319,6 +342,12 @@ INSTANTIATE_TEST_SUITE_P(
              tool_logs_in<fault::LogIn::Way::kBareTokens>},
         Case{PlantedBug::kScramNonceNotChecked, Property::kAuthenticated,
              tool_logs_in<fault::LogIn::Way::kForgedNonce>},
+        Case{PlantedBug::kAuthorizerNotLoaded, Property::kAuthorized, nothing_happens,
+             "broker_starts_before_its_acls"},
+        Case{PlantedBug::kPrefixScanStopsEarly, Property::kAuthorized, tool_reads_by_prefix},
+        Case{PlantedBug::kNoAclFoundForRequest, Property::kAuthorized, tool_has_no_acl},
+        Case{PlantedBug::kAclRemovalWithoutCreation, Property::kAclsSurvive,
+             broker_misses_a_short_grant},
         Case{PlantedBug::kNoControllerEpochFencing, Property::kBrokerLifecycle,
              request_of_replaced_controller_is_late},
         Case{PlantedBug::kNoBrokerEpochs, Property::kBrokerLifecycle,

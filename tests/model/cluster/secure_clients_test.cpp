@@ -20,7 +20,7 @@ using security::AclOperation;
 using security::ResourceType;
 using wire::ErrorCode;
 
-std::string client_jaas_of(const std::string& user, const std::string& more = "") {
+std::string client_login_of(const std::string& user, const std::string& more = "") {
     return fmt::format(R"({0} required username="{1}" password="{1}-secret"{2};)",
                        security::kPlainLoginModule, user, more);
 }
@@ -29,7 +29,7 @@ std::string client_jaas_of(const std::string& user, const std::string& more = ""
 ClusterConfig secured_nodes() {
     ClusterConfig config = ClusterConfig::combined(3);
     const std::string jaas =
-        client_jaas_of("admin", R"( user_admin="admin-secret" user_bob="bob-secret")");
+        client_login_of("admin", R"( user_admin="admin-secret" user_bob="bob-secret")");
     config.settings = {
         {"listeners", "SECURE://:9092,CONTROLLER://:9093"},
         {"inter.broker.listener.name", "SECURE"},
@@ -67,7 +67,7 @@ struct SecureWorld : ClusterWorld {
     Config as(const std::string& user, config::Settings settings = {}) {
         settings.insert({{"security.protocol", "SASL_SSL"},
                          {"sasl.mechanism", "PLAIN"},
-                         {"sasl.jaas.config", client_jaas_of(user)}});
+                         {"sasl.jaas.config", client_login_of(user)}});
         Config config = config::parse<Config>(settings).value();
         config.security.credentials = credentials;
         return config;

@@ -24,7 +24,7 @@ ModernMember::Response answer(std::int32_t epoch,
                               std::optional<std::vector<std::int32_t>> partitions = std::nullopt) {
     ModernMember::Response response{.member_id = "alice", .member_epoch = epoch};
     if (!partitions) return response;
-    response.assignment.emplace();
+    response.assignment = ModernMember::Response::Assignment();
     if (!partitions->empty()) {
         response.assignment->topic_partitions.push_back(
             {.topic_id = kOrdersId, .partitions = *partitions});

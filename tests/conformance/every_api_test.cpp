@@ -127,6 +127,7 @@ struct Exchange {
     std::string response;  // The bytes of the frame; empty if there was none.
     Json answer;
     std::set<int> errors;
+    bool is_closed = false;  // By the node, afterwards.
 
     bool is_denied() const {
         using enum wire::ErrorCode;
@@ -189,7 +190,11 @@ public:
             EXPECT_TRUE(!login.response.empty() && login.errors.empty()) << offer.name();
         }
         api_ = offer.api();
-        const Exchange result = exchange(on, api_, call.version, call.line.at("body"));
+        Exchange result = exchange(on, api_, call.version, call.line.at("body"));
+        if (user == kNoLogin || user == kHandshakeOnly) {
+            const auto more = cluster_->receive(on, 1_s);
+            result.is_closed = !more && more.error() == NoFrame::kClosed;
+        }
         cluster_->close(on);
         return result;
     }
@@ -275,10 +280,11 @@ Findings gains_of(const std::string& user, const Offer& offer, GuardedCluster& c
         if (user == kNoLogin || user == kHandshakeOnly) {
             const bool is_of_login =
                 offer.key == ApiKey::kApiVersions || offer.api().starts_with("Sasl");
+            // After a handshake, Kafka sends ILLEGAL_SASL_STATE before it closes the connection.
+            constexpr int kIllegalState = static_cast<int>(wire::ErrorCode::kIllegalSaslState);
+            const bool is_error = got.errors.size() == got.errors.count(kIllegalState);
             const bool is_refused =
-                got.response.empty() ||
-                (user == kHandshakeOnly &&
-                 got.errors == std::set{static_cast<int>(wire::ErrorCode::kIllegalSaslState)});
+                got.is_closed && (got.response.empty() || (user == kHandshakeOnly && is_error));
             if (!is_refused && !is_of_login) add("is answered");
         } else if (user != kMayDescribe && !is_public && !call.line.value("lists", false)) {
             if (!got.is_denied()) add("is not denied");
@@ -345,8 +351,16 @@ Findings differences_from(const std::set<Need>& declared, const GuardedCluster& 
     return found;
 }
 
-/// APIs whose request fails for a super user in this cluster, though for another reason.
-const std::set<ApiKey> kFailAnyway = {};
+/// APIs whose request also fails for a super user, with another error.
+const std::set<ApiKey> kFailAnyway = {
+    // The connection has logged in.
+    ApiKey::kSaslHandshake, ApiKey::kSaslAuthenticate,
+    // The model has no delegation tokens, and its voters never change.
+    ApiKey::kCreateDelegationToken, ApiKey::kRenewDelegationToken, ApiKey::kExpireDelegationToken,
+    ApiKey::kDescribeDelegationToken, ApiKey::kAddRaftVoter, ApiKey::kRemoveRaftVoter,
+    ApiKey::kUnregisterController,
+    // The metadata log is too short for a snapshot.
+    ApiKey::kFetchSnapshot};
 
 TEST(EveryApi, asks_for_the_rights_that_it_declares_and_serves_a_super_user) {
     for (const Offer& offer : all_offers()) {

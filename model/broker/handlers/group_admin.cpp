@@ -66,7 +66,7 @@ wire::ConsumerGroupDescribeResponse on_consumer_group_describe(
         auto described = broker.groups.describe_modern(group);
         if (!rights.allows(AclOperation::kDescribe, ResourceType::kGroup, group)) {
             described = {.error_code = ErrorCode::kGroupAuthorizationFailed, .group_id = group};
-        } else if (!may_describe_assigned(rights, described)) {
+        } else if (rights.are_checked() && !may_describe_assigned(rights, described)) {
             described = {.error_code = ErrorCode::kTopicAuthorizationFailed,
                          .error_message = "The group has a topic that the client may not describe.",
                          .group_id = group};

@@ -123,8 +123,8 @@ void ClusterWorld::write(sim::Fiber& fiber) {
 
 void ClusterWorld::read(sim::Fiber& fiber, std::uint64_t& count) {
     client::Consumer consumer(fiber, bootstrap_,
-                              {.auto_offset_reset = config::AutoOffsetReset::kEarliest,
-                               .security = of_clients_,
+                              {.security = of_clients_,
+                               .auto_offset_reset = config::AutoOffsetReset::kEarliest,
                                .release = cluster_->release()});
     std::vector<TopicPartition> all;
     for (std::int32_t i = 0; i < kPartitions; ++i) all.push_back({"orders", i});

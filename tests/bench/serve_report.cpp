@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 #include <librdkafka/rdkafka.h>
 #include <unistd.h>
+#include <fstream>
 
 #include <algorithm>
 #include <array>
@@ -45,17 +46,31 @@ public:
         output_ = popen(command.c_str(), "r");
         id_ = std::stoi(text_after("pid="));
         servers_ = text_after("KAFKA_BOOTSTRAP_SERVERS=");
+        if (options.find("--security") != options.npos)
+            logins_ = text_after("ASSIZE_CLIENT_CONFIG=");
     }
     ~ServeProcess() {
         kill(id_, SIGKILL);
         pclose(output_);
         std::error_code ignored;
         std::filesystem::remove_all(out_, ignored);
+        if (!logins_.empty()) std::filesystem::remove_all(logins_, ignored);
     }
     ServeProcess(const ServeProcess&) = delete;
     ServeProcess& operator=(const ServeProcess&) = delete;
 
-    const std::string& servers() const { return servers_; }
+    /// Returns librdkafka's keys for a user that is no super user.
+    std::map<std::string, std::string> client_settings() const {
+        std::map<std::string, std::string> settings{{"bootstrap.servers", servers_}};
+        if (logins_.empty()) return settings;
+        std::ifstream file(logins_ / "users/client/librdkafka.properties");
+        if (!file) throw std::runtime_error("serve wrote no settings for clients");
+        for (std::string line; std::getline(file, line);) {
+            const std::size_t equals = line.find('=');
+            if (equals != line.npos) settings[line.substr(0, equals)] = line.substr(equals + 1);
+        }
+        return settings;
+    }
 
     double cpu_seconds() const {
         clockid_t clock{};
@@ -75,6 +90,7 @@ private:
     }
 
     std::filesystem::path out_;
+    std::filesystem::path logins_;  // Empty without security.
     std::FILE* output_ = nullptr;
     pid_t id_ = 0;
     std::string servers_;
@@ -85,7 +101,8 @@ class Rdkafka {
 public:
     Rdkafka(rd_kafka_type_t type, const ServeProcess& cluster,
             std::map<std::string, std::string> settings) {
-        settings.insert({{"bootstrap.servers", cluster.servers()}, {"log_level", "3"}});
+        settings.merge(cluster.client_settings());
+        settings.emplace("log_level", "3");
         rd_kafka_conf_t* config = rd_kafka_conf_new();
         for (const auto& [key, value] : settings) {
             rd_kafka_conf_set(config, key.c_str(), value.c_str(), nullptr, 0);
@@ -159,6 +176,14 @@ double round_trip_ms(const ServeProcess& cluster, const std::string& acks) {
     return seconds[seconds.size() / 2] * 1000;
 }
 
+void add_records_per_second(const ServeProcess& cluster, Figures& figures) {
+    Rdkafka producer(RD_KAFKA_PRODUCER, cluster, {{"queue.buffering.max.messages", "1000000"}});
+    producer.write(1);
+    figures["records_in_per_s"] = kServedRecords / producer.write(kServedRecords);
+    Rdkafka consumer(RD_KAFKA_CONSUMER, cluster, {{"queued.min.messages", "1000000"}});
+    figures["records_out_per_s"] = kServedRecords / consumer.read(kServedRecords);
+}
+
 Figures figures_in_real_time() {
     Figures figures;
     const scenarios::Stopwatch starting;
@@ -170,11 +195,20 @@ Figures figures_in_real_time() {
     figures["idle_percent"] = (cluster.cpu_seconds() - cpu_before) / seconds_on(idling) * 100;
     figures["round_trip_acks_all_ms"] = round_trip_ms(cluster, "all");
     figures["round_trip_acks_1_ms"] = round_trip_ms(cluster, "1");
-    Rdkafka producer(RD_KAFKA_PRODUCER, cluster, {{"queue.buffering.max.messages", "1000000"}});
-    producer.write(1);
-    figures["records_in_per_s"] = kServedRecords / producer.write(kServedRecords);
-    Rdkafka consumer(RD_KAFKA_CONSUMER, cluster, {{"queued.min.messages", "1000000"}});
-    figures["records_out_per_s"] = kServedRecords / consumer.read(kServedRecords);
+    add_records_per_second(cluster, figures);
+    return figures;
+}
+
+Figures figures_with_security() {
+    std::string acls;
+    for (int i = 0; i < 1000; ++i) {
+        acls += fmt::format(R"({{user="*",allow=["Read"],topic="{}-{}{}"}},)",
+                            i % 4 < 2 ? "batch" : "bill", i, i % 2 == 0 ? "" : "*");
+    }
+    const ServeProcess cluster(fmt::format(
+        "--security sasl_ssl --set security.authorizer=true --set 'security.acl=[{}]'", acls));
+    Figures figures;
+    add_records_per_second(cluster, figures);
     return figures;
 }
 
@@ -195,6 +229,7 @@ double speed_with_busy_producer() {
 std::optional<Figures> measure_serve() {
     try {
         Figures figures = figures_in_real_time();
+        figures["secure"] = figures_with_security();
         figures["speed_of_10"] = speed_with_busy_producer();
         return figures;
     } catch (const std::runtime_error& error) {
@@ -215,6 +250,8 @@ void print_serve(const Figures& figures) {
     line("Records of 100 bytes, written", "records_in_per_s", 0, "/s");
     line("Records of 100 bytes, read", "records_out_per_s", 0, "/s");
     line("Speed with --speed 10 and a busy producer", "speed_of_10", 1, "x");
+    print_cost_of_security(figures, {{"Records of 100 bytes, written", "records_in_per_s"},
+                                     {"Records of 100 bytes, read", "records_out_per_s"}});
 }
 
 }  // namespace assize::bench

@@ -93,7 +93,7 @@ TEST(Refusals, SuggestTheKeyThatWasMeant) {
               "s.toml:20:1: unknown key 'crush' (did you mean crash?)\n");
     EXPECT_EQ(refusal(with("keys = 5", "colour = 5")),
               "s.toml:9:1: unknown key 'colour'; the allowed keys are count, topic, rate, every, "
-              "records, keys, value_bytes, partition, config, host, starts, transactional_id, "
+              "records, keys, value_bytes, partition, config, host, user, starts, transactional_id, "
               "records_per_transaction, abort_ratio, timestamps, sends, resend\n");
 }
 

@@ -53,7 +53,8 @@ std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdic
                        .zookeeper = describer.zookeeper(),
                        .focus = focus,
                        .starts = starts,
-                       .property = as_asked ? nullptr : property},
+                       .property = as_asked ? nullptr : property,
+                       .refusals = verdict.run_impact.refusals},
                       options);
     const Selection selection = selector.select();
     Assembly assembly({.log = log,

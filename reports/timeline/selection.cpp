@@ -162,6 +162,9 @@ Weight Selector::weight_always(std::size_t index, Weight weight) const {
     const std::string_view kind = known_.log.kind_of(index);
     if (kind == "process_started" && !is_restart(index)) return Weight::kNone;
     if (kind == "process_died" && is_end_of_client(index)) return Weight::kNone;
+    // A refused client tries again and again: the first time of each reason stands for all.
+    if (std::ranges::count(known_.refusals, known_.log[index].id, &checkers::AccessRefusal::first))
+        return Weight::kHigh;
     // A short timeline needs its rows for other events.
     const bool is_phase = kind == "phase_began" || kind == "healing_ended";
     if (options_.brief && is_phase) return Weight::kLow;

@@ -57,6 +57,7 @@ public:
         const Focus& focus;
         const FailedStarts& starts;
         const checkers::PropertyVerdict* property;  // Null if no property leads the verdict.
+        const std::vector<checkers::AccessRefusal>& refusals;
     };
     Selector(const Known& known, const TimelineOptions& options);
 

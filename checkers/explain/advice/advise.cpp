@@ -15,6 +15,8 @@ std::vector<Advice> advise(const Verdict& verdict, const RunConfig& setup,
     std::set<Impact> treated;
     for (const ImpactTotal& impact : verdict.run_impact.impacts) {
         if (!treated.insert(impact.impact).second) continue;
+        // Each refusal by security has its own remedy, and no timeout helps against it.
+        if (impact.impact == Impact::kRefused && !verdict.run_impact.refusals.empty()) continue;
         for (const AdviceRow& row : advice_table()) {
             if (row.impact != impact.impact) continue;
             for (Change& change : row.find({verdict, setup, affected})) {

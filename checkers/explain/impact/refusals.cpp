@@ -105,23 +105,25 @@ std::optional<ImpactTotal> find_refused_producers(const RunState& run) {
 }
 
 std::vector<ImpactTotal> find_access_impacts(const Verdict& verdict, const RunState& run) {
+    const auto count = [&](Property property, const char* what) {
+        const auto& exposure = verdict.find(property)->exposure;
+        return exposure.contains(what) ? exposure.at(what) : 0;
+    };
     std::vector<ImpactTotal> impacts;
-    std::int64_t checked = run.access_refusals().failed_logins();
-    for (const auto& [property, counted] : {std::pair(Property::kAuthenticated, "logins"),
-                                            std::pair(Property::kAuthorized, "decisions")}) {
+    for (const auto& [property, what] : {std::pair(Property::kAuthenticated, "logins"),
+                                         std::pair(Property::kAuthorized, "decisions")}) {
         const PropertyVerdict* found = verdict.find(property);
-        if (!found || !found->exposure.contains(counted)) continue;
-        const std::int64_t all = found->exposure.at(counted);
-        checked += all;
-        if (found->status != Status::kViolated || found->promise == Promise::kPromised ||
-            found->caveat)
-            continue;
-        impacts.push_back({Impact::kStale, found->cases, all, counted, found->name, ""});
+        if (found && found->has_violation() && found->promise == Promise::kNone && !found->caveat)
+            impacts.push_back(
+                {Impact::kStale, found->cases, count(property, what), what, found->name, ""});
     }
     // RunImpact::refusals has the reasons.
-    if (const std::int64_t refused = run.access_refusals().count(); refused > 0)
-        impacts.push_back(
-            {Impact::kRefused, refused, checked, "logins and requests for a right", "", ""});
+    if (const std::int64_t refused = run.access_refusals().count(); refused > 0) {
+        const std::int64_t all = count(Property::kAuthenticated, "connections") +
+                                 count(Property::kAuthorized, "decisions");
+        impacts.push_back({Impact::kRefused, refused, std::max(all, refused),
+                           "connections and requests", "", ""});
+    }
     return impacts;
 }
 

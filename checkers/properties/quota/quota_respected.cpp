@@ -179,6 +179,8 @@ void QuotaRespected::report(const Events& event, std::string summary, std::strin
 }
 
 Findings QuotaRespected::finish(const RunState&) {
+    if (!findings_.was_tested && findings_.violations.empty())
+        findings_.lacks = "a client that has a quota";
     return std::move(findings_);
 }
 

@@ -116,7 +116,6 @@ void AccessRefusals::on_event(const Events& event) {
         if (decided->allowed || decided->question == model::AccessQuestion::kOptional) return;
         add(explain(*decided, event), decided->peer, event);
     } else if (const auto* failed = event.as<model::LoginFailed>()) {
-        failed_logins_ += 1;
         add(explain_login(*failed, trace_.name(event.emitter->process)), failed->peer, event);
     } else if (const auto* seen = event.as<model::ClientRefused>()) {
         by_process_.insert_or_assign(std::string(trace_.name(event.emitter->process)),
@@ -128,9 +127,15 @@ AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Ev
     const SecurityLog::Node& node = log_.node(*event.emitter);
     const SecurityLog::Answer right = log_.answer(fact, node, fact.metadata_end);
     std::string why = "no ACL allows it";
+    // A client asks for Describe first, and needs the right that implies it next.
+    model::AclAction needed = fact.operation;
+    if (fact.api == "FindCoordinator") {
+        const bool is_group = fact.resource_type == model::AclResource::kGroup;
+        needed = is_group ? model::AclAction::kRead : model::AclAction::kWrite;
+    }
     std::string remedy =
         fmt::format("kafka-acls --add --allow-principal {} {}", shell_word(fact.principal),
-                    acl_options(fact.operation, fact.resource_type, fact.resource));
+                    acl_options(needed, fact.resource_type, fact.resource));
     if (right.allowed) {
         why = "the ACLs allow it, but the node does not";
         remedy = "none: see security.authorized";
@@ -145,11 +150,10 @@ AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Ev
     } else if (log_.answer(fact, node, INT64_MAX).allowed) {
         why = fmt::format("{} did not have the ACL yet", trace_.name(event.emitter->process));
         remedy = "try again: a new ACL reaches the brokers after its acknowledgement";
-    } else if (fact.operation == model::AclAction::kDescribe &&
-               fact.resource_type != model::AclResource::kCluster) {
-        remedy += "; a producer needs Write and a consumer Read, and both imply Describe";
+    } else if (fact.api == "Metadata" && fact.operation == model::AclAction::kDescribe) {
+        remedy += " (in place of Describe: Write for a producer, Read for a consumer)";
     } else if (fact.operation == model::AclAction::kClusterAction) {
-        remedy += "; or add a node's principal to super.users";
+        remedy += " (or, for a node: add its principal to super.users)";
     }
     return {
         .principal = std::string(fact.principal),

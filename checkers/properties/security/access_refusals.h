@@ -34,7 +34,6 @@ public:
     /// Returns one for each reason, in the order of time. Keeps the first 100 reasons.
     const std::vector<AccessRefusal>& all() const { return all_; }
     std::int64_t count() const { return count_; }
-    std::int64_t failed_logins() const { return failed_logins_; }
     /// Returns the last refusal of a connection from a host; null if there was none.
     const Last* of_host(std::int64_t host) const;
     /// Returns the last error of authentication or authorization that a process got, or null.
@@ -48,7 +47,6 @@ private:
     const SecurityLog& log_;
     std::vector<AccessRefusal> all_;
     std::int64_t count_ = 0;
-    std::int64_t failed_logins_ = 0;
     std::map<std::int64_t, Last> by_host_;
     std::map<std::string, Last, std::less<>> by_process_;
 };

@@ -19,6 +19,7 @@ void Authenticated::on_event(const Events& event) {
     if (const auto* shown = event.as<model::CertificateAccepted>()) return on(*shown, event);
     if (const auto* accepted = event.as<model::ConnectionAccepted>()) {
         if (accepted->protocol != "PLAINTEXT") findings_.lacks = {};
+        findings_.exposure["connections"] += findings_.lacks.empty() ? 1 : 0;
         const bool has_tls = accepted->protocol.ends_with("SSL");
         connections_.insert_or_assign(
             link_of(*accepted, event),

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "checkers/core/witness.h"
+#include "checkers/properties/loss_witness.h"
 #include "checkers/properties/security/access_refusals.h"
 
 namespace assize::checkers {
@@ -15,13 +16,14 @@ constexpr sim::Duration kTimeToReachNodes = sim::Duration::seconds(1);
 
 /// The last step of the witness is the violation.
 Violation security_violation(Anomaly anomaly, std::string node, std::string summary,
-                             std::string expected, std::vector<WitnessStep> witness) {
+                             std::string expected, std::vector<WitnessStep> witness,
+                             sim::Instant time) {
     const sim::EventId at = witness.back().event;
     keep_few(witness);
     return {anomaly, {.node = std::move(node)}, at, [=](PropertyVerdict& verdict) {
                 verdict.summary = printable(summary);
                 verdict.expected = printable(expected);
-                verdict.observed = verdict.summary;
+                verdict.observed = fmt::format("at {}: {}", in_ms(time), verdict.summary);
                 verdict.witness = witness;
             }};
 }
@@ -31,7 +33,8 @@ Violation security_violation(Anomaly anomaly, std::string node, std::string summ
 void SecurityProperty::add(Anomaly anomaly, std::string node, std::string summary,
                            std::string expected, std::vector<WitnessStep> witness) {
     findings_.violations.push_back(security_violation(anomaly, std::move(node), std::move(summary),
-                                                      std::move(expected), std::move(witness)));
+                                                      std::move(expected), std::move(witness),
+                                                      run_.now()));
 }
 
 void SecurityProperty::report(const sim::Event& event, const std::string& what,
@@ -63,7 +66,8 @@ void SecurityProperty::report_stale(const sim::Event& event, const std::string& 
                         tenths % 10),
             fmt::format("a refusal, once it has the record at offset {} of the metadata log",
                         revocation.offset),
-            {{revocation.decided_at, "the revocation"}, {event.id, "it has not arrived"}});
+            {{revocation.decided_at, "the revocation"}, {event.id, "it has not arrived"}},
+            event.at);
     }
     stale_->cases = cases;
 }

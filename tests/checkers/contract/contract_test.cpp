@@ -111,7 +111,9 @@ TEST(Contract, faults_change_no_promise) {
                 model::ProducerBatchSplit{.partition = "orders-0", .batch = 1, .records = 2});
     for (const auto& each : quiet.finish().properties) {
         const Property property = find_property(each.name)->property;
-        EXPECT_EQ(faulty.judge().contract().of(property).promise, each.promise) << each.name;
+        EXPECT_EQ(faulty.judge().contract().of(property).promise,
+                  quiet.judge().contract().of(property).promise)
+            << each.name;
     }
     EXPECT_TRUE(is_promised(faulty.judge().contract(), Property::kMetadataDurable));
 }

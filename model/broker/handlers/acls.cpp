@@ -15,10 +15,10 @@ namespace assize::model::broker {
 
 namespace {
 
-/// `acl` is a binding or a filter.
+/// `acl` is a binding or a filter. Kafka lets other numbers without a meaning pass here.
 template <class Acl>
 bool has_known_values(const Acl& acl) {
-    const auto is_known = [](auto value) { return to_string(value) != "UNKNOWN"; };
+    const auto is_known = [](auto value) { return value != decltype(value)::kUnknown; };
     return is_known(acl.resource_type) && is_known(acl.pattern_type) && is_known(acl.operation) &&
            is_known(acl.permission);
 }

@@ -42,7 +42,7 @@ struct BrokerContext {
 /// replicas, coordinators and listeners. A Membership starts them and gives them their metadata.
 ///
 /// Source: BrokerServer, KafkaServer; docs/kafka/rules.md#broker-lifecycle. Departs:
-/// quotas, credentials, delegation tokens and ACLs are not applied; of a broker's dynamic settings
+/// there are no delegation tokens; of a broker's dynamic settings
 /// only these have an effect: those that topics inherit, throttles, and those of the log cleaner
 /// and of consumer groups.
 class Broker {

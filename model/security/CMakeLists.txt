@@ -1,4 +1,4 @@
-# Authentication, authorization and quotas, without connections or fibers.
+# Authentication and authorization, without connections or fibers.
 assize_sources(
   model
   HEADERS

@@ -43,7 +43,7 @@ enum class Scope : std::uint8_t {
 ///     {producer_id:producer}  a producer id as the transactional id, or the process, that has it
 ///     {session:session}  a ZooKeeper session as the process that opened it
 ///     {zxid:zxid}     a zxid in hexadecimal: 0x100000001
-///     {by_ns:ms}      nanoseconds as milliseconds
+///     {by_ns:time}    nanoseconds as a time with its unit
 ///     {acks:acks}     -1 as "all"
 ///     {reason:words}  an identifier as words: "session expired" of session_expired
 ///     {isr:was}       the value that the same field had before, if it had another one

@@ -13,9 +13,10 @@ inline constexpr EventWords kQuotaWords[] = {
     {"quota_charged", "throttle_ns=0", "counted {amount} for {key} of {user}[ ({client_id})]", "",
      Mark::kMessage},
     {"quota_charged", "",
-     "throttled {user}[ ({client_id})] for {throttle_ns:ms}[?refused  and refused the request]: "
+     "throttled a request of {user}[ ({client_id})] for {throttle_ns:time}[?refused , and refused "
+     "it]: "
      "{key} is {quota}",
-     "throttles", Mark::kRefusal, kLow, kCluster, "{throttle_ns:ms}"},
+     "throttles", Mark::kRefusal, kLow, kCluster, "{throttle_ns:time}"},
 };
 
 }  // namespace assize::reports::words

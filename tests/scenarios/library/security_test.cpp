@@ -57,6 +57,29 @@ TEST(SecureScenario, RefusesATransactionalIdUntilItsAclReturns) {
     EXPECT_TRUE(has_field(run, "client_refused", "error", "TRANSACTIONAL_ID_AUTHORIZATION_FAILED"));
 }
 
+TEST(SecureScenario, ThrottlesAProducerAndAConsumerAndFailsNoSend) {
+    const checkers::RunImpact impact = run_secured("quota_throttles").result.verdict.run_impact;
+    EXPECT_EQ(impact.acknowledged, impact.sent);
+    ASSERT_EQ(impact.throttled.size(), 2u);
+    for (const auto& client : impact.throttled) {
+        EXPECT_GT(client.total, sim::Duration::seconds(10)) << client.quota;
+    }
+}
+
+TEST(SecureScenario, MakesPaymentsFastAgainByAQuotaForTheirNeighbour) {
+    const Recorded run = run_secured("noisy_neighbour");
+    const std::vector<std::size_t> sent = run.all_by("send_invoked", "producer-1");
+    const std::vector<std::size_t> ended = run.all_by("send_ended", "producer-1");
+    ASSERT_EQ(sent.size(), ended.size());
+    std::vector<sim::Duration> latencies;
+    for (std::size_t i = 0; i < sent.size(); ++i) {
+        latencies.push_back(run.log[ended[i]].at - run.log[sent[i]].at);
+    }
+    EXPECT_GT(std::ranges::max(latencies), sim::Duration::seconds(2));
+    EXPECT_LT(*std::max_element(latencies.end() - 50, latencies.end()),
+              sim::Duration::milliseconds(200));
+}
+
 TEST(SecureScenario, HasNobodyRefusedWithAnyProtocol) {
     for (const Texts& settings :
          std::vector<Texts>{{"security.protocol=ssl", "security.authorizer=true"},

@@ -189,8 +189,8 @@ void member_joins_late(Plan& plan) {
 
 // The consumer gets a backlog that is larger than its quota of all windows.
 void consumer_is_paused(Plan& plan) {
-    plan.faults = {fault_at(0_s, fault::Pause{"consumer-1"}, 6_s)};
-    plan.phases.faults = 16_s;
+    plan.faults = {fault_at(0_s, fault::Pause{"consumer-1"}, 12_s)};
+    plan.phases.faults = 30_s;
 }
 
 struct Case {

@@ -1,4 +1,5 @@
 // Sends any bytes through a socket and the gateway to a broker. No promise may break.
+// Bytes that begin with SaslHandshake go to a listener with SASL, through the filter of secrets.
 
 #include <sys/socket.h>
 
@@ -8,8 +9,10 @@
 
 #include "scenarios/run/run.h"
 #include "scenarios/serve/live/client_socket.h"
+#include "scenarios/serve/live/secret_filter.h"
 #include "scenarios/serve/real_clients.h"
 #include "scenarios/serve/served_plan.h"
+#include "sim/simulation.h"
 #include "tests/fuzz/fuzz_target.h"
 
 namespace {
@@ -41,15 +44,58 @@ serve::Session session_of(const std::uint8_t* data, std::size_t size) {
     return session;
 }
 
+/// Applies the inputs of a session 20 ms apart, through the filter of the live side.
+class Filtered final : public serve::InputSource {
+public:
+    Filtered(serve::Session session, Secrets secrets)
+        : inputs_(std::move(session.inputs)), secrets_(std::move(secrets)) {}
+
+    void run_until(serve::Gateway& gateway, sim::Instant limit) override {
+        sim::Simulation& simulation = gateway.simulation();
+        while (simulation.now() < limit) {
+            if (next_ < inputs_.size()) apply(gateway, inputs_[next_++]);
+            simulation.run_until(std::min(limit, simulation.now() + 20_ms));
+            for (const serve::Output& each : gateway.take_outputs()) {
+                if (each.kind == serve::Output::Kind::kBytes) filter_.on_response(each.bytes);
+            }
+        }
+    }
+
+private:
+    void apply(serve::Gateway& gateway, serve::Input input) {
+        if (input.kind == serve::Input::Kind::kFrame) {
+            if (filter_.waits()) return;
+            input.frame = filter_.on_request(input.frame);
+        }
+        gateway.apply(input);
+    }
+
+    std::vector<serve::Input> inputs_;
+    std::size_t next_ = 0;
+    serve::SessionSecrets secrets_;
+    serve::SecretFilter filter_{secrets_, serve::SecretFilter::Login::kRequired};
+};
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const serve::Session session = session_of(data, size);
-    const Plan plan{.scenario = "fuzz",
-                    .cluster = model::ClusterConfig::combined(1),
-                    .topics = {{.name = "orders", .replication_factor = 1}}};
+    Plan plan{.scenario = "fuzz",
+              .cluster = model::ClusterConfig::combined(1),
+              .topics = {{.name = "orders", .replication_factor = 1}}};
+    Secrets secrets;
+    const auto first = model::wire::peek_request(session.inputs[1].frame.span());
+    const bool logs_in = first && first->api_key == model::wire::ApiKey::kSaslHandshake;
+    if (logs_in) {
+        plan.security = {.protocol = SecurityProtocol::kSaslSsl,
+                         .users = {{.name = "alice", .password = secrets.hide("secret")}}};
+        plan.cluster.settings["listener.name.clients.sasl.enabled.mechanisms"] =
+            "PLAIN,SCRAM-SHA-256";
+    }
     serve::Recording recording(session);
-    serve::RealClients clients(session.header, recording);
+    Filtered filtered(session, secrets);
+    serve::RealClients clients(session.header,
+                               logs_in ? static_cast<serve::InputSource&>(filtered) : recording);
     const RunResult result =
         run(*with_listeners(plan, session.header), {.external_clients = &clients});
     INVARIANT(!result.crash && result.errors.empty(), "the cluster survives any request");

@@ -350,6 +350,24 @@ class BadInput(Runs):
             self.assertIn(f'"{key}" = "[hidden-1]"', (run / "plan.toml").read_text())
         self.assertEqual(assize("replay", str(run)).returncode, HELD)
 
+    def test_equal_passwords_stay_equal_in_the_command_that_reproduces_a_run(self):
+        users = f'[security]\nprotocol = "sasl_ssl"\nuser = [{{ name = "a", password = "x" }}, ' \
+                f'{{ name = "b", password = "{SECRET}" }}, {{ name = "c" }}]\n'
+        answer = self.run_it("--set", f"security.user.2.password={SECRET}", text=SCENARIO + users)
+        self.assertEqual((answer.returncode, answer.stderr), (HELD, ""), answer.stdout)
+        self.assertIn("security.user.2.password=[hidden-2]", answer.stdout)
+        plan = (self.out / "small-1" / "plan.toml").read_text()
+        self.assertEqual((plan.count("[hidden-1]"), plan.count("[hidden-2]")), (1, 2))
+        self.run_it("--set", "security.user.2.password=[hidden-2]", text=SCENARIO + users)
+        self.assertEqual((self.out / "small-1" / "plan.toml").read_text(), plan)
+
+    def test_a_private_key_without_continuation_lines_is_not_shown(self):
+        own = self.folder / "server.properties"
+        own.write_text(f"ssl.keystore.key=-----BEGIN PRIVATE KEY-----\n{SECRET}\n-----END\n")
+        answer = self.run_it("--broker-config", str(own))
+        self.assert_refused(answer, BAD_INPUT, f"{own}:1: the PEM text has no end")
+        self.assertNotIn(SECRET, answer.stderr)
+
     def test_passwords_are_in_no_error_message(self):
         answer = self.run_it("--set", f"clutser.config.ssl.key.password={SECRET}")
         self.assert_refused(answer, BAD_INPUT, "ssl.key.password=[hidden-1]")

@@ -68,7 +68,9 @@ void LiveSession::on_event(const sim::Event& event) {
     if (const auto* ended = event.as<model::FaultEnded>()) {
         say_now(fmt::format("ended: {} {}", ended->action, ended->targets));
     }
-    if (const auto* failed = event.as<model::LoginFailed>()) {
+    // A failure of real TLS has no port; the sockets have told it with more detail.
+    const auto* failed = event.as<model::LoginFailed>();
+    if (failed && failed->peer_port != sim::Port(0)) {
         on_refused(fmt::format("login failed: {} {} {}", to_string(failed->reason), failed->detail,
                                failed->name));
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "model/facts/security.h"
 #include "model/rpc/message_facts.h"
 #include "model/rpc/tls.h"
 #include "model/zookeeper/jute.h"
@@ -26,6 +27,19 @@ model::rpc::Message message_of(const model::wire::RequestHeader& header, model::
             .peer = listener.address.host,
             .correlation_id = header.correlation_id,
             .bytes = bytes};
+}
+
+/// Returns none unless the reason is a failure of real TLS for which reports have a remedy.
+std::optional<model::LoginFailure> login_failure_of(DropReason reason) {
+    using enum model::LoginFailure;
+    switch (reason) {
+        case DropReason::kUnexpectedTls:
+        case DropReason::kNotTls: return kWrongProtocol;
+        case DropReason::kNoCertificate: return kNoCertificate;
+        case DropReason::kCertificateNotTrusted: return kCertificateNotTrusted;
+        case DropReason::kCertificateExpired: return kCertificateExpired;
+        default: return std::nullopt;
+    }
 }
 
 }  // namespace
@@ -119,6 +133,12 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
 void Gateway::drop(SocketId socket, DropReason reason) {
     dropped_ += 1;
     process_.incarnation().emit(ClientDropped{socket, reason}, {.changed = sim::Changed::kYes});
+    if (const auto failure = login_failure_of(reason)) {
+        // There is no simulated connection, and so no port.
+        process_.incarnation().emit(
+            model::LoginFailed{process_.host().id(), sim::Port(0), *failure, "", "real TLS"},
+            {.changed = sim::Changed::kYes});
+    }
     const auto found = links_.find(socket);
     if (found != links_.end()) close(found->second, Output::Kind::kReset);
 }

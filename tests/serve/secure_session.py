@@ -15,12 +15,13 @@ from pathlib import Path
 from serving import Server, ServeTest, assize, property_of, violated
 
 PASSWORD = "open-sesame"
-# Alice may use the topic and the group; Mallory only has a login.
+# Alice may use the topic and the group; Mallory may only see the topic.
 USERS = f"""
 authorizer = true
 user = [{{ name = "alice", password = "{PASSWORD}" }}, {{ name = "mallory" }}]
 acl = [{{ user = "alice", allow = ["Read", "Write"], topic = "orders" }},
-       {{ user = "alice", allow = ["Read"], group = "billing" }}]
+       {{ user = "alice", allow = ["Read"], group = "billing" }},
+       {{ user = "mallory", allow = ["Describe"], topic = "orders" }}]
 """
 CRASH = """
 [[fault]]
@@ -89,7 +90,7 @@ class SecureTest(ServeTest):
             (copy / path.name).write_text(text)
         return copy
 
-    def finish(self, server: Server, *more_secrets: str | bytes) -> dict:
+    def finish(self, server: Server, *more_secrets: str | bytes, unpromised=()) -> dict:
         """Ends a session, which must hold, replay, and have no secret in a file or its output."""
         secrets = [PASSWORD, *more_secrets]
         for path in server.config.rglob("*.pem"):
@@ -97,7 +98,7 @@ class SecureTest(ServeTest):
         for path in server.config.rglob("librdkafka.properties"):
             secrets += filter(None, [settings_in(path.parent).get("sasl.password")])
         verdict = server.stop()
-        self.assertEqual(violated(verdict), set())
+        self.assertEqual(violated(verdict) - set(unpromised), set())
         self.assertFalse(server.config.exists())
         self.assert_replays(server, verdict)
         places = {path.name: unpacked(path) for path in server.run.iterdir()}
@@ -116,7 +117,9 @@ class SecureTest(ServeTest):
             refused = run(client, config)
             self.assertNotEqual(refused.returncode, 0, refused.stdout)
             self.assertRegex(refused.stdout, words)
-        verdict = self.finish(server, "a-wrong-guess")
+        # A client without idempotence repeats the record that the crash has left unanswered.
+        verdict = self.finish(server, "a-wrong-guess",
+                              unpromised=["delivery.at-most-once", "delivery.exactly-once"])
         self.assertIn("fault: crash broker-", server.said)
         self.assertIn(why, server.said)
         self.assertRegex(server.said, r"denied: User:(CN=)?mallory")

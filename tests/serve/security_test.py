@@ -13,6 +13,7 @@ import socket
 import ssl
 import stat
 import struct
+import time
 import unittest
 from pathlib import Path
 
@@ -66,6 +67,9 @@ class Connection:
 
     def scram(self, user: str, password: str) -> bool:
         assert self.ask(request(SASL_HANDSHAKE, 1, text("SCRAM-SHA-512")))[:2] == bytes(2)
+        return self.prove(user, password)
+
+    def prove(self, user: str, password: str) -> bool:
         first = f"n={user},r=nonce"
         if not (challenge := self.token(f"n,,{first}".encode())):
             return False
@@ -143,7 +147,9 @@ class Translation(SecureTest):
         for offset in range(2):
             self.assertTrue(client.scram("alice", PASSWORD))
             self.assertEqual(client.write(batch(b"order %d" % offset)), offset)
-        self.assertFalse(client.scram("alice", "a-wrong-guess"))
+        while client.ask(request(SASL_HANDSHAKE, 1, text("SCRAM-SHA-512")))[:2] != bytes(2):
+            time.sleep(0.1)  # Kafka allows one renewal in a second.
+        self.assertFalse(client.prove("alice", "a-wrong-guess"))
         self.finish(server, *client.secrets)
 
     def test_a_password_that_a_client_sets_works_and_is_not_recorded(self):
@@ -202,7 +208,7 @@ class Hostile(SecureTest):
 
         ends(Connection(self, port), request(API_VERSIONS, 0), "but the client does not")
         ends(Connection(self, port, ca), struct.pack(">i", 50 << 20), "max.receive.size")
-        ends(Connection(self, port, ca), produce(batch(b"before the login")), "wrong_protocol")
+        ends(Connection(self, port, ca), produce(batch(b"sent too early")), "wrong_protocol")
         wrong = Connection(self, port, ca)
         self.assertFalse(wrong.plain("alice", "a-wrong-guess"))
         ends(wrong, b"", "wrong_password")
@@ -217,7 +223,8 @@ class Hostile(SecureTest):
         self.assertEqual(good.write(batch(b"still there")), 0)
         status = Path(f"/proc/{server.process.pid}/status").read_text()
         self.assertLess(int(re.search(r"VmHWM:\s+(\d+) kB", status)[1]), 300_000)
-        self.finish(server, "a-wrong-guess", "before the login")
+        self.finish(server, "a-wrong-guess", "sent too early")
+        self.assertRegex(assize("log", server.run).stdout, "login_failed.*wrong_protocol.*TLS")
         self.assertEqual(server.said.count("did not finish"), 1)
 
     def test_tls_on_a_plain_port_is_told(self):

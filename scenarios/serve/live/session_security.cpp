@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -35,6 +36,19 @@ std::string java_properties(Settings settings) {
         }
     }
     return librdkafka_properties(settings);
+}
+
+/// Returns PEM with its line breaks, which a continued line of a properties file has lost.
+std::string with_line_breaks(std::string_view pem) {
+    constexpr std::string_view kDashes = "-----";
+    std::string text;
+    for (bool is_label = false; !pem.empty(); is_label = !is_label) {
+        std::string part(pem.substr(0, pem.find(kDashes)));
+        pem.remove_prefix(std::min(pem.size(), part.size() + kDashes.size()));
+        if (!is_label) std::erase_if(part, [](char c) { return c <= ' '; });
+        if (!part.empty()) text += fmt::format("{0}{1}{0}\n", is_label ? kDashes : "", part);
+    }
+    return text;
 }
 
 }  // namespace
@@ -86,9 +100,9 @@ sim::Result<KeyStore, std::string> SessionSecurity::store_of(const Settings& set
         return real ? *real : "";
     };
     const bool has_key = kind == "ssl.keystore";
-    sim::Result<std::string, std::string> bytes =
+    sim::Result<std::string, std::string> bytes = with_line_breaks(
         has_key ? secret("ssl.keystore.key") + secret("ssl.keystore.certificate.chain")
-                : secret("ssl.truststore.certificates");
+                : secret("ssl.truststore.certificates"));
     std::string origin = has_key ? "ssl.keystore.key" : "ssl.truststore.certificates";
     if (const auto file = settings.find(kind + ".location");
         file != settings.end() && !file->second.empty()) {

@@ -20,7 +20,7 @@ lines = Path(sys.argv[1], "librdkafka.properties").read_text().splitlines()
 settings = dict(line.split("=", 1) for line in lines)
 settings |= {"error_cb": on_error, "topic.metadata.refresh.interval.ms": 200}
 
-producer = Producer(settings)
+producer = Producer(settings | {"enable.idempotence": True})
 for number in range(20):
     producer.produce("orders", f"order {number}", on_delivery=on_delivery)
     while producer.flush(0.1):

@@ -14,7 +14,7 @@ NAMES = {"bootstrap.servers": "bootstrap_servers", "security.protocol": "securit
 lines = Path(sys.argv[1], "librdkafka.properties").read_text().splitlines()
 settings = {NAMES[key]: value for key, value in (line.split("=", 1) for line in lines)}
 
-producer = KafkaProducer(**settings, acks="all", retries=1000, api_version_auto_timeout_ms=5000)
+producer = KafkaProducer(**settings, acks="all", retries=1000, max_block_ms=20_000)
 for number in range(20):
     producer.send("orders", f"order {number}".encode()).get()
 producer.close()

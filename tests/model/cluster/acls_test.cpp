@@ -80,6 +80,7 @@ TEST(ClusterAclsTest, acls_and_their_removal_survive_snapshots_and_a_restart_of_
     for (const std::string& name : world.cluster().names()) {
         if (name != "broker-2") world.cluster().crash(name);
     }
+    world.sim().run_for(1_s);
     ASSERT_TRUE(world.start(60_s));
     const std::vector<std::string> expected{"kept", "kafka-cluster"};
     EXPECT_EQ(resources_with_acls(world, "broker-1"), expected);

@@ -53,7 +53,8 @@ std::vector<Synonym> synonyms_of(std::string_view key, const BrokerSettings& bro
         }
     }
     for (const std::string_view name : Words(broker_synonyms(key))) {
-        add(name, default_at(broker, find_key(Scope::kBroker, name)), Source::kDefault);
+        const KeyFacts* synonym = name == key ? facts : find_key(Scope::kBroker, name);
+        add(name, default_at(broker, synonym), Source::kDefault);
     }
     return synonyms;
 }

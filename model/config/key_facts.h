@@ -51,6 +51,7 @@ struct KeyFacts {
     bool is_internal;      // DescribeConfigs lists it only if it is set.
     bool counts_threads;   // A running broker can at most double or halve it.
     bool needs_zookeeper;  // Kafka 4.4 does not have it.
+    bool is_of_plugin;     // The authorizer reads it; the admin APIs treat it as an unknown key.
     std::optional<std::string_view> default_in_3_9;  // None if it was the same.
     std::string_view broker_keys;    // The broker's keys that a topic or group falls back to.
     std::string_view documentation;  // Empty if the model does not support the key.

@@ -39,6 +39,7 @@ def row(number: int, fields: dict[str, str]) -> str:
         f"{text(fields['allowed'])}, Update::{update[0]}, "
         f"{str('internal' in flags or 'unlisted' in flags).lower()}, "
         f"{str('threads' in flags).lower()}, {str('zookeeper' in flags).lower()}, "
+        f"{str('plugin' in flags).lower()}, "
         f"{optional(fields['default_in_3.9'], '')}, "
         f"{text(fields['broker_keys'])}, {text(fields['documentation'])}}},"
     )

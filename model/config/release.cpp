@@ -149,6 +149,7 @@ bool has_api(Release release, ApiKey api) {
 
 const KeyFacts* find_key(Release release, Scope scope, std::string_view name) {
     const KeyFacts* key = find_key(scope, name);
+    if (key && key->is_of_plugin) return nullptr;
     return key && key->needs_zookeeper && release == Release::k4_4 ? nullptr : key;
 }
 
@@ -180,7 +181,8 @@ std::optional<std::string_view> why_unavailable(Release release, Scope scope, st
             }
         }
     }
-    if (find_key(release, scope, key) == find_key(scope, key)) return std::nullopt;
+    const KeyFacts* facts = find_key(scope, key);
+    if (!facts || !facts->needs_zookeeper || release == Release::k3_9) return std::nullopt;
     return "only a cluster with ZooKeeper has this key";
 }
 

@@ -35,7 +35,7 @@ std::int16_t usable_version(Release release, wire::ApiKey api, std::int16_t want
 /// Returns false if the release does not list the API. A request for it closes the connection.
 bool has_api(Release release, wire::ApiKey api);
 
-/// Returns null if the release does not have the key.
+/// Returns null if the release does not have the key, or if it belongs to a plugin.
 const KeyFacts* find_key(Release release, Scope scope, std::string_view name);
 
 /// Returns the default of a key in a release. None for null and for required keys.

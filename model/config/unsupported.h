@@ -50,6 +50,7 @@ inline constexpr WithoutEffect kWithoutEffect[] = {
      "sasl.kerberos.* sasl.oauthbearer.* sasl.login.* sasl.*.callback.handler.class "
      "principal.builder.class delegation.token.*",
      "logins use certificates, PLAIN or SCRAM, with Kafka's own classes"},
+    {WithoutEffect::Of::kClients, "ssl.protocol", "`ssl.enabled.protocols` alone selects versions"},
     {WithoutEffect::Of::kNodes, "zookeeper.ssl.* zookeeper.set.acl zookeeper.clientCnxnSocket",
      "connections to ZooKeeper are neither encrypted nor authenticated"},
     {WithoutEffect::Of::kNodes,

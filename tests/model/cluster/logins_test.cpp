@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "model/config/described_keys.h"
 #include "model/security/jaas.h"
 #include "model/wire/messages/metadata.h"
 #include "tests/model/cluster/world.h"
@@ -73,6 +74,7 @@ TEST(ClusterLogins, initial_credentials_work_and_outlast_a_restart_from_snapshot
     EXPECT_FALSE(world.ask("broker-2", wire::MetadataRequest(), 12));
     world.sim().run_for(5_s);
     for (const std::string& node : world.cluster().names()) world.cluster().crash(node);
+    world.sim().run_for(1_s);
     ASSERT_TRUE(world.start());
     EXPECT_GT(world.facts().of("kraft_snapshot_loaded"), 0U);
     EXPECT_TRUE(is_answered(world, "secret-1"));
@@ -98,11 +100,25 @@ TEST(ClusterLogins, secure_listeners_of_the_cluster_keep_their_names_and_get_new
     EXPECT_EQ(world.cluster().bootstrap(SecurityProtocol::kSaslSsl).at(0).port, sim::Port(9094));
 }
 
+TEST(ClusterLogins, the_described_keys_of_a_broker_have_no_password) {
+    ClusterConfig config = with_logins();
+    config.settings["sasl.jaas.config"] = jaas_of("node", "secret-3");
+    const config::Settings none;
+    const auto broker = config_of(config, config.nodes[0]).value();
+    std::string values;
+    for (const auto& key : config::describe_broker({none, none, broker.settings_of_file()})) {
+        values += key.value.value_or("");
+        for (const auto& synonym : key.synonyms) values += synonym.value.value_or("");
+    }
+    EXPECT_NE(values.find("SCRAM-SHA-512"), std::string::npos);
+    EXPECT_EQ(values.find("secret"), std::string::npos);
+}
+
 TEST(ClusterLogins, an_unsupported_setting_is_refused_by_name_and_without_its_password) {
     const std::tuple<const char*, const char*, const char*> refused[] = {
         {"sasl.enabled.mechanisms", "SCRAM-SHA-512,GSSAPI", "GSSAPI (Kerberos"},
         {"listener.name.outer.sasl.enabled.mechanisms", "OAUTHBEARER", "use SCRAM-SHA-256"},
-        {"sasl.enabled.mechanisms", "PLAIN", "listener.name.outer.plain.sasl.jaas.config needs"},
+        {"sasl.enabled.mechanisms", "PLAIN", "listener.name.inner.plain.sasl.jaas.config needs"},
         {"sasl.mechanism.controller.protocol", "GSSAPI", "is not supported"},
         {"listener.name.inner.scram-sha-512.sasl.jaas.config", "M required a=\"secret\"", "`;`"},
         {"listener.name.outer.ssl.keystore.location", "/etc/kafka.jks", "PKCS12"},

@@ -474,7 +474,13 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
     if (context.has_failed() && !scenario.security.empty()) return;
     if (context.has_discounted_errors()) return;  // These errors were already reported.
     for (const model::NodeConfig& node : cluster.nodes) {
-        if (const auto config = model::config_of(cluster, node); !config) {
+        const auto own = node.settings.find("listeners");
+        if (own != node.settings.end() &&
+            scenario.security.protocol != SecurityProtocol::kPlaintext &&
+            own->second.find("CLIENTS://") == std::string::npos) {
+            context.refuse(location_of_key(node.name(), "listeners"),
+                           "with security.protocol, expected the listeners BROKERS and CLIENTS");
+        } else if (const auto config = model::config_of(cluster, node); !config) {
             context.refuse(location_of_key(node.name(), config.error().key),
                            config.error().message);
         }

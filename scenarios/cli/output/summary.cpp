@@ -14,6 +14,7 @@
 #include "scenarios/cli/build_info.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/output/color.h"
+#include "scenarios/plan/secured_cluster.h"
 
 namespace assize::scenarios {
 
@@ -41,6 +42,9 @@ std::string cluster_words(const Plan& plan) {
     if (plan.cluster.zookeepers > 0) {
         words.push_back(counted(plan.cluster.zookeepers, "ZooKeeper server"));
     }
+    const SecurityPlan security = completed(plan.security, plan.cluster);
+    if (is_secure(security)) words.emplace_back(to_string(security.protocol));
+    if (security.authorizer) words.emplace_back("ACLs");
     return fmt::format("{}", fmt::join(words, ", "));
 }
 

@@ -120,6 +120,8 @@ TEST(SecurityTable, IsRefusedWithTheLineAndWhatWasExpected) {
         {kSecured + "[[security.quota]]\nproducer_byte_rate = 1", "6", "'user', 'client_id'"},
         {kSecured + "[[security.certificate]]\nof = 'broker-9'", "7", "broker-1, broker-2"},
         {kSecured + "[[fault]]\nat = '1s'\nrotate_password = 'alice'", "8", "password of SCRAM"},
+        {kSecured + "[cluster.nodes.broker-1.config]\nlisteners = 'PLAINTEXT://:1'", "7",
+         "CLIENTS"},
         {"[security]\nauthorizer = true", "2", "User:ANONYMOUS"},
         {"[security]\nprotocol = 'sasl_ssl'\nmechanism = 'GSSAPI'", "3", "one of PLAIN, SCRAM"},
         {"[security]\nmechanism = 'PLAIN'", "2", "needs the protocol"},

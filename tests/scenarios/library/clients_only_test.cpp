@@ -95,6 +95,7 @@ Comparison compare(const Scenario& scenario) {
 constexpr const char* kCompared[]{
     "acks_one_loses",
     "acks_zero_loses",
+    "acl_revoked_in_transaction",
     "application_resends",
     "at_least_once",
     "at_most_once",

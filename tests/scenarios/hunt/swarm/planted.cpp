@@ -1,5 +1,7 @@
 #include "tests/scenarios/hunt/swarm/planted.h"
 
+#include <algorithm>
+
 #include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/hunt/workers/run_plans.h"
 #include "scenarios/hunt/workers/workers.h"
@@ -8,9 +10,11 @@ namespace assize::scenarios {
 
 std::optional<FoundBug> find_planted(model::PlantedBug bug, std::uint64_t first_seed) {
     const auto with_bug = [bug](std::uint64_t seed) { return draw_plan(seed, {.bug = bug}); };
+    const bool needs_security = std::ranges::count(kSecurityBugs, bug) > 0;
     Workers worker({}, with_bug);
     for (std::uint64_t runs = 1; runs <= kRunsToFindMost; ++runs) {
         const std::uint64_t seed = first_seed + runs - 1;
+        if (needs_security && draw_swarm(seed, {.bug = bug}).security.empty()) continue;
         worker.give(seed);
         const Outcome outcome = worker.take()->outcome;
         if (outcome.ending != Outcome::Ending::kViolated) continue;

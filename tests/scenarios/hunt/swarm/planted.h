@@ -28,6 +28,13 @@ inline constexpr std::array kZooKeeperBugs{
     model::PlantedBug::kStaleZkVersion, model::PlantedBug::kResignKeepsControllerZnode,
     model::PlantedBug::kAckNewleaderBeforeSync};
 
+/// The bugs that need security.
+inline constexpr std::array kSecurityBugs{
+    model::PlantedBug::kAuthorizerNotLoaded,   model::PlantedBug::kPrefixScanStopsEarly,
+    model::PlantedBug::kNoAclFoundForRequest,  model::PlantedBug::kAclRemovalWithoutCreation,
+    model::PlantedBug::kBareLoginNeverExpires, model::PlantedBug::kScramNonceNotChecked,
+    model::PlantedBug::kRemovedQuotaStays,     model::PlantedBug::kFetchLargerThanQuota};
+
 /// The number of runs within which the default swarm has to find each of them.
 inline constexpr std::uint64_t kRunsToFindMost = 5'000;
 
@@ -38,7 +45,8 @@ struct FoundBug {
 };
 
 /// Returns the first plan of the default swarm, from that seed on, that breaks a promise with the
-/// bug and holds without it. Returns none after kRunsToFindMost runs.
+/// bug and holds without it. Returns none after kRunsToFindMost runs. For kSecurityBugs, plans
+/// without security are counted but not run.
 std::optional<FoundBug> find_planted(model::PlantedBug bug, std::uint64_t first_seed);
 
 }  // namespace assize::scenarios

@@ -237,5 +237,22 @@ TEST_P(BugWithZooKeeper, IsFoundByTheSwarmAndShrunkToAtMostSixFaults) {
 INSTANTIATE_TEST_SUITE_P(Each, BugWithZooKeeper, ::testing::ValuesIn(kZooKeeperBugs),
                          [](const auto& each) { return std::string(to_string(each.param)); });
 
+class BugOfSecurity : public ::testing::TestWithParam<model::PlantedBug> {};
+
+TEST_P(BugOfSecurity, IsFoundByTheDefaultSwarm) {
+    EXPECT_TRUE(find_planted(GetParam(), 1));
+}
+
+INSTANTIATE_TEST_SUITE_P(Each, BugOfSecurity, ::testing::ValuesIn(kSecurityBugs),
+                         [](const auto& each) { return std::string(to_string(each.param)); });
+
+TEST(BugOfTheAuthorizer, IsShrunkToTheAclsThatItNeeds) {
+    const auto found = find_planted(model::PlantedBug::kPrefixScanStopsEarly, 1);
+    ASSERT_TRUE(found);
+    const Plan small = shrink(found->plan, found->failure, {.workers = 1}).plan;
+    EXPECT_LE(small.security.acls.size() + small.faults.size(), 3u) << to_toml(small);
+    EXPECT_TRUE(small.security.quotas.empty());
+}
+
 }  // namespace
 }  // namespace assize::scenarios

@@ -75,10 +75,10 @@ void LiveSession::on_event(const sim::Event& event) {
                                failed->name));
     }
     const auto* access = event.as<model::AccessDecided>();
-    if (access && !access->allowed && access->question == model::AccessQuestion::kRequired) {
+    if (access && !access->allowed && access->question != model::AccessQuestion::kOptional) {
         on_refused(fmt::format("denied: {} may not {} {} {}", access->principal,
                                to_string(access->operation), to_string(access->resource_type),
-                               access->resource));
+                               access->resource.empty() ? "(any)" : access->resource));
     }
 }
 

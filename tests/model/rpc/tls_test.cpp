@@ -62,13 +62,14 @@ std::string shake(const std::function<void(TlsWorld&)>& change) {
 }
 
 TEST(Tls, version_1_3_takes_one_round_trip_and_1_2_two_besides_the_cpu_time) {
-    TlsWorld modern;
-    EXPECT_EQ(modern.shake(), "ok; User:ANONYMOUS");
-    EXPECT_EQ(modern.took / 100_us, 47);
-    TlsWorld old;
-    old.server_options.enabled_protocols = {"TLSv1.2"};
-    EXPECT_EQ(old.shake(), "ok; User:ANONYMOUS");
-    EXPECT_EQ(old.took / 100_us, 67);
+    const auto time_of = [](const char* version) {
+        TlsWorld world;
+        world.server_options.enabled_protocols = {version};
+        EXPECT_EQ(world.shake(), "ok; User:ANONYMOUS");
+        return world.took / 100_us;
+    };
+    EXPECT_EQ(time_of("TLSv1.3"), 47);
+    EXPECT_EQ(time_of("TLSv1.2"), 67);
 }
 
 TEST(Tls, sides_without_a_common_version_fail) {

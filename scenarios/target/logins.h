@@ -32,6 +32,13 @@ public:
         if (user.empty()) user = kDefaultUser;
         if (is_secure()) settings.merge(settings_of(user));
         auto config = model::config::parse<Config>(settings);
+        if (config && uses_sasl(config->security.protocol)) {
+            const auto jaas = model::security::Jaas::parse(*config->security.sasl_jaas_config);
+            if (!jaas) {
+                return sim::Failure(model::config::ConfigError{
+                    "sasl.jaas.config", "sasl.jaas.config is invalid: " + jaas.error()});
+            }
+        }
         if (config && is_secure()) config->security.credentials = users_.find(user)->second.held;
         return config;
     }

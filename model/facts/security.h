@@ -53,8 +53,8 @@ std::string_view to_string(AclAction operation);
 std::string_view to_string(AclPattern pattern);
 
 /// Emitted for every listener, also PLAINTEXT, of a node with a secure listener or an authorizer.
-struct ConnectionAccepted {
-    static constexpr std::string_view kName = "connection_accepted";
+struct ChannelOpened {
+    static constexpr std::string_view kName = "channel_opened";
     static constexpr std::string_view kMeaning = "a node with security accepted a connection";
     sim::HostId peer;
     sim::Port peer_port;
@@ -64,28 +64,28 @@ struct ConnectionAccepted {
     sim::Duration login_lifetime_ns;
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
-        field("peer", &ConnectionAccepted::peer, "host of the client");
-        field("peer_port", &ConnectionAccepted::peer_port, "port of the client");
-        field("port", &ConnectionAccepted::port, "port of the listener");
-        field("protocol", &ConnectionAccepted::protocol,
+        field("peer", &ChannelOpened::peer, "host of the client");
+        field("peer_port", &ChannelOpened::peer_port, "port of the client");
+        field("port", &ChannelOpened::port, "port of the listener");
+        field("protocol", &ChannelOpened::protocol,
               "security protocol of the listener, such as SASL_SSL");
-        field("needs_certificate", &ConnectionAccepted::needs_certificate,
+        field("needs_certificate", &ChannelOpened::needs_certificate,
               "true if ssl.client.auth is required");
-        field("login_lifetime_ns", &ConnectionAccepted::login_lifetime_ns,
+        field("login_lifetime_ns", &ChannelOpened::login_lifetime_ns,
               "connections.max.reauth.ms; 0 for no limit");
     }
 };
 
-struct ConnectionEnded {
-    static constexpr std::string_view kName = "connection_ended";
+struct ChannelClosed {
+    static constexpr std::string_view kName = "channel_closed";
     static constexpr std::string_view kMeaning =
         "a node with security stopped serving a connection";
     sim::HostId peer;
     sim::Port peer_port;
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
-        field("peer", &ConnectionEnded::peer, "host of the client");
-        field("peer_port", &ConnectionEnded::peer_port, "port of the client");
+        field("peer", &ChannelClosed::peer, "host of the client");
+        field("peer_port", &ChannelClosed::peer_port, "port of the client");
     }
 };
 
@@ -211,7 +211,7 @@ struct LoginFailed {
     }
 };
 
-/// Emitted just before a handler gets the request, on a connection with `ConnectionAccepted`.
+/// Emitted just before a handler gets the request, on a connection with `ChannelOpened`.
 struct RequestAdmitted {
     static constexpr std::string_view kName = "request_admitted";
     static constexpr std::string_view kMeaning =
@@ -411,9 +411,9 @@ struct ClientRefused {
 };
 
 using SecurityFacts =
-    std::tuple<ConnectionAccepted, ConnectionEnded, PasswordConfigured, CertificateAccepted,
-               LoginOffered, LoginAccepted, LoginFailed, RequestAdmitted, AuthorizerStarted,
-               AccessDecided, RecordsReturned, AclChanged, CredentialChanged, SecurityLoaded,
+    std::tuple<ChannelOpened, ChannelClosed, PasswordConfigured, CertificateAccepted, LoginOffered,
+               LoginAccepted, LoginFailed, RequestAdmitted, AuthorizerStarted, AccessDecided,
+               RecordsReturned, AclChanged, CredentialChanged, SecurityLoaded,
                SecurityChangeAcknowledged, ClientRefused>;
 
 }  // namespace assize::model

@@ -72,7 +72,7 @@ void Server::serve_connection(sim::Fiber& fiber, sim::Connection& connection) {
     if (!options_.security) return serve_requests(fiber, connection, context, nullptr);
     ServerChannel channel(options_, context, *nonces_);
     if (channel.open(fiber, connection)) serve_requests(fiber, connection, context, &channel);
-    fiber.incarnation().emit(ConnectionEnded{context.peer.host, context.peer.port},
+    fiber.incarnation().emit(ChannelClosed{context.peer.host, context.peer.port},
                              {.changed = sim::Changed::kNo});
 }
 

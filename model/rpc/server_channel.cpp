@@ -36,13 +36,12 @@ sim::Duration longest_lifetime(const security::ListenerSecurity& listener) {
 bool ServerChannel::open(sim::Fiber& fiber, sim::Connection& connection) {
     const security::ListenerSecurity& listener = security_.listener;
     fiber.incarnation().emit(
-        ConnectionAccepted{
-            .peer = context_.peer.host,
-            .peer_port = context_.peer.port,
-            .port = options_.port,
-            .protocol = to_string(listener.protocol),
-            .needs_certificate = listener.client_auth == config::SslClientAuth::kRequired,
-            .login_lifetime_ns = longest_lifetime(listener)},
+        ChannelOpened{.peer = context_.peer.host,
+                      .peer_port = context_.peer.port,
+                      .port = options_.port,
+                      .protocol = to_string(listener.protocol),
+                      .needs_certificate = listener.client_auth == config::SslClientAuth::kRequired,
+                      .login_lifetime_ns = longest_lifetime(listener)},
         {.changed = sim::Changed::kNo});
     login_deadline_ = fiber.after(options_.idle_max);
     if (uses_sasl(listener.protocol)) state_ = State::kVersionsOrHandshake;

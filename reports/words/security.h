@@ -6,10 +6,9 @@ namespace assize::reports::words {
 
 /// Logins, ACLs and credentials.
 inline constexpr EventWords kSecurityWords[] = {
-    {"connection_accepted", "", "accepted a {protocol} connection from {peer:host}", "accepts",
+    {"channel_opened", "", "accepted a {protocol} connection from {peer:host}", "accepts",
      Mark::kMessage},
-    {"connection_ended", "", "stopped serving a connection from {peer:host}", "ends",
-     Mark::kMessage},
+    {"channel_closed", "", "stopped serving a connection from {peer:host}", "ends", Mark::kMessage},
     {"password_configured", "", "has a password for {user} on port {port}", "user {user}",
      Mark::kMessage},
     {"certificate_accepted", "", "accepted the certificate {subject}", "certificate",

@@ -11,6 +11,10 @@ void AclsSurvive::on_event(const Events& event) {
         if (told->kind == "quota") return;
         acknowledged_.push_back({told->kind == "acl", std::string(told->name),
                                  std::string(told->resource), told->removed, event.id});
+    } else if (const auto* refused = event.as<model::MetadataRefused>()) {
+        if (refused->why.find("ACL") == std::string::npos) return;
+        report(event, "stopped at a committed record: " + refused->why, "a node that applies it",
+               {{log_.last_change(INT64_MAX).decided_at, "the last change"}});
     } else if (const auto* loaded = event.as<model::SecurityLoaded>()) {
         const SecurityLog::Change last = log_.last_change(loaded->end);
         if (loaded->acls == last.acls && loaded->credentials == last.credentials) return;

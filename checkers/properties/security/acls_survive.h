@@ -10,10 +10,11 @@ namespace assize::checkers {
 /// security.acls-survive: each acknowledged change of an ACL or a SCRAM credential is committed,
 /// each node holds exactly those of its prefix of the metadata log, also after a snapshot, and each
 /// running node has them all after healing. No committed record removes an ACL that does not exist:
-/// Kafka's nodes fail on it.
+/// Kafka's nodes fail on it. No node fails on a committed record of an ACL.
 class AclsSurvive final : public SecurityProperty {
 public:
-    using Events = EventOf<model::SecurityLoaded, model::SecurityChangeAcknowledged>;
+    using Events =
+        EventOf<model::SecurityLoaded, model::SecurityChangeAcknowledged, model::MetadataRefused>;
 
     explicit AclsSurvive(const RunState& run)
         : SecurityProperty(Property::kAclsSurvive, "ACLs or SCRAM credentials", run) {}

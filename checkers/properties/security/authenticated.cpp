@@ -17,7 +17,7 @@ void Authenticated::on_event(const Events& event) {
     if (const auto* request = event.as<model::RequestAdmitted>()) return on(*request, event);
     if (const auto* login = event.as<model::LoginAccepted>()) return on(*login, event);
     if (const auto* shown = event.as<model::CertificateAccepted>()) return on(*shown, event);
-    if (const auto* accepted = event.as<model::ConnectionAccepted>()) {
+    if (const auto* accepted = event.as<model::ChannelOpened>()) {
         if (accepted->protocol != "PLAINTEXT") findings_.lacks = {};
         findings_.exposure["connections"] += findings_.lacks.empty() ? 1 : 0;
         const bool has_tls = accepted->protocol.ends_with("SSL");
@@ -26,7 +26,7 @@ void Authenticated::on_event(const Events& event) {
             Connection{accepted->port, accepted->protocol.starts_with("SASL"),
                        has_tls && accepted->needs_certificate, accepted->login_lifetime_ns,
                        log_.node(*event.emitter).applied_end, event.id});
-    } else if (const auto* ended = event.as<model::ConnectionEnded>()) {
+    } else if (const auto* ended = event.as<model::ChannelClosed>()) {
         connections_.erase(link_of(*ended, event));
     } else if (const auto* failed = event.as<model::LoginFailed>()) {
         if (Connection* connection = find(*failed, event)) {

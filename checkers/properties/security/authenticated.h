@@ -20,10 +20,9 @@ namespace assize::checkers {
 /// their user must have a credential. Source: KIP-368; RFC 5802, section 5.1.
 class Authenticated final : public SecurityProperty {
 public:
-    using Events =
-        EventOf<model::ConnectionAccepted, model::ConnectionEnded, model::PasswordConfigured,
-                model::CertificateAccepted, model::LoginOffered, model::LoginAccepted,
-                model::LoginFailed, model::RequestAdmitted>;
+    using Events = EventOf<model::ChannelOpened, model::ChannelClosed, model::PasswordConfigured,
+                           model::CertificateAccepted, model::LoginOffered, model::LoginAccepted,
+                           model::LoginFailed, model::RequestAdmitted>;
 
     explicit Authenticated(const RunState& run)
         : SecurityProperty(Property::kAuthenticated, "TLS or SASL", run) {}

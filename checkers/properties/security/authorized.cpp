@@ -35,9 +35,9 @@ void Authorized::on_event(const Events& event) {
     if (!log_.has_authorizer() || !event.emitter) return;
     if (const auto* request = event.as<model::RequestAdmitted>()) return on(*request, event);
     if (const auto* decided = event.as<model::AccessDecided>()) return on(*decided, event);
-    if (const auto* accepted = event.as<model::ConnectionAccepted>()) {
+    if (const auto* accepted = event.as<model::ChannelOpened>()) {
         requests_.insert_or_assign(link_of(*accepted, event), Request{accepted->port});
-    } else if (const auto* ended = event.as<model::ConnectionEnded>()) {
+    } else if (const auto* ended = event.as<model::ChannelClosed>()) {
         requests_.erase(link_of(*ended, event));
     } else if (const auto* sent = event.as<model::ProducerBatchSent>()) {
         // The facts of a real client come from another host than its connections.
@@ -169,7 +169,10 @@ void Authorized::on_effect(const Events& event) {
         require(event, "committed an offset",
                 {{kRead, kGroup, std::string(commit->group)},
                  {kRead, kTopic, std::string(topic_of(commit->partition))}});
+    } else if (event.as<model::CoordinatorLoaded>()) {
+        loaded_ = {event.emitter->process, event.at};
     } else if (const auto* member = event.as<model::GroupMemberAdded>()) {
+        if (loaded_ == std::pair(event.emitter->process, event.at)) return;
         require(event, "added a member", {{kRead, kGroup, std::string(member->group)}});
     } else if (const auto* made = event.as<model::TopicCreated>()) {
         require(event, "created a topic", {{kCreate, kTopic, made->topic}},

@@ -25,10 +25,10 @@ namespace assize::checkers {
 /// connection to the node may have the decision; for a batch, only one from its producer's host.
 class Authorized final : public SecurityProperty {
 public:
-    using Events = EventOf<model::ConnectionAccepted, model::ConnectionEnded,
-                           model::RequestAdmitted, model::AccessDecided, model::ProducerBatchSent,
-                           model::BatchAppended, model::RecordsReturned, model::OffsetCommitted,
-                           model::GroupMemberAdded, model::TopicCreated, model::TopicDeleted,
+    using Events = EventOf<model::ChannelOpened, model::ChannelClosed, model::RequestAdmitted,
+                           model::AccessDecided, model::ProducerBatchSent, model::BatchAppended,
+                           model::RecordsReturned, model::OffsetCommitted, model::GroupMemberAdded,
+                           model::CoordinatorLoaded, model::TopicCreated, model::TopicDeleted,
                            model::AclChanged, model::CredentialChanged>;
 
     explicit Authorized(const RunState& run)
@@ -77,6 +77,8 @@ private:
     std::set<std::tuple<sim::HostId, std::string, std::string>> forwardable_;
     /// The checksums of recent batches with the hosts of their producers, by checksum modulo size.
     std::vector<std::optional<std::pair<std::uint32_t, sim::HostId>>> senders_;
+    /// The last load of groups. The coordinator reports their members as added at that time.
+    std::optional<std::pair<sim::ProcessId, sim::Instant>> loaded_;
     bool is_past_bootstrap_ = false;  // The first ACLs and credentials come from no request.
     std::int64_t decisions_ = 0;
     std::int64_t effects_ = 0;

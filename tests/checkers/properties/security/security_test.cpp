@@ -57,8 +57,8 @@ public:
 
     void connect(const char* protocol = "PLAINTEXT", sim::Duration lifetime = 0_s) {
         const bool needs_certificate = std::string_view(protocol) == "SSL";
-        tell("broker-1", model::ConnectionAccepted{peer, kClientPort, kListener, protocol,
-                                                   needs_certificate, lifetime});
+        tell("broker-1", model::ChannelOpened{peer, kClientPort, kListener, protocol,
+                                              needs_certificate, lifetime});
     }
     void log_in(std::uint32_t credential, const char* mechanism = "PLAIN",
                 const char* user = "alice", const char* nonce = "n") {
@@ -278,7 +278,7 @@ TEST(Authorized, a_node_that_lacks_a_revocation_is_reported_with_the_time_and_br
 TEST(Authorized, a_decision_is_about_the_client_also_if_the_request_is_forwarded) {
     static constexpr auto forward = [](SecureTrial& t, const char* judged, bool asks = true) {
         t.tell("broker-2",
-               model::ConnectionAccepted{t.peer, kClientPort, kListener, "PLAINTEXT", false, 0_s});
+               model::ChannelOpened{t.peer, kClientPort, kListener, "PLAINTEXT", false, 0_s});
         t.tell("broker-2",
                model::RequestAdmitted{t.peer, kClientPort, "CreateTopics", "User:admin"});
         t.peer = t.host("broker-2");
@@ -312,6 +312,12 @@ TEST(Authorized, an_effect_needs_a_decision_that_allows_it) {
     static constexpr auto commit = [](SecureTrial& t) {
         t.tell("broker-1", model::OffsetCommitted{"g", "orders-0", 1, "m", 1, 0, 0});
     };
+    static constexpr auto join = [](SecureTrial& t) {
+        t.tell("broker-1", model::GroupMemberAdded{"g", "m", "", 1});
+    };
+    static constexpr auto load = [](SecureTrial& t) {
+        t.tell("broker-1", model::CoordinatorLoaded{"__consumer_offsets-0", 1, 1, 1, 0});
+    };
     static constexpr auto create = [](SecureTrial& t) {
         t.tell("broker-1", model::TopicCreated{1, 1, 9, "orders", "id"});
     };
@@ -337,6 +343,9 @@ TEST(Authorized, an_effect_needs_a_decision_that_allows_it) {
               t.ask({true, "User:admin", AclAction::kCreate}), create(t);
           },
           "held"},
+         {[](auto& t) { t.ask(kReadGroup), join(t); }, "held"},
+         {[](auto& t) { t.ask({}), load(t), join(t); }, "held"},
+         {[](auto& t) { t.ask({}), load(t), t.wait(1_ms), join(t); }, "added a member"},
          {[](auto& t) { t.ask({}), create(t); }, "created a topic"}});
 }
 
@@ -359,6 +368,14 @@ TEST(AclsSurvive, acknowledged_changes_are_committed_and_reach_each_node) {
           "held"},
          {[](auto& t) { t.remove("0"), acknowledge(t, true); },
           "was acknowledged, and is not committed"},
+         {[](auto& t) {
+              t.tell("broker-1", model::MetadataRefused{1, "no ACL 0"});
+          },
+          "broker-1 stopped"},  // KAFKA-13889
+         {[](auto& t) {
+              t.tell("broker-1", model::MetadataRefused{1, "no topic"});
+          },
+          "held"},
          {[](auto& t) { t.load(0); }, "broker-1 has other ACLs than the metadata log"},
          {[](auto& t) { t.set_password(7), t.apply(), t.load(model::fingerprint("0")); },
           "other credentials"},

@@ -62,7 +62,7 @@ void SecurityProperty::report_stale(const sim::Event& event, const std::string& 
         const std::int64_t tenths = age / sim::Duration::milliseconds(100);
         stale_ = security_violation(
             Anomaly::kStaleAccess, node,
-            fmt::format("{} still {} {}.{} s after that was revoked", node, what, tenths / 10,
+            fmt::format("{} still {} up to {}.{} s after that was revoked", node, what, tenths / 10,
                         tenths % 10),
             fmt::format("a refusal, once it has the record at offset {} of the metadata log",
                         revocation.offset),

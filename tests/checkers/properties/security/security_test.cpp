@@ -267,9 +267,9 @@ TEST(Authorized, a_node_that_lacks_a_revocation_is_reported_with_the_time_and_br
     trial.wait(2_s), trial.ask({}), trial.wait(5500_ms), trial.ask({});
     const PropertyVerdict verdict = trial.about(Property::kAuthorized);
     EXPECT_EQ(verdict.promise, Promise::kNone);
-    EXPECT_EQ(
-        verdict.summary,
-        "broker-1 still allowed User:alice Write on Topic:orders 7.5 s after that was revoked");
+    EXPECT_EQ(verdict.summary,
+              "broker-1 still allowed User:alice Write on Topic:orders up to 7.5 s after that was "
+              "revoked");
     EXPECT_EQ(verdict.cases, 2);
     EXPECT_THAT(trial.finish().run_impact.impacts,
                 testing::Contains(testing::Field(&ImpactTotal::impact, Impact::kStale)));

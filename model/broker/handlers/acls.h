@@ -8,8 +8,8 @@
 namespace assize::model::broker {
 
 // ACLs. A broker describes those that it has applied, and forwards changes to the controller.
-// Without an authorizer, each of these returns SECURITY_DISABLED. A request with an unknown (0) type
-// of resource, pattern, operation or permission closes the connection.
+// Without an authorizer, each of these returns SECURITY_DISABLED. A request with an unknown (0)
+// type of resource, pattern, operation or permission closes the connection.
 
 rpc::HandlerResult on_describe_acls(sim::Fiber& fiber, BrokerServices& broker,
                                     const rpc::RequestContext& context, wire::Reader& body);

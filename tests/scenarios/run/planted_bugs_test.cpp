@@ -346,7 +346,7 @@ INSTANTIATE_TEST_SUITE_P(
              "broker_starts_before_its_acls"},
         Case{PlantedBug::kPrefixScanStopsEarly, Property::kAuthorized, tool_reads_by_prefix},
         Case{PlantedBug::kNoAclFoundForRequest, Property::kAuthorized, tool_has_no_acl},
-        Case{PlantedBug::kAclRemovalWithoutCreation, Property::kClusterRecovers,
+        Case{PlantedBug::kAclRemovalWithoutCreation, Property::kAclsSurvive,
              broker_misses_a_short_grant},
         Case{PlantedBug::kNoControllerEpochFencing, Property::kBrokerLifecycle,
              request_of_replaced_controller_is_late},

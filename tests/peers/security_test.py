@@ -4,11 +4,13 @@
     security_test.py PROGRAM
 """
 
+import json
+import re
 import subprocess
 import unittest
 
 from kafka_jars import HERE, java, need
-from secure_session import PASSWORD, SecureTest, run
+from secure_session import PASSWORD, SecureTest, run, unpacked
 from serving import assize
 
 
@@ -17,11 +19,10 @@ class JavaClient(SecureTest):
 
     def test_it_works_with_sasl_ssl_and_renews_its_login(self):
         server = self.check_with_password(self.client, "SCRAM-SHA-512", 'reauthenticate = "1s"')
-        logins = [line.split("login_accepted")[1] for line in
-                  assize("log", server.run).stdout.splitlines()
-                  if "login_accepted" in line and "alice" in line]
-        connections = {each.split("mechanism")[0] for each in logins}
-        self.assertLess(len(connections), len(logins))
+        events = map(json.loads, re.findall(rb'(?m)^{.*"login_accepted".*"alice".*',
+                                            unpacked(server.run / "trace.jsonl.zst")))
+        connections = [(each["process"], each["fact"]["peer_port"]) for each in events]
+        self.assertLess(len(set(connections)), len(connections))
 
     def test_it_works_with_a_certificate(self):
         self.check_with_certificate(self.client)

@@ -51,7 +51,7 @@ def unpacked(path: Path) -> bytes:
         room = ctypes.create_string_buffer(256 << 20)
         size = decompress(room, len(room), content, len(content))
         assert size > 0, path
-        return content + ctypes.string_at(room, size)
+        return content + b"\n" + ctypes.string_at(room, size)
     packed = re.findall(rb"H4sI[A-Za-z0-9+/]{40,}={0,2}", content)  # gzip in base64.
     return content + b"".join(gzip.decompress(base64.b64decode(each)) for each in packed)
 

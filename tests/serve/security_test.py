@@ -224,7 +224,7 @@ class Hostile(SecureTest):
         status = Path(f"/proc/{server.process.pid}/status").read_text()
         self.assertLess(int(re.search(r"VmHWM:\s+(\d+) kB", status)[1]), 300_000)
         self.finish(server, "a-wrong-guess", "sent too early")
-        self.assertRegex(assize("log", server.run).stdout, "login_failed.*wrong_protocol.*TLS")
+        self.assertIn("set security.protocol of the client", assize("replay", server.run).stdout)
         self.assertEqual(server.said.count("did not finish"), 1)
 
     def test_tls_on_a_plain_port_is_told(self):

@@ -21,7 +21,6 @@
 #include "scenarios/cli/output/run_output.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/units.h"
-#include "scenarios/os/private_folder.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/serve/live/session_security.h"
@@ -189,41 +188,33 @@ ExitCode with_command(ExitCode judged, const LiveSession& session, const ServeOp
                     options.command.front()));
 }
 
-/// The security of a session, with the folder of settings for its clients if it has any.
-struct ServedSecurity {
-    serve::SocketSecurity sockets;
-    PrivateFolder client_config = nullptr;
-};
-
-sim::Result<ServedSecurity, LoadError> secure_ports(const Plan& served, Secrets secrets,
-                                                    const ServedPorts& open,
-                                                    const ServeOptions& options) {
-    const auto made = serve::SessionSecurity::make(served, std::move(secrets), open.header.host);
-    if (!made) return sim::Failure(LoadError{ExitCode::kBadInput, made.error()});
-    if (serve::kind_of_address(options.listen) != serve::AddressKind::kLoopback &&
-        !made->authenticates_all()) {
+/// Prepares the security of the session before a port is open, and warns if it has none.
+sim::Result<serve::SessionSecurity, std::string> security_of(const Plan& plan, Secrets secrets,
+                                                             const ServeOptions& options) {
+    const auto brokers = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
+    serve::SessionHeader any_ports{.host = advertised_host(options)};
+    any_ports.ports.assign(static_cast<std::size_t>(brokers + plan.cluster.zookeepers), kPortMax);
+    auto made = serve::with_listeners(plan, any_ports).and_then([&](const Plan& served) {
+        return serve::SessionSecurity::make(served, std::move(secrets), any_ports.host);
+    });
+    if (made && !made->authenticates_all() &&
+        serve::kind_of_address(options.listen) != serve::AddressKind::kLoopback) {
         fmt::print(stderr,
                    "assize: warning: anybody who can reach {} can use this cluster; {} has "
                    "no authentication\n",
-                   options.listen, open.zookeeper_connect.empty() ? "it" : "ZooKeeper");
+                   options.listen, plan.cluster.zookeepers > 0 ? "ZooKeeper" : "it");
     }
-    if (!made->is_secure()) return ServedSecurity{made->of_sockets()};
-    const auto folder = make_private_folder();
-    const auto written = folder.and_then([&](const PrivateFolder& path) {
-        return made->write_client_config(*path, open.bootstrap_servers);
-    });
-    if (!written) return sim::Failure(LoadError{ExitCode::kCannotWrite, written.error()});
-    return ServedSecurity{made->of_sockets(), *folder};
+    return made;
 }
 
-ExitCode serve_plan(const Plan& plan, Secrets secrets, ServedPorts open,
+ExitCode serve_plan(const Plan& plan, const serve::SessionSecurity& security, ServedPorts open,
                     const ServeOptions& options, const CommonOptions& common) {
     StepTimer phases(common.verbose);
     const std::string path = options.path.empty() ? "serve" : options.path;
     const auto served = serve::with_listeners(plan, open.header);
     if (!served) return print_error(ExitCode::kBadInput, served.error());
-    auto security = secure_ports(*served, std::move(secrets), open, options);
-    if (!security) return print_error(security.error().code, security.error().why);
+    auto config = security.write_client_config(open.bootstrap_servers);
+    if (!config) return print_error(ExitCode::kCannotWrite, config.error());
     // The port keeps the folders of simultaneous sessions apart.
     auto folder = RunFolder::create(
         options.out,
@@ -235,16 +226,16 @@ ExitCode serve_plan(const Plan& plan, Secrets secrets, ServedPorts open,
 
     const std::string reproduce = "assize replay " + for_shell(folder->path().string()) +
                                   policy_options(options.caveats, options.strict);
-    LiveSession session(
-        {.bootstrap_servers = open.bootstrap_servers,
-         .zookeeper_connect = open.zookeeper_connect,
-         .client_config = security->client_config ? security->client_config->string() : "",
-         .file = folder->path_of(kSessionFile),
-         .command = options.command,
-         .length = file::read_duration(options.length.value_or(""))},
-        open.header, common);
-    security->sockets.on_refused = [&](const std::string& line) { session.on_refused(line); };
-    serve::LiveSource source(std::move(open.ports), std::move(security->sockets),
+    LiveSession session({.bootstrap_servers = open.bootstrap_servers,
+                         .zookeeper_connect = open.zookeeper_connect,
+                         .client_config = *config ? (*config)->string() : "",
+                         .file = folder->path_of(kSessionFile),
+                         .command = options.command,
+                         .length = file::read_duration(options.length.value_or(""))},
+                        open.header, common);
+    serve::SocketSecurity sockets = security.of_sockets();
+    sockets.on_refused = [&](const std::string& line) { session.on_refused(line); };
+    serve::LiveSource source(std::move(open.ports), std::move(sockets),
                              session.source_options(options.speed));
     serve::RealClients clients(open.header, source);
     LiveRun live_run = run_live(*served,
@@ -255,7 +246,7 @@ ExitCode serve_plan(const Plan& plan, Secrets secrets, ServedPorts open,
                                  .limits = options.limits,
                                  .caveats = options.caveats},
                                 common);
-    security->client_config.reset();
+    config->reset();
     phases.done("the session");
 
     RunResult& result = live_run.result;
@@ -283,10 +274,11 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
         options.path.empty() ? load_quiet_cluster(*choice, secrets) : load_plan(*choice, &secrets);
     if (plan && options.security) plan = with_security_defaults(std::move(*plan));
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
+    const auto security = security_of(*plan, std::move(secrets), options);
+    if (!security) return print_error(ExitCode::kBadInput, security.error());
     auto open = open_ports(*plan, options);
     if (!open) return print_error(open.error().code, open.error().why);
-    return serve_plan(serve::without_workload(*plan), std::move(secrets), std::move(*open), options,
-                      common);
+    return serve_plan(serve::without_workload(*plan), *security, std::move(*open), options, common);
 }
 
 }  // namespace

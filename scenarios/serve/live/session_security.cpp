@@ -144,8 +144,12 @@ sim::Result<TlsContext, std::string> SessionSecurity::tls_of(
     return make_tls_context(*own, *trusted, listener.client_auth, listener.tls_versions);
 }
 
-sim::Result<void, std::string> SessionSecurity::write_client_config(
-    const std::filesystem::path& folder, const std::string& bootstrap_servers) const {
+sim::Result<PrivateFolder, std::string> SessionSecurity::write_client_config(
+    const std::string& bootstrap_servers) const {
+    if (!is_secure()) return PrivateFolder();
+    auto made = make_private_folder();
+    if (!made) return made;
+    const std::filesystem::path& folder = **made;
     const std::string ca = (folder / "ca.pem").string();
     std::map<std::filesystem::path, std::string> files{
         {ca, KeyStore{.certificates = authority_.certificates}.pem() + for_clients_.pem()}};
@@ -176,9 +180,10 @@ sim::Result<void, std::string> SessionSecurity::write_client_config(
         files[home / "librdkafka.properties"] = librdkafka_properties(native);
     }
     for (const auto& [path, content] : files) {
-        if (auto written = write_whole_file(path, content); !written) return written;
+        if (auto written = write_whole_file(path, content); !written)
+            return sim::Failure(written.error());
     }
-    return {};
+    return made;
 }
 
 }  // namespace assize::scenarios::serve

@@ -1,9 +1,9 @@
 #pragma once
 
-#include <filesystem>
 #include <string>
 
 #include "model/security/listener_security.h"
+#include "scenarios/os/private_folder.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/plan/security_plan.h"
 #include "scenarios/serve/live/sockets.h"
@@ -21,17 +21,17 @@ public:
                                                           const std::string& host);
 
     const SocketSecurity& of_sockets() const { return sockets_; }
-    bool is_secure() const { return plan_.protocol != SecurityProtocol::kPlaintext; }
     /// True if each port demands a password or a certificate.
     bool authenticates_all() const { return authenticates_all_; }
 
-    /// Writes ca.pem, and java.properties and librdkafka.properties for the operator, who is a
-    /// super user; those of the other users go to users/NAME. Requires: is_secure().
-    /// Fails: with the file and the error of the system.
-    sim::Result<void, std::string> write_client_config(const std::filesystem::path& folder,
-                                                       const std::string& bootstrap_servers) const;
+    /// Returns a folder with ca.pem, and with java.properties and librdkafka.properties for the
+    /// operator, who is a super user; those of the other users are in users/NAME. Returns null for
+    /// a session without security. Fails: with the file and the error of the system.
+    sim::Result<PrivateFolder, std::string> write_client_config(
+        const std::string& bootstrap_servers) const;
 
 private:
+    bool is_secure() const { return plan_.protocol != SecurityProtocol::kPlaintext; }
     sim::Result<KeyStore, std::string> store_of(const model::config::Settings& settings,
                                                 const std::string& kind) const;
     sim::Result<TlsContext, std::string> tls_of(const model::config::Settings& settings,

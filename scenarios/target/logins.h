@@ -10,6 +10,7 @@
 
 #include "model/cluster.h"
 #include "model/config/client_security.h"
+#include "model/security/jaas.h"
 #include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {

@@ -15,7 +15,7 @@ namespace {
 constexpr std::array kFeatures = {
     Feature{"group.version", 0, 1, 1},     Feature{"kraft.version", 0, 1, std::nullopt},
     Feature{kMetadataVersion, 7, 33, 33},  // 33 is 4.4-IV2.
-    Feature{"share.version", 0, 2, 2},     Feature{"streams.version", 0, 1, 1},
+    Feature{"share.version", 0, 2, 0},     Feature{"streams.version", 0, 1, 0},
     Feature{kTransactionVersion, 0, 2, 2}, Feature{kEligibleLeaderReplicasVersion, 0, 1, 1},
 };
 

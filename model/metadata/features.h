@@ -37,6 +37,7 @@ inline constexpr std::string_view kTransactionVersion = "transaction.version";
 sim::Result<void, std::string> check_feature_level(std::string_view name, std::int64_t level);
 
 /// Returns the levels of a new cluster: those of Kafka 4.4, overridden by `chosen`.
+/// Departs: share.version and streams.version are 0, because those groups are not simulated.
 /// Requires: check_feature_level() accepts each of `chosen`.
 FeatureLevels initial_levels(const FeatureLevels& chosen);
 

@@ -74,6 +74,8 @@ sim::Result<std::unique_ptr<TestCluster>, std::string> TestCluster::make(
         }
         for (model::NodeConfig& node : config.nodes) node.rack = value;
     }
+    // The recorded Kafka had these levels; the model's default is 0.
+    if (!wanted.has_zookeeper) config.features = {{"share.version", 2}, {"streams.version", 1}};
     for (const auto& [name, level] : wanted.features) {
         const auto possible = model::metadata::check_feature_level(name, level);
         if (possible) {

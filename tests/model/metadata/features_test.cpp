@@ -6,12 +6,10 @@ namespace assize::model::metadata {
 namespace {
 
 // Conformance: admin/api_versions.
-TEST(FeaturesTest, a_new_cluster_has_the_levels_of_a_new_kafka) {
+TEST(FeaturesTest, a_new_cluster_has_the_levels_of_a_new_kafka_without_share_and_streams_groups) {
     EXPECT_EQ(initial_levels({}), (FeatureLevels{{"eligible.leader.replicas.version", 1},
                                                  {"group.version", 1},
                                                  {"metadata.version", 33},
-                                                 {"share.version", 2},
-                                                 {"streams.version", 1},
                                                  {"transaction.version", 2}}));
 }
 

@@ -5,11 +5,11 @@ A client is a command that takes a folder of settings, writes 20 orders, and rea
 
 import base64
 import ctypes
-import gzip
 import re
 import shutil
 import subprocess
 import tempfile
+import zlib
 from pathlib import Path
 
 from serving import Server, ServeTest, assize, property_of, violated
@@ -52,8 +52,10 @@ def unpacked(path: Path) -> bytes:
         size = decompress(room, len(room), content, len(content))
         assert size > 0, path
         return content + b"\n" + ctypes.string_at(room, size)
-    packed = re.findall(rb"H4sI[A-Za-z0-9+/]{40,}={0,2}", content)  # gzip in base64.
-    return content + b"".join(gzip.decompress(base64.b64decode(each)) for each in packed)
+    if path.suffix == ".html":
+        packed = re.search(rb'<script id="events" type="text/plain">(.*?)</script>', content, re.S)
+        content += zlib.decompress(base64.b64decode(packed[1]))
+    return content
 
 
 def spellings(secret: bytes) -> list[bytes]:
@@ -102,7 +104,8 @@ class SecureTest(ServeTest):
         self.assertFalse(server.config.exists())
         self.assert_replays(server, verdict)
         places = {path.name: unpacked(path) for path in server.run.iterdir()}
-        self.assertLessEqual({"plan.toml", "session.bin", "trace.jsonl.zst"}, set(places))
+        self.assertLessEqual({"plan.toml", "session.bin", "trace.jsonl.zst", "report.html"},
+                             set(places))
         places["output"] = (server.said + str(verdict) + assize("log", server.run).stdout).encode()
         for secret in secrets:
             for form in spellings(secret.encode() if isinstance(secret, str) else secret):

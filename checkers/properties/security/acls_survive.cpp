@@ -46,9 +46,10 @@ void AclsSurvive::check_nodes() {
     const SecurityLog::Change& due = *std::prev(later);
     for (const auto& [process, node] : log_.nodes()) {
         const std::string name(run_.trace().name(process));
-        const model::SecurityLoaded& has = node.loaded;
+        // Changes that cancel each other within one step are not reported as loaded.
+        const SecurityLog::Change last = log_.last_change(node.applied_end);
         const bool is_loaded =
-            has.end > due.offset || (has.acls == due.acls && has.credentials == due.credentials);
+            node.loaded.acls == last.acls && node.loaded.credentials == last.credentials;
         if (!run_.processes().is_running(name)) continue;
         if (node.applied_end > due.offset && is_loaded) continue;
         add(node.applied_end > due.offset ? Anomaly::kWrongAccess : Anomaly::kNoRecovery, name,

@@ -376,6 +376,15 @@ TEST(AclsSurvive, acknowledged_changes_are_committed_and_reach_each_node) {
               t.tell("broker-1", model::MetadataRefused{1, "no topic"});
           },
           "held"},
+         {[](auto& t) {
+              t.add({}), t.apply("broker-3"),
+                  t.tell("broker-3",
+                         model::SecurityLoaded{
+                             3, 2, model::fingerprint("0") + model::fingerprint("1"), 0});
+              t.phase(model::Phase::kHealing), t.wait(1_ms), t.remove("1"), t.apply(),
+                  t.healed(true);
+          },
+          "held"},
          {[](auto& t) { t.load(0); }, "broker-1 has other ACLs than the metadata log"},
          {[](auto& t) { t.set_password(7), t.apply(), t.load(model::fingerprint("0")); },
           "other credentials"},

@@ -223,7 +223,13 @@ std::int64_t Workloads::delivered() const {
 Topics::Topics(World& world, Operator& by) : world_(world) {
     for (const TopicPlan& plan : world.plan().topics) {
         by.begin([this, &plan](sim::Fiber& fiber, model::client::Admin& admin) {
-            const auto made = admin.create_topic(fiber, new_topic(plan));
+            auto made = admin.create_topic(fiber, new_topic(plan));
+            // Another broker may have a valid certificate.
+            while (!made &&
+                   made.error().code == model::wire::ErrorCode::kSaslAuthenticationFailed) {
+                fiber.sleep(sim::Duration::milliseconds(100));
+                made = admin.create_topic(fiber, new_topic(plan));
+            }
             // The client repeats a request that takes long, and then finds its own topic.
             if (!made && made.error().code != model::wire::ErrorCode::kTopicAlreadyExists) {
                 errors_.push_back(fmt::format("topic '{}' cannot be created: {}: {}", plan.name,

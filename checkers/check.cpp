@@ -25,6 +25,34 @@
 
 namespace assize::checkers {
 
+namespace {
+
+/// Adds the cause to each doubt about records that a consumer has not read, if it is still refused.
+void name_refusals(Findings& findings, const RunState& run) {
+    const AccessRefusals& refusals = run.access_refusals();
+    for (Violation& doubt : findings.doubts) {
+        if (doubt.anomaly != Anomaly::kPollSkip && doubt.anomaly != Anomaly::kSkippedProcessing)
+            continue;
+        for (const ConsumerSetup& consumer : run.setup().consumers) {
+            const std::string group = consumer.membership ? consumer.membership->group : "";
+            const auto* error = refusals.seen_by(consumer.name);
+            const auto* why = refusals.of_host(run.processes().find(consumer.name).host);
+            if (group != doubt.scope.group || !error || !why || !run.healing().ended ||
+                error->at < run.healing().ended_at)
+                continue;
+            doubt.describe = [describe = doubt.describe,
+                              cause = "; " + consumer.name +
+                                      " is refused: " + why->reason](PropertyVerdict& verdict) {
+                describe(verdict);
+                verdict.summary += cause;
+            };
+            break;
+        }
+    }
+}
+
+}  // namespace
+
 CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions options)
     : setup_(std::move(setup)),
       trace_(trace),
@@ -156,6 +184,7 @@ void CheckerSet::observe_causes() {
 Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatPolicy policy) {
     for (const auto& checker : checkers_) findings_.push_back(checker->finish(run_));
     findings_.push_back(offsets_survive_.finish(run_));
+    for (Findings& each : findings_) name_refusals(each, run_);
     observe_causes();
     for (const Expectation& each : expectations) {
         if (!each.caveat.empty()) policy.allowed.insert(each.caveat);

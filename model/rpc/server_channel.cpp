@@ -1,6 +1,7 @@
 #include "model/rpc/server_channel.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>
@@ -114,7 +115,12 @@ HandlerResult ServerChannel::on_handshake(sim::Fiber& fiber, wire::Reader& body)
     }
     const auto mechanism = security::mechanism_named(request->mechanism);
     if (!mechanism || !security_.listener.mechanisms.contains(*mechanism)) {
-        reject(fiber, LoginFailure::kUnsupportedMechanism);
+        // Any other name is the client's own bytes, which may be a secret.
+        const std::string_view asked = request->mechanism;
+        const bool is_known = mechanism || asked == "GSSAPI" || asked == "OAUTHBEARER";
+        const std::string detail = fmt::format("{}; enabled: {}", is_known ? asked : "unknown",
+                                               fmt::join(response.mechanisms, ", "));
+        reject(fiber, LoginFailure::kUnsupportedMechanism, detail);
         response.error_code = wire::ErrorCode::kUnsupportedSaslMechanism;
     } else if (sasl_ && sasl_->mechanism() != *mechanism) {
         state_ = State::kNothing;
@@ -181,19 +187,23 @@ std::optional<std::string> ServerChannel::evaluate(sim::Fiber& fiber, std::strin
     return std::move(*answer);
 }
 
-void ServerChannel::fail(sim::Fiber& fiber, LoginFailure reason) {
+void ServerChannel::fail(sim::Fiber& fiber, LoginFailure reason, std::string_view detail) {
     state_ = State::kFailed;
+    if (detail.empty()) {
+        detail = sasl_ && reason != LoginFailure::kWrongProtocol
+                     ? to_string(sasl_->mechanism())
+                     : to_string(security_.listener.protocol);
+    }
     fiber.incarnation().emit(LoginFailed{.peer = context_.peer.host,
                                          .peer_port = context_.peer.port,
                                          .reason = reason,
                                          .name = sasl_ ? sasl_->user() : std::string_view(),
-                                         .detail = sasl_ ? to_string(sasl_->mechanism())
-                                                         : to_string(security_.listener.protocol)},
+                                         .detail = detail},
                              {.changed = sim::Changed::kYes, .message = context_.message});
 }
 
-void ServerChannel::reject(sim::Fiber& fiber, LoginFailure reason) {
-    fail(fiber, reason);
+void ServerChannel::reject(sim::Fiber& fiber, LoginFailure reason, std::string_view detail) {
+    fail(fiber, reason, detail);
     fiber.sleep(security_.listener.failure_delay);
 }
 

@@ -60,9 +60,9 @@ private:
     HandlerResult on_authenticate(sim::Fiber& fiber, wire::Reader& body);
     /// Returns the token for the client, or none if the login has failed.
     std::optional<std::string> evaluate(sim::Fiber& fiber, std::string_view token);
-    void fail(sim::Fiber& fiber, LoginFailure reason);
+    void fail(sim::Fiber& fiber, LoginFailure reason, std::string_view detail = {});
     /// Fails, and waits for `connection.failed.authentication.delay.ms`.
-    void reject(sim::Fiber& fiber, LoginFailure reason);
+    void reject(sim::Fiber& fiber, LoginFailure reason, std::string_view detail = {});
 
     const ServerOptions& options_;
     const ServerSecurity& security_;

@@ -136,7 +136,7 @@ struct Handshake {
         (void)connection.send(fiber, record_of(flight), deadline);
     }
     auto refuse(sim::Fiber& fiber, TlsError why, const Certificate* peer = nullptr) const {
-        LoginFailed fact{client.host, client.port, login_failure_of(why), {}, "SSL"};
+        LoginFailed fact{client.host, client.port, login_failure_of(why), {}, "TLS"};
         if (peer) {
             fact.name = peer->subject;
             fact.detail = why == TlsError::kWrongHostName ? *options.host_name : peer->issuer;

@@ -65,9 +65,21 @@ EffectResult make_effect(const fault::Grant& grant, const FaultTools& tools) {
 
 EffectResult make_effect(const fault::Revoke& revoke, const FaultTools& tools) {
     const Bindings acls = bindings_of(tools.world.plan(), revoke.table);
+    const auto hits = std::make_shared<std::uint64_t>(acls.size());
+    const Bindings at_start = secured_cluster(tools.world.plan()).acls;
+    const auto ask = [acls, at_start, hits](sim::Fiber& fiber, Admin& admin) {
+        for (const auto& acl : acls) {
+            const auto existed = admin.delete_acl(fiber, acl);
+            if (!existed) return answer_of(existed);
+            // A request that is repeated finds nothing either.
+            if (!*existed && std::ranges::count(at_start, acl) == 0) *hits -= 1;
+        }
+        return Effect::Answer{};
+    };
     return Effect{.targets = {},
                   .what = "delete the ACL: " + acl_words(revoke.table),
-                  .ask = changing_acls({}, acls),
+                  .hits = [hits] { return *hits; },
+                  .ask = ask,
                   .ask_back = restoring_acls(tools.world.plan(), acls)};
 }
 

@@ -116,7 +116,24 @@ Jaas jaas_of(Mechanism mechanism, const UserPlan& user) {
             .options = {{"username", user.name}, {"password", *user.password}}};
 }
 
-UserPlan node_user() {
+/// Fails: if the listener has a line for the mechanism, and that has an error.
+auto jaas_in(const Settings& file, const std::string& listener, Mechanism mechanism) {
+    return Jaas::parse(setting_or(model::security::listener_settings(file, listener, mechanism),
+                                  "sasl.jaas.config", "none required;"));
+}
+
+/// Returns the user with which nodes log in at a listener: that of its JAAS line, or kNodeUser if
+/// the line has none, or one whose password the scenario controls.
+UserPlan node_user(const SecurityPlan& security, const Settings& file, const std::string& listener,
+                   Mechanism mechanism) {
+    auto given = jaas_in(file, listener, mechanism);
+    if (given && given->options.contains("username") && given->options.contains("password")) {
+        const std::string name = given->options["username"];
+        const std::vector<UserPlan> users = all_users(security);
+        if (std::ranges::count(users, name, &UserPlan::name) == 0) {
+            return {name, given->options["password"]};
+        }
+    }
     return {std::string(kNodeUser), stand_in(kFirstMadeUp)};
 }
 
@@ -134,19 +151,31 @@ std::string principal_at(const Settings& file, const std::string& listener, std:
     return principal ? principal->name : "CN=" + certified;
 }
 
-/// Lets the users log in at a listener, beside those that its JAAS lines have. Nodes log in there
-/// as kNodeUser. A line with an error stays, so that the error is reported.
-void admit(const std::string& listener, const std::vector<UserPlan>& users,
+enum class Admitted { kNodes, kClients };
+
+/// Lets nodes or clients log in at a listener, beside the users that its JAAS lines have. A line
+/// with an error stays, so that the error is reported.
+void admit(const SecurityPlan& security, const std::string& listener, Admitted admitted,
            model::ClusterConfig& cluster) {
     Settings& file = cluster.settings;
     if (!listener_in(file, listener).has_sasl()) return;
     for (const Mechanism mechanism : mechanisms_of(file, listener)) {
-        Jaas jaas = jaas_of(mechanism, node_user());
-        auto given =
-            Jaas::parse(setting_or(model::security::listener_settings(file, listener, mechanism),
-                                   "sasl.jaas.config", jaas.text()));
+        auto given = jaas_in(file, listener, mechanism);
         if (!given) continue;
+        const UserPlan node = node_user(security, file, listener, mechanism);
+        Jaas jaas = jaas_of(mechanism, node);
         jaas.options.merge(given->options);
+        // A line with its own login and its own users of PLAIN decides whether that login succeeds.
+        const bool is_decided = mechanism == Mechanism::kPlain && node.name != kNodeUser &&
+                                std::ranges::any_of(jaas.options, [](const auto& option) {
+                                    return option.first.starts_with("user_");
+                                });
+        std::vector<UserPlan> users;
+        if (admitted == Admitted::kClients) {
+            users = all_users(security);
+        } else if (!is_decided) {
+            users.push_back(node);
+        }
         for (const UserPlan& user : users) {
             const model::security::ScramUser scram{user.name, *user.password, mechanism};
             if (mechanism == Mechanism::kPlain) {
@@ -164,16 +193,24 @@ void add_super_users(const SecurityPlan& security, model::ClusterConfig& cluster
     Settings& file = cluster.settings;
     const ListenerNames listeners = listener_names(file);
     std::set<std::string> names;
-    for (const model::NodeConfig& node : cluster.nodes) {
-        names.insert(principal_at(file, listeners.brokers, kNodeUser, node.name()));
-        names.insert(principal_at(file, listeners.controllers, kNodeUser, node.name()));
+    for (const auto& [listener, kind] :
+         {std::pair{listeners.brokers, *security.between_brokers},
+          std::pair{listeners.controllers, *security.to_controllers}}) {
+        const std::string user = node_user(security, file, listener, kind.mechanism).name;
+        for (const model::NodeConfig& node : cluster.nodes) {
+            names.insert(principal_at(file, listener, user, node.name()));
+        }
     }
     for (const UserPlan& user : all_users(security)) {
         if (user.is_super)
             names.insert(principal_at(file, listeners.clients, user.name, user.name));
     }
     std::string& all = file["super.users"];
-    all += fmt::format("{}User:{}", all.empty() ? "" : ";", fmt::join(names, ";User:"));
+    for (const std::string_view given : model::config::Words(all, ';')) {
+        const std::string_view principal = model::config::trimmed(given);
+        if (principal.starts_with("User:")) names.erase(std::string(principal.substr(5)));
+    }
+    for (const std::string& name : names) all += (all.empty() ? "User:" : ";User:") + name;
 }
 
 /// Returns the rights of the default user, unless no client has it or the table defines it.
@@ -268,9 +305,9 @@ model::ClusterConfig secured_cluster(const Plan& plan) {
             std::to_string(*security.reauthenticate / sim::Duration::milliseconds(1));
     }
     const ListenerNames names = listener_names(cluster.settings);
-    admit(names.brokers, {node_user()}, cluster);
-    admit(names.controllers, {node_user()}, cluster);
-    admit(names.clients, all_users(security), cluster);
+    admit(security, names.brokers, Admitted::kNodes, cluster);
+    admit(security, names.controllers, Admitted::kNodes, cluster);
+    admit(security, names.clients, Admitted::kClients, cluster);
     for (model::NodeConfig& node : cluster.nodes) {
         node.credentials = lasting_credentials(node.name());
     }

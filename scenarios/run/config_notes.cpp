@@ -9,6 +9,9 @@
 #include <variant>
 
 #include "model/config/unsupported.h"
+#include "model/security/jaas.h"
+#include "model/security/listener_security.h"
+#include "scenarios/plan/secured_cluster.h"
 #include "scenarios/run/run_config.h"
 
 namespace assize::scenarios {
@@ -92,6 +95,45 @@ std::vector<std::string> notes_on_heartbeats(const checkers::ClusterSetup& clust
                                           : "that misses one heartbeat")};
 }
 
+/// Says what secured_cluster() adds to security that is configured by Kafka's keys.
+std::vector<std::string> notes_on_added_users(const Plan& plan) {
+    Settings given = plan.cluster.settings;
+    if (model::broker::secure_listener_names(given).empty() && !given.contains("super.users")) {
+        return {};
+    }
+    Settings used = secured_cluster(plan).settings;
+    std::vector<std::string> notes;
+    const auto note_login = [&](const std::string& listener, const std::string& mechanism_key) {
+        const auto login = model::security::node_login(used, listener, mechanism_key);
+        if (!login || !login->sasl_jaas_config) return;
+        const auto own = model::security::node_login(given, listener, mechanism_key);
+        auto jaas = model::security::Jaas::parse(*login->sasl_jaas_config);
+        if (!jaas || jaas->options["username"] != kNodeUser) return;
+        const bool has_own = own && own->sasl_jaas_config;
+        auto own_jaas = model::security::Jaas::parse(has_own ? *own->sasl_jaas_config : "");
+        if (own_jaas && own_jaas->options["username"] == kNodeUser) return;
+        notes.push_back(fmt::format(
+            "nodes log in at {} as `{}`, a user that Assize adds: {}", listener, kNodeUser,
+            has_own ? "the username in `sasl.jaas.config` is a user of the scenario's clients"
+                    : "`sasl.jaas.config` has no username and password, which real nodes need"));
+    };
+    if (const auto listeners = model::broker::secure_listener_names(used); !listeners.empty()) {
+        note_login(listeners.front(), "sasl.mechanism.inter.broker.protocol");
+        const std::string controllers =
+            used.emplace("controller.listener.names", "CONTROLLER").first->second;
+        note_login(controllers.substr(0, controllers.find(',')),
+                   "sasl.mechanism.controller.protocol");
+    }
+    const std::string added = used["super.users"].substr(given["super.users"].size());
+    if (!added.empty()) {
+        notes.push_back(fmt::format(
+            "Assize adds {} to `super.users`: the run does not show whether your nodes have the "
+            "rights that they need",
+            added.substr(added.starts_with(';') ? 1 : 0)));
+    }
+    return notes;
+}
+
 }  // namespace
 
 std::vector<std::string> config_notes(const Plan& plan) {
@@ -99,6 +141,7 @@ std::vector<std::string> config_notes(const Plan& plan) {
     std::vector<std::string> notes;
     if (!setup.has_zookeeper()) notes = notes_on_heartbeats(setup.cluster);
     std::ranges::move(notes_on_replicas(setup), std::back_inserter(notes));
+    std::ranges::move(notes_on_added_users(plan), std::back_inserter(notes));
     const SettingsByScope settings = settings_in(plan);
     for (const auto& [scope, of_scope] : settings.all()) {
         for (std::string& note : notes_on(scope, of_scope, plan.cluster.release())) {

@@ -12,6 +12,7 @@
 #include "checkers/check.h"
 #include "model/facts/trial.h"
 #include "scenarios/os/stopwatch.h"
+#include "scenarios/plan/quantity_text.h"
 #include "scenarios/run/config_notes.h"
 #include "scenarios/run/drain.h"
 #include "scenarios/run/fault_driver.h"
@@ -76,6 +77,22 @@ sim::Duration longest_start_up(const model::ClusterConfig& cluster) {
     for (const auto& node : cluster.nodes) longest = std::max(longest, node.start_up);
     for (const auto& node : cluster.ensemble.nodes) longest = std::max(longest, node.start_up);
     return longest;
+}
+
+/// Returns a note if a broker that crashed may still wait for the end of its old session after
+/// `within`. ZooKeeper expires sessions only at its ticks.
+std::optional<std::string> note_on_short_healing(const Plan& plan,
+                                                 const checkers::RunConfig& setup) {
+    const sim::Duration within = plan.phases.healing.within;
+    const sim::Duration session = setup.cluster.session_timeout;
+    const sim::Duration tick = setup.has_zookeeper() ? setup.cluster.zookeeper_tick : 0_s;
+    if (within > session + tick) return std::nullopt;
+    return fmt::format(
+        "phases.within={} may be too short for any cluster with these settings: a broker that "
+        "crashed cannot register again until its old session has expired, after "
+        "{}.session.timeout.ms={}{}",
+        to_words(within), setup.has_zookeeper() ? "zookeeper" : "broker", session / 1_ms,
+        setup.has_zookeeper() ? " and up to a tick_time of " + to_words(tick) : "");
 }
 
 sim::Duration date_shift_of(const RunOptions& options) {
@@ -271,6 +288,9 @@ bool Run::heal() {
     if (has_to_stop()) return false;
     const model::HealingEnded healed = recovery_check.result();
     if (whole && !healed.lacks.empty()) result_.notes.push_back(healed.lacks);
+    if (const auto note = note_on_short_healing(plan_, checkers_.setup()); note && !whole) {
+        result_.notes.push_back(*note);
+    }
     state(healed);
     await(kOperatorLimit, [&] { return operator_->jobs() == 0; });
     const bool ended =
@@ -341,6 +361,12 @@ void Run::finish() {
     }
     if (options_.external_clients) options_.external_clients->report(result_);
     result_.verdict = checkers_.finish(expectations(plan_), options_.caveats);
+    // A start that fails has no page, which would list the refusals.
+    const auto& refusals = result_.verdict.run_impact.refusals;
+    if (!workload_ && !result_.errors.empty() && !refusals.empty()) {
+        const auto most = std::ranges::max_element(refusals, {}, &checkers::AccessRefusal::times);
+        result_.errors.front().what += fmt::format("; {}; remedy: {}", most->reason, most->remedy);
+    }
     if (options_.on_verdict) options_.on_verdict(result_.verdict);
     observers_.clear();
 }

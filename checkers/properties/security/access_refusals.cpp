@@ -14,6 +14,8 @@ namespace {
 
 constexpr std::size_t kReasonsKept = 100;
 constexpr std::size_t kLongestText = 500;
+/// A denial is often what the operator wanted.
+constexpr std::string_view kIfIntended = "if this access is intended: ";
 
 /// Quotes a name for a shell, unless it needs no quotes.
 std::string shell_word(std::string_view name) {
@@ -74,10 +76,13 @@ AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by)
         case kWrongProtocol:
             return login("it does not use the protocol of the listener" + detail,
                          "set security.protocol of the client to that of the listener");
-        case kUnsupportedMechanism:
-            return login(
-                fmt::format("its mechanism{} is not enabled", detail),
-                "choose a sasl.mechanism that is in sasl.enabled.mechanisms of the listener");
+        case kUnsupportedMechanism: {
+            const std::string_view asked = fact.detail.substr(0, fact.detail.find("; enabled: "));
+            return login(fmt::format("its mechanism ({}) is not enabled", asked),
+                         fmt::format("choose a sasl.mechanism from sasl.enabled.mechanisms of the "
+                                     "listener{}",
+                                     fact.detail.substr(asked.size())));
+        }
         case kWrongPassword:
             return login("wrong password or unknown user" + detail,
                          fact.detail == "PLAIN" ? "correct the client's password, or user_NAME in "
@@ -90,9 +95,10 @@ AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by)
     }
     return {.principal = user,
             .operation = "login",
-            .reason = fmt::format("the login of {} expired, and it did not renew it", user),
+            .reason = fmt::format("the login of {} had expired when its request was read", user),
             .remedy =
-                "use a client that re-authenticates (KIP-368), or raise connections.max.reauth.ms"};
+                "raise connections.max.reauth.ms: either the client does not re-authenticate "
+                "(KIP-368), or it does and its request waited behind a slow one"};
 }
 
 }  // namespace
@@ -133,17 +139,17 @@ AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Ev
         const bool is_group = fact.resource_type == model::AclResource::kGroup;
         needed = is_group ? model::AclAction::kRead : model::AclAction::kWrite;
     }
-    std::string remedy =
-        fmt::format("kafka-acls --add --allow-principal {} {}", shell_word(fact.principal),
-                    acl_options(needed, fact.resource_type, fact.resource));
+    std::string remedy = fmt::format("{}kafka-acls --add --allow-principal {} {}", kIfIntended,
+                                     shell_word(fact.principal),
+                                     acl_options(needed, fact.resource_type, fact.resource));
     if (right.allowed) {
         why = "the ACLs allow it, but the node does not";
         remedy = "none: see security.authorized";
     } else if (const SecurityLog::Entry* deny = right.acl) {
         why = fmt::format("the ACL \"{}\" keeps it out", deny->text());
         remedy = fmt::format(
-            "kafka-acls --remove --deny-principal {} {}{}{}", shell_word(deny->principal),
-            acl_options(deny->operation, deny->type, deny->resource),
+            "{}kafka-acls --remove --deny-principal {} {}{}{}", kIfIntended,
+            shell_word(deny->principal), acl_options(deny->operation, deny->type, deny->resource),
             deny->pattern == model::AclPattern::kPrefixed ? " --resource-pattern-type prefixed"
                                                           : "",
             deny->host == "*" ? "" : " --deny-host " + shell_word(deny->host));

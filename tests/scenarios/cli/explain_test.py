@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Explains and compares runs: assize why, and assize diff.
+"""Explains and compares runs: assize why, assize diff, and the causes that a run names.
 
     explain_test.py PROGRAM
 """
@@ -133,6 +133,86 @@ class Explain(unittest.TestCase):
     def test_a_missing_run_is_refused(self):
         for command in ("why", "diff"):
             self.assertEqual(self.assize(command, "nowhere").returncode, BAD_INPUT)
+
+
+class Causes(unittest.TestCase):
+    SMALL = """
+        cluster = { controllers = 1, timeouts = "short" }
+        topic = [{ name = "orders", partitions = 1 }]
+        producer = [{ topic = "orders", rate = 10 }]
+        phases = { warm_up = "500ms", faults = "1s", within = "10s" }
+        """
+    PROPERTIES = """
+        listeners=IN://:9092,OUT://:9094
+        listener.security.protocol.map=IN:SASL_PLAINTEXT,OUT:PLAINTEXT,CONTROLLER:PLAINTEXT
+        inter.broker.listener.name=IN
+        sasl.enabled.mechanisms=PLAIN
+        sasl.mechanism.inter.broker.protocol=PLAIN
+        authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+        super.users=User:admin;User:ANONYMOUS
+        listener.name.in.plain.sasl.jaas.config=M required user_admin="right" {};
+        """
+
+    def said(self, more, *options, login=None):
+        """Returns all output of a run as one line."""
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "small.toml").write_text(self.SMALL + more)
+            if login is not None:
+                Path(folder, "server.properties").write_text(self.PROPERTIES.format(login))
+                options += ("--broker-config", "server.properties")
+            answer = subprocess.run([PROGRAM, "run", "small.toml", *options], cwd=folder,
+                                    capture_output=True, text=True, check=False)
+        return " ".join((answer.stdout + answer.stderr).split())
+
+    def test_brokers_log_in_as_their_file_says_and_a_note_names_what_is_added(self):
+        right = self.said("", login='username="admin" password="right"')
+        self.assertIn("HELD", right)
+        self.assertNotIn("Assize adds", right)
+        self.assertIn("User:admin could not log in: wrong password",
+                      self.said("", login='username="admin" password="wrong"'))
+        without = self.said("", login="")
+        self.assertIn("nodes log in at IN as `node`", without)
+        self.assertIn("Assize adds User:node to `super.users`", without)
+
+    def test_a_start_that_fails_names_the_fault_of_the_certificate(self):
+        for fault, words in (('lifetime = "1ms"', "it expired at"),
+                             ('hosts = ["other"]', "it is not for the host name"),
+                             ('issuer = "CN=other"', "its issuer (CN=other) is not trusted")):
+            self.assertIn(words, self.said(
+                f'[security]\nprotocol = "ssl"\ncertificate = [{{ of = "broker-1", {fault} }}]',
+                "--set=cluster.brokers=1", "--set=topic.0.replication_factor=1"))
+
+    def test_a_mechanism_that_is_not_enabled_is_named_with_those_that_are(self):
+        said = self.said("""
+            security = { protocol = "sasl_ssl" }
+            consumer = [{ topics = ["orders"], config = { "sasl.mechanism" = "SCRAM-SHA-256" } }]
+            """)
+        self.assertIn("its mechanism (SCRAM-SHA-256) is not enabled", said)
+        self.assertIn("enabled: PLAIN", said)
+
+    def test_a_revocation_that_matches_no_acl_is_a_fault_without_effect(self):
+        self.assertIn("fault 1 (revoke) never fired", self.said("""
+            security = { protocol = "sasl_ssl", authorizer = true }
+            [[fault]]
+            at = "100ms"
+            revoke = { user = "client", allow = ["Write"], topic = "orders" }"""))
+
+    def test_the_refusal_of_a_group_is_the_reason_that_it_is_undecided(self):
+        self.assertRegex(self.said("""
+            consumer = [{ user = "shop", topics = ["orders"], group = "g" }]
+            [security]
+            protocol = "sasl_ssl"
+            authorizer = true
+            user = [{ name = "shop" }]
+            acl = [{ user = "shop", allow = ["Read"], topic = "orders" }]"""),
+            r"when the run ended; \S+ is refused: User:shop was denied Describe on Group:g")
+
+    def test_a_recovery_that_had_less_time_than_a_session_names_the_setting(self):
+        for zookeepers, key in ((0, "broker.session.timeout.ms=9000"),
+                                (3, "zookeeper.session.timeout.ms=18000")):
+            self.assertIn("expired, after " + key, self.said(
+                'fault = [{ at = "500ms", crash = "broker-1" }]', "--set=phases.within=3s",
+                "--set=cluster.timeouts=default", f"--set=cluster.zookeepers={zookeepers}"))
 
 
 if __name__ == "__main__":

@@ -409,10 +409,12 @@ TEST(AccessRefusals, a_denial_names_the_acl_to_add_or_to_remove) {
     ASSERT_EQ(all.size(), 2u);
     EXPECT_EQ(all[0].reason, "User:alice was denied Write on Topic:orders: no ACL allows it");
     EXPECT_EQ(all[0].remedy,
+              "if this access is intended: "
               "kafka-acls --add --allow-principal User:alice --operation Write --topic orders");
     EXPECT_EQ(all[0].times, 2);
     EXPECT_EQ(all[1].principal, "User:CN=a b?");
     EXPECT_EQ(all[1].remedy,
+              "if this access is intended: "
               "kafka-acls --remove --deny-principal 'User:*' --operation All --topic pay "
               "--resource-pattern-type prefixed");
 }
@@ -427,6 +429,15 @@ TEST(AccessRefusals, an_expired_certificate_is_named_with_its_date) {
         refusal.reason,
         "producer-1 refused the certificate CN=broker-1: it expired at 2026-01-01 00:00:05 UTC");
     EXPECT_THAT(refusal.remedy, HasSubstr("renew"));
+}
+
+TEST(AccessRefusals, an_expired_login_has_two_possible_causes) {
+    SecureTrial trial;
+    trial.tell("broker-1",
+               model::LoginFailed{trial.peer, kClientPort, LoginFailure::kLoginExpired, "alice"});
+    const AccessRefusal refusal = trial.finish().run_impact.refusals.at(0);
+    EXPECT_THAT(refusal.remedy, HasSubstr("does not re-authenticate"));
+    EXPECT_THAT(refusal.remedy, HasSubstr("waited behind a slow one"));
 }
 
 TEST(AccessRefusals, only_a_client_that_is_still_refused_after_healing_may_be_stuck) {

@@ -1,6 +1,8 @@
 #include <fmt/format.h>
 
 #include "model/config/key.h"
+#include "model/config/key_text.h"
+#include "model/config/words.h"
 
 namespace assize::model::config {
 
@@ -253,6 +255,15 @@ std::optional<ConfigError> find_conflict(const BrokerConfig& config) {
             fmt::format("Invalid value {} for configuration authorizer.class.name: only {} is "
                         "simulated, which needs KRaft for its ACLs",
                         config.authorizer_class_name, B::kStandardAuthorizer)};
+    }
+    // Source: Kafka, StandardAuthorizer.getConfiguredSuperUsers.
+    for (const std::string_view user : Words(config.super_users, ';')) {
+        if (!config.has_authorizer() || trimmed(user).empty() || user.find(':') != user.npos)
+            continue;
+        return ConfigError{"super.users",
+                           fmt::format("Invalid value {} for configuration super.users: expected "
+                                       "User:NAME, with semicolons between users",
+                                       user)};
     }
     if (config.log_dirs.empty()) {
         return ConfigError{"log.dirs",

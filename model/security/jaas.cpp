@@ -85,6 +85,7 @@ sim::Result<Jaas, std::string> Jaas::parse(std::string_view text) {
     const std::string_view flags[] = {"required", "requisite", "sufficient", "optional"};
     if (std::ranges::count(flags, jaas.flag) == 0) return tokens.expected("`required`");
     while (!tokens.take(';')) {
+        if (tokens.at_end()) return tokens.expected("the final `;`, or a continued line,");
         const auto name = tokens.word();
         if (!name) return tokens.expected("an option or `;`");
         if (!tokens.take('=')) return tokens.expected("`=`");

@@ -166,8 +166,10 @@ sim::Result<ListenerSecurity, ConfigError> listener_security(const Settings& fil
             "delegation.token.secret.key",
             "delegation tokens are not supported; use a SCRAM user for each client");
     }
-    security.login_bytes_max =
-        static_cast<std::size_t>(std::max(keys.config->sasl_server_max_receive_size, 0));
+    if (keys.config->sasl_server_max_receive_size < 1) {
+        return keys.invalid("sasl.server.max.receive.size", "expected at least 1 byte");
+    }
+    security.login_bytes_max = static_cast<std::size_t>(keys.config->sasl_server_max_receive_size);
     for (const std::string& name : keys.config->sasl_enabled_mechanisms) {
         const auto mechanism = supported_mechanism(name);
         if (!mechanism) return keys.invalid("sasl.enabled.mechanisms", mechanism.error());

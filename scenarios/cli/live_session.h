@@ -36,6 +36,7 @@ public:
     serve::LiveSourceOptions source_options(double speed);
     /// Prints why a client was refused, once for each text, and at most 100 texts.
     void on_refused(const std::string& line);
+    bool has_refused() const { return !refusals_.empty(); }
     void on_event(const sim::Event& event) override;
 
     /// Returns a message if the recording could not be written.

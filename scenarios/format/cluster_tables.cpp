@@ -460,9 +460,16 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
     plan.security.acls.clear();  // They may have errors, and do not change Kafka's keys.
     const model::ClusterConfig cluster = secured_cluster(plan);
     const auto location_of_key = [&](const std::string& node, const std::string& key) {
-        for (const std::string& whose : {node, std::string()}) {
-            for (const ParseContext::NodeKey& each : context.node_keys) {
-                if (each.node == whose && each.key == key) return each.location;
+        std::vector<std::string> names{key};
+        // The default of a key of security matters only because of a listener's protocol.
+        if (key.find("sasl.") != key.npos || key.find("ssl.") != key.npos) {
+            names = {key, "listener.security.protocol.map", "listeners"};
+        }
+        for (const std::string& name : names) {
+            for (const std::string& whose : {node, std::string()}) {
+                for (const ParseContext::NodeKey& each : context.node_keys) {
+                    if (each.node == whose && each.key == name) return each.location;
+                }
             }
         }
         return location_of(file, "cluster");

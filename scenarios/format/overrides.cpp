@@ -10,6 +10,8 @@
 #include <vector>
 
 #include "model/config/key_facts.h"
+#include "model/config/parse.h"
+#include "model/config/unsupported.h"
 #include "model/security/jaas.h"
 #include "scenarios/format/toml_text.h"
 
@@ -194,9 +196,14 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file) {
     int option = 0;
     for (const BrokerFile::Property& each : broker_file.properties) {
         const SourceLocation location{.option = ++option};
-        at->table()->entries.push_back({.key = each.key,
-                                        .location = location,
-                                        .value = {.is = each.value, .location = location}});
+        // A key that Assize does not know has no effect, and may be the secret of a plugin.
+        const bool is_unknown = !find_key(model::config::Scope::kBroker, each.key) &&
+                                !model::config::find_listener_key(each.key) &&
+                                !model::config::reason_retired(each.key) &&
+                                !is_password(".config." + each.key);
+        const std::string value = is_unknown ? "[hidden]" : each.value;
+        at->table()->entries.push_back(
+            {.key = each.key, .location = location, .value = {.is = value, .location = location}});
     }
 }
 

@@ -2,8 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <cstring>
 #include <utility>
 
+#include "model/security/jaas.h"
 #include "scenarios/format/overrides.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
@@ -68,6 +70,25 @@ std::vector<std::string> options_of(std::span<const std::string> settings,
     return options;
 }
 
+/// A malformed JAAS line is hidden as a whole, so the error about it describes its stand-in.
+/// Replaces that by the error of the line itself, which quotes nothing.
+void correct_jaas_errors(const std::string& path, const Value& value, const Secrets& secrets,
+                         std::vector<FileError>& errors) {
+    if (const Table* table = value.table()) {
+        for (const Entry& each : table->entries) {
+            correct_jaas_errors(path + "." + each.key, each.value, secrets, errors);
+        }
+    }
+    const std::string* real = value.text() ? secrets.password_of(*value.text()) : nullptr;
+    if (!real || !path.ends_with("sasl.jaas.config")) return;
+    const auto line = model::security::Jaas::parse(*real);
+    const std::string key = path.substr(path.find("config.") + std::strlen("config."));
+    const std::string start = fmt::format("Invalid value for configuration {}: ", key);
+    for (FileError& each : errors) {
+        if (!line && each.message.starts_with(start)) each.message = start + line.error();
+    }
+}
+
 }  // namespace
 
 sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::string_view text,
@@ -98,8 +119,10 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
         validate_cluster(context, all, scenario);
         validate_amounts(context, all, scenario);
     }
-    if (context.has_failed()) return sim::Failure(context.errors());
-    return scenario;
+    if (!context.has_failed()) return scenario;
+    std::vector<FileError> errors = context.errors();
+    correct_jaas_errors("", all, *secrets, errors);
+    return sim::Failure(std::move(errors));
 }
 
 }  // namespace file

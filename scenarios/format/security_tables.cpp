@@ -126,6 +126,11 @@ struct StructValidator<UserPlan> {
             })) {
             return context.refuse(location, "expected a name of letters, digits, '.', '_' and '-'");
         }
+        if (user.password == "") {
+            context.refuse(
+                location_of(value, "password"),
+                "expected a password that is not empty; without the key, one is made up");
+        }
         if (user.name == kOperatorUser || user.name == kNodeUser) {
             return context.refuse(
                 location,

@@ -22,6 +22,7 @@ enum class DropReason : std::uint8_t {
     kCertificateNotTrusted,
     kCertificateExpired,  // Also one that is not valid yet.
     kTlsFailed,
+    kRefusedByClient,  // Its alert says that it does not accept the broker's certificate.
 };
 constexpr std::string_view to_string(DropReason reason) {
     switch (reason) {
@@ -40,6 +41,7 @@ constexpr std::string_view to_string(DropReason reason) {
         case DropReason::kCertificateNotTrusted: return "certificate_not_trusted";
         case DropReason::kCertificateExpired: return "certificate_expired";
         case DropReason::kTlsFailed: return "tls_failed";
+        case DropReason::kRefusedByClient: return "refused_by_client";
     }
     return "?";
 }

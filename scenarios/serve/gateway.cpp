@@ -36,6 +36,7 @@ std::optional<model::LoginFailure> login_failure_of(DropReason reason) {
         case DropReason::kUnexpectedTls:
         case DropReason::kNotTls: return kWrongProtocol;
         case DropReason::kNoCertificate: return kNoCertificate;
+        case DropReason::kRefusedByClient:
         case DropReason::kCertificateNotTrusted: return kCertificateNotTrusted;
         case DropReason::kCertificateExpired: return kCertificateExpired;
         default: return std::nullopt;
@@ -135,8 +136,10 @@ void Gateway::drop(SocketId socket, DropReason reason) {
     process_.incarnation().emit(ClientDropped{socket, reason}, {.changed = sim::Changed::kYes});
     if (const auto failure = login_failure_of(reason)) {
         // There is no simulated connection, and so no port.
+        const char* detail =
+            reason == DropReason::kRefusedByClient ? "real TLS of the client" : "real TLS";
         process_.incarnation().emit(
-            model::LoginFailed{process_.host().id(), sim::Port(0), *failure, "", "real TLS"},
+            model::LoginFailed{process_.host().id(), sim::Port(0), *failure, "", detail},
             {.changed = sim::Changed::kYes});
     }
     const auto found = links_.find(socket);

@@ -140,6 +140,23 @@ class Translation(SecureTest):
                 self.assertEqual(login(client, "alice", password), password == PASSWORD, password)
             self.finish(server, *client.secrets)
 
+    def test_a_password_in_the_place_of_a_name_is_not_recorded(self):
+        server = self.secure('protocol = "sasl_plaintext"')
+        self.assertFalse(Connection(self, server.ports[0]).plain(PASSWORD, "alice"))
+        client = Connection(self, server.ports[0])
+        client.ask(request(SASL_HANDSHAKE, 1, text("PLAIN")))
+        self.assertIsNone(client.token(f"{PASSWORD}\0alice\0x".encode()))
+        self.finish(server)
+        server = self.secure('protocol = "sasl_plaintext"\nmechanism = "SCRAM-SHA-512"')
+        for name in PASSWORD, f"alice:{PASSWORD}":
+            self.assertFalse(Connection(self, server.ports[0]).scram(name, "alice"))
+        self.finish(server)
+
+    def test_a_user_whose_name_is_its_password_logs_in(self):
+        server = self.serve(self.scenario('[security]\nprotocol = "sasl_plaintext"\n'
+                                          'user = [{ name = "admin", password = "admin" }]'))
+        self.assertTrue(Connection(self, server.ports[0]).plain("admin", "admin"))
+
     def test_a_login_can_be_renewed(self):
         server = self.secure('protocol = "sasl_plaintext"\nmechanism = "SCRAM-SHA-512"\n'
                              'reauthenticate = "1h"')
@@ -224,8 +241,17 @@ class Hostile(SecureTest):
         status = Path(f"/proc/{server.process.pid}/status").read_text()
         self.assertLess(int(re.search(r"VmHWM:\s+(\d+) kB", status)[1]), 300_000)
         self.finish(server, "a-wrong-guess", "sent too early")
-        self.assertIn("set security.protocol of the client", assize("replay", server.run).stdout)
+        page = assize("replay", server.run).stdout
+        self.assertIn("set security.protocol of the client", page)
+        self.assertNotIn("real TLS", page)
         self.assertEqual(server.said.count("did not finish"), 1)
+
+    def test_a_client_that_does_not_trust_the_broker_is_told_so(self):
+        answer = assize("serve", "--port", 0, "--out", self.folder, "--security", "ssl", "--",
+                        "sh", "-c", 'kcat -b "$KAFKA_BOOTSTRAP_SERVERS" -X security.protocol=ssl '
+                        "-L -m 2; true")
+        self.assertIn("a client refused the certificate of a broker", answer.stdout)
+        self.assertIn("sent no request; its connections were refused", answer.stderr)
 
     def test_tls_on_a_plain_port_is_told(self):
         server = self.serve("--security", "sasl_plaintext")
@@ -282,8 +308,10 @@ class OwnFiles(SecureTest):
             with self.assertRaises(OSError):
                 Connection(self, server.ports[0], Path("ca.pem"), Path("stranger.both")).response()
             server.wait_for("certificate is not trusted")
-            self.finish(server, *private_keys(Path("broker.key").read_text()),
-                        Path("broker.key").read_text().splitlines()[2])
+            verdict = self.finish(server, *private_keys(Path("broker.key").read_text()),
+                                  Path("broker.key").read_text().splitlines()[2])
+            self.assertIn("a broker refused the certificate of a client", str(verdict))
+            self.assertNotIn("reads such files", str(verdict["notes"]))
             self.assertIn("User:CN=carol,O=Shop", assize("log", server.run).stdout)
 
     def test_the_users_of_a_jaas_line_can_log_in(self):
@@ -312,7 +340,15 @@ class OwnFiles(SecureTest):
                 f"ssl.keystore.location={name}", "ssl.keystore.password=a-wrong-guess"))
             self.assertEqual(answer.returncode, BAD_INPUT, answer.stderr)
             self.assertIn(why, answer.stderr)
+            self.assertRegex(answer.stderr, r"server.properties:[34]: ssl.keystore")
             self.assertNotIn("a-wrong-guess", answer.stderr)
+
+    def test_a_wrong_password_of_the_key_in_a_pkcs12_file_is_refused(self):
+        answer = assize("serve", "--port", 0, "--for", "1ms", "--security", "ssl", *self.properties(
+            "ssl.keystore.location=broker.p12", f"ssl.keystore.password={PASSWORD}",
+            "ssl.key.password=a-wrong-guess"))
+        self.assertEqual(answer.returncode, BAD_INPUT, answer.stderr)
+        self.assertIn("server.properties:5: ssl.key.password: it does not open", answer.stderr)
 
 
 if __name__ == "__main__":

@@ -101,6 +101,28 @@ AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by)
                 "(KIP-368), or it does and its request waited behind a slow one"};
 }
 
+/// The gateway of `assize serve` reports failures of real TLS, for either side, and without names.
+AccessRefusal explain_real_tls(model::LoginFailed fact) {
+    const bool is_of_client = std::exchange(fact.detail, {}).ends_with("of the client");
+    AccessRefusal refusal = explain_login(fact, "a broker");
+    if (is_of_client) {
+        refusal.reason = "a client refused the certificate of a broker";
+        refusal.remedy =
+            "give the client $ASSIZE_CLIENT_CONFIG/ca.pem as ssl.ca.location or "
+            "ssl.truststore.location; a certificate of your own must be valid for the host, and "
+            "now";
+    } else if (fact.reason == model::LoginFailure::kCertificateNotTrusted) {
+        refusal.reason = "a broker refused the certificate of a client: its issuer is not trusted";
+        refusal.remedy =
+            "give the client a client.pem of $ASSIZE_CLIENT_CONFIG, or add its issuer to the "
+            "truststore in --broker-config";
+    } else if (fact.reason == model::LoginFailure::kCertificateExpired) {
+        refusal.reason = "a broker refused the certificate of a client: it is not valid now";
+        refusal.remedy = "renew the client's certificate";
+    }
+    return refusal;
+}
+
 }  // namespace
 
 std::string date_text(std::int64_t ms) {
@@ -122,7 +144,10 @@ void AccessRefusals::on_event(const Events& event) {
         if (decided->allowed || decided->question == model::AccessQuestion::kOptional) return;
         add(explain(*decided, event), decided->peer, event);
     } else if (const auto* failed = event.as<model::LoginFailed>()) {
-        add(explain_login(*failed, trace_.name(event.emitter->process)), failed->peer, event);
+        add(failed->detail.starts_with("real TLS")
+                ? explain_real_tls(*failed)
+                : explain_login(*failed, trace_.name(event.emitter->process)),
+            failed->peer, event);
     } else if (const auto* seen = event.as<model::ClientRefused>()) {
         by_process_.insert_or_assign(std::string(trace_.name(event.emitter->process)),
                                      Last{event.id, event.at, std::string(seen->error)});

@@ -12,6 +12,9 @@
 #include <utility>
 #include <vector>
 
+#include "model/config/key_text.h"
+#include "model/config/parse.h"
+#include "model/config/unsupported.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/exit_status.h"
 #include "scenarios/cli/live_session.h"
@@ -19,6 +22,7 @@
 #include "scenarios/cli/options/plan_options.h"
 #include "scenarios/cli/output/print_error.h"
 #include "scenarios/cli/output/run_output.h"
+#include "scenarios/format/java_properties.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/units.h"
 #include "scenarios/plan/caveat_names.h"
@@ -182,10 +186,10 @@ ExitCode with_command(ExitCode judged, const LiveSession& session, const ServeOp
     }
     if (judged != ExitCode::kHeld || options.command.empty() || clients.requests() > 0)
         return judged;
-    return print_error(
-        ExitCode::kNothingRan,
-        fmt::format("nothing ran: {} sent no request; does it use KAFKA_BOOTSTRAP_SERVERS?",
-                    options.command.front()));
+    return print_error(ExitCode::kNothingRan,
+                       fmt::format("nothing ran: {} sent no request; {}", options.command.front(),
+                                   session.has_refused() ? "its connections were refused"
+                                                         : "does it use KAFKA_BOOTSTRAP_SERVERS?"));
 }
 
 /// Prepares the security of the session before a port is open, and warns if it has none.
@@ -205,6 +209,23 @@ sim::Result<serve::SessionSecurity, std::string> security_of(const Plan& plan, S
                    options.listen, plan.cluster.zookeepers > 0 ? "ZooKeeper" : "it");
     }
     return made;
+}
+
+/// Returns "server.properties:7: " if the error begins with a key that comes from that file.
+std::string place_of(const std::string& error, const Plan& plan, const PlanChoice& choice) {
+    const std::string key = error.substr(0, error.find(':'));
+    const auto sets_it = [&](const std::string& each) { return each.find(key) != each.npos; };
+    if (!choice.broker_config || std::ranges::any_of(choice.settings, sets_it)) return "";
+    const auto text = read_text(*choice.broker_config);
+    const auto given = read_properties(text ? *text : "", *choice.broker_config);
+    if (!given) return "";
+    const std::string prefix = "listener.name." + model::config::lowered(client_listener(plan));
+    for (const std::string& name : {prefix + "." + key, key}) {
+        const auto found = std::ranges::find(given->properties, name, &BrokerFile::Property::key);
+        if (found != given->properties.end())
+            return fmt::format("{}:{}: ", given->path, found->line);
+    }
+    return "";
 }
 
 ExitCode serve_plan(const Plan& plan, const serve::SessionSecurity& security, ServedPorts open,
@@ -250,6 +271,13 @@ ExitCode serve_plan(const Plan& plan, const serve::SessionSecurity& security, Se
     phases.done("the session");
 
     RunResult& result = live_run.result;
+    if (completed(plan.security, plan.cluster).clients().has_tls()) {
+        // Unlike a simulation alone, this session has used the stores.
+        const std::string_view unread =
+            *reason_without_effect(model::config::Scope::kBroker, "ssl.keystore.location");
+        std::erase_if(result.notes,
+                      [&](const std::string& each) { return each.ends_with(unread); });
+    }
     if (session.file_error()) result.file_errors.push_back(*session.file_error());
     if (session.command_failure()) result.notes.push_back(session.command_failure()->what);
     written = write_record(*folder, live_run);
@@ -275,7 +303,10 @@ ExitCode run_serve(const ServeOptions& options, const CommonOptions& common) {
     if (plan && options.security) plan = with_security_defaults(std::move(*plan));
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
     const auto security = security_of(*plan, std::move(secrets), options);
-    if (!security) return print_error(ExitCode::kBadInput, security.error());
+    if (!security) {
+        return print_error(ExitCode::kBadInput,
+                           place_of(security.error(), *plan, *choice) + security.error());
+    }
     auto open = open_ports(*plan, options);
     if (!open) return print_error(open.error().code, open.error().why);
     return serve_plan(serve::without_workload(*plan), *security, std::move(*open), options, common);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "model/config/words.h"
 #include "model/wire/messages/alter_configs.h"
 #include "model/wire/messages/alter_user_scram_credentials.h"
 #include "model/wire/messages/incremental_alter_configs.h"
@@ -21,6 +22,8 @@ namespace wire = model::wire;
 
 /// No plan has this text as a password, since it is not a stand-in.
 constexpr std::string_view kUnknownSecret = "[unknown]";
+/// A random nonce can contain a shorter password by chance.
+constexpr std::size_t kUnlikelyBytes = 8;
 
 wire::Bytes frame_with(std::string_view content) {
     wire::Writer writer(wire::kFramePrefixSize + content.size());
@@ -43,22 +46,28 @@ std::string salt_with(const SessionSecrets::Salting& salting, std::string_view p
 }
 
 /// The token is "authzid NUL user NUL password". A malformed one keeps only its number of parts.
-std::string hide_plain(std::string_view token, const Secrets& secrets) {
+std::string hide_plain(std::string_view token, SessionSecrets& secrets) {
     const auto separators = std::ranges::count(token, '\0');
     if (separators != 2) {
         std::string hidden(kUnknownSecret);
         return hidden.append(static_cast<std::size_t>(std::min<std::ptrdiff_t>(separators, 3)), 0);
     }
     const std::string_view password = token.substr(token.rfind('\0') + 1);
-    std::string hidden(token.substr(0, token.size() - password.size()));
+    const std::string_view names = token.substr(0, token.rfind('\0'));
+    std::string hidden;
+    for (const std::string_view name : model::config::Words(names, '\0')) {
+        hidden.append(secrets.is_shown_by(name) ? kUnknownSecret : name).push_back('\0');
+    }
     if (password.empty()) return hidden;
-    const auto known = secrets.stand_ins().find(password);
-    return hidden.append(known == secrets.stand_ins().end() ? kUnknownSecret : known->second);
+    const Secrets::Table& all = secrets.passwords().stand_ins();
+    const auto known = all.find(password);
+    return hidden.append(known == all.end() ? kUnknownSecret : known->second);
 }
 
 void hide_salted_passwords(wire::AlterUserScramCredentialsRequest& request,
                            SessionSecrets& secrets) {
     for (auto& each : request.upsertions) {
+        secrets.add_user(each.name);
         if (each.salted_password.empty()) continue;
         const SessionSecrets::Salting salting{static_cast<security::Mechanism>(each.mechanism),
                                               each.salt.text(), each.iterations};
@@ -95,6 +104,14 @@ std::optional<Response> success_in(const wire::Bytes& frame, std::int16_t versio
 }
 
 }  // namespace
+
+bool SessionSecrets::is_shown_by(std::string_view text, std::size_t bytes_min) const {
+    return std::ranges::any_of(passwords_.stand_ins(), [&](const auto& entry) {
+        const auto has_it = [&](std::string_view in) { return in.find(entry.first) != in.npos; };
+        return entry.first.size() >= bytes_min && has_it(text) &&
+               std::ranges::none_of(users_, has_it);
+    });
+}
 
 Secrets::Table& SessionSecrets::salted(const Salting& salting) {
     const auto [entry, is_new] = salted_.try_emplace(salting);
@@ -167,7 +184,7 @@ std::string SecretFilter::hide_token(std::string_view token) {
     if (token.empty()) return {};
     if (!dialogue_) return std::string(kUnknownSecret);
     if (dialogue_->mechanism == security::Mechanism::kPlain) {
-        return hide_plain(token, secrets_.passwords());
+        return hide_plain(token, secrets_);
     }
     if (!dialogue_->client_first.empty()) return hide_proof(token);
     const std::size_t bare = token.find(",n=");
@@ -175,6 +192,15 @@ std::string SecretFilter::hide_token(std::string_view token) {
                           token.find('\0') == token.npos && token.find(",p=") == token.npos;
     if (!is_first) return std::string(kUnknownSecret);
     dialogue_->client_first = token.substr(bare + 1);
+    const auto shows_secret = [&](std::string_view name) {
+        return secrets_.is_shown_by(name) ||
+               secrets_.is_shown_by(security::from_sasl_name(name).value_or(""));
+    };
+    if (shows_secret(security::scram_attribute(token, 'n').value_or("")) ||
+        shows_secret(security::scram_attribute(token, 'a').value_or("")) ||
+        secrets_.is_shown_by(token, kUnlikelyBytes)) {
+        return fmt::format("n,,n={0},r={0}", kUnknownSecret);
+    }
     return std::string(token);
 }
 
@@ -190,7 +216,8 @@ std::string SecretFilter::hide_proof(std::string_view client_final) {
     std::from_chars(digits.data(), digits.data() + digits.size(), iterations);
     const std::string salt = security::from_base64(attribute('s')).value_or("");
     const SessionSecrets::Salting salting{login.mechanism, salt, iterations};
-    if (!client_final.starts_with("c=") || end == client_final.npos || !is_allowed(salting)) {
+    if (!client_final.starts_with("c=") || end == client_final.npos || !is_allowed(salting) ||
+        secrets_.is_shown_by(client_final, kUnlikelyBytes)) {
         return std::string(kUnknownSecret);
     }
     const std::string_view rest = client_final.substr(0, end);

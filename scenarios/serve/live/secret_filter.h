@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -18,9 +19,14 @@ namespace assize::scenarios::serve {
 /// The real secrets of a session: those of its plan, and those that clients have set since.
 class SessionSecrets {
 public:
-    explicit SessionSecrets(Secrets passwords) : passwords_(std::move(passwords)) {}
+    explicit SessionSecrets(Secrets passwords, std::set<std::string> users = {})
+        : passwords_(std::move(passwords)), users_(std::move(users)) {}
 
     Secrets& passwords() { return passwords_; }
+    void add_user(const std::string& name) { users_.insert(name); }
+    /// True if the text contains a known password of at least that size. One that is a part of a
+    /// user's name does not count: names are public, and that user must be able to log in.
+    bool is_shown_by(std::string_view text, std::size_t bytes_min = 1) const;
 
     /// The mechanism, the salt and the iterations of SCRAM.
     using Salting = std::tuple<model::security::Mechanism, std::string, std::int32_t>;
@@ -30,6 +36,7 @@ public:
 
 private:
     Secrets passwords_;
+    std::set<std::string> users_;
     std::map<Salting, Secrets::Table> salted_;
 };
 

@@ -68,6 +68,7 @@ sim::Result<SessionSecurity, std::string> SessionSecurity::make(const Plan& serv
         const model::security::ListenerSecurity& demands = listener.security;
         PortSecurity& port = made.sockets_.ports.emplace_back();
         if (uses_sasl(demands.protocol)) port.bytes_before_login = demands.login_bytes_max;
+        for (const auto& user : demands.plain_passwords) made.sockets_.users.insert(user.first);
         made.authenticates_all_ &=
             uses_sasl(demands.protocol) || demands.client_auth == SslClientAuth::kRequired;
         if (demands.is_secure() && !made.is_secure()) {
@@ -83,12 +84,14 @@ sim::Result<SessionSecurity, std::string> SessionSecurity::make(const Plan& serv
     }
     if (!made.plan_.clients().has_sasl()) return made;
     for (const UserPlan& user : all_users(made.plan_)) {
+        made.sockets_.users.insert(user.name);
         made.sockets_.secrets.assign_if_unknown(*user.password, random_password());
     }
     return made;
 }
 
 /// `kind` is "ssl.keystore" or "ssl.truststore". Returns an empty store if the settings name none.
+/// An error begins with the key that causes it.
 sim::Result<KeyStore, std::string> SessionSecurity::store_of(const Settings& settings,
                                                              const std::string& kind) const {
     std::string unknown;
@@ -104,22 +107,35 @@ sim::Result<KeyStore, std::string> SessionSecurity::store_of(const Settings& set
         has_key ? secret("ssl.keystore.key") + secret("ssl.keystore.certificate.chain")
                 : secret("ssl.truststore.certificates"));
     std::string origin = has_key ? "ssl.keystore.key" : "ssl.truststore.certificates";
+    std::string blamed = origin;
     if (const auto file = settings.find(kind + ".location");
         file != settings.end() && !file->second.empty()) {
+        blamed = file->first;
         origin = file->second;
         bytes = read_whole_file(origin);
     } else if (bytes->empty() && unknown.empty()) {
         return KeyStore();
     }
-    if (!bytes) return sim::Failure(fmt::format("{}.location: {}", kind, bytes.error()));
-    const std::string password =
-        secret(is_pem(*bytes) && has_key ? "ssl.key.password" : kind + ".password");
+    if (!bytes) return sim::Failure(blamed + ": " + bytes.error());
+    const std::string opener = is_pem(*bytes) && has_key ? "ssl.key.password" : kind + ".password";
+    const std::string password = secret(opener);
     if (!unknown.empty()) {
         return sim::Failure(unknown + ": a plan has no secrets; set it again with --broker-config");
     }
     auto store = read_key_store(*bytes, origin, password);
     if (store && has_key && !store->key) store = sim::Failure(origin + ": it has no private key");
-    return store.map_error([&](const std::string& why) { return kind + ": " + why; });
+    if (!store) {
+        const bool is_locked = store.error().find("password", origin.size()) != std::string::npos;
+        if (is_locked && settings.contains(opener)) blamed = opener;
+        return sim::Failure(blamed + ": " + store.error());
+    }
+    // OpenSSL has opened the key of a PKCS#12 file with the password of the store.
+    if (const std::string own = secret("ssl.key.password");
+        has_key && !own.empty() && own != password) {
+        return sim::Failure("ssl.key.password: it does not open the key in " + origin +
+                            "; expected the password of the store, or none");
+    }
+    return store;
 }
 
 sim::Result<TlsContext, std::string> SessionSecurity::tls_of(
@@ -141,7 +157,10 @@ sim::Result<TlsContext, std::string> SessionSecurity::tls_of(
         trusted = authority_;
         issues_certificates_ |= listener.client_auth != SslClientAuth::kNone;
     }
-    return make_tls_context(*own, *trusted, listener.client_auth, listener.tls_versions);
+    const std::string blamed =
+        settings.contains("ssl.keystore.key") ? "ssl.keystore.key: " : "ssl.keystore.location: ";
+    return make_tls_context(*own, *trusted, listener.client_auth, listener.tls_versions)
+        .map_error([&](const std::string& why) { return blamed + why; });
 }
 
 sim::Result<PrivateFolder, std::string> SessionSecurity::write_client_config(

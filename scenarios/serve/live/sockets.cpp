@@ -36,6 +36,7 @@ const char* explanation_of(DropReason reason) {
         case DropReason::kNoCertificate: return "ssl.client.auth requires a client certificate";
         case DropReason::kCertificateNotTrusted: return "the client's certificate is not trusted";
         case DropReason::kCertificateExpired: return "the client's certificate is not valid now";
+        case DropReason::kRefusedByClient: return "the client refused the broker's certificate";
         case DropReason::kTlsFailed: return "TLS failed";
         default: return nullptr;
     }
@@ -46,7 +47,7 @@ const char* explanation_of(DropReason reason) {
 Sockets::Sockets(std::vector<ListeningPort> ports, SocketSecurity security)
     : ports_(std::move(ports)),
       security_(std::move(security)),
-      secrets_(std::move(security_.secrets)),
+      secrets_(std::move(security_.secrets), std::move(security_.users)),
       clients_max_(connections_allowed()) {
     security_.ports.resize(ports_.size());
 }

@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -26,6 +27,7 @@ struct PortSecurity {
 struct SocketSecurity {
     std::vector<PortSecurity> ports = {};  // Ports beyond these have none.
     Secrets secrets = {};
+    std::set<std::string> users = {};
     /// Called with the reason, as a sentence, when a connection ends before its login.
     std::function<void(const std::string&)> on_refused = [](const std::string&) {};
 };

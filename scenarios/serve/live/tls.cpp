@@ -94,6 +94,10 @@ void TlsSession::note_failure() {
                     X509_verify_cert_error_string(verdict)};
     } else if (code == SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE) {
         failure_->reason = DropReason::kNoCertificate;
+    } else if (code == SSL_R_TLSV1_ALERT_UNKNOWN_CA || code == SSL_R_SSLV3_ALERT_BAD_CERTIFICATE ||
+               code == SSL_R_SSLV3_ALERT_CERTIFICATE_UNKNOWN ||
+               code == SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED) {
+        failure_->reason = DropReason::kRefusedByClient;
     } else if (code == SSL_R_WRONG_VERSION_NUMBER || code == SSL_R_HTTP_REQUEST ||
                code == SSL_R_PACKET_LENGTH_TOO_LONG) {
         if (!is_established_) failure_->reason = DropReason::kNotTls;

@@ -16,7 +16,8 @@ TEST(JaasTest, an_error_has_the_position_and_none_of_the_text) {
     const std::pair<const char*, const char*> errors[] = {
         {"", "expected the class of a login module at character 1"},
         {"M a=\"secret\";", "expected `required` at character 4"},
-        {"M required a=\"secret\"", "expected an option or `;` at character 22"},
+        {"M required a=\"secret\"", "expected the final `;`, or a continued line, at character 22"},
+        {"M required =", "expected an option or `;` at character 12"},
         {"M required secret;", "expected `=` at character 18"},
         {"M required a=\"secret;", "expected a value in quotes at character 22"},
         {"M required; N required;", "expected the end after one login module at character 13"}};

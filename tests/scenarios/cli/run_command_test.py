@@ -334,7 +334,8 @@ class BadInput(Runs):
 
     def test_passwords_are_in_no_file_and_no_output(self):
         own = self.folder / "server.properties"
-        own.write_text("".join(f"{key}={SECRET}\n" for key in PASSWORD_KEYS))
+        own.write_text("".join(f"{key}={SECRET}\n" for key in PASSWORD_KEYS) +
+                       f"vendor.license=of:{SECRET}\n")
         text = SCENARIO.replace(
             "value_bytes = 40", f'value_bytes = 40\nconfig = {{ sasl.jaas.config = "{SECRET}" }}')
         answer = self.run_it(
@@ -387,6 +388,26 @@ class BadInput(Runs):
                                                "num.partitions: allowed is at least 1")
         answer = self.run_it("--broker-config", str(self.folder / "none.properties"))
         self.assert_refused(answer, BAD_INPUT, "cannot read", "none.properties")
+
+    def test_a_wrong_setting_of_security_is_told_with_its_line(self):
+        own = self.folder / "server.properties"
+        start = "listeners=SASL_PLAINTEXT://:9092\ninter.broker.listener.name=SASL_PLAINTEXT\n"
+        plain = "sasl.enabled.mechanisms=PLAIN\nsasl.mechanism.inter.broker.protocol=PLAIN\n"
+        authorizer = "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+        for lines, number, why in (
+                ("", 1, "GSSAPI"),
+                (f'{plain}sasl.jaas.config=M required user_a="{SECRET}"', 5, "the final `;`"),
+                (f"{plain}sasl.server.max.receive.size=-5", 5, "at least 1"),
+                (f"{plain}super.users=admin\n{authorizer}", 5, "expected User:NAME")):
+            own.write_text(start + lines)
+            answer = self.run_it("--broker-config", str(own))
+            self.assert_refused(answer, BAD_INPUT, f"{own}:{number}: ", why)
+            self.assertNotIn(SECRET, answer.stderr)
+
+    def test_an_empty_password_is_refused(self):
+        users = '[security]\nprotocol = "sasl_ssl"\nuser = [{ name = "a", password = "" }]\n'
+        self.assert_refused(self.run_it(text=SCENARIO + users), BAD_INPUT, "small.toml:",
+                            "a password that is not empty")
 
     def test_a_file_that_is_not_there_is_told(self):
         answer = assize("run", str(self.folder / "none.toml"))

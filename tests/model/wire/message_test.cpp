@@ -20,7 +20,7 @@ namespace {
 using What = DecodeError::What;
 
 TEST(Message, TheSchemaHasAllOfKafka) {
-    EXPECT_EQ(all_messages().size(), 272u);
+    EXPECT_EQ(all_messages().size(), 273u);
 }
 
 TEST(Message, MembersBeginWithKafkasDefaults) {

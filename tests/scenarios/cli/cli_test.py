@@ -43,6 +43,16 @@ within = "20s"
 [[fault]]
 at = "500ms"
 """
+FAULTS_OF_SECURITY = ("grant", "revoke", "set_quota", "rotate_password", "rotate_certificate",
+                      "log_in")
+SECURITY = """
+[security]
+protocol = "sasl_ssl"
+mechanism = "SCRAM-SHA-256"
+authorizer = true
+user = [{ name = "alice" }, { name = "bob" }]
+acl = [{ user = "alice", allow = ["Write"], topic = "orders" }]
+"""
 
 
 def assize(*arguments, program=PROGRAM, stdout=subprocess.PIPE, **environment):
@@ -185,7 +195,8 @@ class List(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             for fault in self.listed("faults"):
                 scenario = Path(folder) / "scenario.toml"
-                scenario.write_text(SCENARIO_OF_ONE_FAULT + fault["example"] + "\n")
+                scenario.write_text(SCENARIO_OF_ONE_FAULT + fault["example"] + "\n" +
+                                    (SECURITY if fault["name"] in FAULTS_OF_SECURITY else ""))
                 servers = 1 if fault["name"] == "expire_session" else 0
                 answer = assize("run", scenario, "--out", folder,
                                 "--set", f"cluster.zookeepers={servers}")

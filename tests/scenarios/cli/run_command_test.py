@@ -328,7 +328,7 @@ class BadInput(Runs):
         run = self.out / "small-1"
         self.assertIn('"num.replica.fetchers" = "2"', (run / "plan.toml").read_text())
         notes = json.loads((run / "verdict.json").read_text())["notes"]
-        self.assertEqual(len(notes), 5, notes)
+        self.assertEqual(len(notes), 4, notes)
         self.assertIn("`num.io.threads` and `num.network.threads` have no effect here: requests "
                       "cost CPU time by `[cluster.cpu]`", notes)
 

@@ -135,6 +135,8 @@ void WhiteBox::track_nodes(const NodeFacts& event) {
         node_tracker_.note(follower->broker.value(), event);
     } else if (const auto* started = event.as<model::KraftStarted>()) {
         node_tracker_.note(started->node, event);
+    } else if (const auto* failed = event.as<model::LogDirectoryFailed>()) {
+        node_tracker_.note(failed->broker, event);
     }
 }
 

@@ -98,8 +98,9 @@ public:
     const RetentionChecker& retention() const { return retention_; }
 
 private:
-    using NodeFacts = EventOf<model::BatchAppended, model::LogCreated, model::LogLoaded,
-                              model::BecameLeader, model::BecameFollower, model::KraftStarted>;
+    using NodeFacts =
+        EventOf<model::BatchAppended, model::LogCreated, model::LogLoaded, model::BecameLeader,
+                model::BecameFollower, model::KraftStarted, model::LogDirectoryFailed>;
 
     void add_checkers();
     void track_nodes(const NodeFacts& event);

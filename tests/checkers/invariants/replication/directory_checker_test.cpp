@@ -61,5 +61,18 @@ TEST_F(DirectoryCheckerTest, R19AfterARestartTheDirectoryIsTriedAgain) {
     EXPECT_EQ(told.violated(), "");
 }
 
+TEST(DirectoryChecker, R19TheRestartOfABrokerThatNeverHadALogCounts) {
+    Told told;
+    told.tell(1,
+              LogDirectoryFailed{.broker = 1, .path = "/a", .operation = "load", .error = "EIO"});
+    told.wait(sim::Duration::milliseconds(1));
+    told.crash(1);
+    told.start(1);
+    told.tell(1, LogCreated{1, Told::kTopicId, 0, "/a/orders-0"});
+    told.tell(1, BecameFollower{BrokerId(1), Told::kTopicId, LeaderEpoch(1), PartitionEpoch(1),
+                                BrokerId(2), Offset(0)});
+    EXPECT_EQ(told.violated(), "");
+}
+
 }  // namespace
 }  // namespace assize::checkers

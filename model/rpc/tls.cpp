@@ -37,7 +37,7 @@ struct Flight {
     std::optional<TlsError> alert = std::nullopt;
 };
 
-// As the size of a Kafka frame, the header of a record is over 300 MB: a plain port refuses it.
+// A plain port reads the header of a record as a frame size of over 300 MB, and refuses it.
 // The checksum stands for the hash of the transcript, by which TLS detects a damaged handshake.
 std::vector<std::byte> record_of(const Flight& flight) {
     wire::Writer body;

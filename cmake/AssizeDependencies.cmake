@@ -30,6 +30,13 @@ assize_record_dependency("toml++" 3.3 "${tomlplusplus_VERSION}")
 find_package(pugixml 1.11 CONFIG REQUIRED)
 assize_record_dependency("pugixml" 1.11 "${pugixml_VERSION}")
 
+find_package(yaml-cpp 0.7 CONFIG REQUIRED)
+assize_record_dependency("yaml-cpp" 0.7 "${yaml-cpp_VERSION}")
+
+# Reads a live cluster for `assize audit`, and is the real client of `assize bench serve`.
+find_package(rdkafka REQUIRED)
+assize_record_dependency("librdkafka" "" "")
+
 # Only headers. Found by path: its CMake target has another name in version 4 than in version 3.
 find_path(utfcpp_INCLUDE_DIR utf8cpp/utf8.h REQUIRED)
 assize_record_dependency("utfcpp" "" "")
@@ -100,8 +107,4 @@ if(ASSIZE_BUILD_TESTS)
   # RapidCheck has no releases, so there is no version to check.
   find_package(rapidcheck CONFIG REQUIRED)
   assize_record_dependency("RapidCheck" "" "")
-
-  # The real client of `assize bench serve`. Debian has no CMake configuration for it.
-  find_library(rdkafka_LIBRARY rdkafka REQUIRED)
-  assize_record_dependency("librdkafka" "" "")
 endif()

@@ -12,7 +12,9 @@ assize_library(
   nlohmann_json::nlohmann_json
   OpenSSL::SSL
   pugixml::pugixml
-  tomlplusplus::tomlplusplus)
+  rdkafka::rdkafka
+  tomlplusplus::tomlplusplus
+  yaml-cpp)
 
 # Subfolders add their files to the library. Each depends only on those above it in this list.
 add_subdirectory(os)
@@ -24,10 +26,12 @@ add_subdirectory(workloads)
 add_subdirectory(faults)
 add_subdirectory(run)
 add_subdirectory(hunt)
+add_subdirectory(audit)
 add_subdirectory(serve)
 add_subdirectory(testing)
 add_subdirectory(cli)
 
 assize_unit(assize_scenarios plans -Og)
+assize_unit(assize_scenarios audit -Og MATCHING "/scenarios/audit/")
 assize_unit(assize_scenarios events -O2 MATCHING
             "/scenarios/(target|workloads|run|serve|hunt/probes)[/.]|/event_trigger")

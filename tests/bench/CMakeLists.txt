@@ -32,6 +32,6 @@ assize_program(
   assize_legal_run
   benchmark::benchmark
   nlohmann_json::nlohmann_json
-  "${rdkafka_LIBRARY}"
+  rdkafka::rdkafka
   DESTINATION
   "${CMAKE_INSTALL_LIBEXECDIR}/assize")

@@ -1,0 +1,85 @@
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/audit/deployment.h"
+#include "sim/time.h"
+
+namespace assize::scenarios::audit {
+
+/// The columns of the table, the worst first.
+enum class Harm : std::uint8_t {
+    kLost,
+    kDuplicated,
+    kReordered,
+    kSkipped,
+    kWriteOutage,
+    kReadOutage,
+};
+inline constexpr std::size_t kHarms = 6;
+
+/// Topics that faults treat alike, and that one topic stands for in the simulation.
+struct TopicGroup {
+    std::string simulated;           // The name of that topic.
+    std::vector<std::string> names;  // Empty: any topic that is created with the defaults.
+    std::string description;         // "2 replicas in 1 rack, min.insync.replicas=1, delete"
+    bool is_internal = false;
+};
+
+/// The smallest change that cleared a cell when its runs were repeated.
+struct Fix {
+    std::vector<Change> changes;
+    std::vector<Edit> edits;  // The same changes.
+    std::string price;        // In availability or latency, as measured in those runs.
+    std::int64_t runs = 0;    // Repeated without the harm.
+};
+
+/// One kind of harm by one kind of fault.
+struct Cell {
+    enum class Remedy : std::uint8_t { kNotNeeded, kFound, kNone, kOutOfTime };
+
+    std::int64_t runs = 0;                          // With this harm.
+    sim::Duration longest = sim::Duration::zero();  // Of an outage, also of a harmless one.
+    std::vector<std::size_t> groups = {};           // Harmed; indexes in AuditResult::groups.
+    std::string cause = {};                         // A sentence about the example.
+    /// Of a shrunk example, as paths that begin with the audit's folder. Empty without harm.
+    std::string plan = {};
+    std::string timeline = {};  // SVG
+    std::string report = {};    // HTML
+    Remedy remedy = Remedy::kNotNeeded;
+    std::optional<Fix> fix = std::nullopt;  // For kFound.
+};
+
+struct Row {
+    std::string fault;    // "disk-loss"
+    std::string subject;  // Begins a sentence, in the singular: "One lost disk".
+    std::int64_t runs = 0;
+    std::int64_t undecided = 0;       // Further runs, which ended without a verdict.
+    std::string not_applicable = {};  // The reason, if the cluster cannot have this fault.
+    std::array<Cell, kHarms> cells = {};
+};
+
+/// A bug of Kafka that some runs met, or a violation without a known cause.
+struct KnownBug {
+    std::string caveat;  // Empty: the cause is not known.
+    std::string summary;
+    std::string workaround;
+    std::string fault;
+    std::int64_t runs = 0;
+    std::string plan = {};
+};
+
+struct AuditResult {
+    Deployment deployment;  // Its notes include those about the simulation, the weightiest first.
+    std::vector<TopicGroup> groups = {};
+    std::vector<Row> rows = {};
+    std::vector<KnownBug> known_bugs = {};
+    std::string reproduce = {};  // The command that repeats these runs.
+};
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,1 @@
+# The small cluster that stands for a deployment, and the faults to try on it.

@@ -1,0 +1,117 @@
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/config/key_facts.h"
+#include "model/config/values.h"
+
+namespace assize::scenarios::audit {
+
+enum class Format : std::uint8_t {
+    kServerProperties,
+    kCompose,
+    kStrimzi,
+    kHelmValues,         // Of Bitnami's chart.
+    kTopicDescriptions,  // The output of `kafka-topics --describe`.
+    kJavaClient,
+    kLibrdkafka,
+    kSpringBoot,
+    kLiveCluster,
+};
+
+/// A file, or the bootstrap servers of a live cluster.
+struct Source {
+    std::string path;
+    Format format;
+};
+
+/// A sentence about something that the audit assumed or ignored.
+struct Note {
+    /// The effect that it can have on the answer, the largest first.
+    enum class Weight : std::uint8_t { kLoss, kOutage, kNone };
+    Weight weight;
+    std::string text;
+    std::string path = {};  // Empty: of no file.
+    int line = 0;           // From 1; 0: the whole file.
+};
+
+struct KafkaVersion {
+    int major = 4;
+    int minor = 4;
+    auto operator<=>(const KafkaVersion&) const = default;
+};
+
+struct Node {
+    std::int32_t id;
+    model::config::ProcessRoles roles = model::config::ProcessRoles::kBroker;
+    std::optional<std::string> rack = std::nullopt;
+    bool has_volume = true;               // False: a restart begins with an empty disk.
+    model::config::Settings config = {};  // Only the keys that the user has set.
+};
+
+struct Topic {
+    std::string name;
+    std::int32_t partitions = 1;
+    std::int16_t replication_factor = 1;
+    std::vector<std::vector<std::int32_t>> assignment = {};  // By partition. Empty: not known.
+    model::config::Settings config = {};
+};
+
+/// A producer or a consumer.
+struct Client {
+    model::config::Scope scope;  // kProducer or kConsumer.
+    std::size_t source;          // Index in Deployment::sources.
+    /// Under the keys of the Java client, with those defaults of its own library that differ.
+    model::config::Settings config = {};
+};
+
+/// A user's Kafka and its clients, as far as the sources tell. Invariant: it holds no secret.
+struct Deployment {
+    std::vector<Source> sources = {};
+    std::optional<KafkaVersion> version = std::nullopt;  // None: no source tells.
+    std::vector<Node> nodes = {};                        // Empty: only clients or topics are known.
+    std::int32_t zookeepers = 0;                         // 0: KRaft.
+    bool zookeepers_have_volumes = true;
+    std::vector<Topic> topics = {};  // With the internal ones, if a source lists them.
+    std::vector<Client> clients = {};
+    std::vector<Note> assumed = {};
+    std::vector<Note> ignored = {};
+};
+
+/// A change of one setting of a deployment.
+struct Change {
+    /// Keys that are not Kafka's. The first has scope kTopic, the others kBroker.
+    static constexpr const char* kReplicationFactor = "replication.factor";
+    static constexpr const char* kVolumes = "volumes";  // "true" or "false"
+    static constexpr const char* kBrokers = "brokers";  // Their number.
+    static constexpr const char* kVoters = "voters";    // Controllers, or ZooKeeper servers.
+
+    model::config::Scope scope;  // kBroker, kTopic, kProducer or kConsumer.
+    std::string key;             // Kafka's, and for a client that of Java.
+    std::string present;
+    std::string proposed;
+    std::vector<std::string> topics = {};  // For kTopic.
+    bool operator==(const Change&) const = default;
+};
+
+/// A change in the syntax of a user's file.
+struct Edit {
+    enum class Kind : std::uint8_t {
+        kReplace,  // `text` replaces `lines` lines, from `line` on.
+        kInsert,   // `text` follows `line`.
+        kManual,   // `text` is a command or an instruction, since no file has the setting.
+    };
+    Kind kind;
+    std::string text;  // Whole lines with their indentation, without the last line feed.
+    std::string path = {};
+    int line = 0;
+    int lines = 1;
+    bool operator==(const Edit&) const = default;
+};
+
+}  // namespace assize::scenarios::audit

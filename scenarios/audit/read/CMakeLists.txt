@@ -1,0 +1,1 @@
+# Reads the files of a user, and writes changes in their syntax.

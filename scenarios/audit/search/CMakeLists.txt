@@ -1,0 +1,1 @@
+# Runs the faults, shrinks examples, and looks for the settings that prevent harm.

@@ -62,6 +62,7 @@ struct Row {
     std::int64_t undecided = 0;       // Further runs, which ended without a verdict.
     std::string not_applicable = {};  // The reason, if the cluster cannot have this fault.
     std::array<Cell, kHarms> cells = {};
+    std::string description = {};  // Sentences on the faults of its runs, with their lengths.
 };
 
 /// A bug of Kafka that some runs met, or a violation without a known cause.

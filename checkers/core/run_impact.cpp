@@ -18,6 +18,21 @@ std::string_view to_string(Impact impact) {
     return "?";
 }
 
+std::string_view to_string(OutageKind kind) {
+    switch (kind) {
+        case OutageKind::kNoController: return "no_controller";
+        case OutageKind::kNoLeader: return "no_leader";
+        case OutageKind::kBelowMinIsr: return "below_min_isr";
+        case OutageKind::kFollowerInIsrIsDown: return "follower_in_isr_is_down";
+        case OutageKind::kNoGroupCoordinator: return "no_group_coordinator";
+        case OutageKind::kDeadMember: return "dead_member";
+        case OutageKind::kRebalance: return "rebalance";
+        case OutageKind::kNoTransactionCoordinator: return "no_transaction_coordinator";
+        case OutageKind::kOpenTransaction: return "open_transaction";
+    }
+    return "?";
+}
+
 std::string_view to_string(FaultPeriod period) {
     switch (period) {
         case FaultPeriod::kBefore: return "before";

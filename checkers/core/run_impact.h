@@ -83,6 +83,57 @@ struct PartitionOutage {
     std::int64_t unclean_elections = 0;
 };
 
+/// The states of a cluster in which clients wait.
+enum class OutageKind : std::uint8_t {
+    kNoController,              // None is active.
+    kNoLeader,                  // Of a partition.
+    kBelowMinIsr,               // acks=all is refused, and the high watermark stands still.
+    kFollowerInIsrIsDown,       // acks=all waits until the ISR shrinks.
+    kNoGroupCoordinator,        // The group's partition of __consumer_offsets has no leader.
+    kDeadMember,                // It keeps its partitions until its session ends.
+    kRebalance,                 // Of a group.
+    kNoTransactionCoordinator,  // The same for __transaction_state.
+    kOpenTransaction,           // read_committed consumers cannot pass its first record.
+};
+std::string_view to_string(OutageKind kind);
+
+/// The longest time in which one thing was in one such state. A time that lasted to the end of the
+/// run counts up to there.
+struct Outage {
+    OutageKind kind;
+    std::string subject;  // A partition, a group.id or a transactional.id; empty for the cluster.
+    TimeSpan longest;
+    std::string what;        // Followed by the length: "group g had no coordinator".
+    std::string cause;       // "broker-1 was down, and __consumer_offsets-3 has no other replica"
+    std::int64_t times = 1;  // All such times.
+
+    sim::Duration length() const { return longest.to - longest.from; }
+};
+
+/// A time in which a client made no progress with a partition, though it had work there.
+struct ClientOutage {
+    TimeSpan span;
+    std::string client;     // "producer-1", "consumer-1" or "group g".
+    std::string topic;      // "orders"
+    std::string partition;  // "orders-0"
+    std::string cause;      // A sentence, never empty.
+    /// The state of the cluster that accounts for most of the time; none if the cause is another.
+    std::optional<OutageKind> kind = std::nullopt;
+
+    sim::Duration length() const { return span.to - span.from; }
+};
+
+/// The records of one topic that were harmed. A record counts once for each group or consumer that
+/// processed it twice or skipped it.
+struct TopicImpact {
+    std::string topic;
+    std::int64_t lost = 0;
+    std::int64_t repeated_in_log = 0;
+    std::int64_t processed_twice = 0;  // By a group or pipeline, from one place in the log.
+    std::int64_t reordered = 0;
+    std::int64_t skipped = 0;
+};
+
 /// The part of a run by its faults: from the first that began until all was healed is "during".
 enum class FaultPeriod : std::uint8_t { kBefore, kDuring, kAfter };
 std::string_view to_string(FaultPeriod period);
@@ -121,6 +172,15 @@ struct RunImpact {
     std::vector<PartitionOutage> outages =
         {};                      // The longest first; partitions without any are not here.
     std::int64_t elections = 0;  // In all partitions.
+    /// The longest first. Short waits that are part of ordinary operation are not here.
+    std::vector<Outage> cluster_outages = {};
+    /// The longest time in which a producer had sends for a partition, and none was acknowledged.
+    /// None if that was never longer than a second.
+    std::optional<ClientOutage> longest_write_outage = std::nullopt;
+    /// The same for acknowledged records that waited for a group or consumer, which was given none
+    /// of that partition. The wait of a new group for its first assignment does not count.
+    std::optional<ClientOutage> longest_read_outage = std::nullopt;
+    std::vector<TopicImpact> topics = {};  // By name; topics without harm are not here.
     std::vector<LatencySummary> latency =
         {};  // By period; those without an acknowledged send are not here.
     std::vector<ThrottledClient> throttled = {};  // The one that waited longest first.

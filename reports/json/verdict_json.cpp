@@ -263,6 +263,12 @@ static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.required("harms", run_impact.impacts);
 }
 
+void impact_members(JsonMembers& json, checkers::RunImpact& run_impact,
+                    std::vector<checkers::Advice>& advice) {
+    json.optional("account", run_impact);
+    json.optional("advice", advice);
+}
+
 static void members(JsonMembers& json, RunStats& stats) {
     json.required("events", stats.events);
     json.required("virtual_ns", stats.virtual_ns);
@@ -293,8 +299,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("expectations", run.verdict.expectations);
     json.required("properties", run.verdict.properties);
     json.optional("has_unscoped_caveat", run.verdict.has_unscoped_caveat);
-    json.optional("account", run.verdict.run_impact);
-    json.optional("advice", run.verdict.advice);
+    impact_members(json, run.verdict.run_impact, run.verdict.advice);
     json.optional("groups", run.verdict.groups);
     json.optional("pipelines", run.verdict.pipelines);
     json.optional("errors", run.verdict.errors);

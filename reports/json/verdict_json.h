@@ -20,6 +20,11 @@ std::string to_verdict_json(const RunSummary& run);
 /// Returns the document of which to_verdict_json() returns the text.
 nlohmann::ordered_json verdict_document(RunSummary run);
 
+class JsonMembers;
+/// Writes or reads the members `account` and `advice`, for other documents that have them.
+void impact_members(JsonMembers& json, checkers::RunImpact& run_impact,
+                    std::vector<checkers::Advice>& advice);
+
 /// What to_verdict_json() wrote; members that only it writes may be missing.
 /// Fails: with a sentence that names the member that makes no sense and what it may be, or the
 /// place where the text is no JSON; `name` is what the file is called. Ids of caveats are looked up

@@ -139,6 +139,8 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     const RunResult result = run(plan, options);
     outcome.trace_hash = result.trace_hash;
     outcome.stats = result.stats;
+    outcome.run_impact = result.verdict.run_impact;
+    outcome.advice = result.verdict.advice;
     set_ending(outcome, result);
     return outcome;
 }

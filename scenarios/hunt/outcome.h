@@ -42,8 +42,10 @@ struct Outcome {
     std::vector<Failure> failures = {};    // The leading one first.
     std::vector<std::string> probes = {};  // The coverage probes that it reached, sorted.
     RunStats stats = {};
-    std::vector<std::string> caveats = {};  // The known causes of its violations, sorted.
-    bool has_unscoped_caveat = false;       // See Verdict.
+    std::vector<std::string> caveats = {};      // The known causes of its violations, sorted.
+    bool has_unscoped_caveat = false;           // See Verdict.
+    checkers::RunImpact run_impact = {};        // The same.
+    std::vector<checkers::Advice> advice = {};  // The same.
 };
 
 std::string_view to_string(Outcome::Ending ending);

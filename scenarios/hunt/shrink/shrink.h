@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <limits>
 #include <string>
 #include <vector>
 
@@ -39,6 +40,10 @@ struct ShrinkOptions {
     int wall_seconds = 60;  // After that the smallest plan so far is returned.
     Judged judged = Judged::kPromises;
     Fixed fixed = Fixed::kNothing;
+    /// If set, a step is kept if this is true of its run, whatever the failures of that are.
+    std::function<bool(const Outcome&)> keeps = {};
+    /// A limit like `wall_seconds`, but with a result that does not depend on the machine.
+    std::int64_t max_tries = std::numeric_limits<std::int64_t>::max();
 };
 
 /// Removes from a plan what its failure does not need: faults, clients, records, partitions, nodes

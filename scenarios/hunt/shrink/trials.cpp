@@ -16,7 +16,12 @@ constexpr std::int64_t kNanosecondsPerPercent = 10'000'000;  // Of a second.
 /// Plans whose texts are made at once. Texts of later ones are often not needed.
 constexpr std::size_t kPlansPerWorker = 4;
 
-std::optional<Trials::Hit> find_failure(const Outcome& outcome, const std::string& kind) {
+std::optional<Trials::Hit> find_failure(const Outcome& outcome, const std::string& kind,
+                                        const ShrinkOptions& options) {
+    if (options.keeps) {
+        if (!options.keeps(outcome)) return std::nullopt;
+        return Trials::Hit{.index = 0, .failure = {}, .events = outcome.stats.events};
+    }
     const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
         return failure.signature == kind || failure.property == kind;
     });
@@ -49,6 +54,7 @@ std::size_t Trials::batch_size() const {
 }
 
 bool Trials::is_over() const {
+    if (count_ >= options_.max_tries) return true;
     if (options_.interrupted && options_.interrupted()) return true;
     return stopwatch_.elapsed_ns() >
            options_.wall_seconds * percent_of_time_ * kNanosecondsPerPercent;
@@ -72,7 +78,7 @@ std::vector<std::optional<Trials::Key>> Trials::run(std::span<const Plan> plans,
         }
     }
     const auto keep = [&](std::size_t index, const Outcome& outcome) {
-        const std::optional<Hit> hit = find_failure(outcome, kind_);
+        const std::optional<Hit> hit = find_failure(outcome, kind_, options_);
         results_[keys_of_unknown[index]].hit = hit;
         return hit && until == Until::kFirstFailure ? index : unknown.size();
     };
@@ -97,7 +103,7 @@ std::optional<Trials::Hit> Trials::first_failing(std::span<const Plan> plans) {
     for (std::size_t begin = 0; begin < plans.size() && !is_over(); begin += at_once) {
         const auto some = plans.subspan(begin, std::min(at_once, plans.size() - begin));
         const std::vector<std::optional<Key>> keys = run(some, Until::kFirstFailure);
-        for (std::size_t i = 0; i < keys.size(); ++i) {
+        for (std::size_t i = 0; i < keys.size() && count_ < options_.max_tries; ++i) {
             if (const Hit* hit = hit_of(keys[i])) return Hit{begin + i, hit->failure, hit->events};
         }
     }

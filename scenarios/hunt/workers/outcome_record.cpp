@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "reports/json/verdict_json.h"
 #include "scenarios/hunt/results/failure_json.h"
 
 namespace assize::scenarios {
@@ -16,6 +17,7 @@ static void members(reports::JsonMembers& json, Outcome& outcome) {
     json.required("probes", outcome.probes);
     json.required("caveats", outcome.caveats);
     json.required("has_unscoped_caveat", outcome.has_unscoped_caveat);
+    reports::impact_members(json, outcome.run_impact, outcome.advice);
     json.required("events", outcome.stats.events);
     json.nanoseconds("virtual_ns", outcome.stats.virtual_time);
     json.required("wall_ns", outcome.stats.wall_ns);

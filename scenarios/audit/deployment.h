@@ -64,6 +64,10 @@ struct Topic {
 
 /// A producer or a consumer.
 struct Client {
+    /// The one key of `config` that Java lacks. If it is "true", librdkafka stores the offset of a
+    /// record before the application processes it, and an automatic commit can include it.
+    static constexpr const char* kAutoOffsetStore = "enable.auto.offset.store";
+
     model::config::Scope scope;  // kProducer or kConsumer.
     std::size_t source;          // Index in Deployment::sources.
     /// Under the keys of the Java client, with those defaults of its own library that differ.

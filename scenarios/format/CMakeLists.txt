@@ -9,6 +9,7 @@ assize_sources(
   codecs.h
   java_properties.h
   language.h
+  librdkafka_keys.h
   member_codecs.h
   overrides.h
   plan_file.h

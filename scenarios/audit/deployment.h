@@ -3,6 +3,7 @@
 #include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -74,6 +75,37 @@ struct Client {
     model::config::Settings config = {};
 };
 
+/// A change in the syntax of a user's file.
+struct Edit {
+    enum class Kind : std::uint8_t {
+        kReplace,  // `text` replaces `lines` lines, from `line` on.
+        kInsert,   // `text` follows `line`.
+        kManual,   // `text` is a command or an instruction, since no file has the setting.
+    };
+    Kind kind;
+    std::string text;  // Whole lines with their indentation, without the last line feed.
+    std::string path = {};
+    int line = 0;
+    int lines = 1;
+    bool operator==(const Edit&) const = default;
+};
+
+/// An edit that waits for its setting. In its text, `{value}` stands for the value, `{key}` for the
+/// key, `{KEY}` for the key as a part of a variable's name, and `{TOPIC=2}` for the replication
+/// factor of that topic, which is 2 now.
+struct Place {
+    Edit edit;
+    std::int32_t counted_elsewhere = 0;  // Is subtracted from a number of nodes.
+};
+
+/// The part of a file that configures some nodes, a topic or a client.
+struct Section {
+    model::config::Scope scope;
+    std::string topic = {};                              // For kTopic.
+    std::multimap<std::string, Place> places = {};       // By Change::key. All of a key are edited.
+    std::optional<Place> for_other_keys = std::nullopt;  // Only for Kafka's keys.
+};
+
 /// A user's Kafka and its clients, as far as the sources tell. Invariant: it holds no secret.
 struct Deployment {
     std::vector<Source> sources = {};
@@ -85,6 +117,7 @@ struct Deployment {
     std::vector<Client> clients = {};
     std::vector<Note> assumed = {};
     std::vector<Note> ignored = {};
+    std::vector<Section> sections = {};  // For edits_of().
 };
 
 /// A change of one setting of a deployment.
@@ -101,21 +134,6 @@ struct Change {
     std::string proposed;
     std::vector<std::string> topics = {};  // For kTopic.
     bool operator==(const Change&) const = default;
-};
-
-/// A change in the syntax of a user's file.
-struct Edit {
-    enum class Kind : std::uint8_t {
-        kReplace,  // `text` replaces `lines` lines, from `line` on.
-        kInsert,   // `text` follows `line`.
-        kManual,   // `text` is a command or an instruction, since no file has the setting.
-    };
-    Kind kind;
-    std::string text;  // Whole lines with their indentation, without the last line feed.
-    std::string path = {};
-    int line = 0;
-    int lines = 1;
-    bool operator==(const Edit&) const = default;
 };
 
 }  // namespace assize::scenarios::audit

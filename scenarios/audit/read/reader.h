@@ -1,0 +1,71 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/audit/deployment.h"
+#include "scenarios/audit/read/yaml.h"
+#include "scenarios/format/java_properties.h"
+
+namespace assize::scenarios::audit {
+
+/// A text file, parsed in each syntax that it has.
+struct InputFile {
+    std::string path;
+    std::vector<std::string> lines = {};                // Without their endings.
+    std::vector<Yaml> documents = {};                   // Empty unless it is YAML with maps.
+    std::vector<BrokerFile::Property> properties = {};  // Empty unless it can be read so.
+    std::size_t source = 0;                             // Index in Deployment::sources.
+};
+
+/// A setting as a file has it. Its value may be a secret.
+struct Written {
+    std::string key;  // Kafka's.
+    std::string value;
+    std::string path;
+    int line;
+};
+
+/// The result of the readers so far.
+struct Reading {
+    Deployment deployment = {};
+    std::vector<FileError> errors = {};
+
+    void refuse(const std::string& path, int line, std::string message);
+    /// Both add a note, unless there is one with the same text.
+    void assume(Note::Weight weight, std::string text, const std::string& path = {}, int line = 0);
+    void ignore(Note::Weight weight, std::string text, const std::string& path = {}, int line = 0);
+
+    /// Adds a setting to `config` in its canonical form. Drops secrets and the keys of listeners
+    /// and security. Notes unknown keys, with a similar one. Refuses invalid values. An unresolved
+    /// variable or template is refused if the key decides about loss, and is noted otherwise.
+    void set(model::config::Scope scope, const Written& setting, model::config::Settings& config);
+    /// Returns a number from `least` to 100 000. Refuses other values, and returns `least` then.
+    std::int32_t count(const Written& setting, std::int32_t least);
+};
+
+/// A format of files.
+struct Reader {
+    Format format;
+    std::string_view name;  // For the list in an error.
+    bool (*recognises)(const InputFile& file);
+    /// Reads all files of the format, in the order of the command line. There is at least one.
+    void (*read)(const std::vector<InputFile>& files, Reading& reading);
+};
+
+// The rows of the table in read_files.cpp.
+extern const Reader kComposeReader;
+extern const Reader kStrimziReader;
+extern const Reader kHelmReader;
+extern const Reader kServerPropertiesReader;
+
+/// Returns the name of the first variable or template in a value, such as "${RF}". Empty if it has
+/// none.
+std::string unresolved_in(std::string_view value);
+
+/// Returns the parts between the separators, trimmed, without the empty ones.
+std::vector<std::string> parts_of(std::string_view text, char separator);
+
+}  // namespace assize::scenarios::audit

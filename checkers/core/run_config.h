@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -175,6 +176,9 @@ struct ClusterSetup {
     bool operator==(const ClusterSetup&) const = default;
 };
 
+/// The kinds of things that have keys of Kafka.
+enum class KeyOwner : std::uint8_t { kBrokers, kTopic, kProducer, kConsumer };
+
 struct RunConfig {
     ClusterSetup cluster = {};
     std::vector<TopicSetup> topics = {};
@@ -192,6 +196,10 @@ struct RunConfig {
     bool sees_nodes = true;
     /// Empty with KRaft. Otherwise the brokers are those of Kafka 3.9, and none is a voter.
     std::vector<ZooKeeperSetup> zookeepers = {};
+    /// Returns the value of any key as in a file of properties, or an empty text if it has none.
+    /// `name` is that of the topic or client. For explanations only: no verdict depends on it.
+    std::function<std::string(KeyOwner owner, std::string_view name, std::string_view key)>
+        value_of = [](KeyOwner, std::string_view, std::string_view) { return std::string(); };
 
     bool has_zookeeper() const { return !zookeepers.empty(); }
 

@@ -54,6 +54,30 @@ struct AccessRefusal {
     sim::EventId first{0};
 };
 
+/// A key of Kafka, with its value at the start of the run.
+struct Setting {
+    std::string where;  // As in Advice.
+    std::string key;
+    std::string value;  // Empty if it has none.
+
+    bool operator==(const Setting&) const = default;
+};
+
+/// An error that a client returned to its application: Kafka's clients throw it, or pass it to a
+/// callback. Errors after which a client retries by itself are not among them.
+struct ClientError {
+    std::string client;      // The name of its process.
+    std::string call;        // "send", "poll", "commit", "transaction" or as in model::CallFailed.
+    std::string error;       // Kafka's name.
+    std::string topic = {};  // Empty if it is about none.
+    std::string cause = {};  // A sentence; empty if the error has no single cause.
+    std::vector<Setting> settings = {};  // Those that decide whether the error occurs.
+    std::int64_t times = 0;
+    sim::EventId first{0};
+    /// True if the configuration causes it in a cluster without faults, too.
+    bool is_refusal = false;
+};
+
 /// Records that were deleted before a consumer had read them.
 struct DeletedUnread {
     std::string limit;  // "retention.ms", "retention.bytes", "DeleteRecords" or "topic deletion".
@@ -186,6 +210,8 @@ struct RunImpact {
     std::vector<ThrottledClient> throttled = {};  // The one that waited longest first.
     std::vector<ImpactTotal> impacts = {};     // The worst first; empty if nothing befell anybody.
     std::vector<AccessRefusal> refusals = {};  // In the order of time.
+    /// One for each client, call, error and topic: refusals first, then in the order of time.
+    std::vector<ClientError> client_errors = {};
 };
 
 }  // namespace assize::checkers

@@ -148,6 +148,21 @@ struct ReaderAssigned {
     }
 };
 
+/// Sends, commits of offsets and the ends of transactions have their own facts.
+struct CallFailed {
+    static constexpr std::string_view kName = "call_failed";
+    static constexpr std::string_view kMeaning = "a client returned an error to the application";
+    std::string_view call;
+    std::string_view error;
+    std::string_view partition;
+    template <class Visitor>
+    static constexpr void fields(Visitor&& field) {
+        field("call", &CallFailed::call, "poll, initTransactions or sendOffsetsToTransaction");
+        field("error", &CallFailed::error, "Kafka's name of the error");
+        field("partition", &CallFailed::partition, "topic-partition; empty if it is about none");
+    }
+};
+
 struct FinalReadEnded {
     static constexpr std::string_view kName = "final_read_ended";
     static constexpr std::string_view kMeaning =
@@ -314,7 +329,7 @@ struct ConsumersAwaited {
 
 using TrialFacts =
     std::tuple<SendInvoked, SendEnded, RecordDelivered, RecordProcessed, RecordTransformed,
-               ReaderAssigned, FinalReadEnded, PhaseBegan, FaultBegan, FaultEnded, OperatorAnswered,
-               HealingEnded, SendsAwaited, ConsumersAwaited>;
+               ReaderAssigned, CallFailed, FinalReadEnded, PhaseBegan, FaultBegan, FaultEnded,
+               OperatorAnswered, HealingEnded, SendsAwaited, ConsumersAwaited>;
 
 }  // namespace assize::model

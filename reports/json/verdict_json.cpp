@@ -209,6 +209,24 @@ static void members(JsonMembers& json, checkers::AccessRefusal& refusal) {
     json.required("first", refusal.first);
 }
 
+static void members(JsonMembers& json, checkers::Setting& setting) {
+    json.required("where", setting.where);
+    json.required("key", setting.key);
+    json.required("value", setting.value);
+}
+
+static void members(JsonMembers& json, checkers::ClientError& error) {
+    json.required("client", error.client);
+    json.required("call", error.call);
+    json.required("error", error.error);
+    json.required("topic", error.topic);
+    json.required("cause", error.cause);
+    json.required("settings", error.settings);
+    json.required("times", error.times);
+    json.required("first", error.first);
+    json.required("refusal", error.is_refusal);
+}
+
 static void members(JsonMembers& json, checkers::FailedSends& failed) {
     json.required("error", failed.error);
     json.required("records", failed.records);
@@ -260,6 +278,7 @@ static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.required("latency", run_impact.latency);
     json.optional("throttled", run_impact.throttled);
     json.optional("refusals", run_impact.refusals);
+    json.optional("client_errors", run_impact.client_errors);
     json.required("harms", run_impact.impacts);
 }
 

@@ -20,6 +20,8 @@ inline constexpr EventWords kClientWords[] = {
      Mark::kDelivery, kHigh, kRecords},
     {"reader_assigned", "", "reads {partition}[ from @{from} on]", "reads[ from @{from}]",
      Mark::kDelivery, kMiddle, kPartition},
+    {"call_failed", "", "{call}() failed[ for {partition}]: {error}", "call failed", Mark::kRefusal,
+     kHigh, kPartition, "{error}"},
     {"final_read_ended", "", "read {partition} from @{from} to its end @{end}", "read {from..end}",
      Mark::kDelivery, kHigh, kPartition},
 

@@ -127,6 +127,8 @@ struct Change {
     static constexpr const char* kVolumes = "volumes";  // "true" or "false"
     static constexpr const char* kBrokers = "brokers";  // Their number.
     static constexpr const char* kVoters = "voters";    // Controllers, or ZooKeeper servers.
+    /// The number of racks that the nodes are spread over, or with kTopic the replicas.
+    static constexpr const char* kRacks = "racks";
 
     model::config::Scope scope;  // kBroker, kTopic, kProducer or kConsumer.
     std::string key;             // Kafka's, and for a client that of Java.

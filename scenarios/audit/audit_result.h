@@ -22,6 +22,9 @@ enum class Harm : std::uint8_t {
     kReadOutage,
 };
 inline constexpr std::size_t kHarms = 6;
+/// A longer outage is harm. Kafka's default timeouts end an ordinary failover before that: the
+/// longest of them is a consumer's session of 45 s, which a rebalance follows.
+inline constexpr sim::Duration kLongestFailover = sim::Duration::seconds(55);
 
 /// Topics that faults treat alike, and that one topic stands for in the simulation.
 struct TopicGroup {
@@ -41,7 +44,8 @@ struct Fix {
 
 /// One kind of harm by one kind of fault.
 struct Cell {
-    enum class Remedy : std::uint8_t { kNotNeeded, kFound, kNone, kOutOfTime };
+    /// kConflict: a change clears the cell, but not together with the fixes of other cells.
+    enum class Remedy : std::uint8_t { kNotNeeded, kFound, kNone, kOutOfTime, kConflict };
 
     std::int64_t runs = 0;                          // With this harm.
     sim::Duration longest = sim::Duration::zero();  // Of an outage, also of a harmless one.
@@ -81,6 +85,8 @@ struct AuditResult {
     std::vector<Row> rows = {};
     std::vector<KnownBug> known_bugs = {};
     std::string reproduce = {};  // The command that repeats these runs.
+    /// All fixes at once, if the runs of their rows were repeated so, and their cells stayed clear.
+    std::optional<Fix> all_fixes = std::nullopt;
 };
 
 }  // namespace assize::scenarios::audit

@@ -63,6 +63,7 @@ struct ZooKeeperNodeConfig {
     sim::DiskProfile disk = {};
     std::optional<std::int64_t> bandwidth = std::nullopt;
     sim::Duration start_up = sim::Duration::zero();
+    std::optional<std::string> rack = std::nullopt;  // Unknown to ZooKeeper itself.
 
     bool operator==(const ZooKeeperNodeConfig&) const = default;
 };
@@ -183,7 +184,7 @@ public:
     const std::string& name_of(BrokerId id) const;
     /// Requires, for these two: the node exists.
     sim::Process& process(std::string_view node) const;
-    sim::Host& host(std::string_view node) const { return process(node).host(); }
+    sim::Host& host(std::string_view name) const { return *node(name).host; }
     /// Requires: the node exists, and is not a ZooKeeper server.
     const config::BrokerConfig& config_of(std::string_view node) const;
     /// Returns the addresses of all brokers, for clients: of the first listener with that

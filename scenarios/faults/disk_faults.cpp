@@ -103,12 +103,9 @@ EffectResult make_effect(const fault::DiskFull& full, const FaultTools& tools) {
 
 EffectResult make_effect(const fault::RotLog& rot, const FaultTools& tools) {
     const World& world = tools.world;
-    const auto names = resolve(world, rot.target);
+    const auto names = resolve_brokers(world, rot.target);
     if (!names) return sim::Failure(names.error());
     for (const std::string& name : *names) {
-        if (!world.is_node(name) || world.cluster().is_zookeeper(name)) {
-            return sim::Failure(name + " has no logs");
-        }
         if (!last_byte(world, name, rot.partition)) {
             return sim::Failure(fmt::format("{} has no records of {}", name, rot.partition));
         }

@@ -62,11 +62,8 @@ EffectResult make_effect(const fault::Pause& pause, const FaultTools& tools) {
 
 EffectResult make_effect(const fault::ExpireSession& expire, const FaultTools& tools) {
     const World& world = tools.world;
-    const auto names = resolve(world, expire.target);
+    const auto names = resolve_brokers(world, expire.target);
     if (!names) return sim::Failure(names.error());
-    for (const std::string& name : *names) {
-        if (!world.is_broker(name)) return sim::Failure(name + " is not a broker");
-    }
     if (!world.cluster().zookeeper_leader()) {
         return sim::Failure(std::string("ZooKeeper has no leader"));
     }

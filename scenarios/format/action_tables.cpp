@@ -56,7 +56,7 @@ struct EnumeratorWords {
 
 /// The codec for each type of key is the return type of its overload.
 struct KeyCodecs {
-    static TargetCodec of(fault::as::Target) { return {}; }
+    static TargetListCodec of(fault::as::Target) { return {}; }
     static TargetsCodec of(fault::as::Targets) { return {}; }
     static ListCodec<TargetsCodec, 2> of(fault::as::TargetGroups) { return {}; }
     static BrokerCodec of(fault::as::Broker) { return {}; }

@@ -50,6 +50,17 @@ struct DriftCodec {
     static Table schema(Language language) { return Parts::schema(language); }
 };
 
+struct RackCodec : TextCodec {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        auto name = TextCodec::read(context, value);
+        if (!name) return std::nullopt;
+        context.validate_later(value.location, [name = *name](const Scenario& scenario) {
+            return validate_rack(name, scenario);
+        });
+        return name;
+    }
+};
+
 struct LayoutWords {
     using type = Layout;
     static auto all() {
@@ -183,7 +194,7 @@ void validate_keys_of_node(ParseContext& context, const Entry& entry) {
         return context.refuse(entry.value.location,
                               "the key 'roles' is missing: the roles of the node");
     }
-    for (const std::string_view key : {"roles", "rack", "config", "cpu"}) {
+    for (const std::string_view key : {"roles", "config", "cpu"}) {
         if (!table->find(key)) continue;
         context.refuse(location_of(entry.value, key),
                        fmt::format("a ZooKeeper server has no '{}'", key));
@@ -235,6 +246,33 @@ const std::vector<Field<LinkProfile>>& fields() {
     };
     return kFields;
 }
+
+template <>
+const std::vector<Field<RackLink>>& fields() {
+    using R = RackLink;
+    static const std::vector<Field<R>> kFields{
+        field<&R::racks, ListCodec<RackCodec, 2>>("racks",
+                                                  "it connects any two of these; default: all"),
+        field<&R::latency, LatencyCodec>("latency", "the latency of a message, one way"),
+        field<&R::bytes_per_second, HostBandwidth>(
+            "bandwidth", "the bandwidth between two hosts, in each direction"),
+    };
+    return kFields;
+}
+
+template <>
+struct StructValidator<RackLink> {
+    static void validate(ParseContext& context, const Value& value, RackLink&) {
+        if (!value.table()->find("latency") && !value.table()->find("bandwidth")) {
+            context.refuse(value.location, "a rack_link needs 'latency' or 'bandwidth', or both");
+        }
+        if (context.is_plan()) return;  // The shrinker may have left one rack.
+        context.validate_later(value.location, [](const Scenario& scenario) -> std::string {
+            if (names_of_racks(scenario).size() > 1) return "";
+            return "a rack_link needs two racks: see the key 'racks' of [cluster]";
+        });
+    }
+};
 
 template <>
 const std::vector<Field<DiskProfile>>& fields() {
@@ -347,7 +385,7 @@ const std::vector<Field<NodeScenario>>& fields() {
         field<&N::roles, WordCodec<RoleWords>>("roles",
                                                "the roles of a broker or controller; required",
                                                Presence::kOptional, In::kPlans),
-        field<&N::rack, TextCodec>("rack", "Kafka's broker.rack"),
+        field<&N::rack, TextCodec>("rack", "its rack; for a broker also Kafka's broker.rack"),
         field<&N::config, SettingsCodec<BrokerConfig>>("config", "Kafka's keys for this node only"),
         field_onto<&N::clock>("clock", "its clocks"),
         field_onto<&N::disk>("disk", "the disk, if different from the cluster's"),
@@ -370,6 +408,9 @@ const std::vector<Field<ClusterScenario>>& fields() {
         field<&C::brokers, NumberCodec<std::int32_t, 1, kBrokersMost>>(
             "brokers", "the number of brokers: broker-1, broker-2 ...; default: 3",
             Presence::kOptional, In::kScenarios),
+        field<&C::first_broker_id, NumberCodec<std::int32_t, 0, 1>>(
+            "first_broker_id", "0: the brokers are broker-0, broker-1 ...; default: 1",
+            Presence::kOptional, In::kScenarios),
         field<&C::controllers, NumberCodec<std::int32_t, 1, kControllersMost>>(
             "controllers",
             "the number of controllers: controller-101, controller-102 ...; default: 3",
@@ -383,9 +424,11 @@ const std::vector<Field<ClusterScenario>>& fields() {
                 "the number of ZooKeeper servers: zookeeper-1 ...; the cluster is then Kafka 3.9, "
                 "and a broker is its controller; default: 0, KRaft"),
             write_zookeepers),
-        field<&C::racks, ListCodec<TextCodec, 1>>("racks",
-                                                  "the racks, assigned to the brokers in turn",
-                                                  Presence::kOptional, In::kScenarios),
+        field<&C::racks, ListCodec<TextCodec, 1>>(
+            "racks",
+            "the racks or sites, assigned in turn to the brokers, and likewise to the controllers "
+            "or ZooKeeper servers",
+            Presence::kOptional, In::kScenarios),
         field<&C::config, SettingsCodec<BrokerConfig>>("config", "Kafka's keys for all nodes"),
         Field<C>{.name = "timeouts",
                  .documentation =
@@ -401,6 +444,8 @@ const std::vector<Field<ClusterScenario>>& fields() {
                    write_ensemble),
         field<&C::features, FeaturesCodec>("features", "levels of Kafka's features (KIP-584)"),
         field_onto<&C::link>("link", "the network between any two hosts"),
+        field<&C::rack_links, ListCodec<StructCodec<RackLink>>>(
+            "rack_link", "the network between hosts in different racks; a later table overrides"),
         field_onto<&C::disk>("disk", "the disk of each node"),
         field_onto<&C::cpu>("cpu", "the CPU of each node"),
         field<&C::bandwidth, HostBandwidth>(

@@ -68,7 +68,8 @@ template <>
 const std::vector<Field<DiskTable>>& fields() {
     using D = DiskTable;
     static const std::vector<Field<D>> kFields{
-        field<&D::target, TargetCodec>("target", "the node with that disk", Presence::kRequired),
+        field<&D::target, TargetListCodec>("target", "the node with that disk",
+                                           Presence::kRequired),
         field<&D::operation, WordCodec<OperationWords>>("operation", "the affected operation",
                                                         Presence::kRequired),
         field<&D::path, TextCodec>(

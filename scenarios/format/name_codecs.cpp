@@ -56,6 +56,17 @@ std::optional<std::vector<Target>> TargetsCodec::read(ParseContext& context, con
     return std::vector<Target>{std::move(*one)};
 }
 
+std::optional<Target> TargetListCodec::read(ParseContext& context, const Value& value) {
+    const auto parts = TargetsCodec::read(context, value);
+    if (!parts || parts->empty()) return std::nullopt;
+    return list_of(*parts);
+}
+
+Value TargetListCodec::write(const Target& target) {
+    const std::vector<Target> parts = parts_of(target);
+    return parts.size() == 1 ? Value::of(target) : TargetsCodec::write(parts);
+}
+
 Table TargetsCodec::schema(Language language) {
     return either(TargetCodec::schema(language), ListCodec<TargetCodec, 1>::schema(language));
 }

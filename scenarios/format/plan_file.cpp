@@ -22,7 +22,8 @@ void add_zookeepers(ClusterScenario& cluster) {
     for (const model::ZooKeeperNodeConfig& server : servers) {
         id += 1;
         if (server == usual) continue;
-        cluster.nodes.emplace(model::zookeeper_name(id), NodeScenario{.clock = server.clock,
+        cluster.nodes.emplace(model::zookeeper_name(id), NodeScenario{.rack = server.rack,
+                                                                      .clock = server.clock,
                                                                       .disk = server.disk,
                                                                       .cpu = cluster.cpu,
                                                                       .bandwidth = server.bandwidth,
@@ -36,7 +37,8 @@ ClusterScenario cluster_of(const Plan& plan) {
                             .ensemble = plan.cluster.ensemble,
                             .config = plan.cluster.settings,
                             .features = plan.cluster.features,
-                            .link = plan.link};
+                            .link = plan.link,
+                            .rack_links = plan.rack_links};
     // The settings of the first node become those of the cluster; other nodes list only
     // differences.
     if (!plan.cluster.nodes.empty()) {

@@ -66,6 +66,16 @@ struct ReadyOrderWords {
     }
 };
 
+struct RandomTargetsCodec : TargetsCodec {
+    using Choices = ListCodec<TargetListCodec, 1>;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        return value.array() ? Choices::read(context, value) : TargetsCodec::read(context, value);
+    }
+    static Table schema(Language language) {
+        return either(TargetCodec::schema(language), Choices::schema(language));
+    }
+};
+
 // A key of --set, such as "cluster.brokers".
 struct SettingKeyRule {
     static void validate(ParseContext&, const Entry&) {}
@@ -93,9 +103,9 @@ const std::vector<Field<RandomFaults>>& fields() {
             "5s"),
         field<&R::kinds, ListCodec<RandomKindCodec, 1>>(
             "kinds", "the types of faults, one of which is drawn each time", Presence::kRequired),
-        field<&R::targets, TargetsCodec>(
-            "targets",
-            "the targets, one of which is drawn each time; default: [\"random broker\"]"),
+        field<&R::targets, RandomTargetsCodec>("targets",
+                                               "the targets, or arrays of them, one of which is "
+                                               "drawn each time; default: [\"random broker\"]"),
         field<&R::lasts, DurationRangeCodec>(
             "for", "the duration: [minimum, maximum]; default: [\"1s\", \"4s\"]"),
         field<&R::at_once, NumberCodec<std::int32_t, 1, 100>>(

@@ -26,6 +26,13 @@ struct TargetsCodec {
     static Table schema(Language language);
 };
 
+/// One target, or an array of them as a list_of().
+struct TargetListCodec : TargetsCodec {
+    using type = Target;
+    static std::optional<type> read(ParseContext& context, const Value& value);
+    static Value write(const type& target);
+};
+
 /// The name of a [[topic]].
 struct TopicCodec {
     using type = std::string;

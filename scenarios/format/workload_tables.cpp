@@ -285,6 +285,7 @@ const std::vector<Field<ClientHost>>& fields() {
         field<&H::bandwidth, HostBandwidth>("bandwidth",
                                             "the bandwidth of the network interface, in each "
                                             "direction; default: no limit except that of links"),
+        field<&H::rack, TextCodec>("rack", "its rack; default: client.rack of a consumer, or none"),
     };
     return kFields;
 }

@@ -53,6 +53,8 @@ Target drawn(const TargetText& target, const Scenario& scenario, sim::Random& ra
             std::ranges::move(names_of_workers(scenario), std::back_inserter(clients));
             return one_of(clients, random);
         }
+        case Kind::kRandomRack:
+            return fmt::format("rack({})", one_of(names_of_racks(scenario), random));
         case Kind::kRandomLeader:
             return fmt::format("leader({})", to_string(random_partition(scenario.topics, random)));
         case Kind::kRandomFollower: return random_follower(target, scenario, random);
@@ -139,7 +141,11 @@ void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& rando
         met.push_back(text);
     };
     const FaultReferences references = references_of(fault.action);
-    for (Target* target : references.targets) draw(*target);
+    for (Target* target : references.targets) {
+        std::vector<Target> parts = parts_of(*target);
+        std::ranges::for_each(parts, draw);
+        *target = list_of(parts);
+    }
     for (std::vector<Target>* side : references.sides()) std::ranges::for_each(*side, draw);
     for (std::string* partition : references.partitions)
         draw_partition(*partition, scenario, random);

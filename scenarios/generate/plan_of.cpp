@@ -118,6 +118,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
         .reseed = scenario.reseed,
         .cluster = file::cluster_of(scenario.cluster),
         .link = scenario.cluster.link,
+        .rack_links = scenario.cluster.rack_links,
         .topics = scenario.topics,
         .producers = producers_of(scenario, random.split("producers")),
         .consumers = consumers_of(scenario),

@@ -21,8 +21,24 @@ Target peers_of_role(const TargetText& role, const Scenario& scenario) {
     return role.kind == TargetText::Kind::kZooKeepers ? "brokers" : target_of_voters(scenario);
 }
 
+bool is_rack_or_list(const Target& target) {
+    const auto text = parse_target(target);
+    return !text || text->kind == TargetText::Kind::kRack;
+}
+
+// A host that is also on the first side of a fault counts only there.
+std::vector<Target> nodes_and_other_racks(const RandomScene& scene) {
+    std::vector<Target> others{"nodes"};
+    for (const std::string& rack : names_of_racks(scene.scenario)) {
+        if (Target one = "rack(" + rack + ")"; one != scene.target)
+            others.push_back(std::move(one));
+    }
+    return others;
+}
+
 // All nodes but the target, or some of them. The only node of a cluster talks to clients only.
 std::vector<Target> others_of(const RandomScene& scene) {
+    if (is_rack_or_list(scene.target)) return nodes_and_other_racks(scene);
     const auto target = parse_target(scene.target);
     if (target->kind == TargetText::Kind::kLeader) {
         return {"followers(" + to_string(*target->partition) + ")"};
@@ -46,6 +62,7 @@ FaultAction one_target(RandomScene& scene) {
 
 // Only brokers have sessions.
 FaultAction expire_session(RandomScene& scene) {
+    if (is_rack_or_list(scene.target)) return fault::ExpireSession{scene.target};
     const TargetText target = *parse_target(scene.target);
     const bool is_broker = target.partition || target.kind == TargetText::Kind::kCoordinator ||
                            target.kind == TargetText::Kind::kBrokers ||
@@ -57,6 +74,9 @@ FaultAction expire_session(RandomScene& scene) {
 
 // Splits the nodes into two groups. The target and a random half of the others are in the first.
 FaultAction split(RandomScene& scene) {
+    if (is_rack_or_list(scene.target)) {
+        return fault::Partition{.groups = {parts_of(scene.target), nodes_and_other_racks(scene)}};
+    }
     std::vector<Target> first;
     std::vector<Target> second;
     for (const std::string& node : names_of_nodes(scene.scenario)) {
@@ -74,23 +94,23 @@ FaultAction split(RandomScene& scene) {
 
 template <class A>
 FaultAction two_sides(RandomScene& scene) {
-    return A{.from = {scene.target}, .to = others_of(scene)};
+    return A{.from = parts_of(scene.target), .to = others_of(scene)};
 }
 FaultAction cut(RandomScene& scene) {
     auto others = others_of(scene);
-    return fault::Cut{.from = {scene.target},
+    return fault::Cut{.from = parts_of(scene.target),
                       .to = std::move(others),
                       .one_way = scene.random.happens(Chance::percent(25))};
 }
 FaultAction slow_link(RandomScene& scene) {
     auto others = others_of(scene);
-    return fault::SlowLink{.from = {scene.target},
+    return fault::SlowLink{.from = parts_of(scene.target),
                            .to = std::move(others),
                            .by = scene.random.between(10, 500) * 1_ms};
 }
 FaultAction corrupt(RandomScene& scene) {
     auto others = others_of(scene);
-    return fault::Corrupt{.from = {scene.target},
+    return fault::Corrupt{.from = parts_of(scene.target),
                           .to = std::move(others),
                           .per_mille = static_cast<std::int32_t>(scene.random.between(1, 50))};
 }

@@ -1,5 +1,9 @@
 #include "scenarios/plan/fault.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
 #include <array>
 #include <optional>
 #include <type_traits>
@@ -7,6 +11,8 @@
 namespace assize::scenarios {
 
 namespace {
+
+constexpr std::string_view kBetweenTargets = " + ";
 
 template <class... Action>
 constexpr std::array<FaultKind, sizeof...(Action)> kinds_in(
@@ -46,6 +52,20 @@ struct ReferenceCollector {
 };
 
 }  // namespace
+
+Target list_of(const std::vector<Target>& targets) {
+    return fmt::format("{}", fmt::join(targets, kBetweenTargets));
+}
+
+std::vector<Target> parts_of(const Target& target) {
+    std::vector<Target> parts;
+    for (std::size_t begin = 0; begin <= target.size();) {
+        const std::size_t end = std::min(target.find(kBetweenTargets, begin), target.size());
+        parts.push_back(target.substr(begin, end - begin));
+        begin = end + kBetweenTargets.size();
+    }
+    return parts;
+}
 
 std::span<const FaultKind> fault_kinds() {
     return kFaultKinds;

@@ -47,7 +47,18 @@ struct ClientHost {
     /// The bandwidth of its network interface in bytes per second, in each direction. None: only
     /// links have limits.
     std::optional<std::int64_t> bandwidth = std::nullopt;
+    /// None: a consumer is in its `client.rack`, any other client in no rack.
+    std::optional<std::string> rack = std::nullopt;
     bool operator==(const ClientHost&) const = default;
+};
+
+/// The network between hosts in different racks, where it differs from Plan::link.
+/// Departs: each pair of hosts has the bandwidth; a real line between two sites is shared.
+struct RackLink {
+    std::vector<std::string> racks = {};  // It connects any two of these. Empty: of all racks.
+    std::optional<sim::LatencyDistribution> latency = std::nullopt;  // One way.
+    std::optional<std::int64_t> bytes_per_second = std::nullopt;
+    bool operator==(const RackLink&) const = default;
 };
 
 /// The timestamp that an application gives to a record.
@@ -254,7 +265,8 @@ struct Plan {
     std::optional<ReseedPlan> reseed = std::nullopt;
     model::ClusterConfig cluster = {};
     sim::LinkProfile link = {};
-    std::vector<TopicPlan> topics = {};  // Created before the clients start.
+    std::vector<RackLink> rack_links = {};  // A later one overrides an earlier one.
+    std::vector<TopicPlan> topics = {};     // Created before the clients start.
     std::vector<ProducerPlan> producers = {};
     std::vector<ConsumerPlan> consumers = {};
     std::vector<PipelinePlan> pipelines = {};

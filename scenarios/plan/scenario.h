@@ -44,14 +44,17 @@ struct ClusterScenario {
     Release defaults = Release::k4_4;
     std::string cluster_id = model::ClusterConfig{}.cluster_id;
     std::int32_t brokers = 3;
+    std::int32_t first_broker_id = 1;                        // 0 or 1.
     std::optional<std::int32_t> controllers = std::nullopt;  // Default: 3, or the brokers.
     Layout roles = Layout::kSeparate;
     std::int32_t zookeepers = 0;          // Not 0: `controllers` and `roles` have no effect.
     model::EnsembleConfig ensemble = {};  // Without its nodes, which are in `nodes`.
-    std::vector<std::string> racks = {};  // Assigned to the brokers in turn.
+    /// Assigned in turn to the brokers, and likewise to the controllers or ZooKeeper servers.
+    std::vector<std::string> racks = {};
     model::config::Settings config = {};
     model::metadata::FeatureLevels features = {};  // Only those in the file.
     sim::LinkProfile link = {};
+    std::vector<RackLink> rack_links = {};
     sim::DiskProfile disk = {};
     model::broker::CpuProfile cpu = {};
     std::optional<std::int64_t> bandwidth = std::nullopt;  // Default for all nodes.

@@ -35,6 +35,7 @@ constexpr std::array kWords = {
     std::pair{std::string_view("random producer"), Kind::kRandomProducer},
     std::pair{std::string_view("random consumer"), Kind::kRandomConsumer},
     std::pair{std::string_view("random client"), Kind::kRandomClient},
+    std::pair{std::string_view("random rack"), Kind::kRandomRack},
     std::pair{std::string_view("random leader"), Kind::kRandomLeader},
     std::pair{std::string_view("random follower"), Kind::kRandomFollower},
 };
@@ -46,6 +47,7 @@ constexpr std::array kRoles = {
     std::pair{std::string_view("isr"), Kind::kIsr},
     std::pair{std::string_view("coordinator"), Kind::kCoordinator},
     std::pair{std::string_view("member"), Kind::kMember},
+    std::pair{std::string_view("rack"), Kind::kRack},
 };
 
 std::string_view trimmed(std::string_view text) {
@@ -68,6 +70,10 @@ std::optional<std::int32_t> take_number(std::string_view& text) {
     return number;
 }
 
+bool is_of_a_group(Kind kind) {
+    return kind == Kind::kCoordinator || kind == Kind::kMember || kind == Kind::kRandomMember;
+}
+
 // Parses "leader(orders-0)", "follower(orders-0, 1)", "member(billing, 0)".
 std::optional<TargetText> parse_role(std::string_view text) {
     const auto open = text.find('(');
@@ -82,7 +88,7 @@ std::optional<TargetText> parse_role(std::string_view text) {
         if (!number) return std::nullopt;
         target.nth = *number;
     }
-    if (target.kind == Kind::kCoordinator || target.kind == Kind::kMember) {
+    if (is_of_a_group(target.kind) || target.kind == Kind::kRack) {
         target.name = trimmed(inside);
         return target;
     }
@@ -106,10 +112,6 @@ std::optional<TargetText> parse_random_follower(std::string_view text) {
         return TargetText{.kind = Kind::kRandomFollower, .partition = std::move(partition)};
     }
     return std::nullopt;
-}
-
-bool is_of_a_group(Kind kind) {
-    return kind == Kind::kCoordinator || kind == Kind::kMember || kind == Kind::kRandomMember;
 }
 
 std::vector<std::string> names_of_all(const Scenario& scenario) {
@@ -159,7 +161,7 @@ std::string no_such_target(std::string_view text, const Scenario& scenario) {
     return fmt::format(
         "there is no target '{}'; targets are names ({}), brokers, controllers, nodes, clients, "
         "controller, zookeepers, zookeeper leader, leader(PARTITION), followers(PARTITION), "
-        "follower(PARTITION, N), "
+        "follower(PARTITION, N), rack(NAME), "
         "isr(PARTITION), coordinator(GROUP or TRANSACTIONAL-ID), member(GROUP, N), and in "
         "scenarios 'random broker' and the like",
         text, fmt::join(names_of_all(scenario), ", "));
@@ -205,6 +207,7 @@ std::string validate_membership(const TargetText& target, const Scenario& scenar
 }  // namespace
 
 std::optional<TargetText> parse_target(std::string_view text) {
+    if (parts_of(Target(text)).size() > 1) return std::nullopt;
     for (const auto& [word, kind] : kWords) {
         if (word == text) return TargetText{.kind = kind};
     }
@@ -228,6 +231,10 @@ std::string validate_target(std::string_view text, const Scenario& scenario) {
         const std::vector<std::string> names = names_of_all(scenario);
         const bool there = std::ranges::find(names, target->name) != names.end();
         return there ? "" : no_such_target(text, scenario);
+    }
+    if (target->kind == Kind::kRack) return validate_rack(target->name, scenario);
+    if (target->kind == Kind::kRandomRack && names_of_racks(scenario).empty()) {
+        return fmt::format("'{}' needs the key 'racks' of [cluster]", text);
     }
     if (is_of_a_group(target->kind)) return validate_membership(*target, scenario);
     if (target->partition) {
@@ -264,6 +271,13 @@ std::string validate_topic(std::string_view name, const Scenario& scenario) {
     return known.empty()
                ? fmt::format("there is no topic '{}'; a [[topic]] is missing", name)
                : fmt::format("there is no topic '{}'; there are {}", name, fmt::join(known, ", "));
+}
+
+std::string validate_rack(std::string_view name, const Scenario& scenario) {
+    const std::vector<std::string> known = names_of_racks(scenario);
+    if (std::ranges::find(known, name) != known.end()) return "";
+    if (known.empty()) return fmt::format("there is no rack '{}'; [cluster] has no 'racks'", name);
+    return fmt::format("there is no rack '{}'; there are {}", name, fmt::join(known, ", "));
 }
 
 std::string validate_group(std::string_view name, const Scenario& scenario) {

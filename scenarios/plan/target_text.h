@@ -30,6 +30,7 @@ struct TargetText {
         kIsr,
         kCoordinator,  // Of a group or a transactional id.
         kMember,       // The nth member of a group, from 0.
+        kRack,         // The nodes and clients in it.
         // Only in scenarios: drawn by the seed.
         kRandomBroker,
         kRandomController,
@@ -38,12 +39,13 @@ struct TargetText {
         kRandomProducer,
         kRandomConsumer,
         kRandomClient,
+        kRandomRack,
         kRandomLeader,    // Of any partition.
         kRandomFollower,  // Of `partition`, or of any.
         kRandomMember,    // Of a group.
     };
     Kind kind;
-    std::string name = {};  // Of a node, a client, a group or a transactional id.
+    std::string name = {};  // Of a node, a client, a rack, a group or a transactional id.
     std::optional<model::TopicPartition> partition = std::nullopt;
     std::int32_t nth = 0;
 
@@ -51,7 +53,8 @@ struct TargetText {
     bool operator==(const TargetText&) const = default;
 };
 
-/// Returns none if the text is invalid. Does not check whether the target exists.
+/// Returns none if the text is invalid, or a list_of() targets. Does not check whether the target
+/// exists.
 std::optional<TargetText> parse_target(std::string_view text);
 
 /// Returns an error message if a target is misspelt or does not exist, else an empty text.
@@ -60,6 +63,8 @@ std::string validate_target(std::string_view text, const Scenario& scenario);
 /// Returns an error message if the topic of "orders-0" is unknown or has fewer partitions.
 std::string validate_partition(std::string_view text, const Scenario& scenario);
 std::string validate_topic(std::string_view name, const Scenario& scenario);
+/// Returns an error message if no node or client is in that rack.
+std::string validate_rack(std::string_view name, const Scenario& scenario);
 /// Returns an error message if no consumer is a member of that group.
 std::string validate_group(std::string_view name, const Scenario& scenario);
 /// Returns an error message if no producer has that transactional id.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 #include <iterator>
+#include <set>
 #include <tuple>
 
 #include "model/config/unsupported.h"
@@ -43,6 +44,18 @@ model::NodeConfig node_of(std::string_view name, const NodeScenario& from) {
             .start_up = from.start_up};
 }
 
+std::optional<std::string> rack_in_turn(const ClusterScenario& cluster, std::size_t index) {
+    if (cluster.racks.empty()) return std::nullopt;
+    return cluster.racks[index % cluster.racks.size()];
+}
+
+std::optional<std::string> rack_of_client(const ClientHost& host,
+                                          const model::config::Settings& consumer) {
+    const auto rack = consumer.find("client.rack");
+    if (host.rack || rack == consumer.end() || rack->second.empty()) return host.rack;
+    return rack->second;
+}
+
 std::vector<model::NodeConfig> counted_nodes(const ClusterScenario& cluster) {
     const bool combined = cluster.roles == Layout::kCombined && !cluster.has_zookeeper();
     const std::int32_t controllers = cluster.has_zookeeper() ? 0 : cluster.controllers.value_or(3);
@@ -50,9 +63,11 @@ std::vector<model::NodeConfig> counted_nodes(const ClusterScenario& cluster) {
                           : model::ClusterConfig::separate(cluster.brokers, controllers).nodes;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         model::NodeConfig& node = nodes[i];
-        if (node.is_broker() && !cluster.racks.empty()) {
-            node.rack = cluster.racks[i % cluster.racks.size()];
+        const auto index = node.is_broker() ? i : i - static_cast<std::size_t>(cluster.brokers);
+        if (node.is_broker()) {
+            node.id = model::BrokerId(cluster.first_broker_id + static_cast<std::int32_t>(i));
         }
+        node.rack = rack_in_turn(cluster, index);
         node.disk = cluster.disk;
         node.cpu = cluster.cpu;
         node.bandwidth = cluster.bandwidth;
@@ -77,10 +92,12 @@ model::EnsembleConfig ensemble_of(const ClusterScenario& cluster) {
     for (const std::string& name : names_of_zookeepers(cluster.zookeepers)) {
         const auto own = cluster.nodes.find(name);
         const NodeScenario& node = own == cluster.nodes.end() ? usual : own->second;
+        const auto rack = node.rack ? node.rack : rack_in_turn(cluster, ensemble.nodes.size());
         ensemble.nodes.push_back({.clock = node.clock,
                                   .disk = node.disk,
                                   .bandwidth = node.bandwidth,
-                                  .start_up = node.start_up});
+                                  .start_up = node.start_up,
+                                  .rack = rack});
     }
     return ensemble;
 }
@@ -277,6 +294,42 @@ std::vector<std::string> names_of_transactional_ids(const Scenario& scenario) {
         for (const WorkerPlan& each : workers_of(pipeline)) add(each.transactional_id);
     }
     return ids;
+}
+
+std::map<std::string, std::string> racks_by_host(const Plan& plan) {
+    std::map<std::string, std::string> racks;
+    const auto add = [&](const std::string& host, const std::optional<std::string>& rack) {
+        if (rack) racks.emplace(host, *rack);
+    };
+    for (const model::NodeConfig& node : plan.cluster.nodes) add(node.name(), node.rack);
+    const auto& servers = plan.cluster.ensemble.nodes;
+    for (std::int32_t id = 1; id <= plan.cluster.zookeepers && id <= std::ssize(servers); ++id) {
+        add(model::zookeeper_name(id), servers[static_cast<std::size_t>(id - 1)].rack);
+    }
+    for (const ProducerPlan& each : plan.producers) add(each.name, each.host.rack);
+    for (const ConsumerPlan& each : plan.consumers) {
+        add(each.name, rack_of_client(each.host, each.config));
+    }
+    for (const PipelinePlan& each : plan.pipelines) {
+        const auto rack = rack_of_client(each.host, each.consumer_config);
+        if (!rack) continue;
+        for (const WorkerPlan& worker : workers_of(each)) add(worker.name, rack);
+    }
+    return racks;
+}
+
+std::vector<std::string> names_of_racks(const Scenario& scenario) {
+    std::set<std::string> racks;
+    const Plan plan{
+        .scenario = {}, .cluster = cluster_of(scenario.cluster), .pipelines = scenario.pipelines};
+    for (const auto& [host, rack] : racks_by_host(plan)) racks.insert(rack);
+    for (const ProducerScenario& each : scenario.producers) {
+        if (each.host.rack) racks.insert(*each.host.rack);
+    }
+    for (const ConsumerScenario& each : scenario.consumers) {
+        if (const auto rack = rack_of_client(each.host, each.config)) racks.insert(*rack);
+    }
+    return {racks.begin(), racks.end()};
 }
 
 std::vector<std::string> names_of_topics(const Scenario& scenario) {

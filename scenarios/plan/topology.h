@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -52,6 +53,11 @@ std::vector<std::string> names_of_groups(const Scenario& scenario);
 std::vector<std::string> names_of_members(const Scenario& scenario, std::string_view group);
 /// Returns the transactional ids of producers and workers, without duplicates.
 std::vector<std::string> names_of_transactional_ids(const Scenario& scenario);
+
+/// Returns the rack of each node and client that is in one, by its name.
+std::map<std::string, std::string> racks_by_host(const Plan& plan);
+/// Returns the racks of the nodes and clients, sorted and without duplicates.
+std::vector<std::string> names_of_racks(const Scenario& scenario);
 
 /// Returns the topics that exist at any time of the run: see topics_ever().
 std::vector<std::string> names_of_topics(const Scenario& scenario);

@@ -76,6 +76,7 @@ NamesResult selected_by(const World& world, const file::TargetText& target, cons
         case kZooKeepers: return world.zookeepers();
         case kNodes: return world.nodes();
         case kClients: return world.clients();
+        case kRack: return world.in_rack(target.name);
         case kController: {
             const auto active = world.cluster().active_controller();
             if (!active) return nobody("there is no active controller");
@@ -105,12 +106,21 @@ NamesResult selected_by(const World& world, const file::TargetText& target, cons
 NamesResult resolve(const World& world, const Target& target) {
     using enum file::TargetText::Kind;
     if (world.is_node(target) || world.is_client(target)) return Names{target};
+    if (const auto parts = parts_of(target); parts.size() > 1) return resolve_all(world, parts);
     const auto parsed = file::parse_target(target).value_or(file::TargetText{.kind = kName});
     auto names = selected_by(world, parsed, target);
     if (names && names->empty() && parsed.kind != kMember) {
         return nobody(fmt::format("no process matches '{}'", target));
     }
     return names;
+}
+
+NamesResult resolve_brokers(const World& world, const Target& target) {
+    const auto all = resolve(world, target);
+    if (!all || all->empty()) return all;
+    Names brokers = without(*all, without(*all, world.brokers()));
+    if (brokers.empty()) return nobody(all->front() + " is not a broker");
+    return brokers;
 }
 
 NamesResult resolve_all(const World& world, const std::vector<Target>& targets) {

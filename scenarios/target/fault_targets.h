@@ -18,6 +18,10 @@ using Names = std::vector<std::string>;
 /// Fails: with a description, if there is no such process.
 sim::Result<Names, std::string> resolve(const World& world, const Target& target);
 
+/// Like resolve(), for a fault of brokers: leaves out the other processes of a rack.
+/// Fails: also if the target selects no broker.
+sim::Result<Names, std::string> resolve_brokers(const World& world, const Target& target);
+
 /// Returns the processes of several targets. Fails: if one of them selects none.
 sim::Result<Names, std::string> resolve_all(const World& world, const std::vector<Target>& targets);
 

@@ -31,6 +31,8 @@ sim::Result<std::unique_ptr<World>, std::string> World::make(sim::Simulation& si
     }
     world->zookeepers_ = file::names_of_zookeepers(plan.cluster.zookeepers);
     world->nodes_ = file::names_of_nodes(plan.cluster);
+    world->racks_ = file::racks_by_host(plan);
+    for (const std::string& node : world->nodes_) world->link_racks(node);
     for (const FaultPlan& fault : plan.faults) {
         auto topic = topic_changed_by(fault.action);
         if (topic) world->changed_topics_.insert(std::move(*topic));
@@ -59,6 +61,35 @@ sim::Address World::address_of(const std::string& broker) const {
     const auto found = std::ranges::find(all, client_listener(plan_),
                                          [](const auto& each) { return each.advertised.name; });
     return {host(broker).id(), (found == all.end() ? all.front() : *found).port};
+}
+
+void World::link_racks(const std::string& name) {
+    const auto own = racks_.find(name);
+    if (own == racks_.end()) return;
+    for (const std::string& other : placed_) {
+        const std::string& rack = racks_.at(other);
+        if (rack == own->second) continue;
+        sim::LinkProfile profile = plan_.link;
+        for (const RackLink& link : plan_.rack_links) {
+            const auto connects = [&](const std::string& one) {
+                return link.racks.empty() || std::ranges::count(link.racks, one) > 0;
+            };
+            if (!connects(rack) || !connects(own->second)) continue;
+            profile.latency = link.latency.value_or(profile.latency);
+            profile.bytes_per_second = link.bytes_per_second.value_or(profile.bytes_per_second);
+        }
+        if (profile == plan_.link) continue;
+        simulation_.network().set_link(host(name).id(), host(other).id(), profile);
+        simulation_.network().set_link(host(other).id(), host(name).id(), profile);
+    }
+    placed_.push_back(name);
+}
+
+std::vector<std::string> World::in_rack(std::string_view rack) const {
+    std::vector<std::string> names;
+    std::ranges::copy_if(placed_, std::back_inserter(names),
+                         [&](const std::string& name) { return racks_.at(name) == rack; });
+    return names;
 }
 
 bool World::is_node(std::string_view name) const {
@@ -90,6 +121,7 @@ sim::Process& World::add_helper(const std::string& name, sim::FiberBody body,
     if (options.bandwidth) simulation_.network().limit_host(host.id(), *options.bandwidth);
     sim::Process& process = host.start(name, std::move(body));
     others_[name] = &process;
+    link_racks(name);
     return process;
 }
 
@@ -102,6 +134,10 @@ sim::Process& World::add_external_clients(const ExternalClients& external_client
 sim::Process& World::process(std::string_view name) const {
     const auto other = others_.find(name);
     return other == others_.end() ? cluster_->process(name) : *other->second;
+}
+
+sim::Host& World::host(std::string_view name) const {
+    return others_.contains(name) ? process(name).host() : cluster_->host(name);
 }
 
 sim::HostSet World::hosts(const std::vector<std::string>& names) const {

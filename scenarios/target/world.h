@@ -53,6 +53,8 @@ public:
     const std::vector<std::string>& nodes() const { return nodes_; }
     /// Returns the clients of the plan that were added.
     const std::vector<std::string>& clients() const { return clients_; }
+    /// Returns the nodes in a rack, followed by the clients in it that were added.
+    std::vector<std::string> in_rack(std::string_view rack) const;
     bool is_node(std::string_view name) const;
     bool is_broker(std::string_view name) const;
     bool is_client(std::string_view name) const;
@@ -72,7 +74,7 @@ public:
 
     /// Requires, for all functions below: a process has that name.
     sim::Process& process(std::string_view name) const;
-    sim::Host& host(std::string_view name) const { return process(name).host(); }
+    sim::Host& host(std::string_view name) const;
     sim::HostSet hosts(const std::vector<std::string>& names) const;
     /// Returns the clock of a node or client in the plan.
     sim::ClockOptions clock_of(std::string_view name) const;
@@ -105,6 +107,8 @@ public:
 private:
     World(sim::Simulation& simulation, const Plan& plan) : simulation_(simulation), plan_(plan) {}
 
+    /// Sets the links between a new host and those in other racks.
+    void link_racks(const std::string& name);
     std::vector<model::TopicPartition> partitions_now(std::string_view topic) const;
 
     sim::Simulation& simulation_;
@@ -117,10 +121,12 @@ private:
     std::vector<std::string> zookeepers_;
     std::vector<std::string> nodes_;
     std::vector<std::string> clients_;
-    std::vector<model::TopicPartition> fixed_partitions_;           // Of all other topics.
-    std::set<std::string> changed_topics_;                          // By an operator.
-    std::map<std::string, sim::Process*, std::less<>> others_;      // Clients and helpers.
-    std::map<std::string, Workload*, std::less<>> users_;           // Of the clients.
+    std::map<std::string, std::string> racks_;                  // By host.
+    std::vector<std::string> placed_;                           // The hosts in racks that exist.
+    std::vector<model::TopicPartition> fixed_partitions_;       // Of all other topics.
+    std::set<std::string> changed_topics_;                      // By an operator.
+    std::map<std::string, sim::Process*, std::less<>> others_;  // Clients and helpers.
+    std::map<std::string, Workload*, std::less<>> users_;       // Of the clients.
     std::map<std::string, sim::ClockOptions, std::less<>> clocks_;  // Of the clients.
 };
 

@@ -12,7 +12,7 @@ namespace {
 bool keeps_fixed_parts(const Plan& plan, const Plan& candidate, Fixed fixed) {
     if (fixed == Fixed::kNothing) return true;
     if (candidate.cluster != plan.cluster || candidate.link != plan.link ||
-        candidate.security != plan.security) {
+        candidate.rack_links != plan.rack_links || candidate.security != plan.security) {
         return false;
     }
     if (fixed == Fixed::kCluster) return true;

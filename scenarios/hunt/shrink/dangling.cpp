@@ -48,6 +48,10 @@ public:
             return std::ranges::find(workers, id, &WorkerPlan::transactional_id) != workers.end();
         });
     }
+    bool has_rack(const std::string& name) const {
+        return std::ranges::any_of(file::racks_by_host(plan_),
+                                   [&](const auto& host) { return host.second == name; });
+    }
     bool has(const Target& target) const;
     bool has_user(const std::string& name) const {
         return name == kDefaultUser || name == "*" || name == kDefaultEntity ||
@@ -87,6 +91,7 @@ bool Defined::has(const Target& target) const {
     }
     switch (text->kind) {
         case Kind::kName: return has_process(text->name);
+        case Kind::kRack: return has_rack(text->name);
         case Kind::kClients: return has_clients();
         case Kind::kCoordinator: return has_group(text->name) || has_transactional_id(text->name);
         case Kind::kMember: return text->nth < std::ssize(names_of_members(plan_, text->name));
@@ -118,7 +123,12 @@ bool fit(FaultAction& action, const Defined& defined) {
         std::erase_if(*ids, [&](std::int32_t id) { return !defined.has_broker(id); });
         is_valid &= !ids->empty();
     }
-    for (const auto* target : used.targets) is_valid &= defined.has(*target);
+    for (Target* target : used.targets) {
+        std::vector<Target> parts = parts_of(*target);
+        std::erase_if(parts, is_gone);
+        is_valid &= !parts.empty();
+        if (!parts.empty()) *target = list_of(parts);
+    }
     for (const auto* id : used.brokers) is_valid &= defined.has_broker(*id);
     for (const auto* topic : used.topics) is_valid &= defined.has_topic(*topic);
     for (const auto* partition : used.partitions) is_valid &= defined.has_partition(*partition);
@@ -173,6 +183,13 @@ void fit_clients(Plan& plan, const Defined& defined) {
     });
 }
 
+void fit_rack_links(Plan& plan, const Defined& defined) {
+    const auto is_gone = [&](const std::string& rack) { return !defined.has_rack(rack); };
+    std::erase_if(plan.rack_links, [&](RackLink& link) {
+        return std::erase_if(link.racks, is_gone) > 0 && link.racks.size() < 2;
+    });
+}
+
 void fit_users(Plan& plan, const Defined& defined) {
     const auto is_gone = [&](const auto& table) { return !defined.has(table); };
     std::erase_if(plan.security.acls, is_gone);
@@ -198,6 +215,7 @@ void drop_dangling(Plan& plan) {
             const Defined defined(plan);
             fit_clients(plan, defined);
             fit_users(plan, defined);
+            fit_rack_links(plan, defined);
         }
         const Plan before = plan;
         const Defined defined(before);

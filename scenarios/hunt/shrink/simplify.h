@@ -34,7 +34,8 @@ std::vector<Plan> round_send_times(const Plan& plan);
 
 /// Replaces roles by the processes that had them, and events by the times at which they occurred.
 std::vector<Plan> name_targets(const Plan& plan);
-/// Replaces rules for all messages or disk operations by rules for the nth one.
+/// Replaces rules for all messages or disk operations by rules for the nth one, and makes lists of
+/// targets shorter.
 std::vector<Plan> narrow_rules(const Plan& plan);
 /// Removes faults and changes the seed. Without a fault all later latencies differ, so a failure
 /// that needs an unlikely coincidence can disappear with any fault, needed or not.

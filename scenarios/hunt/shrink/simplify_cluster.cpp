@@ -38,7 +38,11 @@ public:
 
     template <class Fault>
     void operator()(Fault& fault) const {
-        if constexpr (requires { fault.target; }) rename(fault.target);
+        if constexpr (requires { fault.target; }) {
+            std::vector<Target> parts = parts_of(fault.target);
+            rename(parts);
+            fault.target = list_of(parts);
+        }
         if constexpr (requires { fault.partition; }) rename(fault.partition);
         if constexpr (requires { fault.from; }) {
             rename(fault.from);
@@ -117,7 +121,9 @@ void reset_hardware(Plan& plan) {
         node.bandwidth = fresh.bandwidth;
         node.start_up = fresh.start_up;
     }
-    for (auto& server : plan.cluster.ensemble.nodes) server = {.clock = server.clock};
+    for (auto& server : plan.cluster.ensemble.nodes) {
+        server = {.clock = server.clock, .rack = server.rack};
+    }
 }
 
 /// Changes that make a cluster simpler. Those that change nothing are left out later.
@@ -142,6 +148,7 @@ constexpr ClusterChange kClusterChanges[] = {
         reset_hardware(plan);
     },
     [](Plan& plan) { plan.link = {}; },
+    [](Plan& plan) { plan.rack_links.clear(); },
     reset_hardware,
     [](Plan& plan) {
         for (model::NodeConfig& node : plan.cluster.nodes) node.clock = {};
@@ -153,6 +160,8 @@ constexpr ClusterChange kClusterChanges[] = {
     },
     [](Plan& plan) {
         for (model::NodeConfig& node : plan.cluster.nodes) node.rack.reset();
+        for (auto& server : plan.cluster.ensemble.nodes) server.rack.reset();
+        drop_dangling(plan);
     },
     [](Plan& plan) { plan.cluster.features = {}; },
     [](Plan& plan) { plan.reseed.reset(); },

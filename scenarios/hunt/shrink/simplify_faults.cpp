@@ -23,8 +23,9 @@ bool replace_roles(FaultAction& action, const std::vector<std::vector<std::strin
     const FaultReferences references = references_of(action);
     if (references.targets.size() == 1) {
         Target& target = *references.targets[0];
-        if (!is_role(target) || sides.size() != 1 || sides[0].size() != 1) return false;
-        target = sides[0][0];
+        if (sides.size() != 1 || sides[0].empty()) return false;
+        if (std::ranges::none_of(parts_of(target), is_role)) return false;
+        target = list_of(sides[0]);
         return true;
     }
     const std::vector<std::vector<Target>*> lists = references.sides();
@@ -73,6 +74,22 @@ std::optional<FaultAction> always(const FaultAction& action) {
     return all;
 }
 
+/// Returns the action without each one of the targets in its list.
+std::vector<FaultAction> with_fewer_targets(FaultAction action) {
+    std::vector<FaultAction> actions;
+    for (Target* target : references_of(action).targets) {
+        const std::vector<Target> parts = parts_of(*target);
+        for (std::ptrdiff_t i = 0; parts.size() > 1 && i < std::ssize(parts); ++i) {
+            std::vector<Target> fewer = parts;
+            fewer.erase(fewer.begin() + i);
+            *target = list_of(fewer);
+            actions.push_back(action);
+        }
+        *target = list_of(parts);
+    }
+    return actions;
+}
+
 }  // namespace
 
 std::vector<Plan> name_targets(const Plan& plan) {
@@ -103,6 +120,7 @@ std::vector<Plan> narrow_rules(const Plan& plan) {
         const FaultPlan& fault = plan.faults[i];
         for (std::uint64_t nth = 1; nth <= kNthMost; ++nth) add(only_nth(fault.action, nth));
         add(always(fault.action));
+        for (FaultAction& fewer : with_fewer_targets(fault.action)) add(std::move(fewer));
         if (!fault.drawn && fault.note.empty()) continue;
         plans.push_back(plan);
         plans.back().faults[i].drawn = false;

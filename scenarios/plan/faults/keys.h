@@ -25,10 +25,16 @@ struct FaultKind {
 /// "clients", "nodes", "controller" (the active one), "zookeepers", "zookeeper leader",
 /// "zookeeper followers", "leader(orders-0)", "followers(orders-0)",
 /// "isr(orders-0)", "follower(orders-0, 1)" (the nth by id, from 0), "coordinator(billing)" (of a
-/// group or a transactional id), "member(billing, 0)" (the nth consumer of the group). A role is
-/// resolved when the fault begins. Scenarios can also have "random broker", "random follower of
-/// orders-0" etc.; plans cannot.
+/// group or a transactional id), "member(billing, 0)" (the nth consumer of the group), "rack(a)"
+/// (its nodes and clients). A role is resolved when the fault begins. Scenarios can also have
+/// "random broker", "random rack", "random follower of orders-0" etc.; plans cannot.
 using Target = std::string;
+
+/// Returns one target that selects all these: the value of `crash = ["broker-1", "rack(b)"]`.
+/// Only keys of the type as::Target and RandomFaults::targets can have it. Requires: not empty.
+Target list_of(const std::vector<Target>& targets);
+/// The inverse of list_of(). A target that is no list is its own only part.
+std::vector<Target> parts_of(const Target& target);
 
 namespace fault {
 

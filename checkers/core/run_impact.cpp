@@ -23,7 +23,7 @@ std::string_view to_string(OutageKind kind) {
         case OutageKind::kNoController: return "no_controller";
         case OutageKind::kNoLeader: return "no_leader";
         case OutageKind::kBelowMinIsr: return "below_min_isr";
-        case OutageKind::kFollowerInIsrIsDown: return "follower_in_isr_is_down";
+        case OutageKind::kStalledIsr: return "stalled_isr";
         case OutageKind::kNoGroupCoordinator: return "no_group_coordinator";
         case OutageKind::kDeadMember: return "dead_member";
         case OutageKind::kRebalance: return "rebalance";

@@ -89,6 +89,7 @@ struct TimeSpan {
     sim::Instant from;
     sim::Instant to;
 
+    sim::Duration length() const { return to - from; }
     bool operator==(const TimeSpan&) const = default;
 };
 
@@ -112,7 +113,7 @@ enum class OutageKind : std::uint8_t {
     kNoController,              // None is active.
     kNoLeader,                  // Of a partition.
     kBelowMinIsr,               // acks=all is refused, and the high watermark stands still.
-    kFollowerInIsrIsDown,       // acks=all waits until the ISR shrinks.
+    kStalledIsr,                // A follower does not fetch: acks=all waits until the ISR shrinks.
     kNoGroupCoordinator,        // The group's partition of __consumer_offsets has no leader.
     kDeadMember,                // It keeps its partitions until its session ends.
     kRebalance,                 // Of a group.
@@ -124,27 +125,28 @@ std::string_view to_string(OutageKind kind);
 /// The longest time in which one thing was in one such state. A time that lasted to the end of the
 /// run counts up to there.
 struct Outage {
-    OutageKind kind;
-    std::string subject;  // A partition, a group.id or a transactional.id; empty for the cluster.
-    TimeSpan longest;
-    std::string what;        // Followed by the length: "group g had no coordinator".
-    std::string cause;       // "broker-1 was down, and __consumer_offsets-3 has no other replica"
-    std::int64_t times = 1;  // All such times.
+    OutageKind kind = OutageKind::kNoLeader;
+    std::string subject;  // A partition, a group.id or a producer's name; empty for the cluster.
+    TimeSpan longest = {sim::Instant::origin(), sim::Instant::origin()};
+    std::string what;          // Followed by the length: "group g had no coordinator".
+    std::string cause;         // "broker-1 was down, and __consumer_offsets-3 has no other replica"
+    std::string setting = {};  // The key that made it possible or that long; empty if none did.
+    std::int64_t times = 1;    // All such times.
 
-    sim::Duration length() const { return longest.to - longest.from; }
+    sim::Duration length() const { return longest.length(); }
 };
 
 /// A time in which a client made no progress with a partition, though it had work there.
 struct ClientOutage {
-    TimeSpan span;
+    TimeSpan span = {sim::Instant::origin(), sim::Instant::origin()};
     std::string client;     // "producer-1", "consumer-1" or "group g".
     std::string topic;      // "orders"
-    std::string partition;  // "orders-0"
+    std::string partition;  // "orders-0"; the topic if the producer had chosen none.
     std::string cause;      // A sentence, never empty.
     /// The state of the cluster that accounts for most of the time; none if the cause is another.
     std::optional<OutageKind> kind = std::nullopt;
 
-    sim::Duration length() const { return span.to - span.from; }
+    sim::Duration length() const { return span.length(); }
 };
 
 /// The records of one topic that were harmed. A record counts once for each group or consumer that

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Makes page.cpp, the fixed parts of report.html, out of the files of this folder.
+"""Makes page.cpp, the fixed parts of report.html and audit.html, out of the files of this folder.
 
-    assemble.py OUT.cpp PAGE.html FILE...
+    assemble.py OUT.cpp FILE...
 
-In PAGE, a line <!-- style: A.css B.css --> becomes the style sheets of those names, in this order,
-<!-- script: A.js B.js --> the scripts, and <!-- data --> is where the data of a run go.
+In each .html file, a line <!-- style: A.css B.css --> becomes the style sheets of those names, in
+this order, <!-- script: A.js B.js --> the scripts, and <!-- data --> is where the data go.
 """
 
 import re
@@ -44,14 +44,16 @@ def function(name: str, text: str) -> str:
             "    return kPieces;\n}\n")
 
 
-def main(out: str, page: str, *names: str) -> None:
+def main(out: str, *names: str) -> None:
     files = {Path(name).name: Path(name).read_text(encoding="utf-8") for name in names}
-    whole = fill(Path(page).read_text(encoding="utf-8"), files)
-    before, after = whole.split("<!-- data -->\n")
+    functions = ""
+    for page in (Path(name) for name in files if name.endswith(".html")):
+        before, after = fill(files[page.name], files).split("<!-- data -->\n")
+        functions += function(f"{page.stem}_before_data", before) + "\n"
+        functions += function(f"{page.stem}_after_data", after) + "\n"
     Path(out).write_text(
         '// Made by assemble.py: do not edit.\n#include "reports/html/page.h"\n\n'
-        "namespace assize::reports {\n\n"
-        f"{function('page_before_data', before)}\n{function('page_after_data', after)}\n"
+        "namespace assize::reports {\n\n" + functions +
         "}  // namespace assize::reports\n", encoding="utf-8")
 
 

@@ -26,16 +26,6 @@ function listenToKeys(timeline) {
   });
 }
 
-function chooseTheme(redraw) {
-  const root = document.documentElement;
-  const dark = matchMedia("(prefers-color-scheme: dark)");
-  const set = (theme) => { root.dataset.theme = theme; redraw(); };
-  set(dark.matches ? "dark" : "light");
-  dark.addEventListener("change", () => set(dark.matches ? "dark" : "light"));
-  byId("theme").addEventListener("click", () =>
-    set(root.dataset.theme === "dark" ? "light" : "dark"));
-}
-
 async function main() {
   const run = JSON.parse(byId("run").textContent);
   let timeline = null;

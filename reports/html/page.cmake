@@ -3,6 +3,10 @@
 # The page is files of this folder, and dygraphs out of its package, put into one source.
 set(html "${CMAKE_CURRENT_LIST_DIR}")
 set(page_parts
+    page.html
+    audit.html
+    audit.css
+    audit.js
     style.css
     print.css
     page.js
@@ -31,8 +35,8 @@ set(page_source "${CMAKE_CURRENT_BINARY_DIR}/html_page.cpp")
 add_custom_command(
   OUTPUT "${page_source}"
   COMMAND Python3::Interpreter "${html}/assemble.py" "${page_source}"
-          "${html}/page.html" ${page_parts} "${dygraphs_css}" "${dygraphs_js}"
-  DEPENDS "${html}/assemble.py" "${html}/page.html" ${page_parts} "${dygraphs_css}" "${dygraphs_js}"
+          ${page_parts} "${dygraphs_css}" "${dygraphs_js}"
+  DEPENDS "${html}/assemble.py" ${page_parts} "${dygraphs_css}" "${dygraphs_js}"
   COMMENT "Assembling report.html"
   VERBATIM)
 

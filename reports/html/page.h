@@ -12,4 +12,8 @@ std::span<const std::string_view> page_before_data();
 /// Returns the part after it.
 std::span<const std::string_view> page_after_data();
 
+// The same of audit.html, whose data are the elements of its body.
+std::span<const std::string_view> audit_before_data();
+std::span<const std::string_view> audit_after_data();
+
 }  // namespace assize::reports

@@ -37,6 +37,16 @@ function color(name) {
   return getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
 }
 
+function chooseTheme(redraw) {
+  const root = document.documentElement;
+  const dark = matchMedia("(prefers-color-scheme: dark)");
+  const set = (theme) => { root.dataset.theme = theme; redraw(); };
+  set(dark.matches ? "dark" : "light");
+  dark.addEventListener("change", () => set(dark.matches ? "dark" : "light"));
+  byId("theme").addEventListener("click", () =>
+    set(root.dataset.theme === "dark" ? "light" : "dark"));
+}
+
 function copyButton(text) {
   const button = element("button", {type: "button", click: async () => {
     await copyText(text);

@@ -4,6 +4,7 @@ assize_sources(
   HEADERS
   summary_text.h
   caveat_text.h
+  colors.h
   headline.h
   run_impact_text.h
   terminal.h

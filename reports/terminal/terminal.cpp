@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "reports/terminal/caveat_text.h"
+#include "reports/terminal/colors.h"
 #include "reports/terminal/headline.h"
 #include "reports/terminal/run_impact_text.h"
 #include "reports/terminal/summary_text.h"
@@ -32,21 +33,6 @@ constexpr std::string_view kIndent = "          ";  // As wide as "expected  ".
 constexpr std::size_t kFootMargin = 11;             // As wide as "reproduce  ".
 
 // --- Colours: of words in finished lines, so that they never count as columns.
-
-constexpr std::string_view kRed = "\x1b[1;31m";
-constexpr std::string_view kGreenCode = "\x1b[1;32m";
-constexpr std::string_view kYellow = "\x1b[1;33m";
-constexpr std::string_view kBoldCode = "\x1b[1m";
-constexpr std::string_view kPlain = "\x1b[0m";
-
-std::string_view color_of(Tone tone) {
-    switch (tone) {
-        case Tone::kGood: return kGreenCode;
-        case Tone::kBad: return kRed;
-        case Tone::kUnsure: return kYellow;
-    }
-    return kPlain;
-}
 
 // Paints a line from the column `from` on, `length` columns of ASCII.
 void paint(std::string& line, std::size_t from, std::size_t length, std::string_view color) {

@@ -35,7 +35,7 @@ using XmlAttributes = std::initializer_list<std::pair<const char*, std::string_v
 pugi::xml_node add_element(pugi::xml_node parent, const char* name, XmlAttributes attributes) {
     pugi::xml_node element = parent.append_child(name);
     for (const auto& [key, value] : attributes) {
-        element.append_attribute(key) = legal_in_xml(value).c_str();
+        if (!value.empty()) element.append_attribute(key) = legal_in_xml(value).c_str();
     }
     return element;
 }
@@ -56,22 +56,47 @@ std::string body_of(const FailureKind& kind) {
     return text;
 }
 
-pugi::xml_node add_test_case(pugi::xml_node suite, std::string_view name) {
-    return add_element(suite, "testcase", {{"classname", "assize.hunt"}, {"name", name}});
-}
-
 /// Failures of promises are <failure>, crashes and differences are <error>.
-void add_failure_element(pugi::xml_node test_case, const FailureKind& kind) {
+JunitCase::Outcome junit_outcome_of(const FailureKind& kind) {
     const Failure& failure = kind.failure;
     const bool is_error =
         failure.property == kCrashProperty || failure.property == kDeterminismProperty;
-    pugi::xml_node element =
-        add_element(test_case, is_error ? "error" : "failure",
-                    {{"message", failure.summary}, {"type", failure.signature}});
-    element.text() = legal_in_xml(body_of(kind)).c_str();
+    return {is_error ? "error" : "failure", failure.summary, failure.signature, body_of(kind)};
 }
 
 }  // namespace
+
+std::string to_junit(const JunitSuite& suite) {
+    pugi::xml_document document;
+    pugi::xml_node root =
+        add_element(document.append_child("testsuites"), "testsuite", {{"name", suite.name}});
+    const pugi::xml_node values = root.append_child("properties");
+    for (const auto& [name, value] : suite.properties) {
+        add_element(values, "property", {{"name", name}}).append_attribute("value") =
+            legal_in_xml(value).c_str();
+    }
+    for (const JunitCase& test : suite.cases) {
+        const pugi::xml_node parent =
+            add_element(root, "testcase", {{"classname", suite.name}, {"name", test.name}});
+        for (const JunitCase::Outcome& outcome : test.outcomes) {
+            const pugi::xml_node element = add_element(
+                parent, outcome.element, {{"message", outcome.message}, {"type", outcome.type}});
+            if (!outcome.body.empty()) element.text() = legal_in_xml(outcome.body).c_str();
+        }
+    }
+    root.append_attribute("tests") = suite.cases.size();
+    root.append_attribute("failures") = root.select_nodes("testcase[failure]").size();
+    root.append_attribute("errors") = root.select_nodes("testcase[error]").size();
+    root.append_attribute("skipped") = root.select_nodes("testcase[skipped]").size();
+    if (suite.wall_ns) {
+        const auto wall_ms = *suite.wall_ns / 1'000'000;
+        root.append_attribute("time") =
+            fmt::format("{}.{:03}", wall_ms / 1000, wall_ms % 1000).c_str();
+    }
+    std::ostringstream text;
+    document.save(text, "  ");
+    return text.str();
+}
 
 std::string to_junit(const HuntResult& result, const std::vector<std::string>& properties,
                      const std::string& git, const std::string& trouble) {
@@ -82,39 +107,24 @@ std::string to_junit(const HuntResult& result, const std::vector<std::string>& p
             names.push_back(kind.failure.property);
         }
     }
-    pugi::xml_document document;
-    pugi::xml_node suite =
-        add_element(document.append_child("testsuites"), "testsuite", {{"name", "assize.hunt"}});
-    const pugi::xml_node values = suite.append_child("properties");
-    const auto add_value = [&](std::string_view name, std::string_view value) {
-        add_element(values, "property", {{"name", name}, {"value", value}});
-    };
-    add_value("seed", fmt::format("0x{:x}", result.seed));
-    add_value("runs", std::to_string(result.runs));
-    add_value("trace_hash", fmt::format("{:016x}", result.trace_hash));
-    add_value("git", git);
-    for (const auto& [id, runs] : result.caveats) add_value("caveat." + id, std::to_string(runs));
-    for (const std::string& name : names) {
-        const pugi::xml_node test_case = add_test_case(suite, name);
-        for (const FailureKind& kind : result.kinds) {
-            if (kind.failure.property == name) add_failure_element(test_case, kind);
-        }
-        if (!test_case.first_child() && !trouble.empty()) {
-            add_element(test_case, "skipped", {{"message", trouble}});
-        }
+    JunitSuite suite{.name = "assize.hunt",
+                     .properties = {{"seed", fmt::format("0x{:x}", result.seed)},
+                                    {"runs", std::to_string(result.runs)},
+                                    {"trace_hash", fmt::format("{:016x}", result.trace_hash)},
+                                    {"git", git}},
+                     .wall_ns = result.wall_ns};
+    for (const auto& [id, runs] : result.caveats) {
+        suite.properties.emplace_back("caveat." + id, std::to_string(runs));
     }
-    if (!trouble.empty())
-        add_element(add_test_case(suite, "hunt"), "error", {{"message", trouble}});
-    suite.append_attribute("tests") = suite.select_nodes("testcase").size();
-    suite.append_attribute("failures") = suite.select_nodes("testcase[failure]").size();
-    suite.append_attribute("errors") = suite.select_nodes("testcase[error]").size();
-    suite.append_attribute("skipped") = suite.select_nodes("testcase[skipped]").size();
-    const auto wall_ms = result.wall_ns / 1'000'000;
-    suite.append_attribute("time") =
-        fmt::format("{}.{:03}", wall_ms / 1000, wall_ms % 1000).c_str();
-    std::ostringstream text;
-    document.save(text, "  ");
-    return text.str();
+    for (const std::string& name : names) {
+        auto& outcomes = suite.cases.emplace_back(JunitCase{name}).outcomes;
+        for (const FailureKind& kind : result.kinds) {
+            if (kind.failure.property == name) outcomes.push_back(junit_outcome_of(kind));
+        }
+        if (outcomes.empty() && !trouble.empty()) outcomes.push_back({"skipped", trouble});
+    }
+    if (!trouble.empty()) suite.cases.push_back({"hunt", {{"error", trouble}}});
+    return to_junit(suite);
 }
 
 }  // namespace assize::scenarios

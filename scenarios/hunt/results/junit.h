@@ -1,14 +1,38 @@
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/hunt/results/hunt_result.h"
 
 namespace assize::scenarios {
 
-/// Returns a JUnit file, as Jenkins, GitLab and GitHub actions read it: one test case for each
-/// property, and for "crash" and "determinism".
+/// A test case, which passed if it has no outcome but "system-out".
+struct JunitCase {
+    struct Outcome {
+        const char* element;  // "failure", "error", "skipped" or "system-out"
+        std::string message;  // Empty members are left out.
+        std::string type = {};
+        std::string body = {};
+    };
+    std::string name;
+    std::vector<Outcome> outcomes = {};
+};
+
+struct JunitSuite {
+    std::string name;
+    std::vector<std::pair<std::string, std::string>> properties = {};
+    std::vector<JunitCase> cases = {};
+    std::optional<std::int64_t> wall_ns = std::nullopt;
+};
+
+/// Returns a JUnit file, as Jenkins, GitLab and GitHub actions read it.
+std::string to_junit(const JunitSuite& suite);
+
+/// Returns that of a hunt: one test case for each property, and for "crash" and "determinism".
 ///
 /// `trouble` is why the hunt does not pass, apart from its failures; empty if nothing is wrong. It
 /// is the error of one more test case, "hunt". Properties without a failure are then skipped tests,

@@ -1,0 +1,52 @@
+#include <fmt/format.h>
+
+#include "scenarios/audit/report/audit_report.h"
+#include "scenarios/audit/report/audit_words.h"
+#include "scenarios/hunt/results/junit.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+std::string junit_body(const AuditResult& result, wording::Place place,
+                       const wording::Advice& advice) {
+    const Cell& cell = place.cell();
+    std::string text = fmt::format("{}, in {} of {}\n{}\n{}\n", harm_sentence(result, place),
+                                   cell.runs, wording::amount(place.row->runs, "run"), cell.cause,
+                                   advice.title);
+    if (cell.fix) {
+        for (const wording::EditText& edit : wording::edit_texts(*cell.fix)) {
+            text += fmt::format("{}\n{}\n", edit.instruction, edit.text);
+        }
+        text += cell.fix->price + "\n";
+    }
+    return cell.plan.empty() ? text : text + wording::replay_command(cell.plan) + "\n";
+}
+
+}  // namespace
+
+std::string audit_junit(const AuditResult& result, const std::set<Harm>& fail_on,
+                        const std::string& git) {
+    JunitSuite suite{"assize.audit", {{"git", git}, {"reproduce", result.reproduce}}};
+    const std::vector<wording::Advice> advice = wording::advice_of(result);
+    for (const Row& row : result.rows) {
+        auto& outcomes = suite.cases.emplace_back(JunitCase{row.fault}).outcomes;
+        if (row.runs == 0) outcomes.push_back({"skipped", wording::why_empty(row)});
+        std::string tolerated;
+        for (std::size_t harm = 0; harm < kHarms; ++harm) {
+            const wording::Place place{&row, harm};
+            if (place.cell().runs == 0) continue;
+            const std::string body = junit_body(result, place, *advice_for(advice, place));
+            if (fail_on.contains(static_cast<Harm>(harm))) {
+                outcomes.push_back({"failure", harm_sentence(result, place),
+                                    std::string(wording::kHarmNames[harm].option), body});
+            } else {
+                tolerated += body + "\n";
+            }
+        }
+        if (!tolerated.empty()) outcomes.push_back({"system-out", "", "", tolerated});
+    }
+    return to_junit(suite);
+}
+
+}  // namespace assize::scenarios::audit

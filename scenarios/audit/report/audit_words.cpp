@@ -1,0 +1,335 @@
+#include "scenarios/audit/report/audit_words.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "reports/trace/timeline.h"
+#include "scenarios/audit/report/audit_report.h"
+
+namespace assize::scenarios::audit::wording {
+
+namespace {
+
+using Texts = std::vector<std::string>;
+
+/// Returns "a, b and c", or "a, b and 7 more" for more than `most`.
+std::string listed(Texts texts, std::size_t most) {
+    if (texts.size() > most) {
+        texts[most - 1] = fmt::format("{} more", texts.size() - most + 1);
+        texts.resize(most);
+    }
+    if (texts.size() < 2) return texts.empty() ? "" : texts.front();
+    return fmt::format("{} and {}", fmt::join(texts.begin(), texts.end() - 1, ", "), texts.back());
+}
+
+std::string cluster_sentence(const Deployment& deployment) {
+    using model::config::ProcessRoles;
+    std::int64_t brokers = 0, controllers = 0, without_volume = 0;
+    std::set<std::string> racks;
+    for (const Node& node : deployment.nodes) {
+        brokers += node.roles != ProcessRoles::kController;
+        controllers += node.roles != ProcessRoles::kBroker;
+        without_volume += !node.has_volume;
+        if (node.rack) racks.insert(*node.rack);
+    }
+    Texts parts;
+    const auto add = [&](std::int64_t number, std::string_view thing, std::string_view rest = "") {
+        if (number > 0) parts.push_back(amount(number, thing) += rest);
+    };
+    if (const auto version = deployment.version) {
+        parts.push_back(fmt::format("Kafka {}.{}", version->major, version->minor));
+    }
+    const std::int64_t combined = brokers + controllers - std::ssize(deployment.nodes);
+    add(combined, "node", " as broker and controller");
+    add(brokers - combined, "broker");
+    add(controllers - combined, "controller");
+    add(deployment.zookeepers, "ZooKeeper server",
+        deployment.zookeepers_have_volumes ? "" : " without a volume");
+    add(std::ssize(racks), "rack");
+    add(without_volume, "node", " without a volume");
+    for (const auto scope : {model::config::Scope::kProducer, model::config::Scope::kConsumer}) {
+        add(std::ranges::count(deployment.clients, scope, &Client::scope),
+            scope == model::config::Scope::kProducer ? "producer" : "consumer");
+    }
+    return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+/// Returns " of 14 topics". Internal topics are named only if no other topic is harmed.
+std::string of_topics(const AuditResult& result, const Cell& cell) {
+    Texts own, internal, parts;
+    bool has_defaults = false;
+    for (const std::size_t index : cell.groups) {
+        const TopicGroup& group = result.groups.at(index);
+        Texts& names = group.is_internal ? internal : own;
+        names.insert(names.end(), group.names.begin(), group.names.end());
+        has_defaults |= group.names.empty() && !group.is_internal;
+    }
+    if (own.size() == 1) parts.push_back("topic " + own.front());
+    if (own.size() > 1) parts.push_back(amount(std::ssize(own), "topic"));
+    if (has_defaults) parts.push_back("topics with the default settings");
+    if (parts.empty()) parts = internal;
+    return parts.empty() ? "" : " of " + listed(parts, 3);
+}
+
+/// Returns the harmed cells: the worst harm first, and within it the most common fault.
+std::vector<Place> harmed_places(const AuditResult& result) {
+    std::vector<Place> places;
+    for (std::size_t harm = 0; harm < kHarms; ++harm) {
+        for (const Row& row : result.rows) {
+            if (row.cells[harm].runs > 0) places.push_back({&row, harm});
+        }
+    }
+    return places;
+}
+
+std::string fix_title(const Fix& fix) {
+    Texts parts;
+    for (const Change& change : fix.changes) {
+        using model::config::Scope;
+        const std::string owner = change.scope == Scope::kProducer   ? " for producers"
+                                  : change.scope == Scope::kConsumer ? " for consumers"
+                                  : change.topics.empty()            ? ""
+                                                          : " for " + listed(change.topics, 3);
+        parts.push_back(fmt::format("{}={}{} (now {})", change.key, change.proposed, owner,
+                                    change.present.empty() ? "not set" : change.present));
+    }
+    return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+}  // namespace
+
+std::string amount(std::int64_t number, std::string_view thing) {
+    return fmt::format("{} {}{}", reports::grouped(number), thing, number == 1 ? "" : "s");
+}
+
+std::string_view format_name(Format format) {
+    switch (format) {
+        case Format::kServerProperties: return "server.properties";
+        case Format::kCompose: return "Docker Compose";
+        case Format::kStrimzi: return "Strimzi";
+        case Format::kHelmValues: return "Helm values";
+        case Format::kTopicDescriptions: return "topic descriptions";
+        case Format::kJavaClient: return "Java client";
+        case Format::kLibrdkafka: return "librdkafka";
+        case Format::kSpringBoot: return "Spring Boot";
+        case Format::kLiveCluster: break;
+    }
+    return "live cluster";
+}
+
+std::vector<Entry> understood(const AuditResult& result) {
+    Texts sources, topics;
+    for (const Source& source : result.deployment.sources) {
+        sources.push_back(fmt::format("{} ({})", source.path, format_name(source.format)));
+    }
+    for (const bool is_internal : {false, true}) {
+        for (const TopicGroup& group : result.groups) {
+            if (group.is_internal != is_internal) continue;
+            const std::string names = group.names.empty() ? "by default" : listed(group.names, 3);
+            topics.push_back(fmt::format("{}: {}", names, group.description));
+        }
+    }
+    const std::string cluster = cluster_sentence(result.deployment);
+    return {{"read", sources},
+            {"cluster", cluster.empty() ? Texts{} : Texts{cluster}},
+            {"topics", topics}};
+}
+
+std::vector<std::string> note_texts(const std::vector<Note>& notes, const Deployment& deployment) {
+    Texts texts;
+    for (const Note& note : notes) {
+        Texts place;
+        if (!note.path.empty() && deployment.sources.size() > 1) place.push_back(note.path);
+        if (note.line > 0) place.push_back(fmt::format("line {}", note.line));
+        texts.push_back(place.empty() ? note.text
+                                      : fmt::format("{} ({})", note.text, fmt::join(place, ", ")));
+    }
+    return texts;
+}
+
+Answer answer_of(const AuditResult& result) {
+    std::int64_t runs = 0;
+    Texts untried, same_harm;
+    for (const Row& row : result.rows) {
+        runs += row.runs;
+        if (row.runs == 0 && row.not_applicable.empty()) untried.push_back(row.fault);
+    }
+    if (runs == 0) return {reports::Tone::kUnsure, "No run ended with a verdict", ""};
+    const std::vector<Place> places = harmed_places(result);
+    Answer answer{reports::Tone::kGood, "No fault did harm in " + amount(runs, "run"), ""};
+    Texts details;
+    if (!places.empty()) {
+        const Place worst = places.front();
+        answer.tone = worst.is_outage() ? reports::Tone::kUnsure : reports::Tone::kBad;
+        answer.sentence = harm_sentence(result, worst);
+        for (const Place place : places) {
+            if (place.harm == worst.harm && place.row != worst.row) {
+                same_harm.push_back(place.row->fault);
+            }
+        }
+        if (!same_harm.empty()) details.push_back("Also by " + listed(same_harm, 5) + ".");
+        if (worst.harm != static_cast<std::size_t>(Harm::kLost)) {
+            details.push_back("No acknowledged record was lost in " + amount(runs, "run") + ".");
+        }
+    }
+    if (!untried.empty()) details.push_back("Nothing is known of " + listed(untried, 4) + ".");
+    if (!result.known_bugs.empty()) details.push_back("Some runs broke a guarantee of Kafka.");
+    if (places.empty() && !details.empty()) answer.tone = reports::Tone::kUnsure;
+    answer.detail = fmt::format("{}", fmt::join(details, " "));
+    return answer;
+}
+
+std::string harm_sentence(const AuditResult& result, Place place) {
+    return fmt::format("{} {}{}{}", place.row->subject, kHarmNames[place.harm].verb,
+                       of_topics(result, place.cell()),
+                       place.is_outage() ? " for " + cell_text(place) : "");
+}
+
+std::string cell_text(Place place) {
+    const Cell& cell = place.cell();
+    if (place.is_outage() && cell.longest > sim::Duration::zero()) {
+        return reports::short_duration(cell.longest);
+    }
+    return fmt::format("{}/{}", cell.runs, place.row->runs);
+}
+
+std::string why_empty(const Row& row) {
+    if (!row.not_applicable.empty()) return "not applicable: " + row.not_applicable;
+    if (row.runs > 0) return "";
+    return row.undecided > 0 ? amount(row.undecided, "run") + " without a verdict" : "no run yet";
+}
+
+std::string table_legend(const AuditResult& result) {
+    std::int64_t undecided = 0;
+    for (const Row& row : result.rows) undecided += row.undecided;
+    return "Runs with the harm / all runs, or the longest outage. A 0 is no proof." +
+           (undecided > 0 ? " Not counted: " + amount(undecided, "run") + " without a verdict."
+                          : "");
+}
+
+std::vector<Advice> advice_of(const AuditResult& result) {
+    std::vector<Advice> advice;
+    Advice none{"-", "No setting helps: the harm remained with every change", nullptr, {}};
+    Advice open{"?", "No fix was found in time: try a larger --budget", nullptr, {}};
+    for (const Place place : harmed_places(result)) {
+        const std::optional<Fix>& fix = place.cell().fix;
+        if (!fix) {
+            (place.cell().remedy == Cell::Remedy::kNone ? none : open).places.push_back(place);
+            continue;
+        }
+        const auto same = std::ranges::find_if(advice, [&](const Advice& each) {
+            return std::ranges::is_permutation(each.fix->changes, fix->changes);
+        });
+        if (same != advice.end()) {
+            same->places.push_back(place);
+        } else {
+            advice.push_back({std::to_string(advice.size() + 1), fix_title(*fix), &*fix, {place}});
+        }
+    }
+    for (const Advice& rest : {none, open}) {
+        if (!rest.places.empty()) advice.push_back(rest);
+    }
+    return advice;
+}
+
+const Advice* advice_for(const std::vector<Advice>& advice, Place place) {
+    for (const Advice& each : advice) {
+        for (const Place other : each.places) {
+            if (&other.cell() == &place.cell()) return &each;
+        }
+    }
+    return nullptr;
+}
+
+std::vector<std::string> cells_by_harm(const Advice& advice) {
+    std::map<std::size_t, Texts> faults;
+    for (const Place place : advice.places) faults[place.harm].push_back(place.row->fault);
+    Texts phrases;
+    for (const auto& [harm, names] : faults) {
+        phrases.push_back(fmt::format("{}: {}", kHarmNames[harm].heading, fmt::join(names, ", ")));
+    }
+    return phrases;
+}
+
+std::string evidence_of(const Advice& advice) {
+    // The cells of a row share their runs.
+    std::map<std::string, std::int64_t> by_row;
+    for (const Place place : advice.places) {
+        std::int64_t& runs = by_row[place.row->fault];
+        runs = std::max(runs, place.cell().fix->runs);
+    }
+    std::int64_t runs = 0;
+    for (const auto& [fault, count] : by_row) runs += count;
+    return "gone in " + amount(runs, "repeated run");
+}
+
+std::vector<EditText> edit_texts(const Fix& fix) {
+    const auto is_alike = [](const Edit& a, const Edit& b) {
+        return a.kind == b.kind && a.path == b.path && a.text == b.text;
+    };
+    std::vector<EditText> texts;
+    for (auto edit = fix.edits.begin(); edit != fix.edits.end(); ++edit) {
+        if (std::any_of(fix.edits.begin(), edit, [&](auto& e) { return is_alike(e, *edit); })) {
+            continue;
+        }
+        const bool replaces = edit->kind == Edit::Kind::kReplace;
+        Texts lines;
+        for (const Edit& other : fix.edits) {
+            if (!is_alike(other, *edit)) continue;
+            lines.push_back(replaces && other.lines > 1
+                                ? fmt::format("{}-{}", other.line, other.line + other.lines - 1)
+                                : std::to_string(other.line));
+        }
+        const std::string where =
+            (lines.size() > 1 || (replaces && edit->lines > 1) ? "lines " : "line ") +
+            listed(lines, lines.size());
+        std::string instruction = replaces ? fmt::format("{}: replace {} by", edit->path, where)
+                                           : fmt::format("{}: add after {}", edit->path, where);
+        texts.push_back({edit->kind == Edit::Kind::kManual ? "" : instruction, edit->text});
+    }
+    return texts;
+}
+
+std::string bug_sentence(const KnownBug& bug) {
+    return fmt::format("{}, in {} of {}: {}", bug.caveat.empty() ? "Unknown cause" : bug.caveat,
+                       amount(bug.runs, "run"), bug.fault, bug.summary);
+}
+
+std::string replay_command(const std::string& plan) {
+    return "assize replay " + shell_quoted(plan);
+}
+
+}  // namespace assize::scenarios::audit::wording
+
+namespace assize::scenarios::audit {
+
+sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
+    std::set<Harm> harms;
+    for (std::size_t from = 0; from <= names.size();) {
+        const std::string_view name = names.substr(from, names.find(',', from) - from);
+        from += name.size() + 1;
+        std::string known;
+        bool is_known = false;
+        for (std::size_t harm = 0; harm < kHarms; ++harm) {
+            const std::string_view option = wording::kHarmNames[harm].option;
+            known += fmt::format("{}, ", option);
+            if (name != option && name != "any") continue;
+            harms.insert(static_cast<Harm>(harm));
+            is_known = true;
+        }
+        if (!is_known) {
+            return sim::Failure(fmt::format("\"{}\" is no harm; expected {}or any", name, known));
+        }
+    }
+    return harms;
+}
+
+bool has_harm(const Row& row, const std::set<Harm>& harms) {
+    return std::ranges::any_of(
+        harms, [&](Harm harm) { return row.cells[static_cast<std::size_t>(harm)].runs > 0; });
+}
+
+}  // namespace assize::scenarios::audit

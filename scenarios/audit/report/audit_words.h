@@ -1,0 +1,100 @@
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "reports/terminal/headline.h"
+#include "scenarios/audit/audit_result.h"
+
+/// The sentences that all reports of an audit share. Results point into the AuditResult.
+namespace assize::scenarios::audit::wording {
+
+struct HarmNames {
+    std::string_view option;   // For --fail-on.
+    std::string_view heading;  // Of its column.
+    std::string_view verb;     // Between a Row::subject and topics.
+};
+
+/// By Harm.
+inline constexpr std::array<HarmNames, kHarms> kHarmNames{{
+    {"lost", "lost", "loses acknowledged records"},
+    {"duplicated", "duplicated", "duplicates records"},
+    {"reordered", "reordered", "reorders records"},
+    {"skipped", "skipped", "makes consumers skip records"},
+    {"write-outage", "write outage", "stops the producers"},
+    {"read-outage", "read outage", "stops the consumers"},
+}};
+
+/// A cell of the table.
+struct Place {
+    const Row* row;
+    std::size_t harm;  // A Harm.
+
+    const Cell& cell() const { return row->cells[harm]; }
+    bool is_outage() const { return harm >= static_cast<std::size_t>(Harm::kWriteOutage); }
+};
+
+/// A name and its paragraphs: "assumed", and a sentence for each assumption.
+struct Entry {
+    std::string_view name;
+    std::vector<std::string> texts;
+};
+
+/// Equal edits at several lines of a file.
+struct EditText {
+    std::string instruction;  // "in compose.yml, replace lines 16, 33 and 50 by"; or empty.
+    std::string text;
+};
+
+/// Harmed cells that one fix clears, or that lack a fix for the same reason.
+struct Advice {
+    std::string mark;           // In the table: "1" for the first fix, "-" for none, else "?".
+    std::string title;          // "min.insync.replicas=2 (now 1)", "No setting helps"
+    const Fix* fix;             // That of the first cell, or null.
+    std::vector<Place> places;  // The worst first. Never empty.
+};
+
+struct Answer {
+    reports::Tone tone;
+    std::string sentence;  // "One lost disk loses acknowledged records of 14 topics"
+    std::string detail;    // Sentences on the other rows.
+};
+
+/// Returns "1 run", "2 runs".
+std::string amount(std::int64_t number, std::string_view thing);
+std::string_view format_name(Format format);
+
+/// Returns "read", "cluster" and "topics".
+std::vector<Entry> understood(const AuditResult& result);
+/// Returns the notes with their files and lines.
+std::vector<std::string> note_texts(const std::vector<Note>& notes, const Deployment& deployment);
+
+Answer answer_of(const AuditResult& result);
+/// Returns "One crash duplicates records of 2 topics". Requires: the cell is harmed.
+std::string harm_sentence(const AuditResult& result, Place place);
+/// Returns "3/20", or the length of an outage.
+std::string cell_text(Place place);
+/// Returns the reason why a row has no numbers. Empty if it has.
+std::string why_empty(const Row& row);
+/// Returns the sentences below the table.
+std::string table_legend(const AuditResult& result);
+
+/// Returns all harmed cells by their advice: the fixes, that of the worst harm first; then the rest.
+std::vector<Advice> advice_of(const AuditResult& result);
+/// Returns the advice that has a cell, or null.
+const Advice* advice_for(const std::vector<Advice>& advice, Place place);
+/// Returns a phrase for each harm: "lost: power-loss, disk-loss".
+std::vector<std::string> cells_by_harm(const Advice& advice);
+/// Returns "none of 60 repeated runs had this harm". Requires: the advice has a fix.
+std::string evidence_of(const Advice& advice);
+std::vector<EditText> edit_texts(const Fix& fix);
+/// Returns "stale-min-isr, in 2 runs of crash: ...".
+std::string bug_sentence(const KnownBug& bug);
+/// Returns the shell command that replays a plan.
+std::string replay_command(const std::string& plan);
+
+}  // namespace assize::scenarios::audit::wording

@@ -1,4 +1,4 @@
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cctype>
@@ -26,9 +26,7 @@ public:
     std::string body() {
         write_answer();
         write_table();
-        if (!advice_.empty()) put("<section id=\"fixes\"><h2>What to change</h2>");
-        for (const wording::Advice& advice : advice_) write_advice(advice);
-        if (!advice_.empty()) put("</section>\n");
+        write_fixes();
         write_bugs();
         write_understood();
         put("<section id=\"examples\"><h2>Faults and examples</h2>");
@@ -42,16 +40,18 @@ public:
 private:
     template <class... Texts>
     void put(std::string_view markup, const Texts&... texts) {
-        html_ += fmt::format(fmt::runtime(markup), reports::escaped_for_xml(reports::clean(texts))...);
+        html_ +=
+            fmt::format(fmt::runtime(markup), reports::escaped_for_xml(reports::clean(texts))...);
     }
 
     /// Percent-encodes the bytes that have a meaning in a URL or an attribute.
     static std::string as_url(std::string_view text) {
+        constexpr std::string_view kPlainInUrl = "/.,-_= ";
         std::string url;
-        for (const unsigned char byte : text) {
-            const bool is_plain = std::isalnum(byte) || std::string_view("/.,-_= ").find(
-                                                            static_cast<char>(byte)) != text.npos;
-            url += is_plain ? std::string(1, static_cast<char>(byte)) : fmt::format("%{:02X}", byte);
+        for (const char each : text) {
+            const auto byte = static_cast<unsigned char>(each);
+            const bool is_plain = std::isalnum(byte) || kPlainInUrl.find(each) != text.npos;
+            url += is_plain ? std::string(1, each) : fmt::format("%{:02X}", byte);
         }
         return url;
     }
@@ -60,7 +60,7 @@ private:
         return fmt::format("{}-{}", place.row->fault, wording::kHarmNames[place.harm].option);
     }
     static std::string id_of(const wording::Advice& advice) {
-        return advice.fix ? "fix-" + advice.mark : advice.mark == "-" ? "no-fix" : "no-fix-yet";
+        return advice.fix ? "fix-" + advice.mark : "no-fix-" + id_of(advice.places.front());
     }
 
     void write_command(const std::string& text) {
@@ -121,19 +121,35 @@ private:
             wording::table_legend(result_));
     }
 
+    void write_fixes() {
+        if (advice_.empty()) return;
+        put("<section id=\"fixes\"><h2>What to change</h2>");
+        for (const wording::Advice& advice : advice_) write_advice(advice);
+        if (const std::string together = all_fixes_sentence(result_, advice_); !together.empty()) {
+            put(R"(<article id="all-fixes"><h3>{}</h3><dl class="facts">)", together);
+            if (result_.all_fixes) write_edits(*result_.all_fixes);
+            put("</dl></article>");
+        }
+        put("</section>\n");
+    }
+
+    void write_edits(const Fix& fix) {
+        put("<dt>edit</dt>");
+        for (const wording::EditText& edit : wording::edit_texts(fix)) {
+            put("<dd>{}", edit.instruction);
+            write_command(edit.text);
+            put("</dd>");
+        }
+        write_entry("price", {fix.price});
+    }
+
     void write_advice(const wording::Advice& advice) {
         put(R"(<article id="{}"><h3>{}{}</h3><dl class="facts">)", id_of(advice),
             advice.fix ? "Fix " + advice.mark + ": " : "", advice.title);
         write_entry(advice.fix ? "clears" : "harm", cells_by_harm(advice));
         if (advice.fix) {
             write_entry("tested", {evidence_of(advice)});
-            put("<dt>edit</dt>");
-            for (const wording::EditText& edit : wording::edit_texts(*advice.fix)) {
-                put("<dd>{}", edit.instruction);
-                write_command(edit.text);
-                put("</dd>");
-            }
-            write_entry("price", {advice.fix->price});
+            write_edits(*advice.fix);
         }
         const wording::Place example = advice.places.front();
         put("<dt>example</dt><dd><a href=\"#{}\">{}</a></dd></dl></article>\n", id_of(example),
@@ -142,7 +158,7 @@ private:
 
     void write_bugs() {
         if (result_.known_bugs.empty()) return;
-        put("<section id=\"bugs\"><h2>Bugs of this Kafka release</h2>");
+        put("<section id=\"bugs\"><h2>{}</h2>", wording::bugs_title(result_));
         for (const KnownBug& bug : result_.known_bugs) {
             put(R"(<article>{}<dl class="facts">)", wording::bug_sentence(bug));
             write_entry("workaround", {bug.workaround});

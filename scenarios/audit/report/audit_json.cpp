@@ -95,7 +95,8 @@ struct AuditJson {
                 {"plan", or_null(cell.plan)},
                 {"timeline", or_null(cell.timeline)},
                 {"report", or_null(cell.report)},
-                {"remedy", name_of(cell.remedy, {"not-needed", "found", "none", "out-of-time"})},
+                {"remedy",
+                 name_of(cell.remedy, {"not-needed", "found", "none", "out-of-time", "conflict"})},
                 {"fix", cell.fix ? of(*cell.fix) : Json()}};
     }
 
@@ -127,9 +128,12 @@ struct AuditJson {
     }
 
     static Json of(const KnownBug& bug) {
-        return {{"caveat", or_null(bug.caveat)}, {"summary", bug.summary},
-                {"workaround", bug.workaround},  {"fault", bug.fault},
-                {"runs", bug.runs},              {"plan", or_null(bug.plan)}};
+        return {{"caveat", or_null(bug.caveat)},
+                {"summary", bug.summary},
+                {"workaround", bug.workaround},
+                {"fault", bug.fault},
+                {"runs", bug.runs},
+                {"plan", or_null(bug.plan)}};
     }
 };
 
@@ -153,6 +157,7 @@ std::string audit_json(const AuditResult& result, const std::string& git) {
                     {"assumed", AuditJson::of(deployment.assumed)},
                     {"ignored", AuditJson::of(deployment.ignored)},
                     {"rows", AuditJson::of(result.rows)},
+                    {"all_fixes", result.all_fixes ? AuditJson::of(*result.all_fixes) : Json()},
                     {"known_bugs", AuditJson::of(result.known_bugs)},
                     {"reproduce", result.reproduce}};
     return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";

@@ -11,9 +11,9 @@ namespace {
 std::string junit_body(const AuditResult& result, wording::Place place,
                        const wording::Advice& advice) {
     const Cell& cell = place.cell();
-    std::string text = fmt::format("{}, in {} of {}\n{}\n{}\n", harm_sentence(result, place),
-                                   cell.runs, wording::amount(place.row->runs, "run"), cell.cause,
-                                   advice.title);
+    std::string text =
+        fmt::format("{}, in {} of {}\n{}\n{}\n", harm_sentence(result, place), cell.runs,
+                    wording::amount(place.row->runs, "run"), cell.cause, advice.title);
     if (cell.fix) {
         for (const wording::EditText& edit : wording::edit_texts(*cell.fix)) {
             text += fmt::format("{}\n{}\n", edit.instruction, edit.text);

@@ -1,4 +1,4 @@
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <sstream>
@@ -70,7 +70,7 @@ private:
 };
 
 constexpr std::size_t kFaultColumns = 28;
-constexpr std::size_t kCellColumns = 12;  // A number, right-aligned, and four for its mark.
+constexpr std::size_t kCellColumns = 12;   // A number, right-aligned, and four for its mark.
 constexpr std::size_t kLinesOfFixes = 36;  // Later fixes are shown without edits and examples.
 
 std::string row_line(const AuditScreen& screen, const Row& row,
@@ -83,7 +83,8 @@ std::string row_line(const AuditScreen& screen, const Row& row,
         const wording::Place place{&row, harm};
         const wording::Advice* found = advice_for(advice, place);
         const std::string mark = found ? fmt::format("{:>4}", "[" + found->mark + "]") : "";
-        const std::string text = fmt::format("{:>{}}{:4}", cell_text(place), kCellColumns - 4, mark);
+        const std::string text =
+            fmt::format("{:>{}}{:4}", cell_text(place), kCellColumns - 4, mark);
         line += !found ? text
                        : screen.painted(text, place.is_outage() ? reports::kYellow : reports::kRed);
     }
@@ -101,7 +102,8 @@ void write_advice(AuditScreen& screen, const wording::Advice& advice) {
     if (advice.fix) {
         std::string_view name = "  edit";
         for (const wording::EditText& edit : wording::edit_texts(*advice.fix)) {
-            if (!edit.instruction.empty()) screen.verbatim(std::exchange(name, ""), edit.instruction);
+            if (!edit.instruction.empty())
+                screen.verbatim(std::exchange(name, ""), edit.instruction);
             screen.verbatim(std::exchange(name, ""), edit.text);
         }
         if (!advice.fix->price.empty()) screen.entry("  price", advice.fix->price);
@@ -141,16 +143,21 @@ std::string table_text(const AuditResult& result, reports::Color color) {
     screen.line(screen.painted(below, reports::kBoldCode));
     const std::vector<wording::Advice> advice = wording::advice_of(result);
     for (const Row& row : result.rows) screen.line(row_line(screen, row, advice));
-    screen.paragraph("", wording::table_legend(result) + (advice.empty() ? "" : " [ ]: see below."));
+    screen.paragraph("", wording::table_legend(result));
     return screen.text();
 }
 
 std::string details_text(const AuditResult& result, reports::Color color) {
     AuditScreen screen(color);
-    for (const wording::Advice& advice : wording::advice_of(result)) write_advice(screen, advice);
+    const std::vector<wording::Advice> advice = wording::advice_of(result);
+    for (const wording::Advice& each : advice) write_advice(screen, each);
+    if (const std::string together = all_fixes_sentence(result, advice); !together.empty()) {
+        screen.line();
+        screen.paragraph("", together + " audit.html has all edits.");
+    }
     if (!result.known_bugs.empty()) {
         screen.line();
-        screen.paragraph("", "Bugs of this Kafka release", reports::kBoldCode);
+        screen.paragraph("", wording::bugs_title(result), reports::kBoldCode);
     }
     for (const KnownBug& bug : result.known_bugs) {
         screen.paragraph("  ", wording::bug_sentence(bug));

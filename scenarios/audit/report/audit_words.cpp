@@ -1,6 +1,6 @@
 #include "scenarios/audit/report/audit_words.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -8,6 +8,7 @@
 
 #include "reports/trace/timeline.h"
 #include "scenarios/audit/report/audit_report.h"
+#include "scenarios/os/subprocess.h"
 
 namespace assize::scenarios::audit::wording {
 
@@ -205,19 +206,25 @@ std::string why_empty(const Row& row) {
 std::string table_legend(const AuditResult& result) {
     std::int64_t undecided = 0;
     for (const Row& row : result.rows) undecided += row.undecided;
-    return "Runs with the harm / all runs, or the longest outage. A 0 is no proof." +
-           (undecided > 0 ? " Not counted: " + amount(undecided, "run") + " without a verdict."
-                          : "");
+    return fmt::format(
+        "Runs with the harm / all runs: 0 is no proof. Outages: the longest; harm if over {}.{}",
+        reports::short_duration(kLongestFailover),
+        undecided > 0 ? " Not counted: " + amount(undecided, "run") + " without a verdict." : "");
 }
 
 std::vector<Advice> advice_of(const AuditResult& result) {
     std::vector<Advice> advice;
-    Advice none{"-", "No setting helps: the harm remained with every change", nullptr, {}};
-    Advice open{"?", "No fix was found in time: try a larger --budget", nullptr, {}};
+    Advice none{"-", "No setting helps: the harm remained with each change that was tried"};
+    Advice conflict{"x", "A change helps, but not together with the other fixes"};
+    Advice open{"?", "No fix was found in time: try a larger --budget"};
     for (const Place place : harmed_places(result)) {
         const std::optional<Fix>& fix = place.cell().fix;
         if (!fix) {
-            (place.cell().remedy == Cell::Remedy::kNone ? none : open).places.push_back(place);
+            const Cell::Remedy remedy = place.cell().remedy;
+            Advice& reason = remedy == Cell::Remedy::kNone       ? none
+                             : remedy == Cell::Remedy::kConflict ? conflict
+                                                                 : open;
+            reason.places.push_back(place);
             continue;
         }
         const auto same = std::ranges::find_if(advice, [&](const Advice& each) {
@@ -229,7 +236,7 @@ std::vector<Advice> advice_of(const AuditResult& result) {
             advice.push_back({std::to_string(advice.size() + 1), fix_title(*fix), &*fix, {place}});
         }
     }
-    for (const Advice& rest : {none, open}) {
+    for (const Advice& rest : {none, conflict, open}) {
         if (!rest.places.empty()) advice.push_back(rest);
     }
     return advice;
@@ -266,6 +273,13 @@ std::string evidence_of(const Advice& advice) {
     return "gone in " + amount(runs, "repeated run");
 }
 
+std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice) {
+    if (advice.size() < 2 || !advice[1].fix) return "";
+    if (!result.all_fixes) return "The fixes were not tried together.";
+    return fmt::format("All fixes together kept their cells clear in {}.",
+                       amount(result.all_fixes->runs, "run"));
+}
+
 std::vector<EditText> edit_texts(const Fix& fix) {
     const auto is_alike = [](const Edit& a, const Edit& b) {
         return a.kind == b.kind && a.path == b.path && a.text == b.text;
@@ -293,13 +307,19 @@ std::vector<EditText> edit_texts(const Fix& fix) {
     return texts;
 }
 
+std::string_view bugs_title(const AuditResult& result) {
+    return std::ranges::count(result.known_bugs, "", &KnownBug::caveat) == 0
+               ? "Known bugs of this Kafka release"
+               : "Guarantees that broke, by a bug of Kafka or of Assize";
+}
+
 std::string bug_sentence(const KnownBug& bug) {
     return fmt::format("{}, in {} of {}: {}", bug.caveat.empty() ? "Unknown cause" : bug.caveat,
                        amount(bug.runs, "run"), bug.fault, bug.summary);
 }
 
 std::string replay_command(const std::string& plan) {
-    return "assize replay " + shell_quoted(plan);
+    return "assize replay " + for_shell(plan);
 }
 
 }  // namespace assize::scenarios::audit::wording

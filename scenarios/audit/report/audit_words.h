@@ -52,10 +52,10 @@ struct EditText {
 
 /// Harmed cells that one fix clears, or that lack a fix for the same reason.
 struct Advice {
-    std::string mark;           // In the table: "1" for the first fix, "-" for none, else "?".
-    std::string title;          // "min.insync.replicas=2 (now 1)", "No setting helps"
-    const Fix* fix;             // That of the first cell, or null.
-    std::vector<Place> places;  // The worst first. Never empty.
+    std::string mark;          // In the table: "1" for the first fix; "-", "x" or "?" without one.
+    std::string title;         // "min.insync.replicas=2 (now 1)", "No setting helps"
+    const Fix* fix = nullptr;  // That of the first cell, or null.
+    std::vector<Place> places = {};  // The worst first. Never empty.
 };
 
 struct Answer {
@@ -83,15 +83,19 @@ std::string why_empty(const Row& row);
 /// Returns the sentences below the table.
 std::string table_legend(const AuditResult& result);
 
-/// Returns all harmed cells by their advice: the fixes, that of the worst harm first; then the rest.
+/// Returns all harmed cells by their advice: the fixes, that of the worst harm first; then the
+/// rest.
 std::vector<Advice> advice_of(const AuditResult& result);
 /// Returns the advice that has a cell, or null.
 const Advice* advice_for(const std::vector<Advice>& advice, Place place);
 /// Returns a phrase for each harm: "lost: power-loss, disk-loss".
 std::vector<std::string> cells_by_harm(const Advice& advice);
-/// Returns "none of 60 repeated runs had this harm". Requires: the advice has a fix.
+/// Returns "gone in 60 repeated runs". Requires: the advice has a fix.
 std::string evidence_of(const Advice& advice);
+/// Returns whether the fixes were tried together. Empty if there are fewer than two.
+std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice);
 std::vector<EditText> edit_texts(const Fix& fix);
+std::string_view bugs_title(const AuditResult& result);
 /// Returns "stale-min-isr, in 2 runs of crash: ...".
 std::string bug_sentence(const KnownBug& bug);
 /// Returns the shell command that replays a plan.

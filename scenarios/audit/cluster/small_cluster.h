@@ -26,7 +26,7 @@ struct SmallCluster {
     std::vector<Note> ignored = {};
 };
 
-/// Fails: if Kafka would reject a value, or could not create a topic.
+/// Fails: if Kafka would reject a value, or a combination of values.
 sim::Result<SmallCluster, std::vector<FileError>> small_cluster_of(const Deployment& deployment);
 
 }  // namespace assize::scenarios::audit

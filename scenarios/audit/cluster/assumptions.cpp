@@ -1,0 +1,222 @@
+#include "scenarios/audit/cluster/assumptions.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+struct EarlierDefault {
+    KafkaVersion before;
+    model::config::Scope scope;
+    const char* key;
+    const char* value;
+};
+/// Source: Kafka's notes on upgrading; KIP-106, KIP-186, KIP-537, KIP-679, KIP-735.
+constexpr EarlierDefault kEarlierDefaults[] = {
+    {{0, 11}, model::config::Scope::kBroker, "unclean.leader.election.enable", "true"},
+    {{2, 0}, model::config::Scope::kBroker, "offsets.retention.minutes", "1440"},
+    {{2, 5}, model::config::Scope::kBroker, "replica.lag.time.max.ms", "10000"},
+    {{2, 5}, model::config::Scope::kBroker, "zookeeper.session.timeout.ms", "6000"},
+    {{2, 1}, model::config::Scope::kProducer, "retries", "0"},
+    {{3, 0}, model::config::Scope::kProducer, "acks", "1"},
+    {{3, 0}, model::config::Scope::kProducer, "enable.idempotence", "false"},
+    {{3, 0}, model::config::Scope::kConsumer, "session.timeout.ms", "10000"},
+};
+
+struct LaterProtection {
+    KafkaVersion since;
+    const char* name;
+};
+/// Protections against a loss that the simulation has, whatever the release.
+constexpr LaterProtection kLaterProtections[] = {
+    {{0, 11}, "truncation by leader epochs (KIP-101)"},
+    {{2, 0}, "truncation after fast changes of the leader (KIP-279)"},
+    {{2, 1}, "the fencing of fetches from an old epoch (KIP-320)"},
+    {{2, 2}, "broker epochs (KIP-380)"},
+    {{2, 7}, "ISR changes by the controller (KIP-497)"},
+    {{2, 8}, "topic ids (KIP-516)"},
+    {{3, 6}, "the verification of transactional writes (KIP-890)"},
+};
+
+void add_assumption(Deployment& deployment, Note::Weight weight, std::string text) {
+    deployment.assumed.push_back({weight, std::move(text)});
+}
+
+void assume_nodes(Deployment& deployment) {
+    using enum model::config::ProcessRoles;
+    std::set<std::int32_t> holders;
+    std::int64_t needed = 0;
+    for (const Topic& topic : deployment.topics) {
+        needed = std::max<std::int64_t>(needed, topic.replication_factor);
+        for (const auto& ids : topic.assignment) holders.insert(ids.begin(), ids.end());
+    }
+    if (deployment.nodes.empty() && deployment.topics.empty()) {
+        deployment.nodes.push_back(
+            {.id = 1,
+             .config = {{"default.replication.factor", "3"}, {"min.insync.replicas", "2"}}});
+        grow_to(deployment, kBroker, 3);
+        add_assumption(deployment, Note::Weight::kLoss,
+                       "No cluster is given: 3 brokers with volumes, default.replication.factor=3 "
+                       "and min.insync.replicas=2, so that the clients decide the answer.");
+    }
+    const std::int64_t given = std::ssize(brokers_in(deployment));
+    const std::int64_t brokers =
+        std::max(std::ssize(holders), given > 0 ? given : std::max<std::int64_t>(3, needed));
+    if (brokers > given) {
+        grow_to(deployment, kBroker, brokers);
+        add_assumption(deployment, Note::Weight::kLoss,
+                       fmt::format("{} of {} brokers are not described: they have {}.",
+                                   brokers - given, brokers,
+                                   given > 0 ? "the settings of the first" : "Kafka's defaults"));
+    }
+    if (deployment.zookeepers > 0 || !controllers_in(deployment).empty()) return;
+    // KRaft became ready for production in 3.3.
+    const bool is_kraft = deployment.version.value_or(KafkaVersion{}) >= KafkaVersion{3, 3};
+    if (is_kraft) grow_to(deployment, kController, 3);
+    deployment.zookeepers = is_kraft ? 0 : 3;
+    add_assumption(deployment, Note::Weight::kOutage,
+                   fmt::format("No quorum is described: 3 {} on hosts of their own.",
+                               is_kraft ? "controllers" : "ZooKeeper servers"));
+}
+
+void assume_release(Deployment& deployment) {
+    const KafkaVersion simulated = deployment.zookeepers > 0 ? KafkaVersion{3, 9} : KafkaVersion{};
+    if (!deployment.version || (deployment.zookeepers > 0 && *deployment.version > simulated)) {
+        add_assumption(deployment, Note::Weight::kOutage,
+                       fmt::format("{}: Kafka {}.{}.",
+                                   deployment.version ? "Kafka 4 cannot use ZooKeeper"
+                                                      : "No release is given",
+                                   simulated.major, simulated.minor));
+        deployment.version = simulated;
+    }
+    const KafkaVersion version = *deployment.version;
+    if (version == simulated) return;
+    std::string text = fmt::format("Kafka {}.{} is simulated as {}", version.major, version.minor,
+                                   version < KafkaVersion{4, 0} && deployment.zookeepers > 0
+                                       ? "3.9 with ZooKeeper"
+                                       : "4.4");
+    if (version < KafkaVersion{4, 1}) {
+        text += ", with its own defaults and without eligible leader replicas (KIP-966)";
+    }
+    std::vector<std::string> lacking;
+    for (const LaterProtection& each : kLaterProtections) {
+        if (version < each.since) lacking.emplace_back(each.name);
+    }
+    if (!lacking.empty()) {
+        text += fmt::format(". It can lose more than the simulation shows, since it lacks {}",
+                            fmt::join(lacking, ", "));
+    }
+    add_assumption(deployment, lacking.empty() ? Note::Weight::kNone : Note::Weight::kLoss,
+                   text + ".");
+}
+
+void assume_earlier_defaults(Deployment& deployment) {
+    using enum model::config::Scope;
+    std::set<std::string> used;
+    for (const EarlierDefault& each : kEarlierDefaults) {
+        if (*deployment.version >= each.before) continue;
+        const auto give = [&](model::config::Settings& settings) {
+            if (settings.emplace(each.key, each.value).second) {
+                used.insert(fmt::format("{}={}", each.key, each.value));
+            }
+        };
+        for (Node& node : deployment.nodes) {
+            if (each.scope == kBroker) give(node.config);
+        }
+        for (Client& client : deployment.clients) {
+            // Idempotence has always changed the defaults of acks and retries.
+            const auto idempotence = client.config.find("enable.idempotence");
+            if (client.config.contains("transactional.id") ||
+                (idempotence != client.config.end() && idempotence->second == "true")) {
+                continue;
+            }
+            const bool is_given = client.source < deployment.sources.size();
+            if (is_given && each.scope == client.scope) give(client.config);
+        }
+    }
+    if (used.empty()) return;
+    add_assumption(deployment, Note::Weight::kOutage,
+                   fmt::format("Defaults of Kafka {}.{}: {}.", deployment.version->major,
+                               deployment.version->minor, fmt::join(used, ", ")));
+}
+
+void assume_clients(Deployment& deployment) {
+    using enum model::config::Scope;
+    for (const auto scope : {kProducer, kConsumer}) {
+        if (std::ranges::count(deployment.clients, scope, &Client::scope) > 0) continue;
+        deployment.clients.push_back({.scope = scope, .source = deployment.sources.size()});
+        add_assumption(deployment, Note::Weight::kLoss,
+                       scope == kProducer
+                           ? "No producer is given: Java's defaults since 3.0, acks=all and "
+                             "enable.idempotence=true. Older ones, and librdkafka, are weaker."
+                           : "No consumer is given: a group with Java's defaults, "
+                             "enable.auto.commit=true and auto.offset.reset=latest.");
+    }
+}
+
+std::vector<const Node*> nodes_other_than(const Deployment& deployment,
+                                          model::config::ProcessRoles roles) {
+    std::vector<const Node*> nodes;
+    for (const Node& node : deployment.nodes) {
+        if (node.roles != roles) nodes.push_back(&node);
+    }
+    return nodes;
+}
+
+}  // namespace
+
+Deployment with_assumptions(Deployment deployment) {
+    deployment.assumed.clear();
+    assume_nodes(deployment);
+    assume_release(deployment);
+    assume_earlier_defaults(deployment);
+    assume_clients(deployment);
+    return deployment;
+}
+
+std::vector<const Node*> brokers_in(const Deployment& deployment) {
+    return nodes_other_than(deployment, model::config::ProcessRoles::kController);
+}
+
+std::vector<const Node*> controllers_in(const Deployment& deployment) {
+    return nodes_other_than(deployment, model::config::ProcessRoles::kBroker);
+}
+
+void grow_to(Deployment& deployment, model::config::ProcessRoles role, std::int64_t count) {
+    const auto peers = role == model::config::ProcessRoles::kBroker ? brokers_in : controllers_in;
+    std::int32_t id = 0;
+    for (const Node& node : deployment.nodes) id = std::max(id, node.id);
+    for (std::size_t turn = 0; std::ssize(peers(deployment)) < count; ++turn) {
+        const auto brokers = brokers_in(deployment);
+        const auto others = peers(deployment);
+        Node node{.id = ++id, .roles = role};
+        if (!deployment.nodes.empty()) {
+            const Node& first = brokers.empty() ? deployment.nodes.front() : *brokers.front();
+            node.config = first.config;
+            node.has_volume = others.empty() ? first.has_volume : others[turn]->has_volume;
+        }
+        if (!others.empty()) node.rack = others[turn]->rack;
+        deployment.nodes.push_back(std::move(node));
+    }
+}
+
+std::string value_in(const model::config::Settings& settings, model::config::Scope scope,
+                     std::string_view key) {
+    if (const auto own = settings.find(key); own != settings.end()) return own->second;
+    const auto* facts = model::config::find_key(scope, key);
+    return std::string(facts ? facts->default_text.value_or("") : "");
+}
+
+std::int64_t whole_number_in(std::string_view text) {
+    std::int64_t number = 0;
+    std::from_chars(text.data(), text.data() + text.size(), number);
+    return number;
+}
+
+}  // namespace assize::scenarios::audit

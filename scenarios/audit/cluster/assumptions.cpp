@@ -70,10 +70,10 @@ void assume_nodes(Deployment& deployment) {
         std::max(std::ssize(holders), given > 0 ? given : std::max<std::int64_t>(3, needed));
     if (brokers > given) {
         grow_to(deployment, kBroker, brokers);
-        add_assumption(deployment, Note::Weight::kLoss,
-                       fmt::format("{} of {} brokers are not described: they have {}.",
-                                   brokers - given, brokers,
-                                   given > 0 ? "the settings of the first" : "Kafka's defaults"));
+        add_assumption(
+            deployment, Note::Weight::kLoss,
+            fmt::format("{} of {} brokers are not described: they have {}.", brokers - given,
+                        brokers, given > 0 ? "the settings of the first" : "Kafka's defaults"));
     }
     if (deployment.zookeepers > 0 || !controllers_in(deployment).empty()) return;
     // KRaft became ready for production in 3.3.
@@ -88,19 +88,18 @@ void assume_nodes(Deployment& deployment) {
 void assume_release(Deployment& deployment) {
     const KafkaVersion simulated = deployment.zookeepers > 0 ? KafkaVersion{3, 9} : KafkaVersion{};
     if (!deployment.version || (deployment.zookeepers > 0 && *deployment.version > simulated)) {
-        add_assumption(deployment, Note::Weight::kOutage,
-                       fmt::format("{}: Kafka {}.{}.",
-                                   deployment.version ? "Kafka 4 cannot use ZooKeeper"
-                                                      : "No release is given",
-                                   simulated.major, simulated.minor));
+        add_assumption(
+            deployment, Note::Weight::kOutage,
+            fmt::format("{}: Kafka {}.{}.",
+                        deployment.version ? "Kafka 4 cannot use ZooKeeper" : "No release is given",
+                        simulated.major, simulated.minor));
         deployment.version = simulated;
     }
     const KafkaVersion version = *deployment.version;
     if (version == simulated) return;
-    std::string text = fmt::format("Kafka {}.{} is simulated as {}", version.major, version.minor,
-                                   version < KafkaVersion{4, 0} && deployment.zookeepers > 0
-                                       ? "3.9 with ZooKeeper"
-                                       : "4.4");
+    std::string text = fmt::format(
+        "Kafka {}.{} is simulated as {}", version.major, version.minor,
+        version < KafkaVersion{4, 0} && deployment.zookeepers > 0 ? "3.9 with ZooKeeper" : "4.4");
     if (version < KafkaVersion{4, 1}) {
         text += ", with its own defaults and without eligible leader replicas (KIP-966)";
     }

@@ -93,7 +93,8 @@ constexpr KnownRemedy kKnownRemedies[] = {
     {"LDOSWR", RemedyOf::kNodes, Change::kVolumes, RemedyIf::kOther, "true"},
     {"LDOSWR", RemedyOf::kTopics, Change::kRacks, RemedyIf::kLess, "3"},
     {"LDOSWR", RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3", "brokers"},
-    {"DSWR", RemedyOf::kInternalTopics, Change::kReplicationFactor, RemedyIf::kLess, "3", "brokers"},
+    {"DSWR", RemedyOf::kInternalTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
+     "brokers"},
     {"LDOS", RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kLess, "2",
      "replication.factor brokers"},
     {"DS", RemedyOf::kInternalTopics, "min.insync.replicas", RemedyIf::kLess, "2",
@@ -181,7 +182,8 @@ void propose_for_topic(Candidate& candidate, const KnownRemedy& remedy, const To
     if (remedy.key == Change::kRacks) {
         if (!topic.is_badly_spread) return;
         change.present = std::to_string(topic.spread.size());
-        change.proposed = std::to_string(std::min(static_cast<std::int64_t>(racks), topic.replicas()));
+        change.proposed =
+            std::to_string(std::min(static_cast<std::int64_t>(racks), topic.replicas()));
     } else if (remedy.key == Change::kReplicationFactor) {
         change.present = std::to_string(topic.replicas());
     } else {

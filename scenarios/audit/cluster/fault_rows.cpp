@@ -94,8 +94,8 @@ public:
         // Brokers and voters are often on different hosts, which do not fail together.
         const bool with_voters = next_of(2) == 0;
         away_ = seconds(2, 6);
-        for (const std::string& name : with_voters ? file::names_of_nodes(scenario_)
-                                                   : file::names_of_brokers(scenario_)) {
+        for (const std::string& name :
+             with_voters ? file::names_of_nodes(scenario_) : file::names_of_brokers(scenario_)) {
             kill(named(name), kDeath);
         }
     }
@@ -142,8 +142,9 @@ private:
     void add(FaultAction action, std::optional<sim::Duration> lasts) {
         scenario_.faults.push_back(
             {.action = std::move(action), .begins = AtTime{now_}, .lasts = lasts});
-        end_ = std::max(end_, now_ + std::max(lasts.value_or(sim::Duration::zero()),
-                                              lengths_.session) + sim::Duration::seconds(4));
+        end_ = std::max(end_,
+                        now_ + std::max(lasts.value_or(sim::Duration::zero()), lengths_.session) +
+                            sim::Duration::seconds(4));
     }
 
     const SmallCluster& cluster_;
@@ -160,7 +161,8 @@ private:
 /// Returns the simulated topics of the user with at least so many replicas.
 std::vector<TopicPlan> topics_with_replicas(const Scenario& scenario, std::int16_t replicas) {
     std::vector<TopicPlan> topics = scenario.topics;
-    std::erase_if(topics, [&](const TopicPlan& each) { return each.replication_factor < replicas; });
+    std::erase_if(topics,
+                  [&](const TopicPlan& each) { return each.replication_factor < replicas; });
     return topics;
 }
 
@@ -240,7 +242,8 @@ void RowFaults::shut_down(const std::string& name, sim::Duration away) {
 
 void RowFaults::isolation() {
     const Victim victim = any_victim();
-    // A leader that its clients still reach goes on to accept their records.
+    // A leader that its clients still reach goes on to accept their records. These are the seeds
+    // whose victim is away for a little more than its session.
     const bool has_clients = next_of(4) >= 2 && file::names_of_nodes(scenario_).size() > 1;
     fault::Cut cut{.from = {victim.target}, .to = {"nodes"}};
     if (!has_clients) cut.to.emplace_back("clients");
@@ -284,7 +287,8 @@ void RowFaults::lagging_follower() {
     using namespace sim::literals;
     const std::vector<TopicPlan> topics = topics_with_replicas(scenario_, 2);
     const TopicPlan offsets = topic_of_offsets(scenario_);
-    const bool is_of_offsets = (next_of(3) == 2 && offsets.replication_factor > 1) || topics.empty();
+    const bool is_of_offsets =
+        (next_of(3) == 2 && offsets.replication_factor > 1) || topics.empty();
     const Victim leader = leader_of(is_of_offsets ? offsets : topics[next_of(topics.size())]);
     const sim::Duration lag = lengths_.lagging + seconds(1, 3);
     add(fault::Cut{.from = {fmt::format("follower({}, 0)", leader.partition)}, .to = {"nodes"}},
@@ -329,10 +333,10 @@ void RowFaults::consumer_crash() {
     away_ = seconds(1, 3);
     const std::vector<std::string> consumers = file::names_of_consumers(scenario_);
     for (const std::string& name : consumers) {
-        FaultPlan crash{.action = fault::Crash{name},
-                        .begins = AtEvent{.when = {.event = "record_processed", .by = name},
-                                          .since = now_},
-                        .lasts = away_};
+        FaultPlan crash{
+            .action = fault::Crash{name},
+            .begins = AtEvent{.when = {.event = "record_processed", .by = name}, .since = now_},
+            .lasts = away_};
         if (is_slow) {
             // An automatic commit can then overtake the processing of a record.
             add(fault::SlowProcessing{name, lengths_.commit + 3_s}, lengths_.commit + 2_s);
@@ -363,10 +367,10 @@ constexpr RowKind kRowKinds[] = {
      "The disk of {victim} is replaced by an empty one, which takes {away}. {behind}"},
     {"disk-full", "One full disk", &RowFaults::full_disk,
      "The disk of {victim} is full for {away}; then the node is restarted."},
-    {"pause", "One paused node", &RowFaults::pause,
-     "The process of {victim} freezes for {away}."},
+    {"pause", "One paused node", &RowFaults::pause, "The process of {victim} freezes for {away}."},
     {"isolation", "One isolated node", &RowFaults::isolation,
-     "The network separates {victim} from all hosts for {away}, or only from the nodes for {more}."},
+     "The network separates {victim} from all hosts for {away}, or only from the nodes for "
+     "{more}."},
     {"rolling-restart", "A rolling restart", &RowFaults::rolling_restart,
      "Each node in turn is shut down for 3s, and has time to catch up before the next."},
     {"rack-loss", "One lost rack", &RowFaults::rack_loss,
@@ -394,7 +398,8 @@ constexpr RowKind kRowKinds[] = {
     {"lost-response", "One lost response", &RowFaults::lost_response,
      "A broker writes a batch, but its response is dropped, or its connection is reset."},
     {"consumer-crash", "A crash of a consumer", &RowFaults::consumer_crash,
-     "A member of a group is killed after a record, or during a slow one, and is started 1s to 3s later."},
+     "A member of a group is killed after a record, or during a slow one, and is started 1s to 3s "
+     "later."},
 };
 
 std::string why_not_applicable(const Scenario& scenario, RowKind::Needs needs) {

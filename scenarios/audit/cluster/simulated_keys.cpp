@@ -53,8 +53,8 @@ std::optional<WhyDropped> why_dropped(model::config::Release release, model::con
         return WhyDropped(kLoss, fmt::format("Kafka has no such key, but {}", *meant));
     }
     if (config::why_unavailable(release, scope, key, value)) {
-        return WhyDropped(kOutage, release == config::Release::k4_4 ? "Only for ZooKeeper"
-                                                                    : "Only for KRaft");
+        return WhyDropped(
+            kOutage, release == config::Release::k4_4 ? "Only for ZooKeeper" : "Only for KRaft");
     }
     if (scope == config::Scope::kTopic && broker_key_for("", key).empty()) {
         return WhyDropped(kNone, "Sizes, retention and other keys of topics do not affect a run");

@@ -90,8 +90,9 @@ private:
 
 void SmallClusterWriter::bound_groups() {
     if (!topics_.front().listed) {
-        say(Note::Weight::kLoss, "No topic is given: one with the defaults of the brokers. The "
-                                 "output of kafka-topics --describe tells the real ones.");
+        say(Note::Weight::kLoss,
+            "No topic is given: one with the defaults of the brokers. The "
+            "output of kafka-topics --describe tells the real ones.");
     }
     if (groups_.size() <= kSimulatedGroupsMost) return;
     std::size_t topics = 0;
@@ -170,8 +171,9 @@ void SmallClusterWriter::write_cluster() {
         line(fmt::format("controllers = {}", voters));
         controllers.resize(voters);
         if (std::ranges::any_of(controllers, is_combined)) {
-            say(Note::Weight::kOutage, "Only some nodes are both broker and controller. The two "
-                                       "roles are simulated on separate hosts of the same rack.");
+            say(Note::Weight::kOutage,
+                "Only some nodes are both broker and controller. The two "
+                "roles are simulated on separate hosts of the same rack.");
         }
     }
     if (voters != given) {
@@ -193,8 +195,9 @@ void SmallClusterWriter::write_cluster() {
         cluster_.without_volume.push_back(fmt::format("zookeeper-{}", ++i));
     }
     if (cluster_.without_volume.empty()) return;
-    say(Note::Weight::kLoss, "A node without a volume gets a new container with an empty disk at "
-                             "each restart.");
+    say(Note::Weight::kLoss,
+        "A node without a volume gets a new container with an empty disk at "
+        "each restart.");
     line(fmt::format("\n# Without a volume, so that a restart is a `wipe`: {}.",
                      fmt::join(cluster_.without_volume, ", ")));
 }
@@ -295,8 +298,9 @@ void SmallClusterWriter::add_group(const AlikeTopics& group, const std::string& 
                         name, min_isr, topic.replicas()));
     }
     if (topic.is_internal() && topic.is_badly_spread) {
-        say(Note::Weight::kOutage, name + " is simulated with its replicas spread evenly over the "
-                                          "racks, but some of its partitions are not: move them.");
+        say(Note::Weight::kOutage, name +
+                                       " is simulated with its replicas spread evenly over the "
+                                       "racks, but some of its partitions are not: move them.");
     }
 }
 

@@ -60,9 +60,9 @@ TopicTraits traits_of_topic(std::string_view name, const Topic* listed,
         return value_in(broker, model::config::Scope::kBroker, broker_key_for(name, key));
     };
     TopicTraits traits{.name = std::string(name), .listed = listed};
-    traits.wanted_replicas = std::max<std::int64_t>(
-        1, listed ? listed->replication_factor
-                  : whole_number_in(by_default(Change::kReplicationFactor)));
+    traits.wanted_replicas =
+        std::max<std::int64_t>(1, listed ? listed->replication_factor
+                                         : whole_number_in(by_default(Change::kReplicationFactor)));
     for (const auto& keys : kTopicKeysThatMatter) {
         const bool is_own = listed && listed->config.contains(keys.first);
         traits.config[keys.first] = is_own ? listed->config.at(keys.first) : by_default(keys.first);
@@ -124,8 +124,8 @@ std::vector<TopicTraits> traits_of_topics(const Deployment& deployment) {
     if (topics.empty()) topics.push_back(traits_of_topic("", nullptr, broker, map));
     const auto add_internal = [&](std::string_view name) {
         const auto found = std::ranges::find(deployment.topics, name, &Topic::name);
-        topics.push_back(traits_of_topic(
-            name, found == deployment.topics.end() ? nullptr : &*found, broker, map));
+        topics.push_back(traits_of_topic(name, found == deployment.topics.end() ? nullptr : &*found,
+                                         broker, map));
     };
     add_internal(model::metadata::kOffsetsTopic);
     if (std::ranges::any_of(deployment.clients, [](const Client& client) {
@@ -178,8 +178,8 @@ std::string describe_topics(const AlikeTopics& topics, bool has_racks) {
     std::string text =
         fmt::format("{} replica{}", first.replicas(), first.replicas() == 1 ? "" : "s");
     if (has_racks) {
-        text += fmt::format(" in {} rack{}", first.spread.size(),
-                            first.spread.size() == 1 ? "" : "s");
+        text +=
+            fmt::format(" in {} rack{}", first.spread.size(), first.spread.size() == 1 ? "" : "s");
     }
     for (const auto& keys : kTopicKeysThatMatter) {
         std::set<std::string> values;

@@ -1,0 +1,86 @@
+#include "scenarios/audit/cluster/changes.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/scenarios/audit/cluster/deployments.h"
+
+namespace assize::scenarios::audit {
+namespace {
+
+using model::config::Scope;
+using testing::Contains;
+
+std::vector<std::string> candidates_in_words(const Deployment& deployment, Harm harm,
+                                             const std::vector<std::size_t>& groups = {}) {
+    std::vector<std::string> texts;
+    const SmallCluster cluster = valid_cluster_of(deployment);
+    for (const Candidate& candidate : candidate_changes(deployment, cluster, harm, groups)) {
+        std::vector<std::string> parts;
+        for (const Change& change : candidate) {
+            parts.push_back(fmt::format("{}{}={}", fmt::join(change.topics, "+"),
+                                        (change.topics.empty() ? "" : ":") + change.key,
+                                        change.proposed));
+        }
+        texts.push_back(fmt::format("{}", fmt::join(parts, " ")));
+    }
+    return texts;
+}
+
+TEST(Changes, AgainstALossASoundClusterCanOnlySyncEachWrite) {
+    EXPECT_THAT(candidates_in_words(sound_brokers(), Harm::kLost),
+                testing::ElementsAre("log.flush.interval.messages=1"));
+}
+
+TEST(Changes, ThreeReplicasBringThreeBrokers) {
+    EXPECT_THAT(candidates_in_words(brokers_with(1, {}), Harm::kLost),
+                Contains("default.replication.factor=3 brokers=3"));
+}
+
+TEST(Changes, IdempotenceBringsTheSettingsThatItNeeds) {
+    Deployment deployment = sound_brokers();
+    deployment.clients = {
+        {Scope::kProducer, 0, {{"acks", "1"}, {"max.in.flight.requests.per.connection", "1000"}}}};
+    EXPECT_EQ(candidates_in_words(deployment, Harm::kReordered).front(),
+              "enable.idempotence=true acks=all max.in.flight.requests.per.connection=5");
+}
+
+TEST(Changes, OnlyTheTopicsOfHarmedGroupsAreChanged) {
+    Deployment deployment = sound_brokers(6, {"a", "b", "c"});
+    deployment.topics = {{"x", 1, 1}, {"y", 1, 1}, {"z", 1, 2}, {"near", 1, 3, {{1, 4, 2}}}};
+    EXPECT_EQ(candidates_in_words(deployment, Harm::kLost, {0}).front(),
+              "x+y:replication.factor=3");
+    EXPECT_EQ(candidates_in_words(deployment, Harm::kLost, {2}).front(), "near:racks=3");
+}
+
+TEST(Changes, AllCandidatesTogetherGiveAValidClusterThatNeedsNoMore) {
+    Deployment weak = brokers_with(2, {{"unclean.leader.election.enable", "true"}}, {"a", "b"});
+    weak.nodes.resize(3);
+    weak.nodes[0].has_volume = false;
+    weak.topics = {{"x", 1, 1, {{1}}, {{"min.insync.replicas", "1"}}},
+                   {"__consumer_offsets", 1, 1}};
+    weak.clients = {{Scope::kProducer, 0, {{"acks", "0"}, {"retries", "0"}}},
+                    {Scope::kConsumer,
+                     0,
+                     {{"session.timeout.ms", "300000"}, {"heartbeat.interval.ms", "60000"}}}};
+    const SmallCluster cluster = valid_cluster_of(weak);
+    std::vector<Change> all;
+    for (std::size_t harm = 0; harm < kHarms; ++harm) {
+        for (const Candidate& each :
+             candidate_changes(weak, cluster, static_cast<Harm>(harm), {})) {
+            EXPECT_NE(valid_cluster_of(with_changes(weak, each)).file, cluster.file) << each[0].key;
+            all.insert(all.end(), each.begin(), each.end());
+        }
+    }
+    const Deployment strong = with_changes(weak, all);
+    EXPECT_EQ(valid_cluster_of(strong).groups[0].description,
+              "3 replicas in 3 racks, min.insync.replicas=2, delete, flush.messages=1");
+    for (std::size_t harm = 0; harm < kHarms; ++harm) {
+        EXPECT_THAT(candidates_in_words(strong, static_cast<Harm>(harm)), testing::IsEmpty());
+    }
+}
+
+}  // namespace
+}  // namespace assize::scenarios::audit

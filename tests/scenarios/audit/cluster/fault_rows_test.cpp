@@ -1,0 +1,97 @@
+#include "scenarios/audit/cluster/fault_rows.h"
+
+#include <gtest/gtest.h>
+
+#include "scenarios/format/plan_file.h"
+#include "scenarios/run/run.h"
+#include "tests/scenarios/audit/cluster/deployments.h"
+
+namespace assize::scenarios::audit {
+namespace {
+
+using model::config::Scope;
+
+/// Returns true if one of the first runs of a row has that harm.
+bool row_shows(const Deployment& deployment, std::string_view fault,
+               std::int64_t checkers::RunImpact::*harm, std::uint64_t runs = 20) {
+    const SmallCluster cluster = valid_cluster_of(deployment);
+    for (std::uint64_t seed = 5; seed < 5 + runs; ++seed) {
+        const RunResult result = run(plan_of(cluster, fault, seed));
+        EXPECT_TRUE(result.errors.empty()) << fault << ": " << result.errors[0].what;
+        if (result.verdict.run_impact.*harm > 0) return true;
+    }
+    return false;
+}
+
+constexpr auto kLostRecords = &checkers::RunImpact::lost;
+
+TEST(FaultRows, EachPlanCanBeWrittenAndReadAgain) {
+    Deployment single = brokers_with(1, {});
+    single.nodes = {{.id = 1, .roles = model::config::ProcessRoles::kBrokerAndController}};
+    Deployment early = sound_brokers(4, {"a", "b"});
+    early.nodes.resize(4);
+    early.zookeepers = 3;
+    early.zookeepers_have_volumes = false;
+    early.clients = {{Scope::kProducer, 0, {{"transactional.id", "shop"}}}};
+    for (const Deployment& deployment : {single, early, sound_brokers(3, {"a", "b", "c"})}) {
+        const SmallCluster cluster = valid_cluster_of(deployment);
+        for (const Row& row : rows_of(cluster)) {
+            for (std::uint64_t seed = 0; seed < 10; ++seed) {
+                const Plan plan = plan_of(cluster, row.fault, seed);
+                EXPECT_EQ(plan.faults.empty(), !row.not_applicable.empty()) << row.fault;
+                const auto read = read_plan(to_toml(plan, Defaults::kOmitted), "plan.toml");
+                ASSERT_TRUE(read) << row.fault << ": " << to_string(read.error());
+            }
+        }
+    }
+}
+
+TEST(FaultRows, ASeedGivesTheSameFaultWithOtherSettings) {
+    const SmallCluster weak =
+        valid_cluster_of(brokers_with(3, {{"default.replication.factor", "2"}}));
+    const SmallCluster sound = valid_cluster_of(sound_brokers());
+    for (std::uint64_t seed = 0; seed < 20; ++seed) {
+        EXPECT_EQ(plan_of(weak, "lagging-follower-then-disk-loss", seed).faults,
+                  plan_of(sound, "lagging-follower-then-disk-loss", seed).faults);
+    }
+}
+
+TEST(FaultRows, ASoundClusterLosesNothingUnlessAllBrokersLosePower) {
+    const Deployment sound = sound_brokers(3, {"a", "b", "c"});
+    for (const Row& row : rows_of(valid_cluster_of(sound))) {
+        EXPECT_EQ(row_shows(sound, row.fault, kLostRecords, 3), row.fault == "power-loss-all")
+            << row.fault;
+    }
+}
+
+TEST(FaultRows, OneReplicaLosesRecordsInAPowerLossButNotInACrash) {
+    const Deployment deployment = brokers_with(3, {{"min.insync.replicas", "2"}});
+    EXPECT_TRUE(row_shows(deployment, "power-loss", kLostRecords));
+    EXPECT_FALSE(row_shows(deployment, "crash", kLostRecords, 5));
+}
+
+TEST(FaultRows, AMinimumIsrOfOneLosesRecordsWithTheLastReplicaInSync) {
+    const auto with_replicas = [](const char* replicas) {
+        return brokers_with(3, {{"default.replication.factor", replicas}});
+    };
+    EXPECT_TRUE(row_shows(with_replicas("2"), "lagging-follower-then-power-loss", kLostRecords));
+    EXPECT_TRUE(row_shows(with_replicas("3"), "last-replica-power-loss", kLostRecords));
+}
+
+TEST(FaultRows, WithoutVolumesOneNewPodLosesNothingButAllAtOnceDo) {
+    Deployment deployment = sound_brokers();
+    for (Node& node : deployment.nodes) node.has_volume = false;
+    EXPECT_FALSE(row_shows(deployment, "crash", kLostRecords, 5));
+    EXPECT_TRUE(row_shows(deployment, "restart-all", kLostRecords));
+}
+
+TEST(FaultRows, AWeakProducerLosesRepeatsAndReordersRecords) {
+    Deployment deployment = sound_brokers();
+    deployment.clients = {{Scope::kProducer, 0, {{"acks", "1"}, {"linger.ms", "200"}}}};
+    EXPECT_TRUE(row_shows(deployment, "crash", kLostRecords));
+    EXPECT_TRUE(row_shows(deployment, "lost-response", &checkers::RunImpact::repeated));
+    EXPECT_TRUE(row_shows(deployment, "pause", &checkers::RunImpact::reordered));
+}
+
+}  // namespace
+}  // namespace assize::scenarios::audit

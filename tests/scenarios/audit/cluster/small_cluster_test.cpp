@@ -1,0 +1,138 @@
+#include "scenarios/audit/cluster/small_cluster.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "scenarios/format/read_scenario.h"
+#include "scenarios/plan/topology.h"
+#include "tests/scenarios/audit/cluster/deployments.h"
+
+namespace assize::scenarios::audit {
+namespace {
+
+using model::config::Scope;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+std::string joined_notes(const std::vector<Note>& notes) {
+    std::string text;
+    for (const Note& note : notes) text += note.text + "\n";
+    return text;
+}
+
+TEST(SmallCluster, ClientsAloneGetASoundClusterAndThatIsSaid) {
+    const SmallCluster cluster =
+        valid_cluster_of({.sources = {{"producer.properties", Format::kJavaClient}},
+                          .clients = {{Scope::kProducer, 0, {{"acks", "1"}}}}});
+    EXPECT_EQ(cluster.groups[0].description, "3 replicas, min.insync.replicas=2, delete");
+    EXPECT_EQ(cluster.scenario.producers[0].config.at("acks"), "1");
+    EXPECT_EQ(cluster.scenario.consumers[0].config.at("auto.offset.reset"), "latest");
+    const std::string notes = joined_notes(cluster.assumed);
+    EXPECT_THAT(notes, HasSubstr("No cluster is given"));
+    EXPECT_THAT(notes, HasSubstr("No topic is given"));
+    EXPECT_THAT(notes, HasSubstr("No consumer is given"));
+    EXPECT_THAT(notes, testing::Not(HasSubstr("No producer is given")));
+}
+
+TEST(SmallCluster, AnEarlyReleaseHasItsOwnDefaultsAndANoteOnWhatItLacks) {
+    Deployment deployment = sound_brokers();
+    deployment.nodes.resize(3);
+    deployment.zookeepers = 4;
+    deployment.version = KafkaVersion{2, 4};
+    deployment.clients = {{Scope::kProducer, 0}};
+    const SmallCluster cluster = valid_cluster_of(deployment);
+    EXPECT_EQ(cluster.scenario.cluster.zookeepers, 3);
+    EXPECT_EQ(cluster.scenario.cluster.config.at("zookeeper.session.timeout.ms"), "6000");
+    EXPECT_EQ(cluster.scenario.producers[0].config.at("acks"), "1");
+    EXPECT_THAT(cluster.assumed[0].text, HasSubstr("Kafka 2.4 is simulated as 3.9"));
+    EXPECT_THAT(cluster.assumed[0].text, HasSubstr("KIP-497"));
+    EXPECT_THAT(cluster.assumed[0].text, testing::Not(HasSubstr("KIP-320")));
+}
+
+TEST(SmallCluster, EligibleLeaderReplicasAreOffBeforeKafka41) {
+    for (const KafkaVersion version : {KafkaVersion{3, 7}, {4, 0}, {4, 1}}) {
+        Deployment deployment = sound_brokers();
+        deployment.version = version;
+        const auto features =
+            file::cluster_of(valid_cluster_of(deployment).scenario.cluster).features;
+        EXPECT_EQ(features.contains("eligible.leader.replicas.version"),
+                  (version < KafkaVersion{4, 1}));
+    }
+}
+
+TEST(SmallCluster, ThousandsOfTopicsOnThirtyBrokersBecomeAFewOnFewWithTheSameRacks) {
+    Deployment deployment = sound_brokers(30, {"a", "b", "c"});
+    for (int i = 0; i < 5000; ++i) {
+        const int first = i % 27 + 1;
+        deployment.topics.push_back(
+            {"t" + std::to_string(i), 1, 3, {{first, first + 1, first + 2}}});
+    }
+    deployment.topics[7].assignment.push_back({1, 4, 7});
+    deployment.topics[9] = {"t9", 1, 1, {{5}}};
+    deployment.topics.push_back({"__consumer_offsets", 50, 2});
+    const SmallCluster cluster = valid_cluster_of(deployment);
+    std::vector<std::string> groups;
+    for (const TopicGroup& group : cluster.groups) {
+        groups.push_back(std::to_string(group.names.size()) + ": " + group.description);
+    }
+    EXPECT_THAT(groups, ElementsAre("1: 1 replica in 1 rack, min.insync.replicas=2, delete",
+                                    "1: 3 replicas in 1 rack, min.insync.replicas=2, delete",
+                                    "4998: 3 replicas in 3 racks, min.insync.replicas=2, delete",
+                                    "1: 2 replicas in 2 racks, min.insync.replicas=2, compact"));
+    const ClusterScenario& small = cluster.scenario.cluster;
+    EXPECT_EQ(small.brokers, 5);
+    EXPECT_EQ(small.config.at("offsets.topic.replication.factor"), "2");
+    for (const std::int32_t id : cluster.scenario.topics[1].assignment[0]) {
+        EXPECT_EQ(small.nodes.at("broker-" + std::to_string(id)).rack, "a");
+    }
+    EXPECT_THAT(joined_notes(cluster.assumed), HasSubstr("30 brokers are simulated as 5, in 3 of"));
+    EXPECT_EQ(*read_scenario(cluster.file, "audit.toml"), cluster.scenario);
+}
+
+TEST(SmallCluster, OfTooManyGroupsTheWeakestAreSimulatedAndThatIsSaid) {
+    Deployment deployment = sound_brokers();
+    deployment.topics = {{"safe", 1, 3},
+                         {"one", 1, 1},
+                         {"compacted", 1, 1, {}, {{"cleanup.policy", "compact"}}},
+                         {"two", 1, 2},
+                         {"lax", 1, 3, {}, {{"min.insync.replicas", "1"}}},
+                         {"unclean", 1, 3, {}, {{"unclean.leader.election.enable", "true"}}}};
+    const SmallCluster cluster = valid_cluster_of(deployment);
+    std::vector<std::string> simulated;
+    for (const TopicPlan& topic : cluster.scenario.topics) simulated.push_back(topic.name);
+    EXPECT_THAT(simulated, ElementsAre("one", "two", "lax", "unclean"));
+    EXPECT_THAT(cluster.groups[0].names, ElementsAre("one", "compacted"));
+    EXPECT_THAT(joined_notes(cluster.assumed), HasSubstr("the weakest of them safe"));
+}
+
+TEST(SmallCluster, IgnoredKeysAreListedByReasonWithAMisspeltOneFirst) {
+    const SmallCluster cluster = valid_cluster_of(brokers_with(3, {{"num.io.threads", "8"},
+                                                                   {"listeners", "SSL://:9093"},
+                                                                   {"ssl.client.auth", "required"},
+                                                                   {"min.insync.replica", "2"}}));
+    ASSERT_EQ(cluster.ignored.size(), 3u);
+    EXPECT_THAT(cluster.ignored[0].text, HasSubstr("min.insync.replicas: min.insync.replica."));
+    EXPECT_THAT(cluster.ignored[1].text, HasSubstr("listeners, ssl.client.auth."));
+    EXPECT_FALSE(cluster.scenario.cluster.config.contains("ssl.client.auth"));
+}
+
+TEST(SmallCluster, AnInvalidValueOrAConflictIsAnErrorOfItsFile) {
+    const auto invalid = small_cluster_of(brokers_with(3, {{"min.insync.replicas", "many"}}));
+    ASSERT_FALSE(invalid);
+    EXPECT_THAT(to_string(invalid.error()), HasSubstr("server.properties: Invalid value"));
+    EXPECT_EQ(invalid.error().size(), 1u);
+    Deployment deployment = sound_brokers();
+    deployment.clients = {{Scope::kProducer, 0, {{"acks", "1"}, {"enable.idempotence", "true"}}}};
+    const auto conflict = small_cluster_of(deployment);
+    ASSERT_FALSE(conflict);
+    EXPECT_THAT(to_string(conflict.error()), HasSubstr("acks"));
+}
+
+TEST(SmallCluster, ATopicThatNeedsMoreBrokersIsNamedWithItsSetting) {
+    EXPECT_THAT(joined_notes(valid_cluster_of(brokers_with(1, {})).assumed),
+                HasSubstr("__consumer_offsets cannot be created: it needs 3 brokers "
+                          "(offsets.topic.replication.factor)"));
+}
+
+}  // namespace
+}  // namespace assize::scenarios::audit

@@ -19,14 +19,12 @@ struct OffsetReader {
 };
 
 EffectResult make_effect(const fault::SlowProcessing& slow, const FaultTools& tools) {
-    const auto names = resolve(tools.world, slow.target);
+    const auto names = resolve_such(tools.world, slow.target, "processes no records of a group",
+                                    [&](const std::string& name) {
+                                        Workload* user = tools.world.user_of(name);
+                                        return user && user->slow_down(sim::Duration::zero());
+                                    });
     if (!names) return sim::Failure(names.error());
-    for (const std::string& name : *names) {
-        Workload* user = tools.world.user_of(name);
-        if (!user || !user->slow_down(sim::Duration::zero())) {
-            return sim::Failure(fmt::format("{} processes no records of a group", name));
-        }
-    }
     const auto slow_down = [&world = tools.world, names = *names](sim::Duration by) {
         for (const std::string& name : names) world.user_of(name)->slow_down(by);
     };

@@ -50,17 +50,6 @@ struct DriftCodec {
     static Table schema(Language language) { return Parts::schema(language); }
 };
 
-struct RackCodec : TextCodec {
-    static std::optional<type> read(ParseContext& context, const Value& value) {
-        auto name = TextCodec::read(context, value);
-        if (!name) return std::nullopt;
-        context.validate_later(value.location, [name = *name](const Scenario& scenario) {
-            return validate_rack(name, scenario);
-        });
-        return name;
-    }
-};
-
 struct LayoutWords {
     using type = Layout;
     static auto all() {
@@ -251,7 +240,7 @@ template <>
 const std::vector<Field<RackLink>>& fields() {
     using R = RackLink;
     static const std::vector<Field<R>> kFields{
-        field<&R::racks, ListCodec<RackCodec, 2>>("racks",
+        field<&R::racks, ListCodec<TextCodec, 2>>("racks",
                                                   "it connects any two of these; default: all"),
         field<&R::latency, LatencyCodec>("latency", "the latency of a message, one way"),
         field<&R::bytes_per_second, HostBandwidth>(
@@ -262,11 +251,16 @@ const std::vector<Field<RackLink>>& fields() {
 
 template <>
 struct StructValidator<RackLink> {
-    static void validate(ParseContext& context, const Value& value, RackLink&) {
+    static void validate(ParseContext& context, const Value& value, RackLink& link) {
         if (!value.table()->find("latency") && !value.table()->find("bandwidth")) {
             context.refuse(value.location, "a rack_link needs 'latency' or 'bandwidth', or both");
         }
-        if (context.is_plan()) return;  // The shrinker may have left one rack.
+        if (context.is_plan()) return;  // It may have lost all hosts of a rack to the shrinker.
+        for (const std::string& rack : link.racks) {
+            context.validate_later(location_of(value, "racks"), [rack](const Scenario& scenario) {
+                return validate_rack(rack, scenario);
+            });
+        }
         context.validate_later(value.location, [](const Scenario& scenario) -> std::string {
             if (names_of_racks(scenario).size() > 1) return "";
             return "a rack_link needs two racks: see the key 'racks' of [cluster]";
@@ -491,6 +485,7 @@ void StructValidator<ClusterScenario>::validate(ParseContext& context, const Val
     if (context.is_plan() && cluster.nodes.empty()) {
         context.refuse(value.location, "the key 'nodes' is missing: a plan lists all nodes");
     }
+    if (!context.is_plan()) context.cluster_config = cluster.config;
     validate_keys_of_mode(context, value, cluster);
     if (cluster.roles == Layout::kCombined && cluster.controllers) {
         context.refuse(location_of(value, "controllers"),

@@ -8,6 +8,8 @@
 #include <optional>
 #include <utility>
 
+#include "model/config/key_facts.h"
+#include "model/config/unsupported.h"
 #include "sim/unicode.h"
 
 namespace assize::scenarios {
@@ -158,6 +160,43 @@ sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::s
             {.key = std::move(*key), .value = std::move(*value), .line = line->number});
     }
     return file;
+}
+
+sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
+                                                          std::string_view path) {
+    using model::config::Scope;
+    const auto refuse = [&](int line, std::string_view found) {
+        return sim::Failure(FileError{
+            .path = fmt::format("{}:{}", path, line),
+            .message = fmt::format("expected the key=value lines of a server.properties, found {}; "
+                                   "`assize audit FILE` also reads Docker Compose, Strimzi, Helm "
+                                   "values and the settings of clients",
+                                   found)});
+    };
+    Lines lines(text);
+    while (const auto line = lines.next()) {
+        const auto [key, value] = split(line->text);
+        const bool opens_mapping =
+            value.empty() && line->text.find(':') != std::string::npos && key.find('.') == key.npos;
+        if (opens_mapping || key.find_first_of("-{[<") == 0) {
+            return refuse(line->number, "another format");
+        }
+    }
+    auto file = read_properties(text, path);
+    if (!file || file->properties.empty()) return file;
+    int of_brokers = 0;
+    int of_clients = 0;
+    for (const auto& [key, value, line] : file->properties) {
+        if (find_key(Scope::kBroker, key) || model::config::find_listener_key(key) ||
+            model::config::reason_retired(key)) {
+            of_brokers += 1;
+        } else if (find_key(Scope::kProducer, key) || find_key(Scope::kConsumer, key)) {
+            of_clients += 1;
+        }
+    }
+    if (of_brokers > 0 && of_brokers >= of_clients) return file;
+    return refuse(file->properties.front().line,
+                  of_clients > 0 ? "the keys of a client" : "no key of a broker");
 }
 
 }  // namespace assize::scenarios

@@ -29,4 +29,10 @@ struct BrokerFile {
 /// Departs: a line without a key is an error.
 sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::string_view path);
 
+/// The same for a file that is given to brokers. Java reads almost any text as properties, so this
+/// also fails for a line of YAML, JSON, XML or TOML, and for a file with no keys of brokers, or
+/// with more of clients. No error quotes a line, which may have a secret.
+sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
+                                                          std::string_view path);
+
 }  // namespace assize::scenarios

@@ -68,6 +68,8 @@ public:
     };
     std::vector<NodeKey> node_keys = {};
     std::string node = {};  // Node whose keys are being read.
+    /// Kafka's keys of a scenario's cluster, once they were read. Empty for a plan.
+    model::config::Settings cluster_config = {};
 
 private:
     struct Error {

@@ -6,6 +6,7 @@
 #include "model/config/key_text.h"
 #include "model/config/release.h"
 #include "model/config/unsupported.h"
+#include "scenarios/format/librdkafka_keys.h"
 #include "scenarios/format/tables.h"
 #include "scenarios/plan/cluster_mode.h"
 
@@ -107,6 +108,16 @@ std::optional<FlatSettings> read_flat(ParseContext& context, const Value& value)
     FlatSettings flat;
     flatten(context, *table, "", flat);
     return flat;
+}
+
+std::string message_of(model::config::Scope scope, const model::config::ConfigError& error) {
+    using model::config::Scope;
+    const bool is_client = scope == Scope::kProducer || scope == Scope::kConsumer;
+    const LibrdkafkaKey* key = is_client ? find_librdkafka_key(error.key) : nullptr;
+    if (!key || find_key(scope, error.key) || !find_key(scope, key->java)) return error.message;
+    return fmt::format(
+        "{} is a key of librdkafka; scenarios have Java's: did you mean {}{}?", error.key,
+        key->java, key->factor == 1 ? "" : fmt::format(", with {} times the value", key->factor));
 }
 
 Value write_settings(const model::config::Settings& settings) {

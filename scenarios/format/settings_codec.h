@@ -35,6 +35,9 @@ bool is_ignored_key(const ParseContext& context, const std::string& key, const F
     return location != flat.locations.end() && context.allows_unknown_key(location->second);
 }
 
+/// Returns the message of an error. That of a name of librdkafka has Java's name for the key.
+std::string message_of(model::config::Scope scope, const model::config::ConfigError& error);
+
 /// Reports unknown keys and invalid values.
 /// C: as for model::config::parse_onto().
 template <class C>
@@ -57,7 +60,7 @@ void validate_settings(ParseContext& context, const FlatSettings& flat) {
         const SourceLocation fallback =
             flat.locations.empty() ? SourceLocation{} : flat.locations.begin()->second;
         context.refuse(location == flat.locations.end() ? fallback : location->second,
-                       error.message);
+                       message_of(model::config::kScope<C>, error));
         failed = true;
         if (!is_about_one || left.erase(error.key) == 0) return;
     }

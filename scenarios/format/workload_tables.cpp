@@ -57,6 +57,22 @@ std::string validate_factor(const TopicPlan& topic, const Scenario& scenario) {
                        topic.replication_factor, brokers);
 }
 
+// Takes a key of the cluster for one that the table of a topic lacks. Returns true if it did.
+template <class Number>
+bool inherit(const ParseContext& context, const Value& topic, std::string_view key,
+             const std::string& of_cluster, Number& into) {
+    const auto given = context.cluster_config.find(of_cluster);
+    if (given == context.cluster_config.end() || topic.table()->find(key)) return false;
+    // The cluster reports an invalid value.
+    const auto valid = model::config::canonical_settings(model::config::Scope::kBroker, {*given},
+                                                         model::config::UnknownKeys::kIgnored);
+    if (valid) {
+        into =
+            static_cast<Number>(std::clamp(std::stoi(valid->at(of_cluster)), 1, kPartitionsMost));
+    }
+    return true;
+}
+
 std::string validate_uniqueness(const std::string& name, const Scenario& scenario) {
     // The count is 0 if an operator creates the topic.
     const auto count = std::ranges::count(scenario.topics, name, &TopicPlan::name);
@@ -225,9 +241,13 @@ const std::vector<Field<TopicPlan>>& fields() {
     static const std::vector<Field<T>> kFields{
         field<&T::name, TextCodec>("name", "the name, such as orders", Presence::kRequired),
         field<&T::partitions, PartitionCount>(
-            "partitions", "the number of partitions; default: 1, or that of 'assignment'"),
+            "partitions",
+            "the number of partitions; default: that of 'assignment', or num.partitions of the "
+            "cluster, or 1"),
         field<&T::replication_factor, NumberCodec<std::int16_t, 1, kReplicasMost>>(
-            "replication_factor", "the number of replicas; default: 3, or that of 'assignment'"),
+            "replication_factor",
+            "the number of replicas; default: that of 'assignment', or default.replication.factor "
+            "of the cluster, or 3"),
         field<&T::assignment, ListCodec<ListCodec<BrokerCodec, 1>>>(
             "assignment",
             "the brokers of each partition, the preferred leader first: [[1, 2, 3], [2, 3, 1]]"),
@@ -238,7 +258,12 @@ const std::vector<Field<TopicPlan>>& fields() {
 
 void StructValidator<TopicPlan>::validate(ParseContext& context, const Value& value,
                                           TopicPlan& topic) {
-    if (!topic.assignment.empty()) {
+    bool has_own_factor = true;
+    if (topic.assignment.empty()) {
+        inherit(context, value, "partitions", "num.partitions", topic.partitions);
+        has_own_factor = !inherit(context, value, "replication_factor",
+                                  "default.replication.factor", topic.replication_factor);
+    } else {
         const Table& table = *value.table();
         if (!table.find("partitions")) {
             topic.partitions = static_cast<std::int32_t>(
@@ -259,8 +284,11 @@ void StructValidator<TopicPlan>::validate(ParseContext& context, const Value& va
                                    "digits, '.', '_' and '-', and no internal topic of Kafka",
                                    topic.name));
     }
-    context.validate_later(location_of(value, "replication_factor"),
-                           [topic](const Scenario& all) { return validate_factor(topic, all); });
+    if (has_own_factor) {
+        context.validate_later(
+            location_of(value, "replication_factor"),
+            [topic](const Scenario& all) { return validate_factor(topic, all); });
+    }
     context.validate_later(location_of(value, "name"), [name = topic.name](const Scenario& all) {
         return validate_uniqueness(name, all);
     });

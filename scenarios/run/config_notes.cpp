@@ -8,7 +8,10 @@
 #include <utility>
 #include <variant>
 
+#include "model/config/nearest.h"
+#include "model/config/release.h"
 #include "model/config/unsupported.h"
+#include "model/config/words.h"
 #include "model/security/jaas.h"
 #include "model/security/listener_security.h"
 #include "scenarios/plan/secured_cluster.h"
@@ -134,20 +137,55 @@ std::vector<std::string> notes_on_added_users(const Plan& plan) {
     return notes;
 }
 
+/// The reasons for which a key has no effect, by how much they can change the result of a run.
+enum class NoteWeight : std::uint8_t { kOtherMode, kMisspelt, kChangesRecords, kSmall };
+
+NoteWeight weight_of_key(Scope scope, const Settings::value_type& setting, const Plan& plan) {
+    namespace config = model::config;
+    constexpr std::string_view kChangingRecords =
+        "remote.* log.remote.* local.retention.* log.local.retention.* *.policy.class.name "
+        "interceptor.classes partitioner.class zookeeper.metadata.migration.enable "
+        "transaction.two.phase.commit.enable";
+    const auto& [key, value] = setting;
+    if (!find_key(scope, key)) {
+        const bool is_known = config::find_listener_key(key) || config::reason_retired(key);
+        return !is_known && nearest_key(scope, key) ? NoteWeight::kMisspelt : NoteWeight::kSmall;
+    }
+    if (why_unavailable(plan.cluster.release(), scope, key, value)) return NoteWeight::kOtherMode;
+    for (const std::string_view pattern : config::Words(kChangingRecords)) {
+        if (config::matches(pattern, key)) return NoteWeight::kChangesRecords;
+    }
+    return NoteWeight::kSmall;
+}
+
 }  // namespace
 
 std::vector<std::string> config_notes(const Plan& plan) {
     const checkers::RunConfig setup = run_config(plan);
-    std::vector<std::string> notes;
-    if (!setup.has_zookeeper()) notes = notes_on_heartbeats(setup.cluster);
-    std::ranges::move(notes_on_replicas(setup), std::back_inserter(notes));
-    std::ranges::move(notes_on_added_users(plan), std::back_inserter(notes));
+    std::map<NoteWeight, SettingsByScope> by_weight;
     const SettingsByScope settings = settings_in(plan);
     for (const auto& [scope, of_scope] : settings.all()) {
-        for (std::string& note : notes_on(scope, of_scope, plan.cluster.release())) {
+        for (const auto& each : of_scope)
+            by_weight[weight_of_key(scope, each, plan)].add(scope, {each});
+    }
+    std::vector<std::string> notes;
+    const auto add = [&](std::vector<std::string> more) {
+        for (std::string& note : more) {
             if (std::ranges::find(notes, note) == notes.end()) notes.push_back(std::move(note));
         }
-    }
+    };
+    const auto add_keys = [&](NoteWeight weight) {
+        for (const auto& [scope, of_scope] : by_weight[weight].all()) {
+            add(notes_on(scope, of_scope, plan.cluster.release()));
+        }
+    };
+    add_keys(NoteWeight::kOtherMode);
+    if (!setup.has_zookeeper()) add(notes_on_heartbeats(setup.cluster));
+    add(notes_on_replicas(setup));
+    add_keys(NoteWeight::kMisspelt);
+    add_keys(NoteWeight::kChangesRecords);
+    add(notes_on_added_users(plan));
+    add_keys(NoteWeight::kSmall);
     return notes;
 }
 

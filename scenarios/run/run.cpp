@@ -342,7 +342,6 @@ void Run::finish() {
             result_.file_errors.push_back(written.error().what);
         }
     }
-    std::ranges::move(config_notes(plan_), std::back_inserter(result_.notes));
     result_.trace_hash = simulation_.trace().hash();
     result_.stats.events = simulation_.trace().size();
     result_.stats.virtual_time = simulation_.now().since_origin();
@@ -350,6 +349,7 @@ void Run::finish() {
         result_.stats.faults = faults_->begun();
         std::ranges::copy(faults_->notes(), std::back_inserter(result_.notes));
     }
+    std::ranges::move(config_notes(plan_), std::back_inserter(result_.notes));
     if (faults_ && final_read_) {
         result_.stats.faults_idle = faults_->begun_idle();
         std::ranges::move(faults_->idle(), std::back_inserter(result_.notes));

@@ -77,7 +77,8 @@ void add_created_topics(Plan& plan, const RealClients& clients) {
 
 bool is_client_target(const Target& target) {
     if (target.find('(') != Target::npos) return target.starts_with("member(");
-    return target != "nodes" && !target.starts_with("broker") && !target.starts_with("controller");
+    return target != "nodes" && !target.starts_with("broker") &&
+           !target.starts_with("controller") && !target.starts_with("zookeeper");
 }
 
 /// Makes a fault of one client a fault of all, as it was in the session. Returns false if the
@@ -92,7 +93,9 @@ bool aim_at_all_clients(Action& action) {
         widen(action.to);
     }
     if constexpr (requires { action.groups; }) std::ranges::for_each(action.groups, widen);
-    if constexpr (requires { action.target; }) return !is_client_target(action.target);
+    if constexpr (requires { action.target; }) {
+        return std::ranges::none_of(parts_of(action.target), is_client_target);
+    }
     return true;
 }
 

@@ -115,12 +115,19 @@ NamesResult resolve(const World& world, const Target& target) {
     return names;
 }
 
-NamesResult resolve_brokers(const World& world, const Target& target) {
+NamesResult resolve_such(const World& world, const Target& target, std::string_view unfit,
+                         const std::function<bool(const std::string&)>& fits) {
     const auto all = resolve(world, target);
     if (!all || all->empty()) return all;
-    Names brokers = without(*all, without(*all, world.brokers()));
-    if (brokers.empty()) return nobody(all->front() + " is not a broker");
-    return brokers;
+    Names fitting;
+    std::ranges::copy_if(*all, std::back_inserter(fitting), fits);
+    if (fitting.empty()) return nobody(fmt::format("{} {}", all->front(), unfit));
+    return fitting;
+}
+
+NamesResult resolve_brokers(const World& world, const Target& target) {
+    return resolve_such(world, target, "is not a broker",
+                        [&](const std::string& name) { return world.is_broker(name); });
 }
 
 NamesResult resolve_all(const World& world, const std::vector<Target>& targets) {

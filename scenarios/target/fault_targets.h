@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,8 +19,12 @@ using Names = std::vector<std::string>;
 /// Fails: with a description, if there is no such process.
 sim::Result<Names, std::string> resolve(const World& world, const Target& target);
 
-/// Like resolve(), for a fault of brokers: leaves out the other processes of a rack.
-/// Fails: also if the target selects no broker.
+/// Like resolve(), for a fault that only some processes can have: leaves out the others of a rack.
+/// Fails: also if none is left, with a name followed by `unfit`.
+sim::Result<Names, std::string> resolve_such(const World& world, const Target& target,
+                                             std::string_view unfit,
+                                             const std::function<bool(const std::string&)>& fits);
+/// The same for a fault of brokers.
 sim::Result<Names, std::string> resolve_brokers(const World& world, const Target& target);
 
 /// Returns the processes of several targets. Fails: if one of them selects none.

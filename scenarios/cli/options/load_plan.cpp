@@ -46,9 +46,14 @@ std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings
         swarm.zookeepers = *size;
         return std::nullopt;
     }
+    if (key == "cluster.first_broker_id") {
+        if (value != "0" && value != "1") return "expected 0 or 1";
+        swarm.first_broker_id = value == "0" ? 0 : 1;
+        return std::nullopt;
+    }
     if (!key.starts_with(kFeature)) {
-        return "the swarm is drawn, and takes only phases.faults, cluster.zookeepers and "
-               "features.NAME; other settings need a scenario";
+        return "the swarm is drawn, and takes only phases.faults, cluster.zookeepers, "
+               "cluster.first_broker_id and features.NAME; other settings need a scenario";
     }
     const std::string_view name = key.substr(kFeature.size());
     if (const auto names = feature_names(); std::ranges::count(names, name) == 0) {
@@ -79,7 +84,7 @@ sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::str
     if (!path) return BrokerFile();
     const auto text = read_text(*path);
     if (!text) return sim::Failure(text.error());
-    auto file = read_properties(*text, *path);
+    auto file = read_server_properties(*text, *path);
     if (!file) return sim::Failure(bad_input(to_string(file.error())));
     return std::move(*file);
 }

@@ -26,7 +26,7 @@ Target broker_target(std::int32_t id) {
 /// kFirstPartition.
 ReplicaIds assign_replicas(Scenario& scenario, Draws& draws) {
     ReplicaIds brokers(static_cast<std::size_t>(scenario.cluster.brokers));
-    std::iota(brokers.begin(), brokers.end(), 1);
+    std::iota(brokers.begin(), brokers.end(), scenario.cluster.first_broker_id);
     TopicPlan& topic = scenario.topics.front();
     while (std::ssize(topic.assignment) < topic.partitions) {
         ReplicaIds& replicas = topic.assignment.emplace_back(draws.in_any_order(brokers));
@@ -152,7 +152,8 @@ void nodes_fail_together(Episode& episode, Draws& draws) {
 
 void partitions_fail_in_turn(Episode& episode, Draws& draws) {
     TopicPlan& topic = episode.scenario().topics.front();
-    ReplicaIds brokers = draws.in_any_order<std::int32_t>({1, 2, 3});
+    const std::int32_t first = episode.scenario().cluster.first_broker_id;
+    ReplicaIds brokers = draws.in_any_order<std::int32_t>({first, first + 1, first + 2});
     if (const auto& known = topic.assignment; !known.empty()) {  // The episode is repeated.
         brokers = {known[0][0], known[0][1], known[1][1]};
     }

@@ -99,9 +99,10 @@ FaultAction draw_certificate_change(Draws& draws) {
     return fault::RotateCertificate{{certificate}};
 }
 
-fault::LogIn draw_login(const SecurityPlan& security, Draws& draws) {
+fault::LogIn draw_login(const Scenario& scenario, Draws& draws) {
+    const SecurityPlan& security = scenario.security;
     fault::LogIn login{.user = draws.one_of({kWriter, kReader, kGuest}),
-                       .broker = draws.number(1, 3),
+                       .broker = scenario.cluster.first_broker_id + draws.number(0, 2),
                        .topic = "orders"};
     if (security.clients().has_sasl() && draws.percent(40)) {
         login.way = fault::LogIn::Way::kBareTokens;
@@ -116,7 +117,7 @@ void add_security_change(Episode& episode, Draws& draws) {
     const SecurityPlan& security = episode.scenario().security;
     const sim::Duration lasts = draws.one_of({10_ms, 300_ms, 1_s, 3_s});
     if (draws.percent(25)) {
-        const fault::LogIn login = draw_login(security, draws);
+        const fault::LogIn login = draw_login(episode.scenario(), draws);
         const Target broker = "broker-" + std::to_string(login.broker);
         if (draws.percent(40)) episode.add(fault::Crash{broker}, lasts);
         episode.add(login, lasts + security.reauthenticate.value_or(1_s) + 1_s);

@@ -30,6 +30,7 @@ Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Dra
         .title = words.empty() ? "A random plan" : "A random plan with " + words,
         .seed = seed,
         .bug = settings.bug,
+        .cluster = {.first_broker_id = settings.first_broker_id},
     };
     draw_cluster(features, source.split("cluster"), scenario.cluster);
     draw_workload(features, source.split("workload"), scenario);

@@ -24,6 +24,7 @@ struct SwarmSettings {
     /// Planted in all runs. If it needs KRaft or ZooKeeper, all runs have that mode.
     /// Requires: `zookeepers` does not contradict it.
     std::optional<model::PlantedBug> bug = std::nullopt;
+    std::int32_t first_broker_id = 1;  // 0 or 1.
 };
 
 /// Draws a random scenario: topology, configuration, topics, clients and kinds of faults. Each seed

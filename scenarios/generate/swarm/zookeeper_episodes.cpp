@@ -42,7 +42,8 @@ void controller_is_replaced(Episode& episode, Draws& draws) {
 }
 
 void broker_bounces(Episode& episode, Draws& draws) {
-    const Target broker = "broker-" + std::to_string(draws.number(1, 3));
+    const std::int32_t first = episode.scenario().cluster.first_broker_id;
+    const Target broker = "broker-" + std::to_string(first + draws.number(0, 2));
     const sim::Duration delay = draws.duration(300_ms, 2_s);
     if (draws.percent(70)) episode.add(late_control_requests(delay, draws), 200_ms);
     if (draws.percent(70)) give_controller_work(episode, draws);

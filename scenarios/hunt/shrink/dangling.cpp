@@ -183,13 +183,6 @@ void fit_clients(Plan& plan, const Defined& defined) {
     });
 }
 
-void fit_rack_links(Plan& plan, const Defined& defined) {
-    const auto is_gone = [&](const std::string& rack) { return !defined.has_rack(rack); };
-    std::erase_if(plan.rack_links, [&](RackLink& link) {
-        return std::erase_if(link.racks, is_gone) > 0 && link.racks.size() < 2;
-    });
-}
-
 void fit_users(Plan& plan, const Defined& defined) {
     const auto is_gone = [&](const auto& table) { return !defined.has(table); };
     std::erase_if(plan.security.acls, is_gone);
@@ -215,7 +208,6 @@ void drop_dangling(Plan& plan) {
             const Defined defined(plan);
             fit_clients(plan, defined);
             fit_users(plan, defined);
-            fit_rack_links(plan, defined);
         }
         const Plan before = plan;
         const Defined defined(before);

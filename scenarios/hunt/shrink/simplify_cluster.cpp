@@ -161,6 +161,7 @@ constexpr ClusterChange kClusterChanges[] = {
     [](Plan& plan) {
         for (model::NodeConfig& node : plan.cluster.nodes) node.rack.reset();
         for (auto& server : plan.cluster.ensemble.nodes) server.rack.reset();
+        plan.rack_links.clear();
         drop_dangling(plan);
     },
     [](Plan& plan) { plan.cluster.features = {}; },

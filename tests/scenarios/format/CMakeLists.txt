@@ -9,6 +9,7 @@ assize_test(
   library_test.cpp
   plan_file_test.cpp
   plan_of_test.cpp
+  racks_test.cpp
   refusals_test.cpp
   schema_test.cpp
   security_test.cpp

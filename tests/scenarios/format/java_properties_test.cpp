@@ -2,7 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
+#include "scenarios/generate/plan_of.h"
 
 namespace assize::scenarios {
 namespace {
@@ -91,6 +93,42 @@ TEST(BrokerFileTest, a_wrong_value_is_refused_with_its_file_and_line) {
     EXPECT_EQ(with_file("default.replication.factor=4\n"),
               "own.properties:1: Invalid value 4 for default.replication.factor: allowed is [1, "
               "3], the number of brokers\n");
+}
+
+TEST(BrokerFileTest, gives_replicas_and_partitions_to_the_topics_that_have_none_of_their_own) {
+    const auto file = read_properties("default.replication.factor=1\nnum.partitions= 4 ", "");
+    const auto scenario = read_scenario(
+        "topic = [{ name = 'a' }, { name = 'b', partitions = 1, replication_factor = 3 },\n"
+        "         { name = 'c', assignment = [[1, 2]] }]",
+        "s.toml", {}, *file);
+    ASSERT_TRUE(scenario) << to_string(scenario.error());
+    const Plan plan = plan_of(*scenario, 1);
+    std::vector<std::pair<int, int>> sizes;
+    for (const TopicPlan& topic : plan.topics) {
+        sizes.emplace_back(topic.partitions, topic.replication_factor);
+    }
+    EXPECT_EQ(sizes, (std::vector<std::pair<int, int>>{{4, 1}, {1, 3}, {1, 2}}));
+    EXPECT_EQ(read_plan(to_toml(plan, Defaults::kOmitted), "")->topics, plan.topics);
+}
+
+TEST(BrokerFileTest, of_another_kind_is_refused_with_its_line_and_points_to_the_audit) {
+    const auto found_in = [](std::string_view text) -> std::string {
+        const auto file = read_server_properties(text, "f");
+        if (file) return "";
+        const std::string& message = file.error().message;
+        EXPECT_NE(message.find("`assize audit FILE`"), std::string::npos);
+        const std::size_t found = message.find("found");
+        return file.error().path + " " + message.substr(found, message.find(';') - found);
+    };
+    EXPECT_EQ(found_in("# Compose\nservices:\n  kafka:\n"), "f:2 found another format");
+    EXPECT_EQ(found_in("kind: Kafka\nspec:\n  num.partitions: 3\n"), "f:2 found another format");
+    EXPECT_EQ(found_in("{\"num.partitions\": 3}"), "f:1 found another format");
+    EXPECT_EQ(found_in("[cluster]\nnum.partitions = 3"), "f:1 found another format");
+    EXPECT_EQ(found_in("\nKAFKA_NODE_ID=1\n"), "f:2 found no key of a broker");
+    EXPECT_EQ(found_in("acks=1\nlinger.ms=5\nrequest.timeout.ms=9"),
+              "f:1 found the keys of a client");
+    EXPECT_EQ(found_in("num.partitions: 3\nbroker.rack:\nvendor.a=1\nvendor.b=2\nport=1"), "");
+    EXPECT_EQ(found_in("# All defaults.\n"), "");
 }
 
 }  // namespace

@@ -36,6 +36,17 @@ TEST(Refusals, AreNoneForAScenarioThatIsFine) {
     EXPECT_EQ(refusal(small_scenario()), "");
 }
 
+TEST(Refusals, GiveJavasNameForAKeyOfLibrdkafka) {
+    const auto of_key = [](const std::string& key) {
+        return refusal(small_scenario(), std::vector{"producer.0.config." + key + "=1"});
+    };
+    EXPECT_TRUE(of_key("message.timeout.ms")
+                    .ends_with("is a key of librdkafka; scenarios have Java's: did you mean "
+                               "delivery.timeout.ms?\n"));
+    EXPECT_TRUE(of_key("queue.buffering.max.kbytes")
+                    .ends_with("did you mean buffer.memory, with 1024 times the value?\n"));
+}
+
 TEST(Refusals, NameThePlaceOfASyntaxError) {
     EXPECT_EQ(refusal("title = \"a\nseed = 1\n"),
               "s.toml:1:11: Error while parsing string: unescaped control characters other than "

@@ -77,8 +77,8 @@ TEST(FileWithZooKeeper, IsRefusedWithAnImpossibleEnsemble) {
     EXPECT_EQ(errors_with_options("[cluster]\nzookeepers = 1\ncontrollers = 3"),
               "s.toml:3:15: the key 'controllers' needs KRaft, but this cluster is Kafka 3.9 with "
               "ZooKeeper\n");
-    EXPECT_EQ(errors_with_options("[cluster]\nzookeepers = 1\nnodes.zookeeper-1.rack = 'a'"),
-              "s.toml:3:26: a ZooKeeper server has no 'rack'\n");
+    EXPECT_EQ(errors_with_options("[cluster]\nzookeepers = 1\nnodes.zookeeper-1.cpu = {}"),
+              "s.toml:3:25: a ZooKeeper server has no 'cpu'\n");
     EXPECT_NE(errors_with_options("[cluster]\nzookeepers = 1\nnodes.zookeeper-2.start_up = '1s'"),
               "");
 }

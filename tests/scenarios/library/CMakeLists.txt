@@ -9,6 +9,7 @@ assize_test(
   library_file.cpp
   library_test.cpp
   security_test.cpp
+  sites_test.cpp
   with_zookeeper_test.cpp
   DEPENDS
   assize::scenarios)

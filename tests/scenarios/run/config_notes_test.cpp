@@ -43,5 +43,17 @@ TEST(ConfigNotes, SayThatHeartbeatsAreTooRare) {
                "heartbeat, and others lead its partitions"}));
 }
 
+TEST(ConfigNotes, BeginWithWhatCanChangeTheResultMost) {
+    Plan plan = small_plan();
+    const Notes keys{"zookeeper.connect", "min.insync.replica", "remote.log.storage.system.enable",
+                     "background.threads"};
+    for (const std::string& key : keys) plan.cluster.settings[key] = key == keys[2] ? "true" : "2";
+    const Notes notes = config_notes(plan);
+    ASSERT_EQ(notes.size(), keys.size());
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        EXPECT_TRUE(notes[i].starts_with("`" + keys[i] + "`")) << notes[i];
+    }
+}
+
 }  // namespace
 }  // namespace assize::scenarios

@@ -93,6 +93,22 @@ TEST(Swarm, DrawsSecurePlansThatAFileCanHold) {
     }
 }
 
+TEST(Swarm, KeepsItsPromisesWithABrokerZero) {
+    for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        const Plan plan = draw_plan(seed, {.faults = sim::Duration::seconds(5),
+                                           .zookeepers = seed % 2 == 0 ? 3 : 0,
+                                           .first_broker_id = 0});
+        ASSERT_EQ(plan.cluster.nodes.front().name(), "broker-0");
+        const auto back = read_plan(to_toml(plan), "plan.toml");
+        ASSERT_TRUE(back) << seed << ": " << to_string(back.error());
+        if (seed > kPlansToRun) continue;
+        const Outcome outcome = attempt(plan);
+        EXPECT_TRUE(outcome.ending == Outcome::Ending::kHeld ||
+                    outcome.ending == Outcome::Ending::kUndecided)
+            << seed << ": " << to_string(outcome.ending) << " " << outcome.why;
+    }
+}
+
 TEST(Swarm, HasTheModeThatItsPlantedBugNeeds) {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         EXPECT_GT(draw_swarm(seed, {.bug = kZooKeeperBugs.front()}).cluster.zookeepers, 0);

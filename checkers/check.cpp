@@ -5,7 +5,9 @@
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/decision.h"
+#include "checkers/explain/advice/advice_for_outages.h"
 #include "checkers/explain/advice/advise.h"
+#include "checkers/explain/impact/topic_impacts.h"
 #include "checkers/explain/impact/transaction_errors.h"
 #include "checkers/properties/delivery/acked_survives.h"
 #include "checkers/properties/group/commit_monotonic.h"
@@ -207,9 +209,11 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     verdict.pipelines = summaries_of_pipelines(groups_, run_, promise_of);
     verdict.errors = errors_of(ledger_);
     verdict.run_impact = impact_collector_.add_up(verdict, run_);
+    verdict.run_impact.topics = topic_impacts(ledger_, groups_.parts(run_), findings_);
     if (!verdict.run_impact.impacts.empty()) {
         verdict.advice = advise(verdict, setup_, find_affected_sends(ledger_, groups_.parts(run_)));
     }
+    add_advice_for_outages(verdict.advice, verdict.run_impact, setup_);
     return verdict;
 }
 

@@ -83,7 +83,7 @@ private:
     GroupDelivery groups_{ledger_};
     OffsetsSurvive offsets_survive_{trace_, ledger_, white_box_};
     Attribution attribution_;
-    ImpactCollector impact_collector_{trace_, ledger_, groups_, clock_};
+    ImpactCollector impact_collector_{run_, groups_};
     WhiteBoxExposure exposure_{setup_};
     ViolationSubjects subjects_{trace_, white_box_};
     std::vector<std::unique_ptr<PropertyChecker>> checkers_;

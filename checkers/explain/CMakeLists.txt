@@ -3,6 +3,7 @@ assize_sources(
   checkers
   HEADERS
   advice/advise.h
+  advice/advice_for_outages.h
   advice/changes.h
   advice/affected_sends.h
   advice/advice_row.h
@@ -16,11 +17,16 @@ assize_sources(
   impact/impact_collector.h
   impact/impact_totals.h
   impact/latencies.h
+  impact/client_outages.h
+  impact/outage_causes.h
   impact/outages.h
+  impact/run_times.h
+  impact/topic_impacts.h
   impact/refusals.h
   impact/throttling.h
   impact/transaction_errors.h
   SOURCES
+  advice/advice_for_outages.cpp
   advice/advice_table.cpp
   advice/advise.cpp
   advice/changes_of_cluster.cpp
@@ -38,7 +44,11 @@ assize_sources(
   impact/impact_collector.cpp
   impact/impact_totals.cpp
   impact/latencies.cpp
+  impact/client_outages.cpp
+  impact/outage_causes.cpp
   impact/outages.cpp
+  impact/run_times.cpp
+  impact/topic_impacts.cpp
   impact/refusals.cpp
   impact/throttling.cpp
   impact/transaction_errors.cpp)

@@ -6,7 +6,8 @@ function showAccount(run, goTo) {
   byId("account").append(recordsBar(run.account), element("div", {class: "side-by-side"},
     recordsTable(run.account), failuresTable(run.account), latencyTable(run.account)),
     throttledTable(run.account), ...harmsTable(run, goTo), refusalsTable(run.account, goTo),
-    ...adviceTable(run.advice), ...outagesChart(run));
+    ...adviceTable(run.advice), waitsTable(run.account), causesTable(run.account),
+    ...outagesChart(run));
 }
 
 // "1 record", "2 records"
@@ -96,7 +97,7 @@ function refusalsTable(account, goTo) {
 function adviceTable(advice) {
   if (!advice.length) return [];
   const code = (text) => element("code", {}, text);
-  return [plainTable("advice", "Configuration that would have prevented it",
+  return [plainTable("advice", "Configuration that would have prevented or shortened it",
     ["Where", "Key", "In this run", "Change it to", "Cost"],
     advice.map((each) => [each.where, code(each.key), code(each.present), code(each.proposed),
                           each.cost]))];
@@ -125,6 +126,26 @@ function throttledTable(account) {
     ["User", "Client id", "Quota", "Requests", "In all", "Longest"],
     account.throttled.map((each) => [each.user, each.client_id, each.quota, each.requests,
                                      milliseconds(each.total_ms), milliseconds(each.longest_ms)]));
+}
+
+// --- Outages.
+
+const lengthAndBegin = ([from, to]) => [milliseconds(to - from), `${(from / 1000).toFixed(1)} s`];
+
+function waitsTable({longest_write_outage: write, longest_read_outage: read}) {
+  return plainTable("waits", "Longest waits of clients", ["Wait", "For", "From", "Cause"],
+    [[write, "could not write to"], [read, "got nothing from"]].filter(([wait]) => wait)
+      .map(([wait, what]) => [`${wait.client} ${what} ${wait.partition}`,
+                              ...lengthAndBegin(wait.span_ms), wait.cause]));
+}
+
+function causesTable({cluster_outages: all = []}) {
+  // The longest of each kind is always there.
+  const shown = all.filter(({kind}, i) =>
+    i < OUTAGES_SHOWN || all.findIndex((other) => other.kind === kind) === i);
+  const title = shown.length < all.length ? `Outages (${shown.length} of ${all.length})` : "Outages";
+  return plainTable("outage-causes", title, ["Outage", "Longest", "From", "Times", "Cause"],
+    shown.map((each) => [each.what, ...lengthAndBegin(each.longest_ms), each.times, each.cause]));
 }
 
 // --- Partitions that could not be used, as bars over the time of the run.

@@ -51,6 +51,18 @@ public:
         if (!is_reading() || json_.contains(name)) required(name, value);
     }
 
+    /// Returns true if there is a value to write, or a member to read; a read then makes a value.
+    template <class T>
+    bool has(const char* name, std::optional<T>& value) {
+        if (is_reading() && json_.contains(name)) value.emplace();
+        return value.has_value();
+    }
+    /// Writes or reads a member that is missing if there is no value.
+    template <class T>
+    void if_any(const char* name, std::optional<T>& value) {
+        if (has(name, value)) required(name, *value);
+    }
+
     /// Writes or reads an enumerator as its to_string(); a read accepts only those in `known`.
     template <class T>
     void word(const char* name, T& value, std::initializer_list<T> known) {

@@ -245,6 +245,41 @@ static void members(JsonMembers& json, checkers::PartitionOutage& outage) {
     json.required("unclean_elections", outage.unclean_elections);
 }
 
+static void kind_member(JsonMembers& json, checkers::OutageKind& kind) {
+    using enum checkers::OutageKind;
+    json.word("kind", kind,
+              {kNoController, kNoLeader, kBelowMinIsr, kStalledIsr, kNoGroupCoordinator,
+               kDeadMember, kRebalance, kNoTransactionCoordinator, kOpenTransaction});
+}
+
+static void members(JsonMembers& json, checkers::Outage& outage) {
+    kind_member(json, outage.kind);
+    json.required("subject", outage.subject);
+    json.required("longest_ms", outage.longest);
+    json.required("what", outage.what);
+    json.required("cause", outage.cause);
+    json.required("setting", outage.setting);
+    json.required("times", outage.times);
+}
+
+static void members(JsonMembers& json, checkers::ClientOutage& outage) {
+    json.required("span_ms", outage.span);
+    json.required("client", outage.client);
+    json.required("topic", outage.topic);
+    json.required("partition", outage.partition);
+    json.required("cause", outage.cause);
+    if (json.has("kind", outage.kind)) kind_member(json, *outage.kind);
+}
+
+static void members(JsonMembers& json, checkers::TopicImpact& topic) {
+    json.required("topic", topic.topic);
+    json.required("lost", topic.lost);
+    json.required("repeated_in_log", topic.repeated_in_log);
+    json.required("processed_twice", topic.processed_twice);
+    json.required("reordered", topic.reordered);
+    json.required("skipped", topic.skipped);
+}
+
 static void members(JsonMembers& json, checkers::LatencySummary& latency) {
     using enum checkers::FaultPeriod;
     json.word("period", latency.period, {kBefore, kDuring, kAfter});
@@ -275,6 +310,10 @@ static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.required("failed", run_impact.failed);
     json.required("outages", run_impact.outages);
     json.required("elections", run_impact.elections);
+    json.optional("cluster_outages", run_impact.cluster_outages);
+    json.if_any("longest_write_outage", run_impact.longest_write_outage);
+    json.if_any("longest_read_outage", run_impact.longest_read_outage);
+    json.optional("topics", run_impact.topics);
     json.required("latency", run_impact.latency);
     json.optional("throttled", run_impact.throttled);
     json.optional("refusals", run_impact.refusals);

@@ -4,6 +4,8 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <optional>
+#include <set>
 #include <string_view>
 #include <tuple>
 #include <utility>
@@ -56,37 +58,50 @@ ImpactLine sends_line(const RunImpact& run_impact) {
     return line;
 }
 
-// --- Partitions that could not be used.
+// --- Outages.
 
-// Shorter outages, as of an election, disturb no client.
-constexpr sim::Duration kNoticed = sim::Duration::milliseconds(100);
-
-// Adds the longest time of one kind, with the number of other partitions that had such a time.
-void add_longest(std::vector<std::string>& phrases, const std::vector<PartitionOutage>& outages,
-                 sim::Duration PartitionOutage::*time, std::string_view what) {
-    const auto longest = std::ranges::max_element(outages, {}, time);
-    const auto is_noticed = [&](const PartitionOutage& each) { return each.*time >= kNoticed; };
-    if (longest == outages.end() || !is_noticed(*longest)) return;
-    const auto others = std::ranges::count_if(outages, is_noticed) - 1;
-    std::string phrase =
-        fmt::format("{} {} for {}", longest->partition, what, short_duration((*longest).*time));
-    if (others > 0) phrase += fmt::format(" ({} more for less)", grouped(others));
-    phrases.push_back(std::move(phrase));
-}
-
-ImpactLine outages_line(const RunImpact& run_impact) {
-    ImpactLine line{.of = "outages", .phrases = {}};
-    add_longest(line.phrases, run_impact.outages, &PartitionOutage::longest_without_leader,
-                "had no leader");
-    add_longest(line.phrases, run_impact.outages, &PartitionOutage::longest_below_min_isr,
-                "had fewer in-sync replicas than min.insync.replicas");
-    if (run_impact.elections == 0) return line;
+std::string elections_in_words(const RunImpact& run_impact) {
     std::int64_t unclean = 0;
     for (const PartitionOutage& each : run_impact.outages) unclean += each.unclean_elections;
-    std::string phrase = fmt::format("{} election{}", grouped(run_impact.elections),
-                                     run_impact.elections == 1 ? "" : "s");
-    if (unclean > 0) phrase += fmt::format(" ({} unclean)", grouped(unclean));
-    line.phrases.push_back(std::move(phrase));
+    return fmt::format("{} election{}{}", grouped(run_impact.elections),
+                       run_impact.elections == 1 ? "" : "s",
+                       unclean > 0 ? fmt::format(" ({} unclean)", grouped(unclean)) : "");
+}
+
+// A line for the longest outage of each of the first kinds; the others are counted.
+void add_outages(std::vector<ImpactLine>& lines, const RunImpact& run_impact, std::size_t most) {
+    std::vector<std::string> texts;
+    std::set<checkers::OutageKind> kinds;
+    for (const checkers::Outage& each : run_impact.cluster_outages) {
+        if (texts.size() == most || !kinds.insert(each.kind).second) continue;
+        texts.push_back(
+            fmt::format("{} for {}: {}", each.what, short_duration(each.length()), each.cause));
+    }
+    std::int64_t others = -std::ssize(texts);
+    for (const checkers::Outage& each : run_impact.cluster_outages) others += each.times;
+    std::vector<std::string> rest;
+    add_count(rest, others, "more for less");
+    if (run_impact.elections > 0) rest.push_back(elections_in_words(run_impact));
+    if (texts.empty()) return lines.push_back({"outages", std::move(rest)});
+    if (!rest.empty()) texts.back() += fmt::format("; {}", fmt::join(rest, ", "));
+    for (const std::string& text : texts)
+        lines.push_back({&text == &texts[0] ? "outages" : "", {text}});
+}
+
+// The cause is left out if it is an outage, which stands above.
+ImpactLine waits_line(const RunImpact& run_impact) {
+    ImpactLine line{.of = "waits", .phrases = {}};
+    const auto add = [&](const std::optional<checkers::ClientOutage>& wait, std::string_view what) {
+        if (!wait) return;
+        const bool is_told =
+            wait->kind && std::ranges::count(run_impact.cluster_outages, *wait->kind,
+                                             &checkers::Outage::kind) > 0;
+        line.phrases.push_back(fmt::format("{} {} {} for {}{}", wait->client, what, wait->partition,
+                                           short_duration(wait->length()),
+                                           is_told ? "" : ": " + wait->cause));
+    };
+    add(run_impact.longest_write_outage, "could not write to");
+    add(run_impact.longest_read_outage, "got nothing from");
     return line;
 }
 
@@ -142,10 +157,13 @@ ImpactLine quotas_line(const RunImpact& run_impact) {
 
 }  // namespace
 
-std::vector<ImpactLine> in_lines(const RunImpact& run_impact) {
-    std::vector<ImpactLine> lines{records_line(run_impact), sends_line(run_impact),
-                                  outages_line(run_impact), latency_line(run_impact),
-                                  quotas_line(run_impact)};
+std::vector<ImpactLine> in_lines(const RunImpact& run_impact, OutageLines outages) {
+    constexpr std::size_t kKinds = 4;
+    std::vector<ImpactLine> lines{records_line(run_impact), sends_line(run_impact)};
+    add_outages(lines, run_impact, outages == OutageLines::kAll ? kKinds : 1);
+    if (outages == OutageLines::kAll) lines.push_back(waits_line(run_impact));
+    lines.push_back(latency_line(run_impact));
+    lines.push_back(quotas_line(run_impact));
     std::erase_if(lines, [](const ImpactLine& line) { return line.phrases.empty(); });
     return lines;
 }

@@ -14,10 +14,14 @@ struct ImpactLine {
     std::vector<std::string> phrases;
 };
 
-/// Returns what users saw of a run, in a few lines: their records, the sends that failed, the times
-/// without a leader, and the latency of sends. Only the first line is always there; the others are
-/// left out if they would say nothing.
-std::vector<ImpactLine> in_lines(const checkers::RunImpact& run_impact);
+/// A page that explains a violation has room for the longest outage only.
+enum class OutageLines : bool { kLongest, kAll };
+
+/// Returns what users saw of a run, in a few lines: their records, the sends that failed, the
+/// outages with their causes, and the latency of sends. Only the first line is always there; the
+/// others are left out if they would say nothing.
+std::vector<ImpactLine> in_lines(const checkers::RunImpact& run_impact,
+                                 OutageLines outages = OutageLines::kAll);
 
 /// Returns the changes of the configuration that would have prevented the impacts, one each:
 /// "acks=all instead of 1 at producer-1: a send waits for all in-sync replicas". The same change at

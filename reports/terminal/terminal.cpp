@@ -216,7 +216,9 @@ private:
 
     // What the users saw of the run, in numbers.
     void write_run_impact() {
-        for (const ImpactLine& line : in_lines(run_.verdict.run_impact)) {
+        const bool has_witness = headline_.about && !headline_.about->witness.empty();
+        const OutageLines outages = has_witness ? OutageLines::kLongest : OutageLines::kAll;
+        for (const ImpactLine& line : in_lines(run_.verdict.run_impact, outages)) {
             wrapper_.phrases(padded(line.of, kIndent.size()), line.phrases, ", ", kIndent.size());
         }
     }

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/explain/impact/client_outages.h"
 #include "checkers/explain/impact/deletions.h"
 #include "checkers/explain/impact/impact_totals.h"
 #include "checkers/explain/impact/refusals.h"
@@ -56,6 +57,7 @@ std::vector<FailedSends> failed_sends(const std::vector<ErrorSummary>& errors) {
 void ImpactCollector::on_event(const Events& event) {
     faults_.on_event(event);
     latencies_.on_event(event);
+    times_.on_event(event);
     outages_.on_event(event);
     throttling_.on_event(event);
 }
@@ -66,6 +68,11 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     run_impact.failed = failed_sends(verdict.errors);
     run_impact.outages = outages_.summarize();
     run_impact.elections = outages_.elections();
+    const OutageEvidence evidence{run, times_, faults_, outages_};
+    const std::vector<OutageTime> outage_times = find_outage_times(evidence);
+    run_impact.cluster_outages = longest_outages(outage_times);
+    run_impact.longest_write_outage = longest_write_outage(evidence, outage_times);
+    run_impact.longest_read_outage = longest_read_outage(evidence, outage_times);
     run_impact.latency = latencies_.summarize(faults_);
     run_impact.throttled = throttling_.summarize();
     run_impact.deleted_unread = find_deleted_unread(ledger_);

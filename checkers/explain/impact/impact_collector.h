@@ -3,11 +3,11 @@
 #include <optional>
 
 #include "checkers/core/event_of.h"
-#include "checkers/core/run_clock.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
 #include "checkers/explain/impact/latencies.h"
 #include "checkers/explain/impact/outages.h"
+#include "checkers/explain/impact/run_times.h"
 #include "checkers/explain/impact/throttling.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/run_state.h"
@@ -21,13 +21,12 @@ namespace assize::checkers {
 /// Memory and time are linear in the sends.
 class ImpactCollector {
 public:
-    using Events =
-        EventOfAll<FaultTimes::Events, Latencies::Events, Outages::Events, Throttling::Events>;
+    using Events = EventOfAll<FaultTimes::Events, Latencies::Events, Outages::Events,
+                              RunTimes::Events, Throttling::Events>;
 
-    /// Requires: all outlive this, and the ledger sees each event.
-    ImpactCollector(const sim::Trace& trace, const ledger::Ledger& ledger,
-                    const GroupDelivery& groups, const RunClock& clock)
-        : ledger_(ledger), groups_(groups), outages_(trace, faults_, clock) {}
+    /// Requires: all outlive this, and the run has seen each event before.
+    ImpactCollector(const RunState& run, const GroupDelivery& groups)
+        : ledger_(run.ledger()), groups_(groups), times_(run), outages_(run, faults_) {}
 
     /// It must see the run from its first fact on.
     void on_event(const Events& event);
@@ -43,6 +42,7 @@ private:
     const GroupDelivery& groups_;
     FaultTimes faults_;
     Latencies latencies_;
+    RunTimes times_;
     Outages outages_;
     Throttling throttling_;
 };

@@ -13,28 +13,36 @@ namespace assize::checkers {
 
 namespace {
 
-/// The longest time without a leader that is no outage: a clean change of leaders takes as long.
-constexpr sim::Duration kHandover = sim::Duration::milliseconds(100);
+Outages::Brokers numbers_of_brokers(const std::vector<model::BrokerId>& ids) {
+    Outages::Brokers numbers;
+    for (const model::BrokerId id : ids) numbers.push_back(id.value());
+    return numbers;
+}
 
 }  // namespace
 
 void Outages::Stopwatch::set(bool is_on, sim::Instant now) {
     if (is_on == since.has_value()) return;
-    if (is_on) {
-        since = now;
-        return;
-    }
-    if (now > *since) spans.push_back({*since, now});
-    if (now - *since > longest) {
-        longest = now - *since;
-        longest_since = since;
-    }
-    since.reset();
+    if (since && now - *since > ignores) ended.push_back({*since, now});
+    since = is_on ? std::optional(now) : std::nullopt;
+}
+
+std::vector<TimeSpan> Outages::Stopwatch::times(sim::Instant now) const {
+    Stopwatch stopped = *this;
+    stopped.set(false, now);
+    return std::move(stopped.ended);
+}
+
+const Outages::State& Outages::Partition::state_at(sim::Instant at) const {
+    return *std::prev(
+        std::ranges::upper_bound(states.begin() + 1, states.end(), at, {}, &State::since));
 }
 
 void Outages::on_event(const Events& event) {
     if (!event.emitter) return;
-    if (const auto* leads = event.as<model::BecameLeader>()) {
+    if (event.as<model::BatchAppended>() || event.as<model::HighWatermarkMoved>()) {
+        on_log(event);
+    } else if (const auto* leads = event.as<model::BecameLeader>()) {
         on(*leads, event);
     } else if (event.as<model::IsrCommitted>() || event.as<model::MinIsrChanged>()) {
         on_isr(event);
@@ -49,28 +57,38 @@ void Outages::on_event(const Events& event) {
         if (is_timeout && faults_.is_before_faults(event.id)) is_unstable_ = true;
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
         on_deleted(*deleted);
+    } else if (event.as<model::ControllerActivated>() || event.as<model::ControllerResigned>() ||
+               event.as<model::ZabStateChanged>()) {
+        on_controller(event);
     } else if (event.name().starts_with("process_")) {
         on_process(event);
+        on_controller(event);
+    } else {
+        on_group(event);
     }
 }
 
 Outages::Partition* Outages::find(const sim::Event& event, std::string_view topic_id) {
     const auto name = partition_of(event);
-    if (!name) return nullptr;
-    const std::string_view label = trace_.name(*name);
-    if (label.starts_with("__")) return nullptr;
-    const auto found = partitions_.find(label);
+    const auto found = name ? partitions_.find(*name) : partitions_.end();
     const bool is_known = found != partitions_.end() && found->second.topic_id == topic_id;
     return is_known ? &found->second : nullptr;
+}
+
+const Outages::Partition* Outages::find(std::string_view name) const {
+    const auto found = std::ranges::find_if(
+        partitions_, [&](const auto& each) { return each.second.name == name; });
+    return found == partitions_.end() ? nullptr : &found->second;
 }
 
 void Outages::on(const model::BecameLeader& fact, const sim::Event& event) {
     Partition* partition = find(event, fact.topic_id);
     if (!partition) {
         const auto name = partition_of(event);
-        if (!name || trace_.name(*name).starts_with("__")) return;
+        if (!name) return;
         // Another topic of that name, or the first one.
-        partition = &partitions_[std::string(trace_.name(*name))];
+        partition = &partitions_[*name];
+        partition->name = run_.trace().name(*name);
         partition->topic_id = fact.topic_id;
         partition->leaders.clear();
         partition->last_leader.reset();
@@ -79,18 +97,21 @@ void Outages::on(const model::BecameLeader& fact, const sim::Event& event) {
     const std::int32_t epoch = fact.leader_epoch.value();
     const sim::ProcessId process = event.emitter->process;
     if (epoch > partition->leader_epoch) {
-        const bool is_elected =
-            partition->last_leader && (partition->last_leader != process || !is_led(*partition));
-        partition->elections += is_elected ? 1 : 0;
-        if (is_elected && faults_.is_before_faults(event.id)) calm_elections_ += 1;
-        const std::string_view label = trace_.name(*partition_of(event));
+        const std::string_view label = partition->name;
+        const bool is_replaced = partition->last_leader != process || !runs_any(partition->leaders);
+        if (partition->last_leader && is_replaced && !label.starts_with("__")) {
+            partition->elections += 1;
+            if (faults_.is_before_faults(event.id)) calm_elections_ += 1;
+        }
         const std::string key =
             fmt::format("{}-{}", fact.topic_id, label.substr(label.rfind('-') + 1));
         partition->unclean_elections += unclean_.contains({key, epoch}) ? 1 : 0;
+        if (is_replaced) partition->uncommitted_end = -1;
         partition->leader_epoch = epoch;
         partition->last_leader = process;
-        partition->isr = fact.isr.size();
-        partition->min_isr = fact.min_isr;
+        partition->states.push_back({event.at, fact.broker.value(),
+                                     numbers_of_brokers(fact.replicas),
+                                     numbers_of_brokers(fact.isr), fact.min_isr});
     }
     partition->leaders.insert(process);
     update(*partition);
@@ -103,8 +124,26 @@ void Outages::on_isr(const Events& event) {
     Partition* partition = find(event, isr ? isr->topic_id : min_isr->topic_id);
     const auto epoch = isr ? isr->leader_epoch : min_isr->leader_epoch;
     if (!partition || epoch.value() != partition->leader_epoch) return;
-    if (isr) partition->isr = isr->isr.size();
-    if (min_isr) partition->min_isr = min_isr->to;
+    State state = partition->states.back();
+    state.since = event.at;
+    if (isr) state.isr = numbers_of_brokers(isr->isr);
+    if (min_isr) state.min_isr = min_isr->to;
+    partition->states.push_back(std::move(state));
+    update(*partition);
+}
+
+void Outages::on_log(const Events& event) {
+    const auto* batch = event.as<model::BatchAppended>();
+    const auto* moved = event.as<model::HighWatermarkMoved>();
+    if (batch && batch->origin == model::AppendedBy::kReplication) return;
+    Partition* partition = find(event, batch ? batch->topic_id : moved->topic_id);
+    if (!partition || partition->last_leader != event.emitter->process) return;
+    if (batch) {
+        partition->uncommitted_end = batch->end;
+    } else {
+        partition->uncommitted.set(false, event.at);
+        if (moved->to >= partition->uncommitted_end) partition->uncommitted_end = -1;
+    }
     update(*partition);
 }
 
@@ -115,6 +154,36 @@ void Outages::on_end_of_lead(const Events& event) {
     if (!partition) return;
     partition->leaders.erase(event.emitter->process);
     update(*partition);
+}
+
+void Outages::on_controller(const Events& event) {
+    const sim::ProcessId process = event.emitter->process;
+    const auto* zab = event.as<model::ZabStateChanged>();
+    const bool has_died = event.name() == "process_died";
+    if (has_died || zab) ensemble_leaders_.erase(process);
+    if (has_died || event.as<model::ControllerResigned>()) controllers_.erase(process);
+    if (zab && zab->state == model::ZabState::kLeading &&
+        zab->phase == model::ZabPhase::kBroadcast) {
+        ensemble_leaders_.insert(process);
+    } else if (event.as<model::ControllerActivated>()) {
+        controllers_.insert(process);
+        activations_[event.at] = run_.trace().name(process);
+    }
+    if (activations_.empty()) return;
+    const bool can_decide =
+        run_.has_quorum() && (!run_.setup().has_zookeeper() || runs_any(ensemble_leaders_));
+    without_controller_.set(!can_decide || !runs_any(controllers_), event.at);
+}
+
+void Outages::on_group(const Events& event) {
+    const auto* removed = event.as<model::GroupMemberRemoved>();
+    if (const auto* changed = event.as<model::GroupStateChanged>()) {
+        groups_[std::string(changed->group)].is_classic = changed->protocol == "classic";
+    } else if (const auto* added = event.as<model::GroupMemberAdded>()) {
+        groups_[std::string(added->group)].is_static = !added->instance.empty();
+    } else if (removed && removed->reason == model::MemberRemoval::kSessionExpired) {
+        groups_[std::string(removed->group)].expirations.push_back(event.at);
+    }
 }
 
 void Outages::on_process(const Events& event) {
@@ -128,7 +197,7 @@ void Outages::on_process(const Events& event) {
     } else {
         return;
     }
-    for (auto& [label, partition] : partitions_) {
+    for (auto& [name_id, partition] : partitions_) {
         if (!partition.leaders.contains(process)) continue;
         if (has_died) partition.leaders.erase(process);
         update(partition);
@@ -136,56 +205,61 @@ void Outages::on_process(const Events& event) {
 }
 
 void Outages::on_deleted(const model::TopicDeleted& fact) {
-    for (auto& [label, partition] : partitions_) {
-        if (topic_of(label) != fact.topic || partition.topic_id != fact.topic_id) continue;
+    for (auto& [name_id, partition] : partitions_) {
+        if (topic_of(partition.name) != fact.topic || partition.topic_id != fact.topic_id) continue;
         partition.topic_id.clear();  // No later fact is about this partition.
         partition.leaders.clear();
-        partition.without_leader.stop(clock_.now());
-        partition.below_min_isr.stop(clock_.now());
+        update(partition);
     }
 }
 
 void Outages::update(Partition& partition) {
-    partition.without_leader.set(!is_led(partition), clock_.now());
-    partition.below_min_isr.set(std::cmp_less(partition.isr, partition.min_isr), clock_.now());
+    const State& state = partition.states.back();
+    const bool exists = !partition.topic_id.empty();
+    const bool is_led = runs_any(partition.leaders);
+    const bool has_few = std::cmp_less(state.isr.size(), state.min_isr);
+    partition.without_leader.set(exists && !is_led, run_.now());
+    partition.below_min_isr.set(exists && has_few, run_.now());
+    partition.uncommitted.set(is_led && !has_few && partition.uncommitted_end >= 0, run_.now());
 }
 
-bool Outages::is_led(const Partition& partition) const {
-    return std::ranges::any_of(partition.leaders,
+bool Outages::runs_any(const std::set<sim::ProcessId>& processes) const {
+    return std::ranges::any_of(processes,
                                [&](sim::ProcessId process) { return !paused_.contains(process); });
 }
 
 std::vector<PartitionOutage> Outages::summarize() const {
     std::vector<PartitionOutage> outages;
-    for (const auto& [label, partition] : partitions_) {
-        Stopwatch without_leader = partition.without_leader;
-        Stopwatch below_min_isr = partition.below_min_isr;
-        without_leader.stop(clock_.now());
-        below_min_isr.stop(clock_.now());
-        const bool has_outage = without_leader.longest > kHandover ||
-                                below_min_isr.longest > sim::Duration::zero() ||
-                                partition.elections > 0;
-        if (!has_outage) continue;
-        outages.push_back({.partition = label,
-                           .longest_without_leader = without_leader.longest,
-                           .leaderless_since = without_leader.longest_since,
-                           .longest_below_min_isr = below_min_isr.longest,
-                           .below_min_isr_since = below_min_isr.longest_since,
-                           .without_leader = std::move(without_leader.spans),
-                           .below_min_isr = std::move(below_min_isr.spans),
-                           .elections = partition.elections,
-                           .unclean_elections = partition.unclean_elections});
+    for (const auto& [name_id, partition] : partitions_) {
+        if (partition.name.starts_with("__")) continue;
+        PartitionOutage outage{.partition = partition.name,
+                               .without_leader = partition.without_leader.times(run_.now()),
+                               .below_min_isr = partition.below_min_isr.times(run_.now()),
+                               .elections = partition.elections,
+                               .unclean_elections = partition.unclean_elections};
+        const auto measure = [](const auto& spans, sim::Duration& length, auto& since) {
+            const auto longest = std::ranges::max_element(spans, {}, &TimeSpan::length);
+            if (longest == spans.end()) return;
+            length = longest->length();
+            since = longest->from;
+        };
+        measure(outage.without_leader, outage.longest_without_leader, outage.leaderless_since);
+        measure(outage.below_min_isr, outage.longest_below_min_isr, outage.below_min_isr_since);
+        if (outage.longest_without_leader > kHandover || !outage.below_min_isr.empty() ||
+            outage.elections > 0) {
+            outages.push_back(std::move(outage));
+        }
     }
     std::ranges::stable_sort(outages, [](const PartitionOutage& a, const PartitionOutage& b) {
-        return std::tie(a.longest_without_leader, a.longest_below_min_isr) >
-               std::tie(b.longest_without_leader, b.longest_below_min_isr);
+        return std::tie(a.longest_without_leader, a.longest_below_min_isr, b.partition) >
+               std::tie(b.longest_without_leader, b.longest_below_min_isr, a.partition);
     });
     return outages;
 }
 
 std::int64_t Outages::elections() const {
     std::int64_t count = 0;
-    for (const auto& [label, partition] : partitions_) count += partition.elections;
+    for (const auto& [name_id, partition] : partitions_) count += partition.elections;
     return count;
 }
 

@@ -1,0 +1,273 @@
+#include "checkers/explain/impact/client_outages.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "checkers/core/witness.h"
+#include "checkers/state/offset_map.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The dealings of one client with one partition.
+struct ClientWaits {
+    std::vector<TimeSpan> waits = {};  // One for each record.
+    std::vector<sim::Instant> progress = {};
+
+    /// Returns the times above kNoticedWait in which records waited, and there was no progress.
+    std::vector<TimeSpan> stalls() {
+        std::ranges::sort(waits, {}, &TimeSpan::from);
+        std::ranges::sort(progress);
+        std::vector<TimeSpan> found;
+        for (auto wait = waits.begin(); wait != waits.end();) {
+            TimeSpan all = *wait++;
+            for (; wait != waits.end() && wait->from <= all.to; ++wait) {
+                all.to = std::max(all.to, wait->to);
+            }
+            if (all.length() <= kNoticedWait) continue;
+            for (auto next = std::ranges::upper_bound(progress, all.from); all.from < all.to;) {
+                const sim::Instant to = next == progress.end() ? all.to : std::min(*next++, all.to);
+                if (to - all.from > kNoticedWait) found.push_back({all.from, to});
+                all.from = to;
+            }
+        }
+        return found;
+    }
+};
+
+/// A producer, a consumer without a group, or a group.
+struct WaitingClient {
+    std::string name;     // As in ClientOutage.
+    std::string subject;  // As in Outage.
+    std::vector<std::string> processes = {};
+    bool reads_committed = false;
+    sim::Duration busy_for = sim::Duration::zero();  // Its application, with one poll().
+};
+
+/// Keeps the longest of the stalls that have a cause.
+class LongestStall : OutageEvidence {
+public:
+    LongestStall(const OutageEvidence& evidence, const std::vector<OutageTime>& outage_times)
+        : OutageEvidence(evidence), outage_times_(outage_times) {}
+
+    /// `partition` is empty if the client has not chosen one.
+    void offer(const WaitingClient& client, std::string_view topic, std::string_view partition,
+               ClientWaits& waits) {
+        for (const TimeSpan span : waits.stalls()) {
+            if (longest && span.length() <= longest->length()) continue;
+            ClientOutage outage{span, client.name, std::string(topic),
+                                std::string(partition.empty() ? topic : partition), ""};
+            explain(outage, client);
+            if (!outage.cause.empty()) longest = std::move(outage);
+        }
+    }
+
+    std::optional<ClientOutage> longest;
+
+private:
+    static bool holds_up(const OutageTime& time, const WaitingClient& client,
+                         const ClientOutage& wait) {
+        const bool is_there = time.partition.empty() || time.partition == wait.partition ||
+                              topic_of(time.partition) == wait.partition;
+        switch (time.outage.kind) {
+            case OutageKind::kNoController: return false;
+            case OutageKind::kNoLeader:
+            case OutageKind::kBelowMinIsr:
+            case OutageKind::kStalledIsr: return is_there;
+            case OutageKind::kOpenTransaction: return is_there && client.reads_committed;
+            default: return is_there && time.outage.subject == client.subject;
+        }
+    }
+
+    void explain(ClientOutage& wait, const WaitingClient& client) const {
+        const bool follows_fault = faults.period_of(wait.span.to) != FaultPeriod::kBefore;
+        const Outage* most = nullptr;
+        sim::Duration shared = wait.length() / 4;
+        for (const OutageTime& time : outage_times_) {
+            const sim::Duration its = overlap(time.outage.longest, wait.span);
+            if (its <= shared || !holds_up(time, client, wait)) continue;
+            if (!follows_fault && !time.is_listed()) continue;
+            most = &time.outage;
+            shared = its;
+        }
+        const bool was_absent = std::ranges::all_of(client.processes, [&](const std::string& name) {
+            return times.was_mostly_absent(name, wait.span);
+        });
+        if (most && (!was_absent || most->kind == OutageKind::kDeadMember)) {
+            wait.kind = most->kind;
+            wait.cause = fmt::format("{}: {}", most->what, most->cause);
+        } else if (was_absent) {
+            wait.cause = times.absence_of(client.processes.front(), wait.span)->text;
+        } else if (follows_fault && wait.length() > client.busy_for) {
+            const std::string during = faults.during(wait.span);
+            wait.cause = during.empty() ? "it had not recovered from an earlier fault"
+                                        : "its requests did not succeed" + during;
+        }
+    }
+
+    const std::vector<OutageTime>& outage_times_;
+};
+
+/// Returns the time at which a call ended, or else its producer.
+sim::Instant end_of_wait(const OutageEvidence& evidence, const std::string& producer,
+                         sim::EventId began, sim::EventId ended) {
+    if (ended != ledger::kNoEvent) return evidence.times.of(ended);
+    return evidence.times.death_of(producer, evidence.times.of(began));
+}
+
+void add_send(ClientWaits& waits, const ledger::Send& send, const ledger::Send* before,
+              const std::string& producer, const OutageEvidence& evidence) {
+    const RunTimes& times = evidence.times;
+    const sim::Instant ended = end_of_wait(evidence, producer, send.invoked, send.ended);
+    const bool fails_again = before && !before->ok() && !send.ok();
+    waits.waits.push_back({times.of(fails_again ? before->invoked : send.invoked), ended});
+    if (send.ok()) waits.progress.push_back(ended);
+    if (send.transaction == ledger::kNoNumber) return;
+    if (before && before->transaction == send.transaction) return;
+    const auto& transaction = evidence.run.ledger().transactions().all()[send.transaction];
+    if (transaction.end_began == ledger::kNoEvent) return;
+    waits.waits.push_back(
+        {times.of(transaction.end_began),
+         end_of_wait(evidence, producer, transaction.end_began, transaction.ended)});
+}
+
+/// Returns the time from which a reader can be given a record; none if it was not acknowledged.
+std::optional<sim::Instant> due_at(ledger::SendRef ref, const WaitingClient& client,
+                                   const OutageEvidence& evidence) {
+    const ledger::Ledger& ledger = evidence.run.ledger();
+    if (!ref.known() || !ledger.sends().at(ref).ok()) return std::nullopt;
+    const ledger::Send& send = ledger.sends().at(ref);
+    if (!client.reads_committed || send.transaction == ledger::kNoNumber) {
+        return evidence.times.of(send.ended);
+    }
+    const ledger::Transaction& transaction = ledger.transactions().all()[send.transaction];
+    if (!transaction.is_told(ledger::Transaction::End::kCommit)) return std::nullopt;
+    return evidence.times.of(transaction.ended);
+}
+
+ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition,
+                            const std::vector<const ledger::ReadSpan*>& read_spans,
+                            const OutageEvidence& evidence) {
+    const RunTimes& times = evidence.times;
+    sim::Instant began = evidence.run.now();
+    for (const std::string& name : client.processes) began = std::min(began, times.start_of(name));
+    if (!read_spans.empty() && read_spans.front()->is_of_group()) {
+        const sim::Instant joined = times.of(read_spans.front()->assigned);
+        if (joined - began <= kOrdinaryWait) began = joined;
+    }
+    ClientWaits found;
+    const auto add = [&](ledger::SendRef send, sim::Instant until) {
+        const std::optional<sim::Instant> due = due_at(send, client, evidence);
+        if (due && *due < until) found.waits.push_back({std::max(*due, began), until});
+    };
+    ledger::OffsetMap<ledger::SendRef> given;
+    std::int64_t position = 0;
+    for (const ledger::ReadSpan* span : read_spans) {
+        for (const ledger::Delivery& each : span->deliveries) {
+            found.progress.push_back(times.of(each.event));
+            if (std::exchange(given.at(each.offset), each.send) != each.send) {
+                add(each.send, found.progress.back());
+            }
+            position = std::max(position, each.offset + 1);
+        }
+        for (const auto& each : span->turns) position = std::max(position, each.position);
+        for (const auto& each : span->processed) found.progress.push_back(times.of(each.event));
+        for (const auto& each : span->transformed) found.progress.push_back(times.of(each.event));
+    }
+    const ledger::RecordIndex& index = evidence.run.ledger().record_index();
+    if (partition >= index.partitions()) return found;
+    index.offsets(partition).for_each_in(
+        position, INT64_MAX, [&](auto, const ledger::OffsetRow& row) {
+            const bool is_in_log = row.fate == ledger::OffsetFate::kRead ||
+                                   row.fate == ledger::OffsetFate::kNotCommitted;
+            if (is_in_log) add(row.send, evidence.run.now());
+        });
+    return found;
+}
+
+}  // namespace
+
+std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
+                                                 const std::vector<OutageTime>& times) {
+    const ledger::Ledger& ledger = evidence.run.ledger();
+    LongestStall stall(evidence, times);
+    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
+        const std::string& name = ledger.sends().producer_name(producer);
+        // By incarnation, topic and partition, with the last send.
+        std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>,
+                 std::pair<ClientWaits, const ledger::Send*>>
+            streams;
+        for (const ledger::Send& send : ledger.sends().of(producer)) {
+            if (!send.invoked_at_all()) continue;
+            auto& [waits, last] = streams[{send.incarnation, send.topic, send.partition}];
+            add_send(waits, send, std::exchange(last, &send), name, evidence);
+        }
+        // Any acknowledgement of its topic is progress for a send that never got a partition.
+        std::map<std::uint32_t, std::vector<sim::Instant>> progress;
+        for (auto& [key, stream] : streams) {
+            const auto [incarnation, topic, partition] = key;
+            std::vector<sim::Instant>& of_topic = progress[topic];
+            ClientWaits& waits = stream.first;
+            of_topic.insert(of_topic.end(), waits.progress.begin(), waits.progress.end());
+            const bool is_placed = partition != ledger::kNoNumber;
+            if (!is_placed) waits.progress = of_topic;
+            stall.offer({name, name, {name}}, ledger.word(topic),
+                        is_placed ? std::string_view(ledger.partition_name(partition)) : "", waits);
+        }
+    }
+    return stall.longest;
+}
+
+std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
+                                                const std::vector<OutageTime>& times) {
+    const RunConfig& setup = evidence.run.setup();
+    const ledger::Ledger& ledger = evidence.run.ledger();
+    // Without the facts of their groups, a partition that moved on looks like one that waits.
+    if (setup.has_real_clients) return std::nullopt;
+    struct Reader {
+        WaitingClient client;
+        std::map<std::uint32_t, std::vector<const ledger::ReadSpan*>> partitions = {};
+    };
+    std::map<std::string, Reader> readers;
+    std::map<std::string_view, Reader*> of_process;
+    for (const ConsumerSetup& each : setup.consumers) {
+        if (each.name == setup.reader || each.name == kCommittedReader) continue;
+        const std::string name = each.membership ? "group " + each.membership->group : each.name;
+        Reader& reader = *(of_process[each.name] = &readers[name]);
+        reader.client.name = name;
+        reader.client.processes.push_back(each.name);
+        reader.client.reads_committed = each.reads_committed;
+        if (!each.membership) continue;
+        reader.client.subject = each.membership->group;
+        reader.client.busy_for =
+            std::max(reader.client.busy_for, each.membership->longest_processing);
+        for (const std::string& topic : each.topics) {
+            for (const std::string& partition : setup.partitions_of(topic)) {
+                reader.partitions[ledger.find_partition(partition)];
+            }
+        }
+    }
+    for (const ledger::ReadSpan& span : ledger.read_spans().all()) {
+        const auto found = of_process.find(ledger.read_spans().reader_name(span.reader));
+        if (found != of_process.end()) found->second->partitions[span.partition].push_back(&span);
+    }
+    LongestStall stall(evidence, times);
+    for (const auto& [name, reader] : readers) {
+        for (const auto& [partition, read_spans] : reader.partitions) {
+            if (partition == ledger::kNoNumber) continue;
+            const std::string& label = ledger.partition_name(partition);
+            ClientWaits waits = waits_of_reader(reader.client, partition, read_spans, evidence);
+            stall.offer(reader.client, topic_of(label), label, waits);
+        }
+    }
+    return stall.longest;
+}
+
+}  // namespace assize::checkers

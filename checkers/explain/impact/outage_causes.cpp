@@ -1,0 +1,417 @@
+#include "checkers/explain/impact/outage_causes.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+#include <string_view>
+#include <tuple>
+#include <utility>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+namespace {
+
+struct OutageCause {
+    std::string text;
+    std::string setting = {};
+};
+
+/// The keys of a topic, which for the internal ones are keys of brokers.
+struct ReplicationKeys {
+    std::string_view topic;
+    const char* replicas;
+    const char* min_isr;
+};
+constexpr ReplicationKeys kKeysOfUsers{"", "replication.factor", "min.insync.replicas"};
+constexpr ReplicationKeys kKeysOfGroups{"__consumer_offsets", "offsets.topic.replication.factor",
+                                        "min.insync.replicas"};
+constexpr ReplicationKeys kKeysOfTransactions{"__transaction_state",
+                                              "transaction.state.log.replication.factor",
+                                              "transaction.state.log.min.isr"};
+
+/// Returns a cause that ends with the timeout that was waited for.
+OutageCause until_timeout(std::string_view text, std::string_view key, sim::Duration value) {
+    return {fmt::format("{} {}={}", text, key, value / sim::Duration::milliseconds(1)),
+            std::string(key)};
+}
+
+class OutageSearch : OutageEvidence {
+    using Kind = OutageKind;
+
+public:
+    explicit OutageSearch(const OutageEvidence& evidence) : OutageEvidence(evidence) {}
+
+    std::vector<OutageTime> search() && {
+        for (const TimeSpan span : outages.without_controller()) find_controller(span);
+        for (const auto& [name, partition] : outages.partitions()) {
+            const std::string& label = partition.name;
+            if (label.starts_with("__")) continue;
+            find_in(partition, kKeysOfUsers,
+                    [&](OutageKind kind, TimeSpan span, auto what, OutageCause cause) {
+                        add(kind, label, span, label + " " + what, std::move(cause), label,
+                            kHandover);
+                    });
+        }
+        std::set<std::string_view> groups;
+        for (const ConsumerSetup& each : setup_.consumers) {
+            if (!each.membership || !groups.insert(each.membership->group).second) continue;
+            const std::string& group = each.membership->group;
+            find_coordinator(Kind::kNoGroupCoordinator, group, each.name,
+                             run.offsets_partition_of(group));
+        }
+        for (const ProducerSetup& each : setup_.producers) {
+            if (each.transactional_id.empty()) continue;
+            find_coordinator(Kind::kNoTransactionCoordinator, each.name, each.name,
+                             run.state_partition_of(each.transactional_id));
+        }
+        find_handovers();
+        find_open_transactions();
+        return std::move(found_);
+    }
+
+private:
+    void add(OutageKind kind, std::string subject, TimeSpan span, std::string what,
+             OutageCause cause, std::string partition, sim::Duration listed_above) {
+        found_.push_back({{kind, std::move(subject), span, std::move(what), std::move(cause.text),
+                           std::move(cause.setting)},
+                          std::move(partition),
+                          listed_above});
+    }
+
+    /// Returns true if times that were found cover half of a span or more.
+    bool is_mostly(OutageKind kind, std::string_view subject, TimeSpan span) const {
+        sim::Duration shared = sim::Duration::zero();
+        for (const OutageTime& each : found_) {
+            if (each.outage.kind != kind || each.outage.subject != subject) continue;
+            shared += std::max(overlap(each.outage.longest, span), sim::Duration::zero());
+        }
+        return shared * 2 >= span.length();
+    }
+
+    /// Returns why those of the brokers that were absent at the begin of a span were so.
+    std::string absent_at_begin(const Outages::Brokers& brokers, TimeSpan span) const {
+        std::vector<std::string_view> texts;
+        for (const std::int32_t broker : brokers) {
+            const auto* absence = times.absence_of(setup_.node_name(broker), begin_of(span));
+            if (absence) texts.push_back(absence->text);
+        }
+        return fmt::format("{}", fmt::join(texts, ", "));
+    }
+    static TimeSpan begin_of(TimeSpan span) {
+        return {span.from, std::min(span.to, span.from + kNoticedWait)};
+    }
+
+    OutageCause until_session_ends(std::string_view text) const {
+        return until_timeout(
+            text,
+            setup_.has_zookeeper() ? "zookeeper.session.timeout.ms" : "broker.session.timeout.ms",
+            setup_.cluster.session_timeout);
+    }
+    /// Returns true if the end of a broker's session, and what follows it, can take that long.
+    bool is_within_session(TimeSpan span) const {
+        return span.length() <= setup_.cluster.session_timeout * 5 / 4 + kNoticedWait * 2;
+    }
+
+    // --- Controllers.
+
+    void find_controller(TimeSpan span) {
+        const std::vector<std::string> voters = run.voters();
+        const bool has_zookeeper = setup_.has_zookeeper();
+        const auto down = std::ranges::count_if(
+            voters, [&](const std::string& name) { return times.was_mostly_absent(name, span); });
+        const bool has_quorum = down * 2 < std::ssize(voters);
+        const auto* absence = times.absence_of(outages.controller_at(span.from), begin_of(span));
+        OutageCause cause;
+        if (!has_quorum) {
+            cause.text = fmt::format("{} of {} {} {} down", down, voters.size(),
+                                     has_zookeeper ? "ZooKeeper servers" : "voters",
+                                     down == 1 ? "was" : "were");
+            if (has_zookeeper) cause.text += ", so the ensemble had no quorum";
+            // With more than two down, no usual number of voters has a majority left.
+            if (down <= 2) {
+                cause.setting = has_zookeeper ? "zookeeper.connect" : "controller.quorum.voters";
+            }
+        } else if (absence && has_zookeeper && is_within_session(span)) {
+            cause = until_session_ends(absence->text + ", and a controller is replaced only after");
+        } else {
+            cause.text = (absence ? absence->text + ", and " : "") + "no other one was elected" +
+                         faults.during(span);
+        }
+        add(Kind::kNoController, "", span, "no controller was active", std::move(cause), "",
+            has_quorum ? kOrdinaryWait : kNoticedWait);
+    }
+
+    // --- Partitions, also those of coordinators.
+
+    /// Calls found(kind, span, what the partition did, cause) for each time in which it failed.
+    template <class Found>
+    void find_in(const Outages::Partition& partition, const ReplicationKeys& keys, Found found) {
+        for (const TimeSpan span : partition.without_leader.times(run.now())) {
+            if (span.length() <= kHandover) continue;
+            found(Kind::kNoLeader, span, "had no leader", why_no_leader(partition, keys, span));
+        }
+        for (const TimeSpan span : partition.below_min_isr.times(run.now())) {
+            if (span.length() <= kHandover) continue;
+            found(Kind::kBelowMinIsr, span, "had too few in-sync replicas",
+                  why_below_min_isr(partition.state_at(span.from), keys, span));
+        }
+        for (const TimeSpan span : partition.uncommitted.times(run.now())) {
+            found(Kind::kStalledIsr, span, "acknowledged nothing with acks=all",
+                  why_stalled(partition.state_at(span.from), span));
+        }
+    }
+
+    OutageCause why_no_leader(const Outages::Partition& partition, const ReplicationKeys& keys,
+                              TimeSpan span) const {
+        const Outages::State& state = partition.state_at(span.from);
+        std::string text = absent_at_begin({state.leader}, span);
+        const bool was_absent = !text.empty();
+        if (!was_absent) {
+            text = setup_.node_name(state.leader) + " gave up the lead" + faults.during(span);
+        }
+        if (state.replicas.size() == 1) {
+            return {fmt::format("{}, and {} has no other replica", text, partition.name),
+                    keys.replicas};
+        }
+        const bool has_successor = std::ranges::any_of(state.isr, [&](std::int32_t broker) {
+            return broker != state.leader &&
+                   !times.was_mostly_absent(setup_.node_name(broker), span);
+        });
+        if (!has_successor) {
+            return {text + ", and no other in-sync replica was running", keys.replicas};
+        }
+        if (was_absent && span.length() > kNoticedWait && is_within_session(span)) {
+            return until_session_ends(text + ", and a leader is replaced only after");
+        }
+        const bool lacks_controller = is_mostly(Kind::kNoController, "", span);
+        return {lacks_controller ? text + ", and no controller could elect another leader" : text};
+    }
+
+    OutageCause why_below_min_isr(const Outages::State& state, const ReplicationKeys& keys,
+                                  TimeSpan span) const {
+        Outages::Brokers missing = state.replicas;
+        std::erase_if(missing, [&](std::int32_t id) { return std::ranges::count(state.isr, id); });
+        std::string who = absent_at_begin(missing, span);
+        if (who.empty() && !missing.empty()) {
+            who = setup_.node_name(missing.front()) + " was behind" + faults.during(span);
+        }
+        return {
+            fmt::format("{}{} of {} in sync, with {}={}", who.empty() ? "" : who + ", which left ",
+                        state.isr.size(), state.replicas.size(), keys.min_isr, state.min_isr),
+            state.min_isr > 2 ? keys.min_isr : keys.replicas};
+    }
+
+    OutageCause why_stalled(const Outages::State& state, TimeSpan span) const {
+        const std::string absent = absent_at_begin(state.isr, span);
+        const std::string text =
+            absent.empty() ? "a follower did not fetch" + faults.during(span) : absent;
+        const sim::Duration lag = setup_.cluster.replica_lag_time_max;
+        const bool is_fenced = !absent.empty() && is_within_session(span);
+        if (!is_fenced && is_mostly(Kind::kNoController, "", span)) {
+            return {text + ", and without a controller the ISR cannot shrink"};
+        }
+        if (is_fenced && setup_.cluster.session_timeout <= lag) {
+            return until_session_ends(text + ", and leaves the ISR only after");
+        }
+        if (span.length() > lag * 3 / 2 + kNoticedWait)
+            return {text + ", and the ISR did not shrink"};
+        if (!is_fenced && span.length() < lag * 3 / 4) return {text};
+        return until_timeout(text + ", and leaves the ISR only after", "replica.lag.time.max.ms",
+                             lag);
+    }
+
+    /// `first_client` tells from when on the coordinator is needed.
+    void find_coordinator(OutageKind kind, const std::string& subject,
+                          const std::string& first_client, const std::string& name) {
+        const bool is_of_group = kind == Kind::kNoGroupCoordinator;
+        const ReplicationKeys& keys = is_of_group ? kKeysOfGroups : kKeysOfTransactions;
+        const TopicSetup* topic = setup_.topic(keys.topic);
+        if (!topic || !setup_.sees_nodes) return;
+        const std::string who = is_of_group ? "group " + subject : subject;
+        const std::string_view noun = is_of_group ? "coordinator" : "transaction coordinator";
+        const Outages::Partition* partition = outages.find(name);
+        const TimeSpan before{times.start_of(first_client),
+                              partition ? partition->states.front().since : run.now()};
+        if (before.length() > kOrdinaryWait) {
+            add(kind, subject, before, fmt::format("{} had no {}", who, noun),
+                {fmt::format("{} did not exist; it needs a controller and {}={} brokers",
+                             keys.topic, keys.replicas, topic->replication_factor)},
+                "", kOrdinaryWait);
+        }
+        if (!partition) return;
+        find_in(*partition, keys, [&](OutageKind state, TimeSpan span, auto, OutageCause cause) {
+            span.from = std::max(span.from, before.from);
+            add(kind, subject, span,
+                state == Kind::kNoLeader ? fmt::format("{} had no {}", who, noun)
+                                         : fmt::format("the {} of {} could not write", noun, who),
+                std::move(cause), "", kNoticedWait);
+        });
+    }
+
+    // --- Groups.
+
+    /// Finds the times between two owners of a partition in a group.
+    void find_handovers() {
+        std::map<std::pair<std::uint32_t, std::uint32_t>, const ledger::ReadSpan*> owners;
+        for (const ledger::ReadSpan& next : ledger_.read_spans().all()) {
+            if (!next.is_of_group() || next.assigned == ledger::kNoEvent) continue;
+            const auto* last = std::exchange(owners[{next.group, next.partition}], &next);
+            if (last) find_handover(*last, times.of(next.assigned));
+        }
+        for (const auto& [key, last] : owners) {
+            // The partition of a deleted topic needs no owner.
+            const auto* partition = outages.find(ledger_.partition_name(last->partition));
+            const bool is_renewed =
+                partition && ledger_.find_partition(partition->name) != key.second;
+            if (partition && !partition->topic_id.empty() && !is_renewed)
+                find_handover(*last, run.now());
+        }
+    }
+
+    void find_handover(const ledger::ReadSpan& last, sim::Instant until) {
+        const std::string& group = ledger_.group_name(last.group);
+        const std::string& partition = ledger_.partition_name(last.partition);
+        const std::string& owner = ledger_.read_spans().reader_name(last.reader);
+        TimeSpan span{std::min(times.of(last.over), until), until};
+        // An owner that is paused gives nothing back, or only after its pause.
+        const sim::Duration moment = sim::Duration::milliseconds(100);
+        const auto* absence = times.absence_of(owner, {span.from - moment, span.from + moment});
+        if (absence) span.from = std::min(span.from, absence->span.from);
+        if (span.length() <= kNoticedWait) return;
+        if (absence) {
+            OutageCause cause = why_member_is_awaited(group, owner, span, absence);
+            if (cause.setting.empty() && is_mostly(Kind::kNoGroupCoordinator, group, span)) {
+                cause.text += ", and the group had no coordinator to assign it anew";
+            }
+            return add(Kind::kDeadMember, group, span,
+                       fmt::format("group {} had no running owner of {}", group, partition),
+                       std::move(cause), partition,
+                       absence->is_in_order ? kOrdinaryWait : kNoticedWait);
+        }
+        if (is_mostly(Kind::kNoGroupCoordinator, group, span)) return;
+        add(Kind::kRebalance, group, span, fmt::format("group {} was in a rebalance", group),
+            why_member_is_awaited(group, owner, span, nullptr), partition, kOrdinaryWait);
+    }
+
+    OutageCause why_member_is_awaited(const std::string& group, const std::string& owner,
+                                      TimeSpan span, const RunTimes::Absence* absence) const {
+        const ConsumerSetup* consumer = setup_.consumer(owner);
+        const Outages::Group known = outages.group(group);
+        const bool has_expired = std::ranges::any_of(
+            known.expirations, [&](sim::Instant at) { return span.from < at && at <= span.to; });
+        if (!consumer || !consumer->membership)
+            return {absence ? absence->text : "its members changed"};
+        const MembershipSetup& member = *consumer->membership;
+        if (has_expired && span.length() <= member.session_timeout * 5 / 4 + kOrdinaryWait) {
+            OutageCause cause = until_timeout(
+                (absence ? absence->text : "a member did not answer" + faults.during(span)) +
+                    ", and the group waited for that member's",
+                known.is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms",
+                member.session_timeout);
+            // A static member takes its old place at once, but only in a classic group.
+            const bool is_back = absence && !times.was_mostly_absent(owner, span);
+            if (is_back && known.is_classic && !known.is_static)
+                cause.setting = "group.instance.id";
+            return cause;
+        }
+        if (absence) return {absence->text};
+        if (member.longest_processing * 2 < span.length()) {
+            return {"not all members had joined" + faults.during(span)};
+        }
+        return {"a member joins only after it has processed the records of its last poll()",
+                "max.poll.records"};
+    }
+
+    // --- Transactions.
+
+    void find_open_transactions() {
+        std::set<std::string_view> topics;
+        for (const ConsumerSetup& each : setup_.consumers) {
+            if (!each.reads_committed || each.name == kCommittedReader) continue;
+            topics.insert(each.topics.begin(), each.topics.end());
+        }
+        if (topics.empty()) return;
+        std::set<std::tuple<std::uint32_t, std::int64_t, std::uint32_t>> seen;
+        for (const ledger::WrittenBatch& batch : ledger_.logs().written()) {
+            if (batch.part != ledger::TransactionPart::kRecords || !batch.survives) continue;
+            if (!topics.contains(topic_of(ledger_.partition_name(batch.partition)))) continue;
+            const bool is_first =
+                seen.emplace(batch.partition, batch.producer_id, batch.closed_by).second;
+            if (is_first && batch.sent != ledger::kNoNumber) find_open_transaction(batch);
+        }
+    }
+
+    void find_open_transaction(const ledger::WrittenBatch& first) {
+        const bool is_closed = first.closed_by != ledger::kNoNumber;
+        const auto* marker = is_closed ? &ledger_.logs().written()[first.closed_by] : nullptr;
+        const TimeSpan span{times.of(first.written),
+                            marker ? times.of(marker->written) : run.now()};
+        if (span.length() <= kNoticedWait) return;
+        const std::string& partition = ledger_.partition_name(first.partition);
+        const std::string& name =
+            ledger_.sends().producer_name(ledger_.sends().batches()[first.sent].producer);
+        const ProducerSetup* producer = setup_.producer(name);
+        const auto* absence = times.absence_of(name, span);
+        OutageCause cause{absence ? absence->text : name + " did not end it" + faults.during(span)};
+        const bool is_committed = marker && marker->part == ledger::TransactionPart::kCommitMarker;
+        if (is_mostly(Kind::kNoTransactionCoordinator, name, span)) {
+            cause.text = fmt::format("{} had no coordinator that could end it", name);
+        } else if (is_mostly(Kind::kNoLeader, partition, span) ||
+                   is_mostly(Kind::kBelowMinIsr, partition, span) ||
+                   is_mostly(Kind::kStalledIsr, partition, span)) {
+            return;
+        } else if (producer && !marker && span.length() > producer->transaction_timeout) {
+            cause.text = fmt::format("no marker ever ended the transaction of {}", name);
+        } else if (producer && !is_committed) {
+            cause = until_timeout(cause.text + ", and a transaction stays open for up to",
+                                  "transaction.timeout.ms", producer->transaction_timeout);
+        }
+        add(Kind::kOpenTransaction, name, span,
+            fmt::format("read_committed readers of {} were behind an open transaction", partition),
+            std::move(cause), partition, absence ? kNoticedWait : kOrdinaryWait);
+    }
+
+    const RunConfig& setup_ = run.setup();
+    const ledger::Ledger& ledger_ = run.ledger();
+    std::vector<OutageTime> found_;
+};
+
+}  // namespace
+
+std::vector<OutageTime> find_outage_times(const OutageEvidence& evidence) {
+    return OutageSearch(evidence).search();
+}
+
+std::vector<Outage> longest_outages(const std::vector<OutageTime>& times) {
+    using Kind = OutageKind;
+    std::vector<Outage> all;
+    for (const OutageTime& each : times) {
+        if (each.is_listed()) all.push_back(each.outage);
+    }
+    std::ranges::stable_sort(all, std::greater(), &Outage::length);
+    std::vector<Outage> longest;
+    std::map<std::pair<OutageKind, std::string_view>, std::vector<TimeSpan>> counted;
+    for (const Outage& each : all) {
+        // Several partitions of a group wait at once, and with them the members that still run.
+        const auto shares_time = [&](TimeSpan other) {
+            return overlap(other, each.longest) * 2 > each.length();
+        };
+        std::vector<TimeSpan>& spans = counted[{each.kind, each.subject}];
+        if (std::ranges::any_of(spans, shares_time)) continue;
+        if (each.kind == Kind::kRebalance &&
+            std::ranges::any_of(counted[{Kind::kDeadMember, each.subject}], shares_time))
+            continue;
+        if (spans.empty()) longest.push_back(each);
+        spans.push_back(each.longest);
+    }
+    for (Outage& each : longest) each.times = std::ssize(counted[{each.kind, each.subject}]);
+    return longest;
+}
+
+}  // namespace assize::checkers

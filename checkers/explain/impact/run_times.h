@@ -1,0 +1,61 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checkers/core/event_of.h"
+#include "checkers/core/run_impact.h"
+#include "checkers/properties/run_state.h"
+#include "model/facts.h"
+#include "sim/trace.h"
+
+namespace assize::checkers {
+
+/// The times of the events that the ledger has by their ids, and the times in which processes did
+/// not run. Memory is linear in the records.
+class RunTimes {
+public:
+    using Events = EventOf<WorldFacts, model::SendInvoked, model::SendEnded, model::BatchAppended,
+                           model::RecordDelivered, model::RecordProcessed, model::RecordTransformed,
+                           model::PartitionAssigned, model::PartitionRevoked,
+                           model::TransactionEndBegan, model::TransactionEnded>;
+
+    struct Absence {
+        TimeSpan span;     // Up to never() if it lasts.
+        std::string text;  // "broker-1 was down (crashed)"
+        bool is_in_order;  // After a normal exit.
+    };
+
+    /// Requires: the run outlives this, and has seen each event before.
+    explicit RunTimes(const RunState& run) : run_(run) {}
+
+    void on_event(const Events& event);
+
+    /// Returns the time of one of the Events, and the present time for ledger::kNoEvent.
+    sim::Instant of(sim::EventId event) const;
+    /// Returns the first start of a process; the present time if it never ran.
+    sim::Instant start_of(std::string_view process) const;
+    /// Returns the first end of a process from a time on; the present time if there is none.
+    sim::Instant death_of(std::string_view process, sim::Instant from) const;
+    /// Returns the absence of a process that shares most time with a span. Null if it always ran.
+    const Absence* absence_of(std::string_view process, TimeSpan span) const;
+    /// Returns true if one absence covers half of the span or more.
+    bool was_mostly_absent(std::string_view process, TimeSpan span) const;
+
+private:
+    struct Process {
+        sim::Instant started;
+        std::vector<Absence> absences = {};
+        std::vector<sim::Instant> deaths = {};
+    };
+
+    const RunState& run_;
+    std::vector<std::pair<sim::EventId, sim::Instant>> times_;  // The first event of each time.
+    std::map<std::string, Process, std::less<>> processes_;
+};
+
+}  // namespace assize::checkers

@@ -1,6 +1,9 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,6 +35,9 @@ struct Written {
 struct Reading {
     Deployment deployment = {};
     std::vector<FileError> errors = {};
+    /// Names of keys or variables, by the sentence that introduces them in one note about all.
+    std::map<std::string, std::set<std::string>> ignored_names = {};
+    std::set<std::string> defaulted_variables = {};
 
     void refuse(const std::string& path, int line, std::string message);
     /// Both add a note, unless there is one with the same text.
@@ -60,6 +66,19 @@ extern const Reader kComposeReader;
 extern const Reader kStrimziReader;
 extern const Reader kHelmReader;
 extern const Reader kServerPropertiesReader;
+
+/// Reads a file that `from` names, relative to its folder. Returns none unless it is a regular
+/// file with text.
+std::optional<InputFile> read_beside(const InputFile& from, const std::string& name);
+
+/// Returns true if the key decides whether records can be lost.
+bool decides_loss(std::string_view key);
+
+inline constexpr std::string_view kVariableLetters =
+    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
+
+/// Returns true if the text contains one of the words, which blanks separate.
+bool has_any_part(std::string_view text, std::string_view words);
 
 /// Returns the name of the first variable or template in a value, such as "${RF}". Empty if it has
 /// none.

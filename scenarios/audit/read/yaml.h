@@ -31,7 +31,7 @@ struct Yaml {
 };
 
 /// Returns the documents that are not empty.
-/// Fails: bad syntax, a repeated key, or too many nodes after aliases are expanded. The error
+/// Fails: bad syntax, or too many nodes after aliases are expanded. The error
 /// quotes nothing.
 sim::Result<std::vector<Yaml>, FileError> read_yaml(const std::string& text,
                                                     const std::string& path);

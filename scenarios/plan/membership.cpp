@@ -13,7 +13,7 @@ std::optional<sim::Duration> time_of(const std::vector<sim::Duration>& times, st
     return times.size() == 1 ? times.front() : times[index];
 }
 
-std::vector<sim::Duration> list_of(const std::optional<sim::Duration>& time) {
+std::vector<sim::Duration> times_of(const std::optional<sim::Duration>& time) {
     if (!time) return {};
     return {*time};
 }
@@ -84,8 +84,8 @@ ConsumerScenario consumer_table(const ConsumerPlan& consumer) {
     scenario.commit_leader_epoch = membership.commit_leader_epoch;
     scenario.processing = membership.processing;
     scenario.concurrent = membership.concurrent;
-    scenario.joins = list_of(membership.joins);
-    scenario.leaves = list_of(membership.leaves);
+    scenario.joins = times_of(membership.joins);
+    scenario.leaves = times_of(membership.leaves);
     return scenario;
 }
 

@@ -31,20 +31,17 @@ namespace {
 
 /// Adds the cause to each doubt about records that a consumer has not read, if it is still refused.
 void name_refusals(Findings& findings, const RunState& run) {
-    const AccessRefusals& refusals = run.access_refusals();
+    if (!run.healing().ended) return;
     for (Violation& doubt : findings.doubts) {
         if (doubt.anomaly != Anomaly::kPollSkip && doubt.anomaly != Anomaly::kSkippedProcessing)
             continue;
         for (const ConsumerSetup& consumer : run.setup().consumers) {
             const std::string group = consumer.membership ? consumer.membership->group : "";
-            const auto* error = refusals.seen_by(consumer.name);
-            const auto* why = refusals.of_host(run.processes().find(consumer.name).host);
-            if (group != doubt.scope.group || !error || !why || !run.healing().ended ||
-                error->at < run.healing().ended_at)
-                continue;
+            const auto why = run.access_refusals().why_refused(consumer.name, run.processes(),
+                                                               run.healing().ended_at);
+            if (group != doubt.scope.group || !why) continue;
             doubt.describe = [describe = doubt.describe,
-                              cause = "; " + consumer.name +
-                                      " is refused: " + why->reason](PropertyVerdict& verdict) {
+                              cause = "; " + *why](PropertyVerdict& verdict) {
                 describe(verdict);
                 verdict.summary += cause;
             };
@@ -211,7 +208,7 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     verdict.run_impact = impact_collector_.add_up(verdict, run_);
     verdict.run_impact.topics = topic_impacts(ledger_, groups_.parts(run_), findings_);
     if (!verdict.run_impact.impacts.empty()) {
-        verdict.advice = advise(verdict, setup_, find_affected_sends(ledger_, groups_.parts(run_)));
+        verdict.advice = advise(verdict, run_, find_affected_sends(ledger_, groups_.parts(run_)));
     }
     add_advice_for_outages(verdict.advice, verdict.run_impact, setup_);
     return verdict;

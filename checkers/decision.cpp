@@ -18,7 +18,10 @@ bool is_within_limits(const CaveatInfo& caveat) {
 
 Decision::Judged Decision::judge(Property property, const Violation& violation) const {
     Judged judged{&violation, contract_.of(property, violation), nullptr, Severity::kNotPromised};
-    if (!judged.guarantee.is_promised()) return judged;
+    if (!judged.guarantee.is_promised()) {
+        if (!violation.own_cause.empty()) judged.guarantee.reason = violation.own_cause;
+        return judged;
+    }
     judged.cause = attribution_.cause_of(violation);
     judged.severity = Severity::kUnexplained;
     if (!judged.cause) return judged;

@@ -75,8 +75,8 @@ public:
         if (const auto lead = broken(Caveats::kAny)) return *lead;
         if (const auto lead = not_as_expected()) return *lead;
         const Lead impact = this->impact();
-        if (impact.kind == Lead::Kind::kRecords) return impact;
-        if (const auto lead = undecided()) return *lead;
+        if (impact.kind == Lead::Kind::kRecords) return cause_of(impact);
+        if (const auto lead = undecided()) return cause_of(*lead);
         return impact;
     }
 
@@ -132,6 +132,24 @@ private:
             if (is_open && !is_expected(each)) return about(Lead::Kind::kUndecided, each);
         }
         return Lead{.kind = Lead::Kind::kUndecided};
+    }
+
+    /// A consumer that is stuck for a known cause, or refused, leads before its usual symptoms:
+    /// records of a group that nothing promised to process only once, and a doubt about delivery.
+    Lead cause_of(const Lead& lead) const {
+        const PropertyVerdict* symptom = lead.property;
+        if (!symptom || symptom->caveat) return lead;
+        const bool is_repeated = lead.impact && lead.impact->impact == Impact::kRepeated &&
+                                 !symptom->group.empty() && !lead.expectation;
+        if (!is_repeated && lead.kind != Lead::Kind::kUndecided) return lead;
+        for (const ImpactTotal& each : verdict_.run_impact.impacts) {
+            const PropertyVerdict* property = verdict_.find(each.property);
+            const bool is_explained = each.property == to_string(Property::kConsumersCatchUp) &&
+                                      property && property->caveat && !property->caveat->is_open();
+            if (is_explained || (each.impact == Impact::kRefused && each.what == "consumers"))
+                return by_impact(each);
+        }
+        return lead;
     }
 
     /// A loss leads in any case. Otherwise a scenario is about what it expects to break.

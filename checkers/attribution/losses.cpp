@@ -1,8 +1,10 @@
 #include "checkers/attribution/losses.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -19,8 +21,32 @@ using ledger::kNoEvent;
 using ledger::kNoNumber;
 using ledger::WrittenBatch;
 
-Cause cause_of(const Loss& loss) {
+/// Returns ": broker-1 and broker-3 lost power, both in rack a"; empty if no fault took records.
+std::string struck_in_words(const Loss& loss, const Observation& seen) {
+    std::map<std::string_view, std::vector<std::string>> by_fault;
+    std::set<std::string> racks;
+    for (const NodeSetup& node : seen.setup().nodes) {
+        if (std::ranges::count(loss.struck, node.id) == 0) continue;
+        const Processes::Process& process = seen.processes().find(node.name);
+        by_fault[process.wipes > 0
+                     ? (process.power_losses > 0 ? "lost power or a disk" : "lost a disk")
+                 : process.power_losses > 0 ? "lost power"
+                                            : "had a damaged log"]
+            .push_back(node.name);
+        racks.insert(node.rack);
+    }
+    std::string text;
+    for (const auto& [fault, names] : by_fault)
+        text += fmt::format("{} {} {}", text.empty() ? ":" : ",", fmt::join(names, " and "), fault);
+    if (loss.struck.size() > 1 && racks.size() == 1 && !racks.contains(""))
+        text += fmt::format(", {} in rack {}", loss.struck.size() == 2 ? "both" : "all",
+                            *racks.begin());
+    return text;
+}
+
+Cause cause_of(const Loss& loss, const Observation& seen) {
     Cause cause{loss.elected_at, loss.cause_in_words()};
+    if (loss.cause == Loss::Cause::kAllLost) cause.text += struck_in_words(loss, seen);
     for (const sim::EventId each : loss.because) cause.event = std::min(cause.event, each);
     return cause;
 }
@@ -323,14 +349,14 @@ void add_loss_without_leader(Observation& seen, const std::string& partition, st
 void add_losses(Observation& seen, Loss::Cause cause) {
     if (!seen.wants(kOfLosses)) return;
     for (const Loss& loss : seen.losses().losses()) {
-        if (loss.cause == cause) add_loss(seen, loss, cause_of(loss));
+        if (loss.cause == cause) add_loss(seen, loss, cause_of(loss, seen));
     }
 }
 
 void add_divergence(Observation& seen, UndetectedDivergence::Cause cause) {
     for (const Loss& loss : seen.losses().losses()) {
         if (loss.difference && loss.difference->cause == cause)
-            add_loss(seen, loss, cause_of(loss));
+            add_loss(seen, loss, cause_of(loss, seen));
     }
     std::vector<std::string> logs = seen.run().partitions();
     logs.emplace_back(kMetadataLabel);

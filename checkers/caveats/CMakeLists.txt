@@ -16,6 +16,7 @@ assize_sources(
   commit_without_leader_epoch.cpp
   compacted_log_keeps_one_batch.cpp
   compacted_producer_truncated.cpp
+  consumer_refused.cpp
   cooperative_revocation_skips_commit.cpp
   coordinator_loads_uncommitted_state.cpp
   corrupt_record.cpp

@@ -12,6 +12,7 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kAcksZeroReconnects, &kAllReplicasLoseData, &kAssignmentSentOnce, &kAssignmentTakenLate,
     &kAutoCommitSkipsUnvalidatedPosition, &kClockJump, &kCommitAfterLeaving,
     &kCommitWithoutLeaderEpoch, &kCompactedLogKeepsOneBatch, &kCompactedProducerTruncated,
+    &kConsumerRefused,
     &kCooperativeRevocationSkipsCommit, &kCoordinatorLoadsUncommittedState, &kCorruptRecord,
     &kDamagedClientMessage, &kDamagedNodeMessage, &kDeletedEpochsHideDivergence,
     &kDowngradeStoresTargetAssignment, &kEligibleReplicasStayDown, &kEndlessReassignment,

@@ -18,10 +18,14 @@ void observe_offsets_removed(Observation& seen) {
                                             &commit == each->written &&
                                             resets_to_latest(seen, each->other);
             if (!is_cause) continue;
-            const bool has_expired = commit.removal == model::OffsetRemoval::kExpired;
-            seen.add(*each,
-                     {commit.removed, fmt::format("the committed offset {} {}", commit.offset,
-                                                  has_expired ? "had expired" : "was deleted")});
+            const std::string fate =
+                commit.removal != model::OffsetRemoval::kExpired
+                    ? "was deleted"
+                    : fmt::format(
+                          "had expired after offsets.retention.minutes={}",
+                          seen.setup().cluster.offsets_retention / sim::Duration::seconds(60));
+            seen.add(*each, {commit.removed,
+                             fmt::format("the committed offset {} {}", commit.offset, fate)});
         }
     }
 }

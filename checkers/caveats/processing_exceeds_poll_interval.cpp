@@ -1,3 +1,5 @@
+#include <fmt/format.h>
+
 #include "checkers/attribution/stalls.h"
 #include "checkers/caveats/catalogue.h"
 
@@ -11,10 +13,15 @@ void observe_processing_exceeds_poll_interval(Observation& seen) {
         if (!consumer || !consumer->membership ||
             consumer->membership->longest_processing < consumer->membership->max_poll_interval)
             continue;
-        add_stuck_client(
-            seen, name,
-            seen.after_healing(name + " needs longer than max.poll.interval.ms for the records of "
-                                      "one poll(): it leaves the group before it can commit them"));
+        const MembershipSetup& member = *consumer->membership;
+        constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
+        const std::string why = fmt::format(
+            "{} leaves its group before it can commit: the records of one poll() take up to {} ms, "
+            "{} ms "
+            "each, which is longer than max.poll.interval.ms={}",
+            name, member.longest_processing / kMillisecond, member.processing / kMillisecond,
+            member.max_poll_interval / kMillisecond);
+        add_stuck_client(seen, name, seen.after_healing(why));
     }
 }
 

@@ -55,12 +55,12 @@ struct AccessRefusal {
 };
 
 /// A key of Kafka, with its value at the start of the run.
-struct Setting {
+struct KeySetting {
     std::string where;  // As in Advice.
     std::string key;
     std::string value;  // Empty if it has none.
 
-    bool operator==(const Setting&) const = default;
+    bool operator==(const KeySetting&) const = default;
 };
 
 /// An error that a client returned to its application: Kafka's clients throw it, or pass it to a
@@ -71,7 +71,7 @@ struct ClientError {
     std::string error;       // Kafka's name.
     std::string topic = {};  // Empty if it is about none.
     std::string cause = {};  // A sentence; empty if the error has no single cause.
-    std::vector<Setting> settings = {};  // Those that decide whether the error occurs.
+    std::vector<KeySetting> settings = {};  // Those that decide whether the error occurs.
     std::int64_t times = 0;
     sim::EventId first{0};
     /// True if the configuration causes it in a cluster without faults, too.

@@ -109,6 +109,8 @@ struct Violation {
     std::int64_t cases = 1;                          // The records or events that it stands for.
     std::string producer = {};                       // Of its record, if there is one.
     std::optional<std::int8_t> acks = std::nullopt;  // If it rests on an acknowledgement.
+    /// Replaces the reason why its property is not promised, if that reason is not its cause.
+    std::string own_cause = {};
 };
 
 }  // namespace assize::checkers

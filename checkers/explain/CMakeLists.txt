@@ -12,7 +12,9 @@ assize_sources(
   causes/metadata_causes.h
   causes/replication_causes.h
   causes/transaction_causes.h
+  impact/client_errors.h
   impact/deletions.h
+  impact/error_causes.h
   impact/fault_times.h
   impact/impact_collector.h
   impact/impact_totals.h
@@ -29,6 +31,7 @@ assize_sources(
   advice/advice_for_outages.cpp
   advice/advice_table.cpp
   advice/advise.cpp
+  advice/changes_for_errors.cpp
   advice/changes_of_cluster.cpp
   advice/changes_of_consumers.cpp
   advice/changes_of_producers.cpp
@@ -39,7 +42,9 @@ assize_sources(
   causes/metadata_causes.cpp
   causes/replication_causes.cpp
   causes/transaction_causes.cpp
+  impact/client_errors.cpp
   impact/deletions.cpp
+  impact/error_causes.cpp
   impact/fault_times.cpp
   impact/impact_collector.cpp
   impact/impact_totals.cpp

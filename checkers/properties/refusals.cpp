@@ -14,7 +14,8 @@ std::optional<std::string> why_topic_is_missing(std::string_view topic, const Ru
     });
     if (running >= setup->replication_factor) return std::nullopt;
     return fmt::format(
-        "{} cannot be created: its replication factor is {}, and {} of the brokers run", topic,
+        "{} cannot be created: {}.replication.factor={}, and only {} of the brokers run", topic,
+        topic == "__consumer_offsets" ? "offsets.topic" : "transaction.state.log",
         setup->replication_factor, running);
 }
 

@@ -48,10 +48,8 @@ std::string why_unread(std::string_view partition, const RunState& run) {
             return all_down(partition, down, run);
         }
     }
-    const std::string& reader = run.setup().reader;
-    const auto* refusal = run.access_refusals().of_host(run.processes().find(reader).host);
-    if (refusal && run.access_refusals().seen_by(reader))
-        return reader + " is refused: " + refusal->reason;
+    if (auto why = run.access_refusals().why_refused(run.setup().reader, run.processes()))
+        return *why;
     if (!run.has_quorum()) {
         return run.setup().has_zookeeper() ? "most servers of ZooKeeper are down"
                                            : "most of the controllers are down";

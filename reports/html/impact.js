@@ -6,8 +6,8 @@ function showAccount(run, goTo) {
   byId("account").append(recordsBar(run.account), element("div", {class: "side-by-side"},
     recordsTable(run.account), failuresTable(run.account), latencyTable(run.account)),
     throttledTable(run.account), ...harmsTable(run, goTo), refusalsTable(run.account, goTo),
-    ...adviceTable(run.advice), waitsTable(run.account), causesTable(run.account),
-    ...outagesChart(run));
+    clientErrorsTable(run.account, goTo), ...adviceTable(run.advice), waitsTable(run.account),
+    causesTable(run.account), ...outagesChart(run));
 }
 
 // "1 record", "2 records"
@@ -92,6 +92,14 @@ function refusalsTable(account, goTo) {
   return plainTable("refusals", "Refused logins and requests", ["Reason", "Times", "Remedy", ""],
     (account.refusals ?? []).map(({reason, times, remedy, first}) => [reason, times, remedy,
       element("a", {href: `#e${first}`, click: () => goTo(first)}, "see it")]));
+}
+
+function clientErrorsTable(account, goTo) {
+  return plainTable("client-errors", "Errors that applications got",
+    ["Client", "Call", "Error", "Times", "Cause", ""],
+    (account.client_errors ?? []).map(({client, call, topic, error, times, cause, first}) =>
+      [client, topic ? `${call} (${topic})` : call, error, times, cause,
+       element("a", {href: `#e${first}`, click: () => goTo(first)}, "see it")]));
 }
 
 function adviceTable(advice) {

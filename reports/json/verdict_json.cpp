@@ -209,7 +209,7 @@ static void members(JsonMembers& json, checkers::AccessRefusal& refusal) {
     json.required("first", refusal.first);
 }
 
-static void members(JsonMembers& json, checkers::Setting& setting) {
+static void members(JsonMembers& json, checkers::KeySetting& setting) {
     json.required("where", setting.where);
     json.required("key", setting.key);
     json.required("value", setting.value);

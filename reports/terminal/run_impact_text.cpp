@@ -143,6 +143,12 @@ ImpactLine latency_line(const RunImpact& run_impact) {
     return line;
 }
 
+// The lines about refusals have the reasons of these errors.
+bool is_about_access(const checkers::ClientError& error) {
+    return error.error.ends_with("AUTHORIZATION_FAILED") ||
+           error.error.ends_with("AUTHENTICATION_FAILED");
+}
+
 // The page lists all clients.
 ImpactLine quotas_line(const RunImpact& run_impact) {
     ImpactLine line{.of = "quotas", .phrases = {}};
@@ -166,6 +172,29 @@ std::vector<ImpactLine> in_lines(const RunImpact& run_impact, OutageLines outage
     lines.push_back(quotas_line(run_impact));
     std::erase_if(lines, [](const ImpactLine& line) { return line.phrases.empty(); });
     return lines;
+}
+
+std::vector<std::string> errors_in_words(const RunImpact& run_impact, std::string_view told) {
+    std::vector<std::string> words;
+    std::set<std::pair<std::string_view, std::string_view>> kinds;
+    for (const checkers::ClientError& first : run_impact.client_errors) {
+        const bool is_told = first.cause.empty() ? first.call == "send" || is_about_access(first)
+                                                 : told.ends_with(first.cause);
+        if (!kinds.emplace(first.call, first.error).second || is_told) continue;
+        std::set<std::string_view> clients;
+        std::int64_t times = 0;
+        for (const checkers::ClientError& each : run_impact.client_errors) {
+            if (each.call != first.call || each.error != first.error) continue;
+            clients.insert(each.client);
+            times += each.times;
+        }
+        words.push_back(fmt::format(
+            "{}{} got {} ({}{}){}{}", first.client,
+            clients.size() > 1 ? fmt::format(" and {} more", clients.size() - 1) : "", first.error,
+            first.call, times > 1 ? fmt::format(", {} times", grouped(times)) : "",
+            first.cause.empty() ? "" : ": ", first.cause));
+    }
+    return words;
 }
 
 std::vector<std::string> in_words(const std::vector<checkers::Advice>& advice) {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "checkers/verdict.h"
@@ -22,6 +23,11 @@ enum class OutageLines : bool { kLongest, kAll };
 /// others are left out if they would say nothing.
 std::vector<ImpactLine> in_lines(const checkers::RunImpact& run_impact,
                                  OutageLines outages = OutageLines::kAll);
+
+/// Returns a sentence for each kind of error that clients returned to their applications, with its
+/// cause. Leaves out those that the text `told` or the other lines already explain.
+std::vector<std::string> errors_in_words(const checkers::RunImpact& run_impact,
+                                         std::string_view told);
 
 /// Returns the changes of the configuration that would have prevented the impacts, one each:
 /// "acks=all instead of 1 at producer-1: a send waits for all in-sync replicas". The same change at

@@ -27,6 +27,7 @@ constexpr std::size_t kColumns = 100;
 constexpr std::size_t kTimelineRows = 12;
 constexpr std::size_t kNotes = 3;
 constexpr std::size_t kAdvice = 2;
+constexpr std::size_t kErrors = 2;
 constexpr std::size_t kRefusals = 3;
 constexpr std::size_t kSummaryLines = 8;
 constexpr std::string_view kIndent = "          ";  // As wide as "expected  ".
@@ -252,6 +253,8 @@ private:
     void write_foot() {
         write_refusals();
         write_run_impact();
+        write_some("error", errors_in_words(run_.verdict.run_impact, headline_.detail), kErrors,
+                   kIndent.size());
         write_some("advice", in_words(run_.verdict.advice), kAdvice, kIndent.size());
         write_summaries();
         write_rest_of_foot();

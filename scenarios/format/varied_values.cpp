@@ -29,14 +29,15 @@ file::SourceLocation location_of_varied(std::string_view key, std::string_view t
 
 std::vector<FileError> check_varied_values(const HuntScenario& hunt, std::string_view text,
                                            std::string_view path,
-                                           const std::vector<std::string>& settings) {
+                                           const std::vector<std::string>& settings,
+                                           const BrokerFile& broker_file) {
     std::vector<std::pair<std::string, std::string>> all;  // Each key, and a setting of it.
     for (const auto& [key, values] : hunt.vary) {
         for (const std::string& value : values) all.emplace_back(key, key + "=" + value);
     }
     const auto read_with = [&](std::vector<std::string> more) {
         more.insert(more.begin(), settings.begin(), settings.end());
-        return read_scenario(text, path, more);
+        return read_scenario(text, path, more, broker_file);
     };
     std::vector<FileError> errors;
     for (const auto& each : all) {

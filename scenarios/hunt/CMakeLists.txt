@@ -29,6 +29,7 @@ assize_sources(
   why/explanation.h
   why/futures.h
   why/plan_variations.h
+  why/single_faults.h
   witness_shape.h
   workers/job_loop.h
   workers/job_pool.h
@@ -76,6 +77,7 @@ assize_sources(
   why/explanation.cpp
   why/futures.cpp
   why/plan_variations.cpp
+  why/single_faults.cpp
   witness_shape.cpp
   workers/job_loop.cpp
   workers/outcome_record.cpp

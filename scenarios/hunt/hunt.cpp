@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "scenarios/hunt/results/findings.h"
+#include "scenarios/hunt/why/single_faults.h"
 #include "scenarios/hunt/workers/rank_pool.h"
 #include "scenarios/hunt/workers/rank_service.h"
 #include "scenarios/hunt/workers/workers.h"
@@ -23,6 +24,8 @@ constexpr std::uint64_t kRepeatEvery = 64;
 /// in time; and earlier if there is a failure to shrink.
 constexpr std::int64_t kSearchPart = 95;
 constexpr std::int64_t kSearchPartWithFailures = 70;
+/// The part for single kinds of faults, at the end of the search.
+constexpr std::int64_t kSingleFaultsPart = 15;
 /// The time to shrink one kind of failure if there is no budget.
 constexpr std::int64_t kShrinkSeconds = 60;
 /// In a short budget some kinds are shrunk rather than none.
@@ -39,8 +42,9 @@ public:
     const CorpusEntry& corpus_entry(std::uint64_t job) const { return options_.corpus.at(job); }
     /// Requires: `job` is no replay.
     std::uint64_t run(std::uint64_t job) const { return job - replays_; }
-    std::uint64_t seed(std::uint64_t job) const {
-        return options_.seed + run(job) * options_.shard.count + options_.shard.index;
+    std::uint64_t seed(std::uint64_t job) const { return seed_of_run(run(job)); }
+    std::uint64_t seed_of_run(std::uint64_t number) const {
+        return options_.seed + number * options_.shard.count + options_.shard.index;
     }
     /// The plans of the corpus expect their failures, which count here all the same.
     Plan plan(std::uint64_t job) const {
@@ -83,11 +87,14 @@ private:
     std::optional<std::uint64_t> next_job();
     void add(std::uint64_t job, Outcome outcome);
     bool deserves_second_run(std::uint64_t job, const Outcome& outcome) const;
+    bool has_losses_to_explain() const;
+    void explain_losses();
     void shrink_all();
     std::int64_t seconds_to_shrink(std::size_t kinds) const;
 
     bool is_interrupted();
     bool has_to_stop();
+    std::int64_t search_part() const;
     bool is_over(std::int64_t percent_of_budget) const;
 
     const HuntOptions& options_;
@@ -101,6 +108,7 @@ private:
 
 HuntResult Hunt::go() {
     search();
+    if (has_losses_to_explain() && !is_interrupted()) explain_losses();
     if (options_.shrink && !is_interrupted()) shrink_all();
     findings_.result().wall_ns = stopwatch_.elapsed_ns();
     findings_.result().parts.front().has_ended = true;
@@ -169,6 +177,27 @@ bool Hunt::deserves_second_run(std::uint64_t job, const Outcome& outcome) const 
     return jobs_.run(job) % kRepeatEvery == 0;
 }
 
+// --- The faults that lose records.
+
+/// The swarm draws another configuration for each run, so only a scenario has one answer.
+bool Hunt::has_losses_to_explain() const {
+    const auto& seeds = findings_.result().loss_seeds;
+    return !seeds.empty() && !options_.source.file(seeds.front()).empty();
+}
+
+void Hunt::explain_losses() {
+    HuntResult& result = findings_.result();
+    // The first seeds follow those with a loss, for the kinds that these lack.
+    std::vector<std::uint64_t> seeds = result.loss_seeds;
+    for (std::uint64_t run = 0; std::cmp_less(run, result.runs) && run < kLossSeeds; ++run) {
+        const std::uint64_t seed = jobs_.seed_of_run(run);
+        if (std::ranges::count(seeds, seed) == 0) seeds.push_back(seed);
+    }
+    result.single_faults =
+        try_single_faults(options_.source.plan, seeds, workers_for(options_),
+                          [this] { return is_interrupted() || is_over(search_part()); });
+}
+
 // --- Shrinking.
 
 bool can_shrink(const FailureKind& kind) {
@@ -212,9 +241,13 @@ bool Hunt::is_interrupted() {
 }
 
 bool Hunt::has_to_stop() {
-    const bool has_failures = std::ranges::any_of(findings_.result().kinds, can_shrink);
     return is_interrupted() ||
-           is_over(options_.shrink && has_failures ? kSearchPartWithFailures : kSearchPart);
+           is_over(search_part() - (has_losses_to_explain() ? kSingleFaultsPart : 0));
+}
+
+std::int64_t Hunt::search_part() const {
+    const bool has_failures = std::ranges::any_of(findings_.result().kinds, can_shrink);
+    return options_.shrink && has_failures ? kSearchPartWithFailures : kSearchPart;
 }
 
 bool Hunt::is_over(std::int64_t percent_of_budget) const {

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <string>
 #include <utility>
 
+#include "model/config/described_keys.h"
 #include "model/config/parse.h"
 #include "model/config/release.h"
 #include "model/metadata/features.h"
@@ -166,7 +168,9 @@ checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std:
     return {
         .name = name,
         .topics = std::move(topics),
-        .from_earliest = config.auto_offset_reset == model::config::AutoOffsetReset::kEarliest,
+        // Without a reset, a consumer skips nothing either.
+        .from_earliest = config.auto_offset_reset == model::config::AutoOffsetReset::kEarliest ||
+                         config.auto_offset_reset == model::config::AutoOffsetReset::kNone,
         .reads_committed = config.isolation_level == model::config::IsolationLevel::kReadCommitted,
         .rebootstraps = config.metadata_recovery_strategy ==
                         model::config::MetadataRecoveryStrategy::kRebootstrap,
@@ -287,6 +291,53 @@ void add_zookeepers(checkers::RunConfig& setup, const model::ClusterConfig& clus
     }
 }
 
+/// The function RunConfig::value_of.
+class KeyValues {
+public:
+    explicit KeyValues(const Plan& plan)
+        : brokers_(plan.cluster.settings), release_(plan.cluster.release()) {
+        using enum checkers::KeyOwner;
+        for (const TopicPlan& each : topics_ever(plan.topics, plan.faults))
+            own_[{kTopic, each.name}] = each.config;
+        for (const ProducerPlan& each : plan.producers)
+            own_[{kProducer, each.name}] = settings_of(each);
+        for (const ConsumerPlan& each : plan.consumers)
+            own_[{kConsumer, each.name}] = settings_of(each);
+        for (const PipelinePlan& pipeline : plan.pipelines) {
+            for (const WorkerPlan& worker : workers_of(pipeline)) {
+                own_[{kProducer, worker.name}] = worker.producer;
+                own_[{kConsumer, worker.name}] = worker.consumer;
+            }
+        }
+    }
+
+    std::string operator()(checkers::KeyOwner owner, std::string_view name,
+                           std::string_view key) const {
+        namespace config = model::config;
+        using enum checkers::KeyOwner;
+        const config::Settings none;
+        const config::BrokerSettings brokers{none, none, brokers_, release_};
+        if (owner == kBrokers) return config::value_at_broker(key, brokers).value_or("");
+        const auto own = own_.find({owner, std::string(name)});
+        if (own == own_.end()) return "";  // Real clients do not show their settings.
+        if (owner == kTopic) {
+            const auto keys = config::describe_topic(own->second, brokers);
+            const auto found = std::ranges::find(keys, key, &config::DescribedKey::name);
+            return found == keys.end() ? "" : found->value.value_or("");
+        }
+        if (const auto set = own->second.find(std::string(key)); set != own->second.end())
+            return set->second;
+        const config::KeyFacts* facts = config::find_key(
+            owner == kProducer ? config::Scope::kProducer : config::Scope::kConsumer, key);
+        return std::string(facts ? facts->default_text.value_or("") : "");
+    }
+
+private:
+    model::config::Settings brokers_;
+    model::config::Release release_;
+    std::map<std::pair<checkers::KeyOwner, std::string>, model::config::Settings> own_;
+};
+
 }  // namespace
 
 checkers::RunConfig run_config(const Plan& plan) {
@@ -301,6 +352,7 @@ checkers::RunConfig run_config(const Plan& plan) {
         .verifies_transactions = broker.transaction_partition_verification_enable};
     if (plan.cluster.zookeepers > 0) add_zookeepers(setup, plan.cluster);
     setup.topics = topic_setups(plan, broker);
+    setup.value_of = KeyValues(plan);
     for (const ProducerPlan& producer : plan.producers) {
         setup.producers.push_back(producer_setup(producer.name, settings_of(producer)));
         for (const SendPlan& send : producer.sends) {

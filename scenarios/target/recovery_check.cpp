@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <utility>
 
 namespace assize::scenarios {
@@ -56,7 +57,7 @@ bool RecoveryCheck::is_whole() const {
     const auto runs = [&](const std::string& broker) { return missing_in(broker, *image).empty(); };
     return missing_in_control_plane().empty() && std::ranges::all_of(world_.brokers(), runs) &&
            std::ranges::all_of(all_partitions(world_), [&](const auto& partition) {
-               return missing_in(partition).empty();
+               return missing_in(partition, "").empty();
            });
 }
 
@@ -67,14 +68,27 @@ model::HealingEnded RecoveryCheck::result() const {
     }
     const auto* image = world_.cluster().image();
     std::vector<std::string> lacks, brokers, partitions;
-    const auto add = [&](std::string lack, std::vector<std::string>& names, std::string name) {
-        if (lack.empty()) return;
-        lacks.push_back(std::move(lack));
-        names.push_back(std::move(name));
-    };
-    for (const std::string& name : world_.brokers()) add(missing_in(name, *image), brokers, name);
+    for (const std::string& name : world_.brokers()) {
+        if (std::string lack = missing_in(name, *image); !lack.empty()) {
+            lacks.push_back(std::move(lack));
+            brokers.push_back(name);
+        }
+    }
+    // Partitions with the same lack share a sentence.
+    std::vector<std::vector<model::TopicPartition>> alike;
+    std::map<std::string, std::size_t> index_of;
     for (const model::TopicPartition& partition : all_partitions(world_)) {
-        add(missing_in(partition), partitions, to_string(partition));
+        const std::string lack = missing_in(partition, "");
+        if (lack.empty()) continue;
+        const std::size_t index = index_of.try_emplace(lack, alike.size()).first->second;
+        if (index == alike.size()) alike.emplace_back();
+        alike[index].push_back(partition);
+        partitions.push_back(to_string(partition));
+    }
+    for (const auto& each : alike) {
+        const std::string more =
+            each.size() > 1 ? fmt::format(" (and {} more)", each.size() - 1) : "";
+        lacks.push_back(missing_in(each.front(), to_string(each.front()) + more));
     }
     return {.whole = false,
             .lacks = fmt::format("{}", fmt::join(lacks, ", ")),
@@ -92,27 +106,26 @@ std::string RecoveryCheck::missing_in(const std::string& broker,
     return serves ? "" : fmt::format("{} is {}", broker, to_string(view->broker_state()));
 }
 
-std::string RecoveryCheck::missing_in(const model::TopicPartition& partition) const {
+std::string RecoveryCheck::missing_in(const model::TopicPartition& partition,
+                                      std::string_view name) const {
     const auto* state = world_.registration(partition);
-    if (!state) return to_string(partition) + " does not exist";
+    if (!state) return fmt::format("{} does not exist", name);
     if (!state->leader) {
-        return fmt::format("{} has no leader: its ISR is {}{}", to_string(partition),
-                           in_braces(state->isr),
+        return fmt::format("{} has no leader: its ISR is {}{}", name, in_braces(state->isr),
                            state->elr.empty() ? "" : ", its ELR " + in_braces(state->elr));
     }
     if (!must_be_alive(*state->leader)) {
-        return fmt::format("{} is led by {}, which is down", to_string(partition),
-                           world_.name_of(*state->leader));
+        return fmt::format("{} is led by {}, which is down", name, world_.name_of(*state->leader));
     }
     const bool in_sync = std::ranges::all_of(state->replicas, [&](model::BrokerId replica) {
         return !must_be_alive(replica) || model::metadata::contains(state->isr, replica);
     });
     if (!in_sync) {
-        return fmt::format("the ISR of {} is {} of {}", to_string(partition), in_braces(state->isr),
+        return fmt::format("the ISR of {} is {} of {}", name, in_braces(state->isr),
                            in_braces(state->replicas));
     }
     if (state->is_reassigning() && names_of_dead(state->replicas).empty()) {
-        return to_string(partition) + " is still being reassigned";
+        return fmt::format("{} is still being reassigned", name);
     }
     return "";
 }

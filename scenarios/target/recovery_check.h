@@ -32,7 +32,8 @@ private:
     std::string_view missing_in_control_plane() const;
     std::string missing_in(const std::string& broker,
                            const model::metadata::MetadataImage& image) const;
-    std::string missing_in(const model::TopicPartition& partition) const;
+    /// `name` stands for the partition in the text.
+    std::string missing_in(const model::TopicPartition& partition, std::string_view name) const;
     std::vector<std::string> names_of_dead(const model::metadata::BrokerIds& brokers) const;
 
     const World& world_;

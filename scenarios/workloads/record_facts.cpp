@@ -54,6 +54,13 @@ void emit_delivered(const sim::Incarnation& incarnation, const model::TopicParti
                             .subjects = {subject_of(incarnation, name, record.offset)}});
 }
 
+void emit_poll_failed(const sim::Incarnation& incarnation,
+                      const model::client::ConsumerError& error) {
+    const std::string partition = error.partition ? to_string(*error.partition) : "";
+    incarnation.emit(model::CallFailed{"poll", to_string(error.code), partition},
+                     {.changed = sim::Changed::kNo});
+}
+
 void emit_processed(const sim::Incarnation& incarnation, std::string_view group,
                     const model::TopicPartition& partition, model::Offset offset,
                     std::string_view value) {

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string_view>
 
+#include "model/client/consumer/record.h"
 #include "model/types.h"
 #include "model/wire/record.h"
 #include "sim/process.h"
@@ -25,6 +26,9 @@ void emit_assigned(const sim::Incarnation& incarnation, const model::TopicPartit
 /// Emits that a consumer returned a record to its application.
 void emit_delivered(const sim::Incarnation& incarnation, const model::TopicPartition& partition,
                     const model::wire::Record& record);
+/// Emits that poll() returned an error.
+void emit_poll_failed(const sim::Incarnation& incarnation,
+                      const model::client::ConsumerError& error);
 /// Emits that the application of a group has processed a record. `value`: its identity().
 void emit_processed(const sim::Incarnation& incarnation, std::string_view group,
                     const model::TopicPartition& partition, model::Offset offset,

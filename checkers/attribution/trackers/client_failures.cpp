@@ -24,6 +24,8 @@ void ClientFailures::on_event(const Events& event) {
         rebalances[client()].push_back(event.id);
         if (healing.final_check_began && began->reason == model::kPollTimeoutReason)
             missed_poll_interval.insert(client());
+    } else if (const auto* call = event.as<model::CallFailed>()) {
+        if (healing.final_check_began && call->call == "poll") failed_polls[client()] = call->error;
     } else if (const auto* served = event.as<model::FollowerReadServed>()) {
         const auto partition = partition_of(event);
         if (!partition || !healing.began) return;

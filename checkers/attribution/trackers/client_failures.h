@@ -17,7 +17,7 @@ namespace assize::checkers {
 class ClientFailures {
 public:
     using Events =
-        EventOf<model::ProducerBatchSplit, model::ProducerBatchFailed,
+        EventOf<model::ProducerBatchSplit, model::ProducerBatchFailed, model::CallFailed,
                 model::ConsumerRebalanceBegan, model::FollowerReadServed, model::MessageSent>;
 
     /// Requires: `run` outlives this object.
@@ -32,6 +32,8 @@ public:
     std::map<std::string, std::string> out_of_order_in;
     /// The members that exceeded max.poll.interval.ms during the final check.
     std::set<std::string> missed_poll_interval;
+    /// By consumer, the last error of its poll() during the final check.
+    std::map<std::string, std::string> failed_polls;
     /// The begins of rebalances, by member.
     std::map<std::string, std::vector<sim::EventId>> rebalances;
     /// The requests with which consumers validate their positions (KIP-320), by consumer.

@@ -9,6 +9,7 @@
 #include "checkers/core/run_config.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/advice/affected_sends.h"
+#include "checkers/properties/run_state.h"
 #include "checkers/verdict.h"
 
 namespace assize::checkers {
@@ -18,6 +19,8 @@ struct Situation {
     const Verdict& verdict;
     const RunConfig& setup;
     const AffectedSends& affected;
+    const RunState& state;
+    std::string_view key;  // Of the row.
 };
 
 /// A key with a value that made an impact possible, and a better one.

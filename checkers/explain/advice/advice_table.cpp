@@ -10,10 +10,15 @@ namespace {
 
 namespace cluster = changes_of_cluster;
 namespace consumers = changes_of_consumers;
+namespace errors = changes_for_errors;
 namespace producers = changes_of_producers;
 namespace topics = changes_of_topics;
 
 constexpr std::nullopt_t kAnyProperty = std::nullopt;
+
+constexpr std::string_view kMorePolls = "more calls of poll(), and more commits";
+constexpr std::string_view kFewerCopies =
+    "fewer copies of that internal topic; or start more brokers";
 
 constexpr auto kAdviceTable = std::to_array<AdviceRow>({
     // --- Lost: acknowledged, and in no log.
@@ -21,6 +26,8 @@ constexpr auto kAdviceTable = std::to_array<AdviceRow>({
      "a send waits until all replicas in sync have the record", producers::acks_for_lost},
     {Impact::kLost, Property::kAckedSurvives, "unclean.leader.election.enable",
      "a partition has no leader until a replica in sync is back", topics::unclean_election},
+    {Impact::kLost, Property::kAckedSurvives, "replicas",
+     "replicas in different racks, and traffic between these", topics::replicas_in_other_racks},
     {Impact::kLost, Property::kAckedSurvives, "replication.factor",
      "another copy of each record: disk space and network traffic",
      topics::replication_factor_for_lost},
@@ -29,6 +36,8 @@ constexpr auto kAdviceTable = std::to_array<AdviceRow>({
      topics::min_insync_replicas},
     {Impact::kLost, Property::kAckedSurvives, "eligible.leader.replicas.version",
      "brokers and controllers of Kafka 4.0 or later", cluster::eligible_leader_replicas},
+    {Impact::kLost, Property::kAckedSurvives, "flush.messages",
+     "each append waits for the disk: higher latency, lower throughput", topics::flush_messages},
 
     // --- Torn transactions, and records of aborted ones.
     {Impact::kTorn, Property::kReadCommitted, "isolation.level",
@@ -60,6 +69,12 @@ constexpr auto kAdviceTable = std::to_array<AdviceRow>({
      "offsets are committed only when the transaction is", consumers::offsets_in_transaction},
     {Impact::kRepeated, Property::kExactlyOnce, "ConsumerGroupMetadata",
      "a worker that lost its partition has to abort its transaction", consumers::group_metadata},
+    {Impact::kRepeated, kAnyProperty, "max.poll.records", kMorePolls, consumers::max_poll_records},
+    {Impact::kRepeated, kAnyProperty, "offsets.retention.minutes",
+     "coordinators keep the offsets of unused groups for longer", cluster::offsets_retention},
+    {Impact::kRepeated, kAnyProperty, "offsets.topic.replication.factor",
+     "more copies of each commit; an existing __consumer_offsets has to be reassigned",
+     cluster::more_offsets_replicas},
 
     // --- Reordered.
     {Impact::kReordered, Property::kOrderProducer, "max.in.flight.requests.per.connection",
@@ -69,6 +84,15 @@ constexpr auto kAdviceTable = std::to_array<AdviceRow>({
     {Impact::kStuck, Property::kClusterRecovers, "replication.factor",
      "another copy of each record: disk space and network traffic",
      topics::replication_factor_for_stuck},
+    {Impact::kStuck, Property::kClusterRecovers, "replicas",
+     "reassign these partitions before their brokers are removed",
+     topics::replicas_on_running_brokers},
+    {Impact::kStuck, Property::kConsumersCatchUp, "max.poll.records", kMorePolls,
+     consumers::max_poll_records},
+    {Impact::kStuck, Property::kConsumersCatchUp, "max.poll.interval.ms",
+     "a group waits for longer for a member that hangs", consumers::max_poll_interval},
+    {Impact::kStuck, Property::kConsumersCatchUp, "offsets.topic.replication.factor", kFewerCopies,
+     cluster::fewer_internal_replicas},
     {Impact::kStuck, Property::kTransactionsClose, "transaction.partition.verification.enable",
      "a request more for the first record of a transaction in each partition",
      cluster::transaction_verification},
@@ -82,6 +106,36 @@ constexpr auto kAdviceTable = std::to_array<AdviceRow>({
      "the application learns of a failure only after that time", producers::delivery_timeout},
     {Impact::kRefused, kAnyProperty, "request.timeout.ms",
      "a producer notices later that a broker does not answer", producers::request_timeout},
+    {Impact::kRefused, kAnyProperty, "buffer.memory", "more memory for the producer",
+     [](const Situation& run) { return errors::to_value(run, "33554432"); }},
+    {Impact::kRefused, kAnyProperty, "cleanup.policy",
+     "the topic is not compacted; or give each record a key",
+     [](const Situation& run) { return errors::to_value(run, "delete"); }},
+    {Impact::kRefused, kAnyProperty, "message.timestamp.type",
+     "records get the time of the leader, not the producer's",
+     [](const Situation& run) { return errors::to_value(run, "LogAppendTime"); }},
+    {Impact::kRefused, kAnyProperty, "transaction.timeout.ms", "longer transactions are aborted",
+     errors::to_other_setting},
+    {Impact::kRefused, kAnyProperty, "transaction.state.log.replication.factor", kFewerCopies,
+     cluster::fewer_internal_replicas},
+    {Impact::kRefused, kAnyProperty, "transaction.state.log.min.isr", kFewerCopies,
+     cluster::fewer_internal_replicas},
+    {Impact::kRefused, kAnyProperty, "session.timeout.ms",
+     "a dead member is noticed after that time", errors::to_nearest_limit},
+    {Impact::kRefused, kAnyProperty, "partition.assignment.strategy",
+     "to change the assignor, list both at all members first", errors::to_other_setting},
+    {Impact::kRefused, kAnyProperty, "group.instance.id", "each process needs an id of its own",
+     errors::to_name_of_client},
+    {Impact::kRefused, kAnyProperty, "group.max.size", "groups have no limit of members",
+     [](const Situation& run) { return errors::to_value(run, "2147483647"); }},
+    {Impact::kRefused, kAnyProperty, "group.consumer.max.size", "groups have no limit of members",
+     [](const Situation& run) { return errors::to_value(run, "2147483647"); }},
+    {Impact::kRefused, kAnyProperty, "group.remote.assignor",
+     "the brokers spread partitions evenly over the members",
+     [](const Situation& run) { return errors::to_value(run, "uniform"); }},
+    {Impact::kRefused, kAnyProperty, "auto.offset.reset",
+     "a consumer without a valid position reads all records that the log still has",
+     [](const Situation& run) { return errors::to_value(run, "earliest"); }},
 
     // --- Elections although nothing was wrong with the cluster.
     {Impact::kUnstable, kAnyProperty, "broker.heartbeat.interval.ms",

@@ -2,16 +2,17 @@
 
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "checkers/explain/advice/advice_row.h"
 
 namespace assize::checkers {
 
-std::vector<Advice> advise(const Verdict& verdict, const RunConfig& setup,
+std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
                            const AffectedSends& affected) {
     std::vector<Advice> all;
-    std::set<std::pair<std::string, std::string_view>> given;
+    std::set<std::tuple<std::string, std::string_view, std::string>> given;
     std::set<Impact> treated;
     for (const ImpactTotal& impact : verdict.run_impact.impacts) {
         if (!treated.insert(impact.impact).second) continue;
@@ -19,8 +20,8 @@ std::vector<Advice> advise(const Verdict& verdict, const RunConfig& setup,
         if (impact.impact == Impact::kRefused && !verdict.run_impact.refusals.empty()) continue;
         for (const AdviceRow& row : advice_table()) {
             if (row.impact != impact.impact) continue;
-            for (Change& change : row.find({verdict, setup, affected})) {
-                if (!given.emplace(change.where, row.key).second) continue;
+            for (Change& change : row.find({verdict, state.setup(), affected, state, row.key})) {
+                if (!given.emplace(change.where, row.key, change.present).second) continue;
                 all.push_back(
                     {.property = std::string(row.property ? to_string(*row.property) : ""),
                      .where = std::move(change.where),

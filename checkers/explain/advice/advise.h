@@ -3,16 +3,16 @@
 #include <vector>
 
 #include "checkers/core/advice.h"
-#include "checkers/core/run_config.h"
 #include "checkers/explain/advice/affected_sends.h"
+#include "checkers/properties/run_state.h"
 #include "checkers/verdict.h"
 
 namespace assize::checkers {
 
 /// Returns the changes of the configuration that would have prevented the impacts of a run, those
-/// for the worst impact first, and each key of a client, topic or cluster once.
+/// for the worst impact first, and each value of a client, topic or cluster once.
 /// Requires: the verdict has its RunImpact.
-std::vector<Advice> advise(const Verdict& verdict, const RunConfig& setup,
+std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
                            const AffectedSends& affected);
 
 }  // namespace assize::checkers

@@ -1,9 +1,51 @@
 #include <algorithm>
+#include <cstdlib>
 #include <string>
 
 #include "checkers/explain/advice/changes.h"
+#include "checkers/properties/refusals.h"
 
 namespace assize::checkers::changes_of_cluster {
+
+namespace {
+
+/// Returns true if a group or pipeline repeated or skipped records for a cause of that kind.
+bool has_group_cause(const Situation& run, std::string_view kind) {
+    const auto has_it = [&](const auto& each) {
+        return std::ranges::count(each.causes, kind, &GroupCause::kind) > 0;
+    };
+    return std::ranges::any_of(run.verdict.groups, has_it) ||
+           std::ranges::any_of(run.verdict.pipelines, has_it);
+}
+
+}  // namespace
+
+std::vector<Change> fewer_internal_replicas(const Situation& run) {
+    const char* topic =
+        run.key.starts_with("offsets.") ? "__consumer_offsets" : "__transaction_state";
+    const auto running = std::ranges::count_if(run.setup.nodes, [&](const NodeSetup& node) {
+        return node.is_broker && run.state.is_running(node.id);
+    });
+    const std::string present = run.setup.value_of(KeyOwner::kBrokers, "", run.key);
+    if (!why_topic_is_missing(topic, run.state) || running == 0 ||
+        std::atoll(present.c_str()) <= running)
+        return {};
+    return {{"brokers", present, std::to_string(running)}};
+}
+
+std::vector<Change> more_offsets_replicas(const Situation& run) {
+    const TopicSetup* topic = run.setup.topic("__consumer_offsets");
+    if (!topic || topic->replication_factor >= 3 || !has_group_cause(run, "offset_lost")) return {};
+    return {{"brokers", std::to_string(topic->replication_factor), "3"}};
+}
+
+std::vector<Change> offsets_retention(const Situation& run) {
+    constexpr std::int64_t kDefaultMinutes = 10'080;
+    if (!has_group_cause(run, "offset_expired")) return {};
+    const std::int64_t present = run.setup.cluster.offsets_retention / sim::Duration::seconds(60);
+    return {{"brokers", std::to_string(present),
+             std::to_string(std::max(kDefaultMinutes, 2 * present))}};
+}
 
 std::vector<Change> heartbeat_interval(const Situation& run) {
     constexpr sim::Duration kDefault = sim::Duration::seconds(2);

@@ -56,6 +56,27 @@ std::vector<Change> members_that_commit(const Situation& run, CommitTime commits
     return changes;
 }
 
+/// Returns the members that left their group because their application took too long.
+std::vector<const ConsumerSetup*> slow_members(const Situation& run) {
+    const PropertyVerdict* progress = run.verdict.find(Property::kConsumersCatchUp);
+    const bool is_stuck =
+        progress && std::ranges::count(progress->caveats, "processing-exceeds-poll-interval",
+                                       &CaveatInfo::id) > 0;
+    std::vector<const ConsumerSetup*> slow;
+    for (const ConsumerSetup& each : run.setup.consumers) {
+        if (each.membership &&
+            each.membership->longest_processing >= each.membership->max_poll_interval &&
+            (is_stuck || has_error_by(run, each.name, "max.poll.records")))
+            slow.push_back(&each);
+    }
+    return slow;
+}
+
+/// Returns the number of records that take half of max.poll.interval.ms.
+std::int64_t records_in_time(const MembershipSetup& member) {
+    return member.max_poll_interval / (member.processing * 2);
+}
+
 }  // namespace
 
 std::vector<Change> auto_offset_reset(const Situation& run) {
@@ -74,6 +95,29 @@ std::vector<Change> commit_time(const Situation& run) {
 
 std::vector<Change> auto_commit(const Situation& run) {
     return members_that_commit(run, CommitTime::kAutomatic, {"", "true", "false"});
+}
+
+std::vector<Change> max_poll_records(const Situation& run) {
+    std::vector<Change> changes;
+    for (const ConsumerSetup* consumer : slow_members(run)) {
+        const MembershipSetup& member = *consumer->membership;
+        const std::int64_t present = member.longest_processing / member.processing;
+        const std::int64_t proposed = std::max<std::int64_t>(records_in_time(member), 1);
+        if (proposed < present)
+            changes.push_back({consumer->name, std::to_string(present), std::to_string(proposed)});
+    }
+    return changes;
+}
+
+std::vector<Change> max_poll_interval(const Situation& run) {
+    std::vector<Change> changes;
+    for (const ConsumerSetup* consumer : slow_members(run)) {
+        const MembershipSetup& member = *consumer->membership;
+        if (records_in_time(member) > 0) continue;
+        changes.push_back({consumer->name, in_milliseconds(member.max_poll_interval),
+                           in_milliseconds(member.processing * 2)});
+    }
+    return changes;
 }
 
 std::vector<Change> isolation_level(const Situation& run) {

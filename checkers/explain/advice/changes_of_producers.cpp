@@ -62,7 +62,8 @@ std::vector<Change> max_in_flight(const Situation& run) {
 
 std::vector<Change> max_request_size(const Situation& run) {
     return for_each(run, run.affected.too_large_to_send.producers,
-                    [](const ProducerSetup& producer) -> std::optional<Change> {
+                    [&](const ProducerSetup& producer) -> std::optional<Change> {
+                        if (!has_error_by(run, producer.name, run.key)) return std::nullopt;
                         return Change{producer.name, std::to_string(producer.max_request_size),
                                       std::to_string(size_for(producer.largest_value,
                                                               producer.max_request_size))};

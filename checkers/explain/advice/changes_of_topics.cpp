@@ -1,3 +1,6 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <bit>
 #include <optional>
@@ -60,7 +63,85 @@ std::set<std::string> read_too_late(const Situation& run, const std::set<std::st
     return topics;
 }
 
+using Brokers = LossOracle::Brokers;
+
+Change reassignment(std::string_view partition, const Brokers& present, const Brokers& proposed) {
+    return {fmt::format("topic {}", topic_of(partition)),
+            fmt::format("[{}]", fmt::join(present, ", ")),
+            fmt::format("[{}]", fmt::join(proposed, ", "))};
+}
+
+/// Returns the losses of the user's records in which faults hit all replicas that could lead.
+std::vector<const Loss*> losses_by_faults(const Situation& run) {
+    std::vector<const Loss*> found;
+    for (const Loss& loss : run.state.losses().losses()) {
+        if (loss.cause == Loss::Cause::kAllLost &&
+            run.affected.lost.topics.contains(std::string(topic_of(loss.partition))))
+            found.push_back(&loss);
+    }
+    return found;
+}
+
 }  // namespace
+
+std::vector<Change> replicas_in_other_racks(const Situation& run) {
+    std::vector<Change> changes;
+    for (const Loss* loss : losses_by_faults(run)) {
+        const LossOracle::PartitionState* state = run.state.losses().in_force(loss->partition);
+        if (!state) continue;
+        std::set<std::string> racks;
+        for (const NodeSetup& node : run.setup.nodes) {
+            if (state->replicas.contains(node.id)) racks.insert(node.rack);
+        }
+        if (racks.size() != 1 || racks.contains("")) continue;
+        // One replica stays. Brokers of other racks replace the rest, the last ones first.
+        Brokers proposed = state->replicas, replaceable = state->replicas;
+        for (const NodeSetup& node : run.setup.nodes) {
+            if (!node.is_broker || replaceable.size() < 2 || !racks.insert(node.rack).second)
+                continue;
+            proposed.erase(replaceable.extract(*replaceable.rbegin()).value());
+            proposed.insert(node.id);
+        }
+        if (proposed != state->replicas)
+            changes.push_back(reassignment(loss->partition, state->replicas, proposed));
+    }
+    return changes;
+}
+
+std::vector<Change> replicas_on_running_brokers(const Situation& run) {
+    std::vector<Change> changes;
+    const auto runs = [&](std::int32_t broker) { return run.state.is_running(broker); };
+    for (const std::string& partition : run.state.partitions()) {
+        const LossOracle::PartitionState* state = run.state.losses().in_force(partition);
+        if (!state || std::ranges::any_of(state->replicas, runs)) continue;
+        Brokers proposed;
+        for (const NodeSetup& node : run.setup.nodes) {
+            if (node.is_broker && runs(node.id) && proposed.size() < state->replicas.size())
+                proposed.insert(node.id);
+        }
+        if (proposed.size() == state->replicas.size())
+            changes.push_back(reassignment(partition, state->replicas, proposed));
+    }
+    return changes;
+}
+
+/// It helps against losses of power, unless a disk was lost or ignored syncs.
+std::vector<Change> flush_messages(const Situation& run) {
+    const auto only_lost_power = [&](std::int32_t broker) {
+        const Processes::Process& process = run.state.processes().find(run.setup.node_name(broker));
+        return process.power_losses > 0 && process.wipes == 0 && !process.has_false_syncs;
+    };
+    std::set<std::string> topics;
+    for (const Loss* loss : losses_by_faults(run)) {
+        if (std::ranges::all_of(loss->struck, only_lost_power))
+            topics.emplace(topic_of(loss->partition));
+    }
+    return for_each(run, topics, [](const TopicSetup& topic) -> Values {
+        if (topic.flush_messages == 1) return std::nullopt;
+        return std::pair(topic.flush_messages ? std::to_string(*topic.flush_messages) : "unlimited",
+                         "1");
+    });
+}
 
 std::vector<Change> unclean_election(const Situation& run) {
     std::set<std::string> topics;

@@ -60,6 +60,7 @@ void ImpactCollector::on_event(const Events& event) {
     times_.on_event(event);
     outages_.on_event(event);
     throttling_.on_event(event);
+    client_errors_.on_event(event);
 }
 
 RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) const {
@@ -79,7 +80,8 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     count_by_verdict(run_impact, verdict);
     run_impact.impacts = impacts_of(run_impact, verdict);
     std::ranges::move(find_expired(groups_.parts(run)), std::back_inserter(run_impact.impacts));
-    std::ranges::move(find_refusals(ledger_, faults_, run.setup(), run_impact.sent),
+    run_impact.client_errors = client_errors_.summarize(ledger_, run.setup());
+    std::ranges::move(find_refusals(ledger_, faults_, run.setup(), run_impact),
                       std::back_inserter(run_impact.impacts));
     if (auto refused = find_refused_producers(run)) {
         run_impact.impacts.push_back(std::move(*refused));

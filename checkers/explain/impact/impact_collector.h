@@ -4,6 +4,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_impact.h"
+#include "checkers/explain/impact/client_errors.h"
 #include "checkers/explain/impact/fault_times.h"
 #include "checkers/explain/impact/latencies.h"
 #include "checkers/explain/impact/outages.h"
@@ -22,11 +23,15 @@ namespace assize::checkers {
 class ImpactCollector {
 public:
     using Events = EventOfAll<FaultTimes::Events, Latencies::Events, Outages::Events,
-                              RunTimes::Events, Throttling::Events>;
+                              RunTimes::Events, Throttling::Events, ClientErrors::Events>;
 
     /// Requires: all outlive this, and the run has seen each event before.
     ImpactCollector(const RunState& run, const GroupDelivery& groups)
-        : ledger_(run.ledger()), groups_(groups), times_(run), outages_(run, faults_) {}
+        : ledger_(run.ledger()),
+          groups_(groups),
+          client_errors_(run.trace()),
+          times_(run),
+          outages_(run, faults_) {}
 
     /// It must see the run from its first fact on.
     void on_event(const Events& event);
@@ -40,6 +45,7 @@ private:
 
     const ledger::Ledger& ledger_;
     const GroupDelivery& groups_;
+    ClientErrors client_errors_;
     FaultTimes faults_;
     Latencies latencies_;
     RunTimes times_;

@@ -155,7 +155,8 @@ private:
     }
 
     void find_in(const GroupSummary& group) {
-        const std::int64_t all = group.processed_once + group.repeated + group.skipped;
+        const std::int64_t all =
+            group.processed_once + group.repeated + group.skipped + group.never_seen + group.behind;
         const std::string what = fmt::format("records that group {} had to process", group.group);
         const std::string& name = group.group;
         add_incidents(Impact::kSkipped, group.skipped, all, what, name, Property::kAtLeastOnce,
@@ -165,7 +166,8 @@ private:
     }
 
     void find_in(const PipelineSummary& pipeline) {
-        const std::int64_t all = pipeline.processed_once + pipeline.repeated + pipeline.lost;
+        const std::int64_t all =
+            pipeline.processed_once + pipeline.repeated + pipeline.lost + pipeline.behind;
         const std::string what = fmt::format("inputs of pipeline {}", pipeline.group);
         const std::string& name = pipeline.group;
         add_incidents(Impact::kSkipped, pipeline.lost, all, what, name, Property::kExactlyOnce,
@@ -205,10 +207,13 @@ private:
         const bool is_unpromised =
             found->status == Status::kUndecided && found->promise == Promise::kNone;
         if (!found->has_violation() && !is_unpromised) return;
+        std::string what(progress.what);
+        if (!found->group.empty())
+            what += fmt::format(" ({}group {})", found->cases > 1 ? "first: " : "", found->group);
         add({.impact = Impact::kStuck,
              .records = found->cases,
              .of = exposure_of(*found, progress.exposure),
-             .what = std::string(progress.what),
+             .what = std::move(what),
              .property = found->name,
              .sentence = {}});
     }

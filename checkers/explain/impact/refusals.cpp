@@ -3,12 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "checkers/explain/impact/client_errors.h"
 #include "checkers/properties/refusals.h"
 
 namespace assize::checkers {
@@ -18,75 +19,44 @@ namespace {
 using ledger::kNoNumber;
 using ledger::Ledger;
 using ledger::Send;
-using ledger::SendRef;
 
-/// The user's process died with the send in flight.
-constexpr std::string_view kUserDied = "CLIENT_CRASHED";
-constexpr std::string_view kTooLarge = "MESSAGE_TOO_LARGE";
-/// The errors that a cluster returns however healthy it is.
-constexpr auto kByConfiguration = std::to_array<std::string_view>(
-    {kTooLarge, "RECORD_LIST_TOO_LARGE", "INVALID_RECORD", "INVALID_TIMESTAMP",
-     "INVALID_REQUIRED_ACKS", "INVALID_TOPIC_EXCEPTION", "UNSUPPORTED_VERSION",
-     "UNSUPPORTED_FOR_MESSAGE_FORMAT"});
-
-struct Refused {
-    SendRef first;
-    std::int64_t records = 0;
-};
-
-bool is_refusal(const Send& send, std::string_view error, const FaultTimes& faults) {
-    if (!send.outcome || send.ok() || error.empty() || error == kUserDied) return false;
-    if (std::ranges::find(kByConfiguration, error) != kByConfiguration.end()) return true;
-    return send.transaction == kNoNumber && faults.is_before_faults(send.ended);
-}
-
-std::string too_large(const Ledger& ledger, const RunConfig& setup, const Send& send,
-                      const std::string& name) {
-    // A producer refuses a record itself if it exceeds max.request.size.
-    const bool by_producer = send.batch == kNoNumber;
-    const ProducerSetup* producer = setup.producer(name);
-    const TopicSetup* topic = setup.topic(ledger.word(send.topic));
-    if (by_producer && producer) {
-        return fmt::format("they exceed max.request.size={} of {}", producer->max_request_size,
-                           name);
-    }
-    if (topic) {
-        return fmt::format("they exceed max.message.bytes={} of {}", topic->max_message_bytes,
-                           topic->name);
-    }
-    return "they are too large";
+/// Counts the sends outside of transactions that failed with an error before the first fault.
+std::int64_t refused_sends(const Ledger& ledger, const FaultTimes& faults,
+                           const ClientError& error) {
+    const auto& sends = ledger.sends().of(ledger.sends().find_producer(error.client));
+    return std::ranges::count_if(sends, [&](const Send& send) {
+        return send.transaction == kNoNumber && send.error != kNoNumber &&
+               faults.is_before_faults(send.ended) && ledger.word(send.error) == error.error &&
+               ledger.word(send.topic) == error.topic;
+    });
 }
 
 }  // namespace
 
 std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& faults,
-                                       const RunConfig& setup, std::int64_t sent) {
-    std::map<std::string_view, Refused> by_error;
-    for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        const auto& sends = ledger.sends().of(producer);
-        for (std::uint32_t number = 0; number < sends.size(); ++number) {
-            const Send& send = sends[number];
-            const std::string_view error =
-                send.error == kNoNumber ? std::string_view() : ledger.word(send.error);
-            if (!is_refusal(send, error, faults)) continue;
-            Refused& refusal =
-                by_error.try_emplace(error, Refused{.first = {producer, number}}).first->second;
-            refusal.records += 1;
+                                       const RunConfig& setup, const RunImpact& run_impact) {
+    std::map<std::string_view, ImpactTotal> by_error;  // Consumers have the empty one.
+    std::set<std::string_view> consumers;
+    const auto add = [&](std::string_view key, ImpactTotal total) {
+        const auto [known, is_new] = by_error.try_emplace(key, total);
+        if (!is_new) known->second.records += total.records;
+    };
+    const auto all_consumers = std::ranges::count_if(
+        setup.consumers, [](const ConsumerSetup& each) { return each.name != kCommittedReader; });
+    for (const ClientError& error : run_impact.client_errors) {
+        if (error.call == "send") {
+            const std::int64_t records =
+                error.is_refusal ? error.times : refused_sends(ledger, faults, error);
+            if (records == 0) continue;
+            add(error.error, {Impact::kRefused, records, run_impact.sent, "records sent", "",
+                              told_in_words(error)});
+        } else if (error.is_refusal && error.call == "poll" &&
+                   consumers.insert(error.client).second) {
+            add("", {Impact::kRefused, 1, all_consumers, "consumers", "", told_in_words(error)});
         }
     }
     std::vector<ImpactTotal> impacts;
-    for (const auto& [error, refusal] : by_error) {
-        const Send& first = ledger.sends().at(refusal.first);
-        const std::string& name = ledger.sends().producer_name(refusal.first.producer);
-        std::string sentence = fmt::format("{} was told {}", name, error);
-        if (error == kTooLarge) sentence += ": " + too_large(ledger, setup, first, name);
-        impacts.push_back({.impact = Impact::kRefused,
-                           .records = refusal.records,
-                           .of = sent,
-                           .what = "records sent",
-                           .property = {},
-                           .sentence = std::move(sentence)});
-    }
+    for (auto& [error, total] : by_error) impacts.push_back(std::move(total));
     return impacts;
 }
 

@@ -14,9 +14,10 @@ namespace assize::checkers {
 
 /// Returns the sends that failed although nothing was wrong with the cluster, by error: because of
 /// the configuration, or before the first fault. Records of transactions count only for the former:
-/// they also fail when their transaction is aborted. `sent` is the number of all sends.
+/// they also fail when their transaction is aborted. Then the consumers that a setting keeps
+/// from reading. Requires: `run_impact` has the sends and the errors of clients.
 std::vector<ImpactTotal> find_refusals(const ledger::Ledger& ledger, const FaultTimes& faults,
-                                       const RunConfig& setup, std::int64_t sent);
+                                       const RunConfig& setup, const RunImpact& run_impact);
 
 /// Returns the transactional producers that Kafka gave no producer id, if there are any.
 std::optional<ImpactTotal> find_refused_producers(const RunState& run);

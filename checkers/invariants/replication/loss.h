@@ -37,6 +37,7 @@ struct Loss {
     Cause cause;
     std::vector<sim::EventId> because = {};  // The election, or the faults.
     std::optional<UndetectedDivergence> difference = std::nullopt;
+    std::vector<std::int32_t> struck = {};  // The brokers from which faults took the records.
 
     bool is_legal() const { return cause != Cause::kNone; }
     /// Returns why it is allowed. Empty if it is not.

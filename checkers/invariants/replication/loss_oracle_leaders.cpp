@@ -91,6 +91,7 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
         loss.begin = loss.end = std::max(log_end, all_lost->at(leader).from);
         loss.cause = all_lost->at(leader).cause;
         loss.because = {all_lost->at(leader).since};
+        for (const auto& [broker, each] : *all_lost) loss.struck.push_back(broker);
         ghost.uncommitted_losses.push_back(std::move(loss));
         for (const auto& [epoch, to] : ghost.late_high_watermarks) {
             on_late_commit(partition, to - 1, epoch);
@@ -146,7 +147,10 @@ std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_e
         // The log can end below the first committed record, among deleted or compacted ones.
         allowed.begin = is_all_allowed ? std::min(loss.begin, log_end) : taint->second.from;
         allowed.cause = taint->second.cause;
-        for (const auto& [broker, each] : *all_lost) allowed.because.push_back(each.since);
+        for (const auto& [broker, each] : *all_lost) {
+            allowed.because.push_back(each.since);
+            allowed.struck.push_back(broker);
+        }
         std::ranges::sort(allowed.because);
         losses_.push_back(allowed);
         if (is_all_allowed) return allowed;

@@ -27,6 +27,24 @@ sim::EventId time_of(const Incident& incident, const RunState& run) {
                      last_change_of(incident.result, run)});
 }
 
+/// Returns why records were repeated although their offset was committed. Empty if it was not.
+std::string fate_of_commit(const Incident& incident, const std::string& group,
+                           const RunState& run) {
+    switch (incident.kind) {
+        case CauseKind::kOffsetExpired:
+            return fmt::format(
+                "group {} was empty, or did not read the topic, for longer than "
+                "offsets.retention.minutes={}",
+                group, run.setup().cluster.offsets_retention / sim::Duration::seconds(60));
+        case CauseKind::kOffsetDeleted:
+            return "the committed offsets of group " + group + " were deleted";
+        case CauseKind::kOffsetLost: return "the cluster lost a committed offset of group " + group;
+        case CauseKind::kOffsetWentBack:
+            return "the committed offset of group " + group + " went back";
+        default: return "";
+    }
+}
+
 }  // namespace
 
 Violation violation_of(const Incident& incident, const RunState& run) {
@@ -41,11 +59,13 @@ Violation violation_of(const Incident& incident, const RunState& run) {
     scope.peer = name_of(incident.other);
     scope.group = ledger.group_name(incident.group);
     const bool is_repeated = incident.anomaly == GroupAnomaly::kRepeated;
+    std::string own_cause = is_repeated ? fate_of_commit(incident, scope.group, run) : "";
     return {.anomaly = is_repeated ? Anomaly::kRepeatedProcessing : Anomaly::kSkippedProcessing,
             .scope = std::move(scope),
             .at = time_of(incident, run),
             .describe = [&](PropertyVerdict& verdict) { tell(verdict, ledger, incident); },
-            .cases = incident.records};
+            .cases = incident.records,
+            .own_cause = std::move(own_cause)};
 }
 
 Violation doubt_about(const GroupDelivery::Part& part) {

@@ -83,9 +83,10 @@ Violation ClusterRecovers::violation_of(const ControlChecker::Disagreement& disa
 
 Findings ClusterRecovers::finish(const RunState& run) {
     const Healing& healing = run.healing();
-    Findings findings{.property = Property::kClusterRecovers,
-                      .was_tested = healing.began && faults_ > 0,
-                      .exposure = {{"faults", faults_}}};
+    Findings findings{
+        .property = Property::kClusterRecovers,
+        .was_tested = healing.began && faults_ > 0,
+        .exposure = {{"faults", faults_}, {"partitions", std::ssize(run.partitions())}}};
     if (!healing.ended) {
         const auto describe = [](PropertyVerdict& verdict) {
             verdict.summary = "the run ended before the cluster could recover";

@@ -180,6 +180,7 @@ void ConsumersCatchUp::add_groups(Findings& findings, const RunState& run) const
 void ConsumersCatchUp::explain(const GroupDelivery::Part& part, const RunState& run,
                                PropertyVerdict& verdict) const {
     const std::int64_t from = part.skips.behind_from;
+    verdict.group = part.group;
     verdict.summary = fmt::format("group {} did not catch up with {}", part.group, part.partition);
     verdict.expected = fmt::format("all records of {} processed", part.partition);
     verdict.observed = fmt::format("{} records from {} on are not; {}", part.skips.behind, from,

@@ -158,6 +158,7 @@ void GroupStabilises::explain(const std::string& id, const Group& group,
     std::vector<std::string> missing = unowned(group, clock_.now());
     const std::size_t count = missing.size();
     if (count > 3) missing.resize(3);
+    verdict.group = id;
     verdict.summary = fmt::format("group {} did not become stable after the faults", id);
     verdict.expected = "a stable group, and a running owner for each partition";
     const GroupStates::State& state = states_.of(id);

@@ -148,9 +148,8 @@ void AccessRefusals::on_event(const Events& event) {
                 ? explain_real_tls(*failed)
                 : explain_login(*failed, trace_.name(event.emitter->process)),
             failed->peer, event);
-    } else if (const auto* seen = event.as<model::ClientRefused>()) {
-        by_process_.insert_or_assign(std::string(trace_.name(event.emitter->process)),
-                                     Last{event.id, event.at, std::string(seen->error)});
+    } else if (event.as<model::ClientRefused>()) {
+        by_process_.insert_or_assign(std::string(trace_.name(event.emitter->process)), event.at);
     }
 }
 
@@ -201,7 +200,7 @@ void AccessRefusals::add(AccessRefusal refusal, sim::HostId peer, const Events& 
         *text = printable(*text);
     }
     count_ += 1;
-    by_host_.insert_or_assign(peer.value(), Last{event.id, event.at, refusal.reason});
+    by_host_.insert_or_assign(peer.value(), refusal.reason);
     refusal.first = event.id;
     const auto known = std::ranges::find(all_, refusal.reason, &AccessRefusal::reason);
     if (known != all_.end()) {
@@ -211,14 +210,14 @@ void AccessRefusals::add(AccessRefusal refusal, sim::HostId peer, const Events& 
     }
 }
 
-const AccessRefusals::Last* AccessRefusals::of_host(std::int64_t host) const {
-    const auto found = by_host_.find(host);
-    return found == by_host_.end() ? nullptr : &found->second;
-}
-
-const AccessRefusals::Last* AccessRefusals::seen_by(std::string_view process) const {
-    const auto found = by_process_.find(process);
-    return found == by_process_.end() ? nullptr : &found->second;
+std::optional<std::string> AccessRefusals::why_refused(const std::string& process,
+                                                       const Processes& processes,
+                                                       sim::Instant since) const {
+    const auto error = by_process_.find(process);
+    const auto why = by_host_.find(processes.find(process).host);
+    if (error == by_process_.end() || why == by_host_.end() || error->second < since)
+        return std::nullopt;
+    return process + " is refused: " + why->second;
 }
 
 }  // namespace assize::checkers

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,6 +10,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/properties/security/security_log.h"
+#include "checkers/state/cluster/processes.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -19,13 +21,6 @@ class AccessRefusals {
 public:
     using Events = EventOf<model::AccessDecided, model::LoginFailed, model::ClientRefused>;
 
-    /// The last time that a client was refused.
-    struct Last {
-        sim::EventId event;
-        sim::Instant at;
-        std::string reason;
-    };
-
     /// Requires: both outlive this, and `log` sees each event first.
     AccessRefusals(const sim::Trace& trace, const SecurityLog& log) : trace_(trace), log_(log) {}
 
@@ -34,10 +29,10 @@ public:
     /// Returns one for each reason, in the order of time. Keeps the first 100 reasons.
     const std::vector<AccessRefusal>& all() const { return all_; }
     std::int64_t count() const { return count_; }
-    /// Returns the last refusal of a connection from a host; null if there was none.
-    const Last* of_host(std::int64_t host) const;
-    /// Returns the last error of authentication or authorization that a process got, or null.
-    const Last* seen_by(std::string_view process) const;
+    /// Returns why a process is refused, "consumer-1 is refused: ...", if it got an error of
+    /// authentication or authorization at or after `since`, and a node has refused its host.
+    std::optional<std::string> why_refused(const std::string& process, const Processes& processes,
+                                           sim::Instant since = sim::Instant::origin()) const;
 
 private:
     AccessRefusal explain(const model::AccessDecided& fact, const Events& event) const;
@@ -47,8 +42,8 @@ private:
     const SecurityLog& log_;
     std::vector<AccessRefusal> all_;
     std::int64_t count_ = 0;
-    std::map<std::int64_t, Last> by_host_;
-    std::map<std::string, Last, std::less<>> by_process_;
+    std::map<std::int64_t, std::string> by_host_;     // The last reason.
+    std::map<std::string, sim::Instant> by_process_;  // The time of the last error.
 };
 
 /// Returns "2026-01-01 00:00:05 UTC" for milliseconds since 1970.

@@ -21,6 +21,7 @@ struct HuntedFile {
     std::string path;
     std::string text;
     std::vector<std::string> settings;
+    BrokerFile broker_file;
     std::variant<Scenario, Plan> content = Plan{};
 };
 
@@ -35,7 +36,7 @@ std::vector<std::string> settings_for(const HuntedFile& file, std::uint64_t seed
         if (std::ranges::none_of(file.settings, has_key)) settings.push_back(std::move(drawn));
     }
     // Not every combination is possible.
-    if (!read_scenario(file.text, file.path, settings)) settings = file.settings;
+    if (!read_scenario(file.text, file.path, settings, file.broker_file)) settings = file.settings;
     settings.emplace_back("hunt.in_runs=true");
     return settings;
 }
@@ -43,7 +44,8 @@ std::vector<std::string> settings_for(const HuntedFile& file, std::uint64_t seed
 Plan plan_with_seed(const HuntedFile& file, std::uint64_t seed) {
     if (const auto* scenario = std::get_if<Scenario>(&file.content)) {
         if (!scenario->hunt) return plan_of(*scenario, seed);
-        return draw_plan(*read_scenario(file.text, file.path, settings_for(file, seed)), seed);
+        return draw_plan(
+            *read_scenario(file.text, file.path, settings_for(file, seed), file.broker_file), seed);
     }
     Plan plan = std::get<Plan>(file.content);
     plan.seed = seed;
@@ -61,14 +63,21 @@ sim::Result<HuntedFile, LoadError> read_hunted(const std::string& path, const Hu
     if (has_session(path)) return sim::Failure(needs_standalone_plan(path));
     auto text = read_scenario_text(path);
     if (!text) return sim::Failure(text.error());
-    HuntedFile file{.path = path, .text = std::move(*text), .settings = choice.settings};
-    const auto error = is_plan(file.text)
-                           ? take(file, read_plan(file.text, path, choice.settings))
-                           : take(file, read_scenario(file.text, path, choice.settings));
+    auto brokers = read_broker_file(choice.broker_config);
+    if (!brokers) return sim::Failure(brokers.error());
+    HuntedFile file{.path = path,
+                    .text = std::move(*text),
+                    .settings = choice.settings,
+                    .broker_file = std::move(*brokers)};
+    const auto error =
+        is_plan(file.text)
+            ? take(file, read_plan(file.text, path, choice.settings, file.broker_file))
+            : take(file, read_scenario(file.text, path, choice.settings, file.broker_file));
     if (error) return sim::Failure(*error);
     const auto* scenario = std::get_if<Scenario>(&file.content);
     if (!scenario || !scenario->hunt) return file;
-    const auto errors = check_varied_values(*scenario->hunt, file.text, path, choice.settings);
+    const auto errors =
+        check_varied_values(*scenario->hunt, file.text, path, choice.settings, file.broker_file);
     if (!errors.empty()) return sim::Failure(LoadError{ExitCode::kBadInput, to_string(errors)});
     return file;
 }
@@ -91,6 +100,7 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
         const PlanChoice swarm{.path = kSwarmPath,
                                .settings = choice.settings,
                                .bug = choice.bug,
+                               .broker_config = choice.broker_config,
                                .caveats = choice.caveats,
                                .strict = choice.strict};
         if (auto drawn = draw_chosen(swarm); !drawn) return sim::Failure(drawn.error());
@@ -120,6 +130,7 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntChoice& choice) {
                               return command_for({.path = file.path,
                                                   .settings = settings_for(file, seed),
                                                   .bug = choice.bug,
+                                                  .broker_config = choice.broker_config,
                                                   .caveats = choice.caveats,
                                                   .strict = choice.strict},
                                                  seed);

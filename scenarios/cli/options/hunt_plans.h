@@ -15,6 +15,7 @@ namespace assize::scenarios {
 struct HuntChoice {
     std::vector<std::string> paths;          // Scenarios or plans. Empty: the default swarm.
     std::vector<std::string> settings = {};  // "key=value", for each of them.
+    std::optional<std::string> broker_config = std::nullopt;  // As in PlanChoice.
     std::optional<model::PlantedBug> bug = std::nullopt;
     checkers::CaveatPolicy caveats = {};  // For the commands that repeat runs.
     bool strict = false;                  // Likewise.

@@ -119,6 +119,7 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     command += " --seed " + seed_text(seed);
     command += set_options({.path = settings.paths.empty() ? kSwarmPath : settings.paths.front(),
                             .settings = settings.settings});
+    if (settings.broker_config) command += " --broker-config " + for_shell(*settings.broker_config);
     if (!settings.bug.empty()) command += " --bug " + settings.bug;
     return command + policy_options(settings.caveats, settings.strict);
 }
@@ -186,6 +187,7 @@ void add_hunt_settings(CLI::App& parser, HuntSettings& settings) {
     add("--junit", settings.junit, "Write a JUnit file", "FILE");
     add("--bug,--variant", settings.bug, "Plant a historical bug: assize list variants", "NAME");
     add_set(parser, settings.settings);
+    add_broker_config(parser, settings.broker_config);
     parser.add_flag("--no-shrink", settings.no_shrink, "Keep plans as they were found");
     add_strict(parser, settings.strict);
     add_caveat_policy(parser, settings.caveats);
@@ -196,6 +198,7 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     HuntOptions options;
     HuntChoice choice{.paths = settings.paths,
                       .settings = settings.settings,
+                      .broker_config = settings.broker_config,
                       .caveats = settings.caveats,
                       .strict = settings.strict};
     if (auto wrong = take_limits(settings, options)) return sim::Failure(std::move(*wrong));

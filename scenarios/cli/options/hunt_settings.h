@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,7 @@ struct HuntSettings {
     std::string junit;
     std::string bug;
     std::vector<std::string> settings;
+    std::optional<std::string> broker_config;
     checkers::CaveatPolicy caveats;
     bool strict = false;
     bool all_probes = false;

@@ -77,9 +77,6 @@ sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_o
     return find_scenario(name_or_path).map_error(bad_input).and_then(read_text);
 }
 
-namespace {
-
-/// Returns an empty file if there is no path.
 sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::string>& path) {
     if (!path) return BrokerFile();
     const auto text = read_text(*path);
@@ -88,8 +85,6 @@ sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::str
     if (!file) return sim::Failure(bad_input(to_string(file.error())));
     return std::move(*file);
 }
-
-}  // namespace
 
 sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
     if (choice.broker_config) {

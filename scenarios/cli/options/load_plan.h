@@ -8,6 +8,7 @@
 
 #include "model/planted_bug.h"
 #include "scenarios/cli/exit_code.h"
+#include "scenarios/format/java_properties.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/plan/secrets.h"
 #include "sim/result.h"
@@ -39,6 +40,9 @@ sim::Result<std::string, LoadError> read_text(const std::string& path);
 
 /// Returns the content of a file, or of the library's scenario of that name. Fails: kBadInput.
 sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_or_path);
+
+/// Reads the file of --broker-config; an empty one if there is no path. Fails: kBadInput.
+sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::string>& path);
 
 /// Draws the plan of a seed of the default swarm. Fails: kUsage for a setting that it does not
 /// take.

@@ -17,14 +17,18 @@ void add_set(CLI::App& parser, std::vector<std::string>& settings) {
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
 }
 
+void add_broker_config(CLI::App& parser, std::optional<std::string>& path) {
+    parser
+        .add_option("--broker-config", path,
+                    "A server.properties for all nodes; overrides [cluster.config]")
+        ->type_name("FILE");
+}
+
 void add_plan_options(CLI::App& parser, PlanOptions& options) {
     parser.add_option("--seed", options.seed, "Decimal or 0x hex; default: the scenario's own")
         ->type_name("N");
     add_set(parser, options.settings);
-    parser
-        .add_option("--broker-config", options.broker_config,
-                    "A server.properties for all nodes; overrides [cluster.config]")
-        ->type_name("FILE");
+    add_broker_config(parser, options.broker_config);
     parser.add_option("--out", options.out, "Parent of the folder of the run; default: out")
         ->type_name("DIR");
     parser

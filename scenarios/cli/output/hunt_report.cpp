@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <functional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -99,6 +100,7 @@ public:
             write("open", fmt::format("{} {}, first with seed {}", many(open.runs, "run"), reason,
                                       seed_text(open.seed)));
         }
+        write_losses();
         write_caveats();
         if (result_.replayed > 0) {
             std::vector<std::string> corpus_statuses;
@@ -115,6 +117,32 @@ public:
         }
         write("repeated", fmt::format("{} to compare traces; all runs: {:016x}",
                                       many(result_.repeated, "run"), result_.trace_hash));
+    }
+
+    void write_losses() {
+        if (result_.loss_seeds.empty()) return;
+        write("lost",
+              fmt::format("acknowledged records in {} of {}, first with seed {}",
+                          reports::grouped(result_.runs_with_loss), many(result_.runs, "run"),
+                          seed_text(result_.loss_seeds.front())));
+        std::vector<std::string> harmless;
+        for (const auto& [kind, alone] : result_.single_faults) {
+            if (alone.runs_with_loss == 0) {
+                harmless.push_back(fmt::format("{} ({})", kind, many(alone.runs, "run")));
+                continue;
+            }
+            std::vector<std::string> advice;
+            for (const auto& [text, runs] : alone.advice) advice.push_back(text);
+            std::ranges::stable_sort(
+                advice, std::greater(),
+                [&all = alone.advice](const std::string& text) { return all.at(text); });
+            write("", fmt::format(
+                          "{} alone loses records, in {} of {}. Advice: {}", kind,
+                          alone.runs_with_loss, many(alone.runs, "run"),
+                          advice.empty() ? "none" : fmt::format("{}", fmt::join(advice, ", "))));
+        }
+        if (!harmless.empty())
+            write("", fmt::format("no loss with only {}", fmt::join(harmless, ", ")));
     }
 
     void write_caveats() {

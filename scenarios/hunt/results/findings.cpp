@@ -55,6 +55,7 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     }
     for (const std::string& id : outcome.caveats) add_caveat_runs(result_, id, 1, seed);
     if (outcome.has_unscoped_caveat) ++result_.runs_with_unscoped_caveat;
+    if (outcome.run_impact.lost > 0) add_loss_runs(result_, 1, {seed});
     if (outcome.failures.empty()) {
         if (outcome.ending != Outcome::Ending::kHeld || !outcome.why.empty())
             add_open(seed, outcome);

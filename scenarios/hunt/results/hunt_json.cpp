@@ -42,6 +42,12 @@ static void members(JsonMembers& json, OpenRuns& open) {
     json.required("why", open.why);
 }
 
+static void members(JsonMembers& json, SingleFault& fault) {
+    json.required("runs", fault.runs);
+    json.required("runs_with_loss", fault.runs_with_loss);
+    json.required("advice", fault.advice);
+}
+
 static void members(JsonMembers& json, HuntPart& part) {
     json.required("command", part.command);
     json.required("shard", part.shard.index);
@@ -64,6 +70,9 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.optional("caveats", result.caveats);
     json.optional("caveat_seeds", result.caveat_seeds);
     json.optional("runs_with_unscoped_caveat", result.runs_with_unscoped_caveat);
+    json.optional("runs_with_loss", result.runs_with_loss);
+    json.optional("loss_seeds", result.loss_seeds);
+    json.optional("single_faults", result.single_faults);
     json.required("corpus", result.corpus);
     json.required("probes", result.probes);
     json.hash("trace_hash", result.trace_hash);

@@ -39,6 +39,19 @@ void add_caveat_runs(HuntResult& into, const std::string& id, std::int64_t runs,
     lowest = std::min(lowest, seed);
 }
 
+void SingleFault::add(const SingleFault& more) {
+    runs += more.runs;
+    runs_with_loss += more.runs_with_loss;
+    add_counts(advice, more.advice);
+}
+
+void add_loss_runs(HuntResult& into, std::int64_t runs, const std::vector<std::uint64_t>& seeds) {
+    into.runs_with_loss += runs;
+    into.loss_seeds.insert(into.loss_seeds.end(), seeds.begin(), seeds.end());
+    std::ranges::sort(into.loss_seeds);
+    if (into.loss_seeds.size() > kLossSeeds) into.loss_seeds.resize(kLossSeeds);
+}
+
 void merge(HuntResult& into, const HuntResult& part) {
     into.runs += part.runs;
     into.replayed += part.replayed;
@@ -51,6 +64,8 @@ void merge(HuntResult& into, const HuntResult& part) {
         if (runs != part.caveats.end()) add_caveat_runs(into, id, runs->second, seed);
     }
     into.runs_with_unscoped_caveat += part.runs_with_unscoped_caveat;
+    add_loss_runs(into, part.runs_with_loss, part.loss_seeds);
+    for (const auto& [kind, runs] : part.single_faults) into.single_faults[kind].add(runs);
     for (const auto& [reason, open] : part.open) {
         OpenRuns& known = into.open[reason];
         if (known.runs == 0) known = {.seed = open.seed, .why = open.why};

@@ -36,6 +36,16 @@ struct OpenRuns {
     std::string why = {};    // The same.
 };
 
+/// Runs that had faults of one kind only.
+struct SingleFault {
+    std::int64_t runs = 0;
+    std::int64_t runs_with_loss = 0;
+    /// By advice, "acks=all instead of 1": the number of runs with a loss that had it.
+    std::map<std::string, std::int64_t> advice = {};
+
+    void add(const SingleFault& more);
+};
+
 /// The result of a hunt, or of its part so far.
 struct HuntResult {
     std::uint64_t seed = 0;     // Of the first run.
@@ -49,6 +59,10 @@ struct HuntResult {
     std::map<std::string, std::int64_t> caveats = {};  // Number of runs in which each was a cause.
     std::map<std::string, std::uint64_t> caveat_seeds = {};  // The lowest seed of those runs.
     std::int64_t runs_with_unscoped_caveat = 0;
+    std::int64_t runs_with_loss =
+        0;  // Of acknowledged records, whether or not that broke a promise.
+    std::vector<std::uint64_t> loss_seeds = {};  // The lowest of them, at most kLossSeeds, sorted.
+    std::map<std::string, SingleFault> single_faults = {};  // By kind: see try_single_faults().
     std::vector<FailureKind> kinds = {};  // In the order in which they were found.
     std::uint64_t trace_hash = 0;         // Of all fresh runs, whatever their order.
     std::int64_t events = 0;
@@ -66,6 +80,10 @@ FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure);
 /// Counts runs in which a caveat caused a violation. `seed` is the lowest of them.
 void add_caveat_runs(HuntResult& into, const std::string& id, std::int64_t runs,
                      std::uint64_t seed);
+
+inline constexpr std::size_t kLossSeeds = 32;
+/// Counts runs that lost acknowledged records. `seeds` are the lowest of them.
+void add_loss_runs(HuntResult& into, std::int64_t runs, const std::vector<std::uint64_t>& seeds);
 
 /// The property of a failure that is no broken promise.
 inline constexpr const char* kCrashProperty = "crash";

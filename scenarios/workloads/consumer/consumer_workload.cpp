@@ -25,6 +25,7 @@ void ConsumerWorkload::run(sim::Fiber& fiber) {
     while (true) {
         const auto polled = consumer.poll(fiber, 1_s);
         if (!polled) {
+            emit_poll_failed(fiber.incarnation(), polled.error());
             fiber.sleep(100_ms);  // Most errors last for a while.
             continue;
         }

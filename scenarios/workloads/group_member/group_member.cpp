@@ -50,6 +50,7 @@ void GroupMember::subscribe() {
 void GroupMember::poll(sim::Fiber& fiber) {
     const auto polled = consumer_.poll(fiber, kPollTimeout);
     if (!polled) {
+        emit_poll_failed(fiber.incarnation(), polled.error());
         has_failed_ = !polled.error().partition;
         return fiber.sleep(kPauseAfterError);
     }

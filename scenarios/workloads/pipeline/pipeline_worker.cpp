@@ -44,6 +44,7 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
         fiber.sleep(kPauseAfterPollError);
     const auto polled = consumer_.poll(fiber, kWorkerPollTimeout);
     if (!polled) {
+        emit_poll_failed(fiber.incarnation(), polled.error());
         has_failed_ = has_failed_ || !polled.error().partition;
         // If the error lasts, no empty poll ends the transaction.
         if (!has_failed_) end_transaction(fiber);

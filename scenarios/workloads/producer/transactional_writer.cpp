@@ -1,6 +1,10 @@
 #include "scenarios/workloads/producer/transactional_writer.h"
 
+#include <string_view>
 #include <utility>
+
+#include "model/facts/trial.h"
+#include "sim/process.h"
 
 namespace assize::scenarios {
 
@@ -19,6 +23,16 @@ TransactionResult until_known(Call call) {
     }
 }
 
+/// Emits a timeout of a call. The producer has facts for all other results.
+TransactionResult noting_timeout(sim::Fiber& fiber, std::string_view call,
+                                 TransactionResult result) {
+    if (!result && result.error().kind == TransactionError::Kind::kUnknown) {
+        fiber.incarnation().emit(model::CallFailed{call, to_string(result.error().code), {}},
+                                 {.changed = sim::Changed::kNo});
+    }
+    return result;
+}
+
 }  // namespace
 
 TransactionalWriter::TransactionalWriter(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
@@ -26,7 +40,9 @@ TransactionalWriter::TransactionalWriter(sim::Fiber& owner, std::vector<sim::Add
     : producer_(owner, std::move(bootstrap), std::move(config)) {}
 
 bool TransactionalWriter::init(sim::Fiber& fiber) {
-    const auto done = until_known([&] { return producer_.init_transactions(fiber); });
+    const auto done = until_known([&] {
+        return noting_timeout(fiber, "initTransactions", producer_.init_transactions(fiber));
+    });
     if (!done) note_failure(done.error());
     return done.has_value();
 }
@@ -44,8 +60,10 @@ bool TransactionalWriter::begin(sim::Fiber& fiber) {
 
 void TransactionalWriter::add_offsets(sim::Fiber& fiber, const model::client::Offsets& offsets,
                                       const model::client::GroupMetadata& group) {
-    const auto done =
-        until_known([&] { return producer_.send_offsets_to_transaction(fiber, offsets, group); });
+    const auto done = until_known([&] {
+        return noting_timeout(fiber, "sendOffsetsToTransaction",
+                              producer_.send_offsets_to_transaction(fiber, offsets, group));
+    });
     if (!done) must_abort_ = true;
 }
 

@@ -6,9 +6,12 @@ assize_test(
   ../library/library_file.cpp
   ../run/plans.cpp
   advice_test.cpp
+  causes_test.cpp
   harmful_plans.cpp
+  incidents.cpp
   with_advice.cpp
   DEPENDS
   assize::scenarios)
 target_compile_definitions(scenarios_advice_test
-                           PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}")
+                           PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}"
+                                   ASSIZE_INCIDENT_FOLDER="${CMAKE_CURRENT_SOURCE_DIR}/incidents")

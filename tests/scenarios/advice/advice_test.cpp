@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <functional>
 #include <ostream>
 #include <set>
 #include <string>
@@ -14,6 +15,7 @@
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/advice/harmful_plans.h"
+#include "tests/scenarios/advice/incidents.h"
 #include "tests/scenarios/advice/with_advice.h"
 #include "tests/scenarios/library/library_file.h"
 
@@ -29,7 +31,7 @@ struct AdviceCase {
     std::string_view name;
     Impact impact;
     std::vector<std::string_view> keys;
-    Plan (*plan)() = nullptr;  // Null: the file of the library that has this name.
+    std::function<Plan()> plan = nullptr;  // Null: the file of the library that has this name.
 };
 void PrintTo(const AdviceCase& one, std::ostream* out) {
     *out << one.name;
@@ -39,7 +41,103 @@ Plan plan_for(const AdviceCase& one) {
     return one.plan ? one.plan() : plan_of(read_library_file(std::string(one.name)), 1);
 }
 
-std::vector<AdviceCase> all_cases() {
+AdviceCase incident(std::string_view name, Impact impact, std::string_view key) {
+    return {name, impact, {key}, [name] { return plan_of_incident(name); }};
+}
+
+AdviceCase short_case(std::string_view name, Impact impact, std::vector<std::string_view> keys,
+                      std::string_view lines) {
+    return {name, impact, std::move(keys), [lines] { return short_plan_with(lines); }};
+}
+
+std::vector<AdviceCase> cases_of_incidents() {
+    return {
+        incident("new_partition_skipped", Impact::kSkipped, "auto.offset.reset"),
+        incident("two_assignors", Impact::kRefused, "partition.assignment.strategy"),
+        incident("poll_interval", Impact::kStuck, "max.poll.records"),
+        {"slow_poll_repeats",
+         Impact::kRepeated,
+         {"max.poll.records"},
+         [] { return plan_of_incident("poll_interval"); }},
+        incident("one_broker", Impact::kStuck, "offsets.topic.replication.factor"),
+        incident("one_rack", Impact::kLost, "replicas"),
+        incident("offsets_expire", Impact::kRepeated, "offsets.retention.minutes"),
+        incident("brokers_removed", Impact::kStuck, "replicas"),
+        incident("no_keys", Impact::kRefused, "cleanup.policy"),
+        {"power_loss_all", Impact::kLost, {"flush.messages"}},
+        short_case("slow_record", Impact::kStuck, {"max.poll.records", "max.poll.interval.ms"},
+                   R"toml(
+            producer = [{ topic = "t", records = 3, rate = 50 }]
+            [[consumer]]
+            group = "g"
+            topics = ["t"]
+            commit = "after"
+            processing = "2s"
+            config = { "max.poll.interval.ms" = 1000 })toml"),
+        short_case("wiped_coordinator", Impact::kRepeated, {"offsets.topic.replication.factor"},
+                   R"toml(
+            cluster = { config = { "offsets.topic.replication.factor" = 1 } }
+            producer = [{ topic = "t", records = 5, rate = 5 }]
+            consumer = [{ group = "g", topics = ["t"], commit = "after" }]
+            phases = { faults = "30s" }
+            fault = [{ at = "6s", shut_down = "consumer-1", for = "20s" },
+                     { at = "7s", wipe = "coordinator(g)", for = "1s" }])toml"),
+    };
+}
+
+std::vector<AdviceCase> cases_of_errors() {
+    return {
+        short_case("small_buffer", Impact::kRefused, {"buffer.memory"}, R"toml(
+            [[producer]]
+            topic = "t"
+            records = 3
+            rate = 5
+            value_bytes = 30000
+            config = { "buffer.memory" = 20000 })toml"),
+        short_case("future_timestamps", Impact::kRefused, {"message.timestamp.type"}, R"toml(
+            producer = [{ topic = "t", rate = 5, timestamps = ["2h"] }])toml"),
+        short_case("long_transactions", Impact::kRefused, {"transaction.timeout.ms"}, R"toml(
+            cluster = { config = { "transaction.max.timeout.ms" = 30000 } }
+            producer = [{ topic = "t", rate = 5, transactional_id = "x" }])toml"),
+        short_case("transactions_on_one_broker", Impact::kRefused,
+                   {"transaction.state.log.replication.factor", "transaction.state.log.min.isr"},
+                   R"toml(
+            cluster = { brokers = 1 }
+            topic = [{ name = "t", replication_factor = 1 }]
+            producer = [{ topic = "t", rate = 5, transactional_id = "x" }])toml"),
+        short_case("short_session", Impact::kRefused, {"session.timeout.ms"}, R"toml(
+            [[consumer]]
+            group = "g"
+            topics = ["t"]
+            config = { "session.timeout.ms" = 4000 })toml"),
+        short_case("one_instance_id", Impact::kRefused, {"group.instance.id"}, R"toml(
+            consumer = [{ group = "g", topics = ["t"], config = { "group.instance.id" = "a" } },
+                        { group = "g", topics = ["t"], config = { "group.instance.id" = "a" } },
+            ])toml"),
+        short_case("full_group", Impact::kRefused, {"group.max.size"}, R"toml(
+            cluster = { config = { "group.max.size" = 1 } }
+            consumer = [{ group = "g", topics = ["t"], count = 2 }])toml"),
+        short_case("full_consumer_group", Impact::kRefused, {"group.consumer.max.size"}, R"toml(
+            cluster = { config = { "group.consumer.max.size" = 1 } }
+            [[consumer]]
+            group = "g"
+            topics = ["t"]
+            count = 2
+            config = { "group.protocol" = "consumer" })toml"),
+        short_case("unknown_assignor", Impact::kRefused, {"group.remote.assignor"}, R"toml(
+            [[consumer]]
+            group = "g"
+            topics = ["t"]
+            config = { "group.protocol" = "consumer", "group.remote.assignor" = "sticky" })toml"),
+        short_case("no_reset", Impact::kRefused, {"auto.offset.reset"}, R"toml(
+            [[consumer]]
+            group = "g"
+            topics = ["t"]
+            config = { "auto.offset.reset" = "none" })toml"),
+    };
+}
+
+std::vector<AdviceCase> cases_of_library() {
     return {
         {"acks_one", Impact::kLost, {"acks"}, harmful::acks_one},
         {"unclean_election_loses", Impact::kLost, {"unclean.leader.election.enable"}},
@@ -84,6 +182,13 @@ std::vector<AdviceCase> all_cases() {
          {"broker.heartbeat.interval.ms"},
          harmful::rare_heartbeats},
     };
+}
+
+std::vector<AdviceCase> all_cases() {
+    std::vector<AdviceCase> all = cases_of_library();
+    for (const auto& more : {cases_of_incidents(), cases_of_errors()})
+        all.insert(all.end(), more.begin(), more.end());
+    return all;
 }
 
 const ImpactTotal* find(const Verdict& verdict, Impact impact) {

@@ -1,6 +1,9 @@
 #include "tests/scenarios/advice/with_advice.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <sstream>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -23,9 +26,32 @@ void set_replication_factor(TopicPlan& topic, std::int16_t factor) {
     }
 }
 
+/// Reads "[1, 3]".
+std::vector<std::int32_t> brokers_in(const std::string& text) {
+    std::vector<std::int32_t> brokers;
+    std::istringstream words(text.substr(1));
+    for (std::string word; words >> word;) brokers.push_back(std::stoi(word));
+    return brokers;
+}
+
+/// The brokers create that topic, so an operator moves its partitions before the first fault.
+void reassign_offsets_topic(Plan& plan, const Advice& advice) {
+    constexpr int kPartitions = 50;
+    for (int i = 0; i < kPartitions; ++i) {
+        plan.faults.push_back({.action = fault::Reassign{fmt::format("__consumer_offsets-{}", i),
+                                                         brokers_in(advice.proposed)},
+                               .begins = AtTime{sim::Duration::seconds(1)}});
+    }
+}
+
 void change_topic(TopicPlan& topic, const Advice& advice) {
     if (advice.key == "replication.factor") {
         set_replication_factor(topic, static_cast<std::int16_t>(std::stoi(advice.proposed)));
+    } else if (advice.key == "replicas") {
+        for (std::vector<std::int32_t>& replicas : topic.assignment) {
+            if (std::ranges::is_permutation(replicas, brokers_in(advice.present)))
+                replicas = brokers_in(advice.proposed);
+        }
     } else {
         topic.config[advice.key] = advice.proposed;
     }
@@ -71,6 +97,10 @@ Plan with_advice(Plan plan, const Advice& advice) {
     const std::string_view where = advice.where;
     if (where == "brokers") {
         plan.cluster.settings[advice.key] = advice.proposed;
+        return plan;
+    }
+    if (where == "topic __consumer_offsets" && advice.key == "replicas") {
+        reassign_offsets_topic(plan, advice);
         return plan;
     }
     if (where == "cluster") {

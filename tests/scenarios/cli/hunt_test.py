@@ -141,6 +141,23 @@ class Hunt(Hunts):
         self.assertIn("known from the corpus", again.stdout)
         self.assertEqual(self.hunt("--runs", "1").returncode, HELD, "without the bug")
 
+    def test_a_hunt_names_the_kind_of_fault_that_loses_records_with_a_broker_config(self):
+        wipe = '[[fault]]\nat = "2s"\nwipe = "broker-1"\nfor = "500ms"\n'
+        one_replica = SCENARIO.replace("replication_factor = 3", "assignment = [[1]]")
+        (self.folder / "small.toml").write_text(one_replica.replace('"2s"', '"500ms"') + wipe)
+        (self.folder / "server.properties").write_text("auto.leader.rebalance.enable=false\n"
+                                                       "log.flush.interval.messages=1\n")
+        answer = self.hunt("--runs", "2", "--no-shrink", "--broker-config", "server.properties")
+        text = " ".join(answer.stdout.split())
+        self.assertIn("lost acknowledged records in 2 of 2 runs, first with seed 0x1", text)
+        self.assertRegex(text, "wipe alone loses records, in 2 of 2 runs.*replication.factor=3")
+        self.assertIn("no loss with only crash (2 runs)", text)
+        self.assertEqual(self.kept()["single_faults"]["wipe"]["runs_with_loss"], 2)
+        self.hunt("--runs", "1", "--strict", "--no-shrink", "--broker-config", "server.properties")
+        kind = self.kept()["kinds"][0]
+        self.assertIn("--broker-config server.properties", kind["reproduce"])
+        self.assertIn("log.flush.interval.messages", (self.folder / kind["plan"]).read_text())
+
     def test_a_hunt_with_the_same_seed_is_the_same(self):
         first = json.loads(self.hunt("--runs", "5", "--json").stdout)
         second = json.loads(self.hunt("--runs", "5", "--json", "-j", "1").stdout)

@@ -101,6 +101,7 @@ std::vector<std::string_view> caveat_ids() {
 /// The cause affects a client or a group, in all of its partitions.
 const std::set<std::string_view> kInAnyPartition{"access-refused",
                                                  "assignment-sent-once",
+                                                 "consumer-refused",
                                                  "damaged-client-message",
                                                  "high-watermark-waits-for-follower",
                                                  "internal-topic-needs-more-brokers",
@@ -287,6 +288,7 @@ const std::vector<Pairing> kPairings{
     {"replaced-coordinator-answers", kAfter, {kSkip}},
     {"reset-to-latest", kAfter, {kSkip}},
     {"restart-unnoticed", kAfter, {kLoss, kSkip}},
+    {"consumer-refused", kAfter, {kStuckGroup}},
     {"session-timeout-out-of-range", kAfter, {kStuckGroup}},
     {"single-controller-loses-metadata", kBefore, {kDirtyRead, kSkip}},
     {"split-batch-overtaken", kAfter, {kSkip}},

@@ -85,7 +85,11 @@ TEST(Account, sends_that_failed_count_by_error_and_may_be_in_the_log_all_the_sam
 }
 
 TEST(Account, records_that_are_too_large_are_refused_with_the_limit_that_they_exceed) {
-    Script script;
+    RunConfig setup = Script::usual();
+    setup.value_of = [](KeyOwner, std::string_view, std::string_view) {
+        return std::string("1048576");
+    };
+    Script script(setup);
     script.send(0);
     script.end_send(0, SendOutcome::kFail, std::nullopt, "MESSAGE_TOO_LARGE");
     script.final_read(0, 0, {});
@@ -94,8 +98,7 @@ TEST(Account, records_that_are_too_large_are_refused_with_the_limit_that_they_ex
     ASSERT_TRUE(refused);
     EXPECT_EQ(refused->records, 1);
     EXPECT_EQ(refused->sentence,
-              "producer-1 was told MESSAGE_TOO_LARGE: they exceed max.request.size=1048576 of "
-              "producer-1");
+              "producer-1 was told MESSAGE_TOO_LARGE: they exceed max.request.size=1048576");
     EXPECT_EQ(verdict.advice.front().key, "max.request.size");
 }
 

@@ -291,7 +291,8 @@ TEST(GroupDelivery, an_expired_offset_repeats_records) {
     script.work("consumer-2", 0, 3);
     EXPECT_THAT(cause_of(script.end(3)), testing::StartsWith("3 offset_expired: "));
     EXPECT_EQ(script.status(kAtMostOnce), "violated offsets-removed");
-    EXPECT_EQ(script.verdict(kAtMostOnce).reason, "the committed offset 3 had expired");
+    EXPECT_EQ(script.verdict(kAtMostOnce).reason,
+              "the committed offset 3 had expired after offsets.retention.minutes=10080");
 }
 
 TEST(GroupDelivery, a_lost_offset_breaks_the_promise_of_a_group_that_commits_first) {

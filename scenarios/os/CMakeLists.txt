@@ -4,6 +4,7 @@ assize_sources(
   HEADERS
   cores.h
   input_file.h
+  key_store.h
   listening_port.h
   memory.h
   output_file.h
@@ -14,6 +15,7 @@ assize_sources(
   SOURCES
   cores.cpp
   input_file.cpp
+  key_store.cpp
   listening_port.cpp
   memory.cpp
   output_file.cpp

@@ -5,7 +5,6 @@ assize_sources(
   gateway.h
   input_source.h
   live/client_socket.h
-  live/key_store.h
   live/live_source.h
   live/secret_filter.h
   live/session_security.h
@@ -27,7 +26,6 @@ assize_sources(
   gateway.cpp
   input_source.cpp
   live/client_socket.cpp
-  live/key_store.cpp
   live/live_source.cpp
   live/secret_filter.cpp
   live/session_security.cpp

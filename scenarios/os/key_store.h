@@ -11,7 +11,7 @@
 struct x509_st;
 struct evp_pkey_st;
 
-namespace assize::scenarios::serve {
+namespace assize::scenarios {
 
 /// The real content of a keystore or a truststore.
 struct KeyStore {
@@ -43,4 +43,4 @@ std::string random_password();
 /// Returns the reason of OpenSSL's oldest error, and clears its errors.
 std::string take_openssl_error();
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::scenarios

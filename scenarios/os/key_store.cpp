@@ -1,4 +1,4 @@
-#include "scenarios/serve/live/key_store.h"
+#include "scenarios/os/key_store.h"
 
 #include <fmt/format.h>
 #include <openssl/err.h>
@@ -15,7 +15,7 @@
 #include "model/wire/bytes.h"
 #include "scenarios/os/listening_port.h"
 
-namespace assize::scenarios::serve {
+namespace assize::scenarios {
 
 namespace {
 
@@ -153,4 +153,4 @@ std::string take_openssl_error() {
     return reason ? reason : "no reason given";
 }
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::scenarios

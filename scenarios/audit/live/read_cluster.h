@@ -14,7 +14,7 @@ namespace assize::scenarios::audit {
 ///
 /// `command_config` is the path of a properties file with the keys of librdkafka or of Java for TLS
 /// and SASL. After the login, only Metadata without auto-creation and DescribeConfigs are sent.
-/// All threads of librdkafka have ended on return, so the caller may fork.
+/// All threads of librdkafka have ended on success, so the caller may fork.
 /// Requires: no InterruptGuard exists, so that Ctrl-C ends the program while it waits.
 /// Fails: within ten seconds, if the cluster is unreachable, refuses the login, or denies a
 /// request. The path of the error is the option or the file.

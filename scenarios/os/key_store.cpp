@@ -132,7 +132,7 @@ KeyStore issue_certificate(const KeyStore& authority, const std::string& name,
                            const std::vector<std::string>& hosts) {
     std::string names;
     for (const std::string& host : hosts) {
-        const bool is_name = kind_of_address(host) == AddressKind::kInvalid;
+        const bool is_name = serve::kind_of_address(host) == serve::AddressKind::kInvalid;
         names += fmt::format("{}{}:{}", names.empty() ? "" : ",", is_name ? "DNS" : "IP", host);
     }
     Extensions extensions{{"basicConstraints", "CA:FALSE"}};

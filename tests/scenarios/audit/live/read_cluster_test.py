@@ -1,0 +1,147 @@
+#!/usr/bin/env python3
+"""`assize audit --bootstrap-server` reads the cluster of `assize serve`.
+
+    read_cluster_test.py PROGRAM
+"""
+
+import json
+import re
+import signal
+import socket
+import subprocess
+import time
+import unittest
+
+import one_cluster
+from one_cluster import audit, table_of
+from secure_session import PASSWORD, SecureTest, run, settings_in, unpacked
+from serving import PROGRAM, ServeTest, assize
+
+READING = {"ApiVersions", "Metadata", "DescribeConfigs"}
+
+
+def address(server) -> str:
+    return f"127.0.0.1:{server.ports[0]}"
+
+
+def understood(test, servers: str, *arguments) -> str:
+    """Returns the cluster that the audit reads, as a scenario."""
+    path = test.folder / "understood.toml"
+    path.unlink(missing_ok=True)
+    done = assize("audit", "--bootstrap-server", servers, "--emit-scenario", path, "--budget", "1ms",
+                  "--out", test.folder / "out", *arguments)
+    test.assertEqual((done.returncode, "%3|" in done.stderr), (0, False), done.stderr)
+    test.assertNotIn(PASSWORD, done.stdout + done.stderr + path.read_text())
+    return path.read_text()
+
+
+def refusal(test, servers: str, *arguments) -> str:
+    begun = time.monotonic()
+    done = assize("audit", "--bootstrap-server", servers, "--out", test.folder / "out", *arguments)
+    test.assertLess(time.monotonic() - begun, 10)
+    test.assertEqual((done.returncode, done.stdout), (65, ""), done.stderr)
+    test.assertEqual(len(done.stderr.splitlines()), 1, done.stderr)
+    return done.stderr
+
+
+class PlainCluster(ServeTest):
+    def test_it_is_only_read_and_has_the_table_of_its_files(self):
+        (self.folder / "same.toml").write_text(one_cluster.scenario())
+        server = self.serve(self.folder / "same.toml")
+        client = self.folder / "producer.properties"
+        client.write_text("acks=1\nkey.serializer=Text\n")
+        live = audit(self.folder / "live", "--bootstrap-server", address(server), client)
+        server.stop()
+
+        lines = re.findall(rb'(?m)^{"id".*', unpacked(server.run / "trace.jsonl.zst"))
+        events = [json.loads(line) for line in lines]
+        sent = {each["fact"]["api"] for each in events
+                if each["kind"] == "message_sent" and each["process"] == "assize-audit"}
+        self.assertEqual(sent, READING)
+        created = {each["fact"]["topic"] for each in events if each["kind"] == "topic_created"}
+        self.assertEqual(created, set(one_cluster.TOPICS))
+
+        described = self.folder / "topics.txt"
+        with described.open("w") as file:
+            for name, (replicas, config) in one_cluster.TOPICS.items():
+                configs = ",".join(f"{key}={value}" for key, value in config.items())
+                print(f"Topic: {name}\tPartitionCount: {len(replicas)}\t"
+                      f"ReplicationFactor: {len(replicas[0])}\tConfigs: {configs}", file=file)
+                for index, ids in enumerate(",".join(map(str, each)) for each in replicas):
+                    print(f"\tTopic: {name}\tPartition: {index}\tLeader: {ids[0]}\t"
+                          f"Replicas: {ids}\tIsr: {ids}", file=file)
+        files = one_cluster.write_server_properties(self.folder, list(range(9092, 9098)))
+        self.assertEqual(table_of(audit(self.folder / "files", *files, described, client)),
+                         table_of(live))
+        self.assertGreater(table_of(live)["disk-loss"][1], 0)
+
+    def test_zookeeper_is_recognised(self):
+        server = self.serve("--set", "cluster.zookeepers=3")
+        self.assertIn("zookeepers = 3", understood(self, address(server)))
+
+
+class NoCluster(ServeTest):
+    def test_a_closed_port_and_a_silent_one_give_their_reasons(self):
+        with socket.create_server(("127.0.0.1", 0)) as silent:
+            servers = f"127.0.0.1:{silent.getsockname()[1]}"
+            self.assertIn("no broker has answered", refusal(self, servers))
+        self.assertIn("Connection refused", refusal(self, servers))
+
+    def test_ctrl_c_ends_the_wait(self):
+        with socket.create_server(("127.0.0.1", 0)) as silent, subprocess.Popen(
+                [PROGRAM, "audit", "--bootstrap-server", f"127.0.0.1:{silent.getsockname()[1]}"],
+                preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL)) as process:
+            with silent.accept()[0]:
+                process.send_signal(signal.SIGINT)
+                self.assertEqual(process.wait(3), -signal.SIGINT)
+
+    def test_a_bad_command_config_is_refused_with_its_line_and_without_its_secret(self):
+        (self.folder / "trust.jks").write_bytes(b"\xfe\xed\xfe\xed")
+        path = self.folder / "client.properties"
+        for line, words in ((f"ssl.truststore.location={self.folder}/trust.jks", "keytool"),
+                            (f"sasl.jaas.config=Module required password={PASSWORD} ?", "expected"),
+                            (f"security.protocol={PASSWORD}", "this value of"),
+                            (f"sasl.pasword={PASSWORD}", "the key 'sasl.pasword'")):
+            path.write_text(f"# A client.\n{line}\n")
+            said = refusal(self, "127.0.0.1:1", "--command-config", path)
+            self.assertRegex(said, rf"client.properties:2:.*{words}")
+            self.assertNotIn(PASSWORD, said)
+
+
+class SecureCluster(SecureTest):
+    def test_the_files_of_java_and_librdkafka_log_in_and_each_refusal_has_its_reason(self):
+        server = self.secure('protocol = "sasl_ssl"\nmechanism = "SCRAM-SHA-512"')
+        for name in "java.properties", "librdkafka.properties":
+            self.assertIn("brokers = 3",
+                          understood(self, address(server), "--command-config", server.config / name))
+        alice = server.user("alice")
+        for config, words in ((alice, "needs the ACL DescribeConfigs"),
+                              (self.changed(alice, {PASSWORD: "a-wrong-guess"}), "login failed"),
+                              (self.changed(alice, {r"ssl\.truststore.*\n": ""}), "certificate"),
+                              (self.changed(alice, {"SASL_SSL": "PLAINTEXT"}), "security.protocol")):
+            said = refusal(self, address(server), "--command-config", config / "java.properties")
+            self.assertIn(words, said)
+            self.assertNotRegex(said, f"{PASSWORD}|a-wrong-guess")
+
+    def test_a_certificate_logs_in_from_pem_from_pkcs12_and_from_the_properties_themselves(self):
+        server = self.secure('protocol = "ssl"')
+        own = settings_in(server.config)
+        ca, certificate, key = (own[f"ssl.{each}.location"] for each in ("ca", "certificate", "key"))
+        export = ["openssl", "pkcs12", "-export", "-passout", f"pass:{PASSWORD}", "-out"]
+        run(export, self.folder / "key.p12", "-in", certificate, "-inkey", key)
+        run(export, self.folder / "trust.p12", "-in", ca, "-nokeys")
+        (self.folder / "pkcs12").write_text("security.protocol=SSL\n" + "".join(
+            f"ssl.{each}store.location={self.folder}/{each}.p12\nssl.{each}store.type=PKCS12\n"
+            f"ssl.{each}store.password={PASSWORD}\n" for each in ("key", "trust")))
+        with open(self.folder / "inline", "w") as file:
+            print("security.protocol=SSL", file=file)
+            for name, path in (("truststore.certificates", ca), ("keystore.key", key),
+                               ("keystore.certificate.chain", certificate)):
+                with open(path) as pem:
+                    print(f"ssl.{name}=" + " \\\n  ".join(pem.read().splitlines()), file=file)
+        for path in server.config / "java.properties", self.folder / "pkcs12", self.folder / "inline":
+            self.assertIn("brokers = 3", understood(self, address(server), "--command-config", path))
+
+
+if __name__ == "__main__":
+    unittest.main()

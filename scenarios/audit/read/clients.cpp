@@ -89,14 +89,9 @@ KeyCounts count_client_keys(const InputFile& file) {
 }
 
 bool is_client_file(const InputFile& file) {
-    // YAML can be read as properties, and has keys such as `debug` or `retries` at any depth.
-    const auto has_children = [](const Yaml& node) { return !node.children.empty(); };
-    for (const Yaml& document : file.documents) {
-        if (std::ranges::any_of(document.children, has_children)) return false;
-    }
     const KeyCounts counts = count_client_keys(file);
     return counts.of_others == 0 && counts.of_clients > 0 &&
-           counts.of_clients * 10 >= std::ssize(file.properties);
+           counts.of_clients * 10 >= std::ssize(file.properties);  // Not one word of some prose.
 }
 
 bool is_librdkafka_file(const InputFile& file) {
@@ -116,7 +111,7 @@ std::map<Scope, std::vector<ClientSetting>> by_kind_of_client(
         clients[of_producer ? Scope::kProducer : Scope::kConsumer];
     }
     if (clients.empty()) {
-        reading.assume(Note::Weight::kNone, "The file configures both a producer and a consumer",
+        reading.assume(Note::Weight::kNone, "The file configures both a producer and a consumer.",
                        file.path);
         clients = {{Scope::kProducer, {}}, {Scope::kConsumer, {}}};
     }
@@ -141,7 +136,7 @@ void read_java_clients(const std::vector<InputFile>& files, Reading& reading) {
         if (count_client_keys(file).of_java == 0) {
             reading.assume(Note::Weight::kLoss,
                            "The client is Java's. librdkafka has the same keys with other "
-                           "defaults: to read the file so, put \"rdkafka\" into its name",
+                           "defaults: to read the file so, put \"rdkafka\" into its name.",
                            file.path);
         }
         std::vector<ClientSetting> settings;
@@ -179,10 +174,9 @@ Section section_of_librdkafka(Scope scope, const InputFile& file) {
         const auto row = std::ranges::find(kLibrdkafkaKeys, key, &LibrdkafkaKey::java);
         const bool is_renamed = row != std::end(kLibrdkafkaKeys) && row->factor == 1;
         const std::string name(is_renamed ? row->names.substr(0, row->names.find(' ')) : key);
-        const Edit missing{Edit::Kind::kManual, fmt::format("# librdkafka has no {}", key)};
         section.places.emplace(key, is_key_of_librdkafka(name)
                                         ? place_at_end(file, name + "={value}")
-                                        : Place{missing});
+                                        : manual_place("librdkafka has no {key}"));
     }
     section.places.emplace(
         Client::kAutoOffsetStore,
@@ -231,9 +225,7 @@ void read_librdkafka_clients(const std::vector<InputFile>& files, Reading& readi
                 !is_key_of_librdkafka(key)) {
                 settings.push_back(std::move(setting));
             } else if (key.find("ssl.") == key.npos && key.find("sasl.") == key.npos) {
-                reading.ignore(Note::Weight::kNone,
-                               fmt::format("{} of librdkafka is not simulated", key), file.path,
-                               property.line);
+                reading.ignored_names["Keys of librdkafka that are not simulated"].insert(key);
             }
         }
         for (const auto& [scope, own] : by_kind_of_client(file, settings, reading)) {
@@ -241,7 +233,7 @@ void read_librdkafka_clients(const std::vector<InputFile>& files, Reading& readi
                 add_client(file.source, own, section_of_librdkafka(scope, file), reading));
         }
         reading.assume(Note::Weight::kOutage,
-                       "librdkafka is simulated by Java's client with librdkafka's settings",
+                       "librdkafka is simulated by Java's client with librdkafka's settings.",
                        file.path);
     }
 }
@@ -271,7 +263,7 @@ Client& add_client(std::size_t source, const std::vector<ClientSetting>& setting
     for (const char* key : {"enable.auto.commit", Client::kAutoOffsetStore}) {
         if (!client.config.contains(key) || client.config[key] != "false") continue;
         reading.assume(Note::Weight::kLoss,
-                       "The consumer commits an offset only after it has processed the record",
+                       "The consumer commits an offset only after it has processed the record.",
                        reading.deployment.sources[source].path);
     }
     reading.deployment.sections.push_back(std::move(section));

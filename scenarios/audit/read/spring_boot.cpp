@@ -84,12 +84,13 @@ struct SpringDocument {
         });
     }
 
-    // Returns the place that adds a property. In YAML that is one line, whose key can have dots.
+    // Returns the place that adds a property, below the deepest map that the document has for it.
     Place place_for(const std::string& name) const {
         if (maps.empty()) return {{Edit::Kind::kInsert, name + "={value}", file->path, last_line}};
         for (auto dot = name.rfind('.'); dot != name.npos; dot = name.rfind('.', dot - 1)) {
             const auto found = maps.find(relaxed_name(name.substr(0, dot)));
-            if (found != maps.end()) return place_in(*file, *found->second, {name.substr(dot + 1)});
+            if (found == maps.end()) continue;
+            return place_in(*file, *found->second, parts_of(name.substr(dot + 1), '.'));
         }
         return place_in(*file, *maps.at(""), {name});
     }
@@ -169,7 +170,7 @@ public:
             if (conditions.empty() || std::ranges::any_of(conditions, holds)) {
                 documents_.push_back(document);
             } else if (document.has("spring.kafka.")) {
-                inactive_ = fmt::format("The profile {} is not active (spring.profiles.active is {})",
+                inactive_ = fmt::format("The profile {} is not active (spring.profiles.active is {}).",
                                         fmt::join(conditions, ", "), fmt::join(active, ", "));
                 reading_.ignore(Note::Weight::kLoss, inactive_, document.file->path,
                                 document.settings.front().written.line);
@@ -185,7 +186,7 @@ public:
         if (has("spring.cloud.stream.")) {
             reading_.ignore(Note::Weight::kLoss,
                             "Spring Cloud Stream has settings and defaults of its own, such as "
-                            "required-acks=1: only spring.kafka is read",
+                            "required-acks=1: only spring.kafka is read.",
                             path_);
         }
         const bool produces = has("spring.kafka.producer.") || has("spring.kafka.template.");
@@ -293,7 +294,7 @@ private:
         if (!begins("properties.") && std::ranges::none_of(kSpringConnectionProperties, begins)) {
             reading_.ignore(Note::Weight::kLoss,
                             fmt::format("{0}{1} has no effect, since Spring Boot has no such "
-                                        "property: Kafka's keys belong below {0}properties",
+                                        "property: Kafka's keys belong below {0}properties.",
                                         prefix, own.key),
                             own.path, own.line);
         }
@@ -317,14 +318,10 @@ private:
                                 last.place_for(prefix + "enable-auto-commit")});
         }
         const auto take = [&](ClientSetting each) {
-            auto& [key, value, path, line] = each.written;
-            const auto [text, defaulted] = resolved(value);
-            value = text;
-            if (!defaulted.empty() && affects_delivery(key)) {
-                reading_.assume(Note::Weight::kLoss,
-                                fmt::format("{} is not set, so {} has the default of its placeholder",
-                                            defaulted, key),
-                                path, line);
+            const auto [text, defaulted] = resolved(each.written.value);
+            each.written.value = text;
+            if (!defaulted.empty() && affects_delivery(each.written.key)) {
+                reading_.defaulted_variables.insert(defaulted);
             }
             settings.push_back(std::move(each));
         };

@@ -1,9 +1,6 @@
 // The output of `kafka-topics --describe`. Source: TopicCommand, of Kafka 0.8 to 4.x.
 
-#include "scenarios/audit/read/topic_descriptions.h"
-
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>
@@ -11,6 +8,7 @@
 
 #include "model/config/key_text.h"
 #include "model/config/value.h"
+#include "scenarios/audit/read/reader.h"
 
 namespace assize::scenarios::audit {
 
@@ -46,7 +44,7 @@ public:
         if (lagging_ == 0) return;
         reading_.ignore(Note::Weight::kLoss,
                         fmt::format("Replicas are out of sync in {} of the partitions; the "
-                                    "simulation begins with all in sync",
+                                    "simulation begins with all in sync.",
                                     lagging_),
                         file_.path);
     }
@@ -99,6 +97,9 @@ private:
         if (replicas.empty() || replicas.size() != listed.size()) {
             reading_.refuse(file_.path, line_, "expected 'Replicas:' with the ids of brokers");
         }
+        // During a reassignment, the ReplicationFactor counts the replicas that leave.
+        topic_->replication_factor = static_cast<std::int16_t>(
+            std::min<std::ptrdiff_t>(topic_->replication_factor, std::ssize(replicas)));
         lagging_ += ids("Isr:").size() < replicas.size();
     }
 
@@ -111,7 +112,6 @@ private:
                             fmt::format("expected {} partitions of {}, but {} follow",
                                         topic_->partitions, topic_->name, assignment.size()));
         }
-        if (!assignment.empty()) topic_->replication_factor = fewest_replicas(*topic_);
         reading_.deployment.topics.push_back(*std::exchange(topic_, std::nullopt));
     }
 
@@ -131,40 +131,22 @@ bool has_topic_descriptions(const InputFile& file) {
 
 void read_topic_descriptions(const std::vector<InputFile>& files, Reading& reading) {
     for (const InputFile& file : files) TopicDescriptions(file, reading).read();
-    add_brokers_of_replicas(files.front().path, reading);
-}
-
-}  // namespace
-
-std::int16_t fewest_replicas(const Topic& topic) {
-    const auto size = [](const auto& replicas) { return replicas.size(); };
-    return static_cast<std::int16_t>(std::ranges::min_element(topic.assignment, {}, size)->size());
-}
-
-void add_brokers_of_replicas(const std::string& path, Reading& reading) {
     std::vector<Node>& nodes = reading.deployment.nodes;
+    if (!nodes.empty()) return;
     std::set<std::int32_t> ids;
     for (const Topic& topic : reading.deployment.topics) {
         for (const auto& replicas : topic.assignment) ids.insert(replicas.begin(), replicas.end());
     }
-    std::optional<Node> first;
-    for (const Node& node : nodes) {
-        if (node.roles == model::config::ProcessRoles::kController) continue;
-        if (!first) first = node;
-        ids.erase(node.id);
-    }
+    for (const std::int32_t id : ids) nodes.push_back({.id = id});
     if (ids.empty()) return;
-    for (const std::int32_t id : ids) {
-        nodes.push_back({.id = id, .config = first ? first->config : model::config::Settings()});
-    }
     reading.assume(Note::Weight::kLoss,
-                   fmt::format("Only their replicas show the brokers {}: they have volumes, no "
-                               "racks, and {}",
-                               fmt::join(ids, ", "),
-                               first ? fmt::format("the settings of broker {}", first->id)
-                                     : "the default settings"),
-                   path);
+                   fmt::format("The replicas show the number of brokers, {}. They have volumes, no "
+                               "racks, and Kafka's defaults.",
+                               ids.size()),
+                   files.front().path);
 }
+
+}  // namespace
 
 const Reader kTopicDescriptionsReader{Format::kTopicDescriptions,
                                       "the output of kafka-topics --describe",

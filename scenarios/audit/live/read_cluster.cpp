@@ -147,6 +147,7 @@ sim::Result<Deployment, FileError> read_cluster(const std::string& bootstrap_ser
             FileError{"--bootstrap-server " + bootstrap_servers, 0, 0, done.error()});
     }
     if (!reading.errors.empty()) return sim::Failure(reading.errors.front());
+    add_listed_notes(reading);
     return std::move(reading.deployment);
 }
 

@@ -70,7 +70,9 @@ struct KeyCounts {
     int of_clients = 0;
     int of_java = 0;
     int of_librdkafka = 0;
-    int of_others = 0;  // Brokers; and Streams, Connect and MirrorMaker, which change defaults.
+    int of_brokers = 0;
+    int of_frameworks = 0;  // Streams, Connect and MirrorMaker, which change the defaults.
+    bool has_bootstrap = false;
 };
 
 KeyCounts count_client_keys(const InputFile& file) {
@@ -82,15 +84,17 @@ KeyCounts count_client_keys(const InputFile& file) {
         counts.of_clients += (of_java || of_librdkafka) && !of_broker;
         counts.of_java += of_java && !of_librdkafka;
         counts.of_librdkafka += of_librdkafka && !of_java && !of_broker;
-        counts.of_others += (of_broker && !of_java && !of_librdkafka) ||
-                            is_among_words("application.id key.converter clusters", each.key);
+        counts.of_brokers += of_broker && !of_java && !of_librdkafka;
+        counts.of_frameworks += is_among_words("application.id key.converter clusters", each.key);
+        counts.has_bootstrap |= is_among_words("bootstrap.servers metadata.broker.list", each.key);
     }
     return counts;
 }
 
 bool is_client_file(const InputFile& file) {
     const KeyCounts counts = count_client_keys(file);
-    return counts.of_others == 0 && counts.of_clients > 0 &&
+    if (counts.of_frameworks > 0 || (counts.of_brokers > 0 && !counts.has_bootstrap)) return false;
+    return counts.of_clients > 0 &&
            counts.of_clients * 10 >= std::ssize(file.properties);  // Not one word of some prose.
 }
 
@@ -251,7 +255,11 @@ Client& add_client(std::size_t source, const std::vector<ClientSetting>& setting
         section.places.emplace(key, setting->place);
         // Only the presence of an id matters, and ids are often variables.
         if (key.ends_with(".id") && !unresolved_in(written.value).empty()) written.value = "variable";
-        if (key != Client::kAutoOffsetStore) {
+        if (!is_key_of_java(key) && find_key(Scope::kTopic, key)) {
+            reading.ignore(Note::Weight::kLoss,
+                           fmt::format("{} is a key of topics, without effect in a client.", key),
+                           written.path, written.line);
+        } else if (key != Client::kAutoOffsetStore) {
             reading.set(client.scope, written, client.config);
         } else if (const std::string value = model::config::lowered(written.value);
                    value == "true" || value == "false") {

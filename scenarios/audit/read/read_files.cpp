@@ -21,7 +21,11 @@ namespace {
 const std::array kReaders = {
     &kComposeReader,
     &kStrimziReader,
+    &kSpringBootReader,
     &kHelmReader,
+    &kTopicDescriptionsReader,
+    &kLibrdkafkaReader,
+    &kJavaClientReader,
     &kServerPropertiesReader,
 };
 const std::array kClusterReaders = {&kComposeReader, &kStrimziReader, &kHelmReader,
@@ -126,6 +130,8 @@ void merge_topics(std::vector<Topic>& topics) {
     topics.assign(std::move_iterator(kept.rbegin()), std::move_iterator(kept.rend()));
 }
 
+}  // namespace
+
 void add_listed_notes(Reading& reading) {
     for (const auto& [sentence, names] : reading.ignored_names) {
         reading.ignore(Note::Weight::kNone,
@@ -133,11 +139,9 @@ void add_listed_notes(Reading& reading) {
     }
     if (reading.defaulted_variables.empty()) return;
     reading.assume(Note::Weight::kLoss,
-                   fmt::format("Variables that no .env sets have their defaults: {}.",
+                   fmt::format("Variables that no file sets have their defaults: {}.",
                                fmt::join(reading.defaulted_variables, ", ")));
 }
-
-}  // namespace
 
 std::optional<InputFile> read_beside(const InputFile& from, const std::string& name) {
     const auto path = (std::filesystem::path(from.path).parent_path() / name).lexically_normal();

@@ -66,6 +66,13 @@ extern const Reader kComposeReader;
 extern const Reader kStrimziReader;
 extern const Reader kHelmReader;
 extern const Reader kServerPropertiesReader;
+extern const Reader kTopicDescriptionsReader;
+extern const Reader kSpringBootReader;
+extern const Reader kLibrdkafkaReader;
+extern const Reader kJavaClientReader;
+
+/// Turns `ignored_names` and `defaulted_variables` into notes. Called after the last reader.
+void add_listed_notes(Reading& reading);
 
 /// Reads a file that `from` names, relative to its folder. Returns none unless it is a regular
 /// file with text.

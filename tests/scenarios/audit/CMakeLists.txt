@@ -6,5 +6,11 @@ assize_test(
   cluster/changes_test.cpp
   cluster/fault_rows_test.cpp
   cluster/small_cluster_test.cpp
+  read/clients_test.cpp
   DEPENDS
   assize::scenarios)
+
+assize_script_test(scenarios_audit_live SCRIPT live/read_cluster_test.py LABEL serve ARGUMENTS
+                   $<TARGET_FILE:assize>)
+set_tests_properties(scenarios_audit_live
+                     PROPERTIES ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/serve")

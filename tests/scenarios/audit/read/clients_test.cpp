@@ -1,0 +1,295 @@
+// The readers of clients' settings and of descriptions of topics.
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <sstream>
+
+#include "scenarios/audit/cluster/small_cluster.h"
+#include "scenarios/audit/read/read_files.h"
+
+namespace assize::scenarios::audit {
+namespace {
+
+using model::config::Scope;
+using model::config::Settings;
+using ::testing::HasSubstr;
+using ::testing::IsSupersetOf;
+using ::testing::Not;
+
+// Returns the deployment, which must also be one that can be simulated.
+Deployment deployment_in_texts(std::vector<FileText> texts) {
+    auto read = read_texts(std::move(texts));
+    EXPECT_TRUE(read) << to_string(read.error());
+    if (!read) return {};
+    const auto cluster = small_cluster_of(*read);
+    EXPECT_TRUE(cluster) << to_string(cluster.error());
+    return *read;
+}
+
+std::string refusal_of_text(const std::string& path, const std::string& text) {
+    const auto read = read_texts({{path, text}});
+    return read ? "accepted" : to_string(read.error());
+}
+
+Settings config_of_client(const Deployment& deployment, Scope scope) {
+    const auto found = std::ranges::find(deployment.clients, scope, &Client::scope);
+    return found == deployment.clients.end() ? Settings{{"missing", ""}} : found->config;
+}
+
+std::string text_of_all_notes(const Deployment& deployment) {
+    std::string text;
+    for (const auto* notes : {&deployment.assumed, &deployment.ignored}) {
+        for (const Note& note : *notes) text += fmt::format("{}: {}\n", note.line, note.text);
+    }
+    return text;
+}
+
+// Applies the edits for some changes, checks that the file then has them, and returns it.
+std::string with_safer_clients(const FileText& file, std::vector<Change> changes = {}) {
+    const Deployment before = deployment_in_texts({file});
+    if (changes.empty()) {
+        changes = {{Scope::kProducer, "acks", "", "all"},
+                   {Scope::kProducer, "retries", "", "2147483647"},
+                   {Scope::kProducer, "enable.idempotence", "", "true"},
+                   {Scope::kProducer, "max.in.flight.requests.per.connection", "", "5"},
+                   {Scope::kConsumer, "auto.offset.reset", "", "earliest"},
+                   {Scope::kConsumer, "session.timeout.ms", "", "10000"}};
+    }
+    std::erase_if(changes, [&](const Change& each) {
+        return std::ranges::count(before.clients, each.scope, &Client::scope) == 0;
+    });
+    std::vector<std::string> lines;
+    std::istringstream stream(file.text);
+    for (std::string line; std::getline(stream, line);) lines.push_back(line);
+    const std::vector<Edit> edits = edits_of(changes, before);
+    for (auto edit = edits.rbegin(); edit != edits.rend(); ++edit) {
+        EXPECT_NE(edit->kind, Edit::Kind::kManual) << edit->text;
+        auto at = lines.begin() + edit->line;
+        if (edit->kind == Edit::Kind::kReplace) at = lines.erase(at - 1, at - 1 + edit->lines);
+        lines.insert(at, edit->text);
+    }
+    const std::string text = fmt::format("{}\n", fmt::join(lines, "\n"));
+    const Deployment after = deployment_in_texts({{file.path, text}});
+    for (const Change& each : changes) {
+        EXPECT_EQ(config_of_client(after, each.scope)[each.key], each.proposed) << text;
+    }
+    return text;
+}
+
+TEST(JavaClientFile, HasAProducerAConsumerOrBoth) {
+    const auto clients = [](const char* text) {
+        return deployment_in_texts({{"client.properties", text}});
+    };
+    EXPECT_EQ(clients("acks=1\nrequest.timeout.ms=5000\n").clients.size(), 1U);
+    EXPECT_EQ(clients("group.id=g\n").clients.at(0).scope, Scope::kConsumer);
+    EXPECT_EQ(clients("bootstrap.servers=a:1\n").clients.size(), 2U);
+    const Deployment both = clients("acks=1\ngroup.id=${GROUP}\nrequest.timeout.ms=5000\n");
+    EXPECT_EQ(config_of_client(both, Scope::kProducer),
+              (Settings{{"acks", "1"}, {"request.timeout.ms", "5000"}}));
+    EXPECT_EQ(config_of_client(both, Scope::kConsumer),
+              (Settings{{"group.id", "variable"}, {"request.timeout.ms", "5000"}}));
+    EXPECT_THAT(text_of_all_notes(clients("bootstrap.servers=a:1\nmin.insync.replicas=2\n")),
+                HasSubstr("2: min.insync.replicas is a key of topics"));
+    with_safer_clients({"c.properties", "acks : 1\ngroup.id=g\nretries=\\\n  0\n"});
+}
+
+TEST(JavaClientFile, IsRefusedIfItIsInvalidOrOfAFrameworkWithOtherDefaults) {
+    EXPECT_THAT(refusal_of_text("p", "linger.ms=1\nacks=2\n"), HasSubstr("p:2:1: invalid value"));
+    EXPECT_THAT(refusal_of_text("p", "acks=${ACKS}\n"), HasSubstr("${ACKS}"));
+    for (const char* text : {"bootstrap.servers=a:1\napplication.id=counts\n",
+                             "bootstrap.servers=a:1\ngroup.id=connect\nkey.converter=Json\n"}) {
+        EXPECT_THAT(refusal_of_text("p", text), HasSubstr("not recognised"));
+    }
+}
+
+TEST(ClientFiles, LeaveNoSecretInTheDeployment) {
+    for (const FileText& file : std::vector<FileText>{
+             {"java", "acks=1\nssl.key.password=hunter2\nsasl.jaas.config=M required \\\n"
+                      "username=\"u\"\npassword=\"hunter2\";\nbasic.auth.user.info=u:hunter2\n"},
+             {"c", "metadata.broker.list=u:hunter2@a\nsasl.password=hunter2\nssl.key.pem=hunter2\n"},
+             {"application.yml", "spring:\n  kafka:\n    producer.ssl.key-password: hunter2\n"
+                                 "    properties:\n      sasl.jaas.config: ${J:hunter2}\n"}}) {
+        const Deployment read = deployment_in_texts({file});
+        std::string all = text_of_all_notes(read);
+        for (const Client& client : read.clients) all += ::testing::PrintToString(client.config);
+        for (const Section& section : read.sections) {
+            for (const auto& [key, place] : section.places) all += key + place.edit.text;
+        }
+        EXPECT_THAT(all, Not(HasSubstr("hunter2")));
+    }
+}
+
+TEST(LibrdkafkaFile, HasItsOwnNamesUnitsAndDefaults) {
+    const FileText file{"sensor.conf",
+                        "metadata.broker.list = a:1\nrequest.required.acks = 1\n"
+                        "message.send.max.retries = 4\nmessage.timeout.ms = 5000\n"
+                        "queue.buffering.max.ms = 0.5\nqueue.buffering.max.kbytes = 2048\n"
+                        "batch.num.messages = 2000\n"};
+    const Deployment read = deployment_in_texts({file});
+    ASSERT_EQ(read.clients.size(), 1U);
+    EXPECT_EQ(read.sources[0].format, Format::kLibrdkafka);
+    EXPECT_THAT(read.clients[0].config,
+                IsSupersetOf(Settings{{"acks", "1"},
+                                      {"retries", "4"},
+                                      {"enable.idempotence", "false"},
+                                      {"max.in.flight.requests.per.connection", "1000000"},
+                                      {"delivery.timeout.ms", "5000"},
+                                      {"request.timeout.ms", "5000"},
+                                      {"linger.ms", "0"},
+                                      {"buffer.memory", "2097152"}}));
+    EXPECT_THAT(text_of_all_notes(read), HasSubstr("not simulated: batch.num.messages"));
+    EXPECT_THAT(with_safer_clients(file), HasSubstr("request.required.acks = all\n"));
+    const Deployment transactional =
+        deployment_in_texts({{"librdkafka.conf", "transactional.id=t\nmessage.timeout.ms=0\n"}});
+    EXPECT_THAT(config_of_client(transactional, Scope::kProducer),
+                IsSupersetOf(Settings{{"enable.idempotence", "true"},
+                                      {"max.in.flight.requests.per.connection", "5"},
+                                      {"delivery.timeout.ms", "2147483647"}}));
+}
+
+TEST(LibrdkafkaFile, HasAConsumerThatStoresOffsetsBeforeItProcessesRecords) {
+    const FileText file{"c.conf", "group.id=g\nauto.offset.reset=smallest\nfetch.wait.max.ms=100\n"
+                                  "partition.assignment.strategy=cooperative-sticky\n"};
+    EXPECT_THAT(config_of_client(deployment_in_texts({file}), Scope::kConsumer),
+                IsSupersetOf(Settings{{"auto.offset.reset", "earliest"},
+                                      {"fetch.max.wait.ms", "100"},
+                                      {"isolation.level", "read_committed"},
+                                      {Client::kAutoOffsetStore, "true"}}));
+    EXPECT_THAT(with_safer_clients(file, {{Scope::kConsumer, Client::kAutoOffsetStore, "", "false"}}),
+                HasSubstr("# The application stores each offset"));
+}
+
+TEST(SpringBootFile, IsBoundAsSpringBindsIt) {
+    const Deployment read = deployment_in_texts({{"application.yml", R"(
+app.tries: 7
+spring:
+  kafka:
+    properties: {acks: 0, session.timeout.ms: 20000, retry.backoff.ms: 1}
+    producer:
+      acks: ${ACKS:1}
+      retries: ${app.tries:0}
+      batchSize: 32KB
+      enable-idempotence: true
+      properties:
+        "[retry.backoff.ms]": 2
+        linger:
+          ms: 3
+        spring.json.add.type.headers: false
+    consumer:
+      group_id: ${spring.application.name}
+      isolation-level: READ-COMMITTED
+      heartbeat-interval: 2s
+      fetch-max-wait: PT0.1S
+    listener.ack-mode: manual
+)"}});
+    EXPECT_EQ(config_of_client(read, Scope::kProducer), (Settings{{"acks", "1"},
+                                                                  {"retries", "7"},
+                                                                  {"batch.size", "32768"},
+                                                                  {"retry.backoff.ms", "2"},
+                                                                  {"linger.ms", "3"}}));
+    EXPECT_EQ(config_of_client(read, Scope::kConsumer),
+              (Settings{{"enable.auto.commit", "false"},
+                        {"group.id", "variable"},
+                        {"isolation.level", "read_committed"},
+                        {"heartbeat.interval.ms", "2000"},
+                        {"fetch.max.wait.ms", "100"},
+                        {"session.timeout.ms", "20000"},
+                        {"retry.backoff.ms", "1"}}));
+    EXPECT_THAT(text_of_all_notes(read),
+                HasSubstr("10: spring.kafka.producer.enable-idempotence has no effect"));
+    EXPECT_THAT(text_of_all_notes(read), HasSubstr("have their defaults: ACKS."));
+    EXPECT_THAT(refusal_of_text("a.properties", "a=${a}\nspring.kafka.producer.acks=${a}\n"),
+                HasSubstr("a.properties:2:1: acks depends on ${a}"));
+}
+
+TEST(SpringBootFile, HasTheSettingsOfItsActiveProfiles) {
+    const auto acks = [](std::vector<FileText> files) {
+        return config_of_client(deployment_in_texts(std::move(files)), Scope::kProducer)["acks"];
+    };
+    const std::string documents =
+        "spring.kafka.producer.acks: 0\n---\nspring.config.activate.on-profile: prod & !eu\n"
+        "spring.kafka.producer.acks: all\n";
+    EXPECT_EQ(acks({{"a.yml", documents}}), "0");
+    EXPECT_EQ(acks({{"a.yml", "spring.profiles.active: ${P:prod}\n" + documents}}), "all");
+    EXPECT_EQ(acks({{"a.yml", "spring.profiles.active: [prod, eu]\n" + documents}}), "0");
+    EXPECT_THAT(text_of_all_notes(deployment_in_texts({{"a.yml", documents}})),
+                HasSubstr("3: The profile prod & !eu is not active"));
+    EXPECT_EQ(acks({{"a.properties", "spring.kafka.producer.acks=1\n#---\nspring.profiles=dev\n"
+                                     "spring.kafka.producer.acks=0\n"}}),
+              "1");
+    const FileText dev{"application-dev.properties", "spring.kafka.producer.acks=0\n"};
+    const FileText prod{"application-prod.properties", "spring.kafka.producer.acks=1\n"};
+    const FileText base{"application.yml", "spring.profiles.active: dev\n"};
+    EXPECT_EQ(acks({dev, prod, base}), "0");
+    EXPECT_EQ(acks({prod, base}), "1");
+    EXPECT_THAT(refusal_of_text(base.path, base.text), HasSubstr("below spring.kafka"));
+}
+
+TEST(SpringBootFile, IsEditedInItsOwnShape) {
+    EXPECT_EQ(with_safer_clients({"application.yml", R"(spring:
+  kafka:
+    consumer:
+      group-id: g
+    producer:
+      acks: ${ACKS:1}
+server.port: 80
+)"}),
+              R"(spring:
+  kafka:
+    consumer:
+      group-id: g
+      auto-offset-reset: earliest
+      properties:
+        session.timeout.ms: 10000
+    producer:
+      acks: all
+      properties:
+        enable.idempotence: true
+        max.in.flight.requests.per.connection: 5
+      retries: 2147483647
+server.port: 80
+)");
+    with_safer_clients({"a.yml", "spring:\n  kafka:\n    bootstrap-servers:\n    - a:1\n"});
+    with_safer_clients({"a.yml", "spring.kafka.bootstrap-servers: a:1\n"});
+    with_safer_clients({"a.yml", "spring.kafka:\n  producer.acks: 1\n  producer.retries: 0\n"});
+    with_safer_clients({"a.properties",
+                        "spring.kafka.properties[acks]=1\n#---\nspring.profiles=dev\nspring.a=1\n"});
+}
+
+TEST(TopicDescriptionsFile, IsReadInTheLayoutOfEachRelease) {
+    const Deployment read = deployment_in_texts({{"topics.txt", R"($ kafka-topics --describe
+Topic:old	PartitionCount:1	ReplicationFactor:2	Configs:	MarkedForDeletion:true
+	Topic: old	Partition: 0	Leader: -1	Replicas: 0,7	Isr: 7
+Topic: moving  PartitionCount: 1  ReplicationFactor: 3  Configs: cleanup.policy=compact,delete,min.insync.replicas=2
+    Topic: moving  Partition: 0  Leader: 0  Replicas: 7,9,0  Isr: 0,7,9  Adding Replicas: 9  Removing Replicas: 0
+Topic: new	TopicId: XJsEDRJttT9Y9WF6gGm2EA	PartitionCount: 2	ReplicationFactor: 1	Configs:
+	Topic: new	Partition: 0	Leader: none	Replicas: 9	Isr: 	Elr: 9	LastKnownElr: 9
+	Topic: new	Partition: 1	Leader: 7	Replicas: 7	Isr: 7	Elr: N/A	LastKnownElr: N/A
+)"}});
+    using Replicas = std::vector<std::vector<std::int32_t>>;
+    ASSERT_EQ(read.topics.size(), 3U);
+    EXPECT_EQ(read.topics[0].assignment, (Replicas{{0, 7}}));
+    EXPECT_EQ(read.topics[1].replication_factor, 2);
+    EXPECT_EQ(read.topics[1].config,
+              (Settings{{"cleanup.policy", "compact,delete"}, {"min.insync.replicas", "2"}}));
+    EXPECT_EQ(read.topics[2].assignment, (Replicas{{9}, {7}}));
+    EXPECT_EQ(read.nodes.size(), 3U);
+    EXPECT_THAT(text_of_all_notes(read), HasSubstr("out of sync in 2 of the partitions"));
+    const Change change{Scope::kTopic, "min.insync.replicas", "1", "2", {"old"}};
+    EXPECT_THAT(edits_of({&change, 1}, read).at(0).text,
+                HasSubstr("min.insync.replicas=2 --entity-type topics --entity-name old"));
+}
+
+TEST(TopicDescriptionsFile, IsRefusedIfItIsIncomplete) {
+    const std::string topic = "Topic: t PartitionCount: 2 ReplicationFactor: 1 Configs:\n";
+    const std::string partition = " Topic: t Partition: 0 Leader: 1 Replicas: ";
+    EXPECT_THAT(refusal_of_text("f", topic + partition + "1 Isr: 1\n"),
+                HasSubstr("f:1:1: expected 2 partitions of t, but 1 follow"));
+    EXPECT_THAT(refusal_of_text("f", topic + partition + "1,x\n"), HasSubstr("f:2:1: expected"));
+    EXPECT_THAT(refusal_of_text("f", partition + "1\n"), HasSubstr("f:1:1: expected a line"));
+}
+
+}  // namespace
+}  // namespace assize::scenarios::audit

@@ -64,9 +64,9 @@ sim::Result<void, FileError> AdminClient::connect(
         return sim::Failure(FileError{"--bootstrap-server " + bootstrap_servers, 0, 0, message});
     };
     OwnedByLibrdkafka<rd_kafka_conf_t> conf(rd_kafka_conf_new(), rd_kafka_conf_destroy);
-    for (const auto& [key, value] : {std::pair{"bootstrap.servers", bootstrap_servers.c_str()},
-                                     std::pair{"client.id", "assize-audit"},
-                                     std::pair{"allow.auto.create.topics", "false"}}) {
+    for (const auto& [key, value] :
+         {std::pair{"bootstrap.servers", bootstrap_servers.c_str()},
+          std::pair{"client.id", "assize-audit"}, std::pair{"allow.auto.create.topics", "false"}}) {
         rd_kafka_conf_set(conf.get(), key, value, nullptr, 0);
     }
     if (command_config) {
@@ -122,8 +122,8 @@ sim::Result<std::vector<DescribedConfig>, std::string> AdminClient::describe(
         const OwnedByLibrdkafka<rd_kafka_event_t> answer(rd_kafka_queue_poll(answers.get(), -1),
                                                          rd_kafka_event_destroy);
         const auto failure = [&](std::string_view name, rd_kafka_resp_err_t code) {
-            return fmt::format("DescribeConfigs of {} {} failed ({})", of_topics ? "topic" : "broker",
-                               name, rd_kafka_err2str(code));
+            return fmt::format("DescribeConfigs of {} {} failed ({})",
+                               of_topics ? "topic" : "broker", name, rd_kafka_err2str(code));
         };
         if (const auto code = rd_kafka_event_error(answer.get())) {
             return sim::Failure(with_reason(failure(batch.front(), code)));
@@ -139,8 +139,9 @@ sim::Result<std::vector<DescribedConfig>, std::string> AdminClient::describe(
                                    code == RD_KAFKA_RESP_ERR_CLUSTER_AUTHORIZATION_FAILED;
             return sim::Failure(
                 failure(rd_kafka_ConfigResource_name(resource), code) +
-                (is_denied ? ": the user needs the ACL DescribeConfigs on the cluster and its topics"
-                           : ""));
+                (is_denied
+                     ? ": the user needs the ACL DescribeConfigs on the cluster and its topics"
+                     : ""));
         }
     }
     return configs;

@@ -24,7 +24,8 @@ struct DescribedConfig {
 /// the reason that librdkafka or the broker gave.
 class AdminClient {
 public:
-    using Metadata = std::unique_ptr<const rd_kafka_metadata_t, void (*)(const rd_kafka_metadata_t*)>;
+    using Metadata =
+        std::unique_ptr<const rd_kafka_metadata_t, void (*)(const rd_kafka_metadata_t*)>;
 
     AdminClient() = default;
     AdminClient(const AdminClient&) = delete;

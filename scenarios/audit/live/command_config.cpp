@@ -52,7 +52,8 @@ public:
 
     Outcome apply(const std::string& key) {
         const std::string& value = values_[key];
-        if (key == "ssl.endpoint.identification.algorithm" && value.empty()) return set(key, "none");
+        if (key == "ssl.endpoint.identification.algorithm" && value.empty())
+            return set(key, "none");
         if (value.empty()) return {};
         if (key == "sasl.jaas.config") return set_login(value);
         if (key == "ssl.truststore.certificates") return trust(pem_with_line_feeds(value), key);
@@ -76,11 +77,12 @@ private:
     Outcome set(const std::string& key, const std::string& value) {
         const auto result = rd_kafka_conf_set(&conf_, key.c_str(), value.c_str(), nullptr, 0);
         const bool is_of_java = model::config::find_key(model::config::Scope::kAdmin, key);
-        if (result == RD_KAFKA_CONF_OK || (result == RD_KAFKA_CONF_UNKNOWN && is_of_java)) return {};
+        if (result == RD_KAFKA_CONF_OK || (result == RD_KAFKA_CONF_UNKNOWN && is_of_java))
+            return {};
         // The message of librdkafka would quote the value.
-        return sim::Failure(fmt::format("librdkafka does not take {} '{}'",
-                                        result == RD_KAFKA_CONF_UNKNOWN ? "the key" : "this value of",
-                                        key));
+        return sim::Failure(
+            fmt::format("librdkafka does not take {} '{}'",
+                        result == RD_KAFKA_CONF_UNKNOWN ? "the key" : "this value of", key));
     }
 
     Outcome set_login(const std::string& text) {
@@ -102,7 +104,8 @@ private:
         const std::string pem = store->pem();
         std::array<char, 512> error{};
         if (rd_kafka_conf_set_ssl_cert(&conf_, RD_KAFKA_CERT_CA, RD_KAFKA_CERT_ENC_PEM, pem.data(),
-                                       pem.size(), error.data(), error.size()) == RD_KAFKA_CONF_OK) {
+                                       pem.size(), error.data(),
+                                       error.size()) == RD_KAFKA_CONF_OK) {
             return {};
         }
         return sim::Failure(name + ": " + error.data());
@@ -131,7 +134,8 @@ sim::Result<void, FileError> apply_command_config(rd_kafka_conf_t& conf, const s
     CommandConfig config(conf, *file);
     for (const BrokerFile::Property& each : file->properties) {
         if (const auto done = config.apply(each.key); !done) {
-            return sim::Failure(FileError{.path = path, .line = each.line, .message = done.error()});
+            return sim::Failure(
+                FileError{.path = path, .line = each.line, .message = done.error()});
         }
     }
     return {};

@@ -62,13 +62,15 @@ void add_brokers_that_are_down(std::vector<DescribedConfig>& brokers, Reading& r
         const std::string name = std::to_string(id);
         if (std::ranges::count(brokers, name, &DescribedConfig::name) > 0) continue;
         DescribedConfig down{.name = name, .own = brokers.front().own};
-        const std::string voters = "," + described_value(brokers.front(), "controller.quorum.voters");
+        const std::string voters =
+            "," + described_value(brokers.front(), "controller.quorum.voters");
         const bool votes = voters.find("," + name + "@") != voters.npos;
         down.own["process.roles"] = votes ? "broker,controller" : "broker";
-        reading.assume(Note::Weight::kLoss,
-                       fmt::format("Broker {} is down. It is simulated as running, with the rack and "
-                                   "the settings of broker {}.",
-                                   name, brokers.front().name));
+        reading.assume(
+            Note::Weight::kLoss,
+            fmt::format("Broker {} is down. It is simulated as running, with the rack and "
+                        "the settings of broker {}.",
+                        name, brokers.front().name));
         brokers.push_back(std::move(down));
     }
 }

@@ -144,7 +144,8 @@ void read_java_clients(const std::vector<InputFile>& files, Reading& reading) {
                            file.path);
         }
         std::vector<ClientSetting> settings;
-        for (const auto& each : file.properties) settings.push_back(setting_of_property(file, each));
+        for (const auto& each : file.properties)
+            settings.push_back(setting_of_property(file, each));
         for (const auto& [scope, own] : by_kind_of_client(file, settings, reading)) {
             add_client(file.source, own,
                        {.scope = scope, .for_other_keys = place_at_end(file, "{key}={value}")},
@@ -184,8 +185,9 @@ Section section_of_librdkafka(Scope scope, const InputFile& file) {
     }
     section.places.emplace(
         Client::kAutoOffsetStore,
-        place_at_end(file, "# The application stores each offset after it has processed the "
-                           "record.\n{key}={value}"));
+        place_at_end(file,
+                     "# The application stores each offset after it has processed the "
+                     "record.\n{key}={value}"));
     return section;
 }
 
@@ -254,7 +256,8 @@ Client& add_client(std::size_t source, const std::vector<ClientSetting>& setting
         section.places.erase(key);
         section.places.emplace(key, setting->place);
         // Only the presence of an id matters, and ids are often variables.
-        if (key.ends_with(".id") && !unresolved_in(written.value).empty()) written.value = "variable";
+        if (key.ends_with(".id") && !unresolved_in(written.value).empty())
+            written.value = "variable";
         if (!is_key_of_java(key) && find_key(Scope::kTopic, key)) {
             reading.ignore(Note::Weight::kLoss,
                            fmt::format("{} is a key of topics, without effect in a client.", key),

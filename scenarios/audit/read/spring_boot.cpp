@@ -170,8 +170,9 @@ public:
             if (conditions.empty() || std::ranges::any_of(conditions, holds)) {
                 documents_.push_back(document);
             } else if (document.has("spring.kafka.")) {
-                inactive_ = fmt::format("The profile {} is not active (spring.profiles.active is {}).",
-                                        fmt::join(conditions, ", "), fmt::join(active, ", "));
+                inactive_ =
+                    fmt::format("The profile {} is not active (spring.profiles.active is {}).",
+                                fmt::join(conditions, ", "), fmt::join(active, ", "));
                 reading_.ignore(Note::Weight::kLoss, inactive_, document.file->path,
                                 document.settings.front().written.line);
             }
@@ -303,7 +304,8 @@ private:
 
     void add(Scope scope, const std::string& prefix) {
         const auto has_kafka = [](const SpringDocument& each) { return each.has("spring.kafka."); };
-        const SpringDocument& last = *std::find_if(documents_.rbegin(), documents_.rend(), has_kafka);
+        const SpringDocument& last =
+            *std::find_if(documents_.rbegin(), documents_.rend(), has_kafka);
         Section section{.scope = scope,
                         .for_other_keys = last.place_for(prefix + "properties.{key}")};
         for (const auto& [name, key] : kSpringProperties) {
@@ -327,7 +329,9 @@ private:
         };
         const Scope other = scope == Scope::kProducer ? Scope::kConsumer : Scope::kProducer;
         for (const ClientSetting& each : below("spring.kafka.properties.")) {
-            const auto is_of = [&](Scope of) { return model::config::find_key(of, each.written.key); };
+            const auto is_of = [&](Scope of) {
+                return model::config::find_key(of, each.written.key);
+            };
             if (is_of(scope) || !is_of(other)) take(each);
         }
         for (ClientSetting each : below(prefix)) {

@@ -65,7 +65,8 @@ private:
         std::vector<Written> configs;
         for (const auto& part : parts_of(described_field(line, "Configs:").value_or(""), ',')) {
             if (const std::size_t equals = part.find('='); equals != part.npos) {
-                configs.push_back({part.substr(0, equals), part.substr(equals + 1), file_.path, line_});
+                configs.push_back(
+                    {part.substr(0, equals), part.substr(equals + 1), file_.path, line_});
             } else if (!configs.empty()) {
                 configs.back().value += "," + part;  // cleanup.policy=compact,delete
             }

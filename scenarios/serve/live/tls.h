@@ -9,8 +9,8 @@
 
 #include "model/config/values.h"
 #include "model/security/certificate.h"
-#include "scenarios/plan/gateway_facts.h"
 #include "scenarios/os/key_store.h"
+#include "scenarios/plan/gateway_facts.h"
 #include "sim/result.h"
 
 // OpenSSL's SSL_CTX and SSL.

@@ -106,11 +106,14 @@ TEST(JavaClientFile, IsRefusedIfItIsInvalidOrOfAFrameworkWithOtherDefaults) {
 
 TEST(ClientFiles, LeaveNoSecretInTheDeployment) {
     for (const FileText& file : std::vector<FileText>{
-             {"java", "acks=1\nssl.key.password=hunter2\nsasl.jaas.config=M required \\\n"
-                      "username=\"u\"\npassword=\"hunter2\";\nbasic.auth.user.info=u:hunter2\n"},
-             {"c", "metadata.broker.list=u:hunter2@a\nsasl.password=hunter2\nssl.key.pem=hunter2\n"},
-             {"application.yml", "spring:\n  kafka:\n    producer.ssl.key-password: hunter2\n"
-                                 "    properties:\n      sasl.jaas.config: ${J:hunter2}\n"}}) {
+             {"java",
+              "acks=1\nssl.key.password=hunter2\nsasl.jaas.config=M required \\\n"
+              "username=\"u\"\npassword=\"hunter2\";\nbasic.auth.user.info=u:hunter2\n"},
+             {"c",
+              "metadata.broker.list=u:hunter2@a\nsasl.password=hunter2\nssl.key.pem=hunter2\n"},
+             {"application.yml",
+              "spring:\n  kafka:\n    producer.ssl.key-password: hunter2\n"
+              "    properties:\n      sasl.jaas.config: ${J:hunter2}\n"}}) {
         const Deployment read = deployment_in_texts({file});
         std::string all = text_of_all_notes(read);
         for (const Client& client : read.clients) all += ::testing::PrintToString(client.config);
@@ -150,15 +153,17 @@ TEST(LibrdkafkaFile, HasItsOwnNamesUnitsAndDefaults) {
 }
 
 TEST(LibrdkafkaFile, HasAConsumerThatStoresOffsetsBeforeItProcessesRecords) {
-    const FileText file{"c.conf", "group.id=g\nauto.offset.reset=smallest\nfetch.wait.max.ms=100\n"
-                                  "partition.assignment.strategy=cooperative-sticky\n"};
+    const FileText file{"c.conf",
+                        "group.id=g\nauto.offset.reset=smallest\nfetch.wait.max.ms=100\n"
+                        "partition.assignment.strategy=cooperative-sticky\n"};
     EXPECT_THAT(config_of_client(deployment_in_texts({file}), Scope::kConsumer),
                 IsSupersetOf(Settings{{"auto.offset.reset", "earliest"},
                                       {"fetch.max.wait.ms", "100"},
                                       {"isolation.level", "read_committed"},
                                       {Client::kAutoOffsetStore, "true"}}));
-    EXPECT_THAT(with_safer_clients(file, {{Scope::kConsumer, Client::kAutoOffsetStore, "", "false"}}),
-                HasSubstr("# The application stores each offset"));
+    EXPECT_THAT(
+        with_safer_clients(file, {{Scope::kConsumer, Client::kAutoOffsetStore, "", "false"}}),
+        HasSubstr("# The application stores each offset"));
 }
 
 TEST(SpringBootFile, IsBoundAsSpringBindsIt) {
@@ -216,8 +221,9 @@ TEST(SpringBootFile, HasTheSettingsOfItsActiveProfiles) {
     EXPECT_EQ(acks({{"a.yml", "spring.profiles.active: [prod, eu]\n" + documents}}), "0");
     EXPECT_THAT(text_of_all_notes(deployment_in_texts({{"a.yml", documents}})),
                 HasSubstr("3: The profile prod & !eu is not active"));
-    EXPECT_EQ(acks({{"a.properties", "spring.kafka.producer.acks=1\n#---\nspring.profiles=dev\n"
-                                     "spring.kafka.producer.acks=0\n"}}),
+    EXPECT_EQ(acks({{"a.properties",
+                     "spring.kafka.producer.acks=1\n#---\nspring.profiles=dev\n"
+                     "spring.kafka.producer.acks=0\n"}}),
               "1");
     const FileText dev{"application-dev.properties", "spring.kafka.producer.acks=0\n"};
     const FileText prod{"application-prod.properties", "spring.kafka.producer.acks=1\n"};
@@ -254,8 +260,9 @@ server.port: 80
     with_safer_clients({"a.yml", "spring:\n  kafka:\n    bootstrap-servers:\n    - a:1\n"});
     with_safer_clients({"a.yml", "spring.kafka.bootstrap-servers: a:1\n"});
     with_safer_clients({"a.yml", "spring.kafka:\n  producer.acks: 1\n  producer.retries: 0\n"});
-    with_safer_clients({"a.properties",
-                        "spring.kafka.properties[acks]=1\n#---\nspring.profiles=dev\nspring.a=1\n"});
+    with_safer_clients(
+        {"a.properties",
+         "spring.kafka.properties[acks]=1\n#---\nspring.profiles=dev\nspring.a=1\n"});
 }
 
 TEST(TopicDescriptionsFile, IsReadInTheLayoutOfEachRelease) {

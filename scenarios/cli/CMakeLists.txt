@@ -24,6 +24,7 @@ add_library(
   assize_cli OBJECT
   build_info.cpp
   command_line.cpp
+  commands/audit.cpp
   commands/bench.cpp
   commands/check.cpp
   commands/corpus.cpp

@@ -25,6 +25,7 @@ struct Command {
 };
 
 // Each function adds its command to `line`. Parsing fills `common`, which outlives the command.
+Command add_audit(CLI::App& line, const CommonOptions& common);
 Command add_bench(CLI::App& line, const CommonOptions& common);
 Command add_check(CLI::App& line, const CommonOptions& common);
 Command add_corpus(CLI::App& line, const CommonOptions& common);

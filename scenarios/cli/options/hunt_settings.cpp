@@ -98,21 +98,6 @@ std::optional<LoadError> take_shard(const std::string& text, Shard& shard) {
     return invalid_option(fmt::format("--shard is '{}'; it is a part such as 2/4", text));
 }
 
-std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& options) {
-    HuntLimits& limits = options.limits;
-    std::int64_t workers = number_of_cores();
-    if (auto wrong = take_number("--runs", settings.runs, 0, limits.runs)) return wrong;
-    if (auto wrong = take_number("--max-fail", settings.max_fail, 1, limits.kinds)) return wrong;
-    if (auto wrong = take_number("-j", settings.workers, 1, workers)) return wrong;
-    if (workers > kWorkersMost) {
-        return invalid_option(fmt::format("-j is {}; it is at most {}", workers, kWorkersMost));
-    }
-    options.workers = static_cast<int>(workers);
-    if (auto wrong = take_budget(settings, limits)) return wrong;
-    if (auto wrong = take_shard(settings.shard, options.shard)) return wrong;
-    return take_seed(settings.seed, options.seed);
-}
-
 std::string command_without_limits(const HuntSettings& settings, std::uint64_t seed) {
     std::string command = "assize hunt";
     for (const std::string& path : settings.paths) command += " " + for_shell(path);
@@ -156,6 +141,21 @@ std::optional<LoadError> take_open_plans(const HuntChoice& choice, HuntOptions& 
 }
 
 }  // namespace
+
+std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& options) {
+    HuntLimits& limits = options.limits;
+    std::int64_t workers = number_of_cores();
+    if (auto wrong = take_number("--runs", settings.runs, 0, limits.runs)) return wrong;
+    if (auto wrong = take_number("--max-fail", settings.max_fail, 1, limits.kinds)) return wrong;
+    if (auto wrong = take_number("-j", settings.workers, 1, workers)) return wrong;
+    if (workers > kWorkersMost) {
+        return invalid_option(fmt::format("-j is {}; it is at most {}", workers, kWorkersMost));
+    }
+    options.workers = static_cast<int>(workers);
+    if (auto wrong = take_budget(settings, limits)) return wrong;
+    if (auto wrong = take_shard(settings.shard, options.shard)) return wrong;
+    return take_seed(settings.seed, options.seed);
+}
 
 std::filesystem::path HuntSettings::folder(const Shard& part) const {
     if (!out.empty()) return out;

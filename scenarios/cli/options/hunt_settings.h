@@ -40,6 +40,9 @@ struct HuntSettings {
 /// Adds the options to the command. Requires: `settings` outlives the parser.
 void add_hunt_settings(CLI::App& parser, HuntSettings& settings);
 
+/// Sets `seed`, `shard`, `limits` and `workers`. Returns an error for an invalid option.
+std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& options);
+
 /// Reads the files that the options name, and returns the hunt without its callbacks.
 /// Fails: kUsage for an invalid option, kBadInput for an invalid file.
 sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings);

@@ -1,0 +1,118 @@
+#include "scenarios/audit/search/run_harm.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <string_view>
+
+#include "checkers/check.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+using checkers::Impact;
+
+/// The impact that each of kHarmsToRecords counts.
+constexpr std::array kCountedImpacts{Impact::kLost, Impact::kRepeated, Impact::kReordered,
+                                     Impact::kSkipped};
+
+/// Only a range excludes releases. Other texts name the release in which the bug was looked for.
+bool release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug) {
+    KafkaVersion first;
+    KafkaVersion last;
+    const int numbers = std::sscanf(std::string(bug.versions).c_str(), "%d.%d to %d.%d",
+                                    &first.major, &first.minor, &last.major, &last.minor);
+    return numbers < 4 || (first <= release && release <= last);
+}
+
+std::string explanation_of(const checkers::ImpactTotal& total, const Outcome& outcome) {
+    const auto failure = std::ranges::find(outcome.failures, total.property, &Failure::property);
+    if (failure == outcome.failures.end()) return total.sentence;
+    const checkers::CaveatInfo* caveat = checkers::find_caveat(failure->caveat);
+    if (caveat) return std::string(caveat->summary);
+    return failure->unpromised.empty() ? failure->summary : failure->unpromised;
+}
+
+void add_record_harm(const Outcome& outcome, RunHarm& run) {
+    const auto column = [&](Harm harm) -> RunHarm::Column& {
+        return run.columns.at(static_cast<std::size_t>(harm));
+    };
+    const auto& impacts = outcome.run_impact.impacts;
+    for (std::size_t i = 0; i < kCountedImpacts.size(); ++i) {
+        const auto total =
+            std::ranges::find(impacts, kCountedImpacts[i], &checkers::ImpactTotal::impact);
+        if (total == impacts.end()) continue;
+        const auto& [harm, verb] = kHarmsToRecords[i];
+        column(harm).cause = fmt::format("{} of {} {} {} {}: {}", total->records, total->of,
+                                         total->what, total->records == 1 ? "was" : "were", verb,
+                                         explanation_of(*total, outcome));
+    }
+    for (const checkers::TopicImpact& topic : outcome.run_impact.topics) {
+        const auto add = [&](Harm harm, std::int64_t records) {
+            if (records > 0) column(harm).topics.insert(topic.topic);
+        };
+        add(Harm::kLost, topic.lost);
+        add(Harm::kDuplicated, topic.repeated_in_log + topic.processed_twice);
+        add(Harm::kReordered, topic.reordered);
+        add(Harm::kSkipped, topic.skipped);
+    }
+}
+
+RunHarm::Column outage_column(const std::optional<checkers::ClientOutage>& outage,
+                              std::string_view verb) {
+    if (!outage) return {};
+    if (outage->length() <= kLongestFailover) return {.longest = outage->length()};
+    return {.cause = fmt::format("{} could not {} {} for {} s: {}", outage->client, verb,
+                                 outage->partition, outage->length() / sim::Duration::seconds(1),
+                                 outage->cause),
+            .topics = {outage->topic},
+            .longest = outage->length()};
+}
+
+}  // namespace
+
+RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
+    using enum Outcome::Ending;
+    RunHarm run;
+    for (const std::string& id : outcome.caveats) {
+        const checkers::CaveatInfo& caveat = *checkers::find_caveat(id);
+        if (caveat.is_open()) return {};
+        if (caveat.kind != checkers::CaveatKind::kKafkaBug) continue;
+        if (!release_has_bug(release, caveat)) return {};
+        run.bugs.push_back(
+            {.caveat = id,
+             .summary = fmt::format("{} (known of: {})", caveat.summary, caveat.versions),
+             .workaround = std::string(caveat.workaround),
+             .fault = {}});
+    }
+    const auto unexplained = std::ranges::find_if(outcome.failures, [](const Failure& each) {
+        return each.caveat.empty() && each.unpromised.empty();
+    });
+    if (unexplained != outcome.failures.end()) {
+        run.bugs.push_back(
+            {.caveat = {}, .summary = unexplained->summary, .workaround = {}, .fault = {}});
+    }
+    if (outcome.ending != kHeld && outcome.ending != kViolated && outcome.ending != kUndecided) {
+        return run;
+    }
+
+    const checkers::RunImpact& impact = outcome.run_impact;
+    add_record_harm(outcome, run);
+    run.columns.at(static_cast<std::size_t>(Harm::kWriteOutage)) =
+        outage_column(impact.longest_write_outage, "write to");
+    run.columns.at(static_cast<std::size_t>(Harm::kReadOutage)) =
+        outage_column(impact.longest_read_outage, "read");
+    run.sent = impact.sent;
+    run.unacknowledged = impact.sent - impact.acknowledged;
+    for (const checkers::LatencySummary& each : impact.latency) {
+        if (each.period == checkers::FaultPeriod::kBefore) run.latency = each.median;
+    }
+    const bool is_harmed = std::ranges::any_of(
+        run.columns, [](const RunHarm::Column& each) { return !each.cause.empty(); });
+    run.has_verdict = is_harmed || (outcome.why.empty() && impact.acknowledged > 0);
+    return run;
+}
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,207 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/audit/live/read_cluster.h"
+#include "scenarios/audit/read/read_files.h"
+#include "scenarios/audit/report/audit_report.h"
+#include "scenarios/audit/search/run_audit.h"
+#include "scenarios/cli/build_info.h"
+#include "scenarios/cli/command.h"
+#include "scenarios/cli/interrupt.h"
+#include "scenarios/cli/options/hunt_settings.h"
+#include "scenarios/cli/output/color.h"
+#include "scenarios/cli/output/print_error.h"
+#include "scenarios/cli/output/progress.h"
+#include "scenarios/os/output_file.h"
+#include "scenarios/os/subprocess.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// The options as the user wrote them. Empty: the default.
+struct AuditSettings : HuntSettings {
+    std::string bootstrap_server;
+    std::string command_config;
+    std::string fail_on;
+    std::string emit_scenario;
+};
+
+sim::Result<audit::Deployment, std::vector<FileError>> read_sources(const AuditSettings& settings) {
+    if (settings.bootstrap_server.empty()) return audit::read_files(settings.paths);
+    std::optional<std::string> config;
+    if (!settings.command_config.empty()) config = settings.command_config;
+    auto live = audit::read_cluster(settings.bootstrap_server, config);
+    if (!live) return sim::Failure(std::vector{live.error()});
+    return audit::read_files(settings.paths, std::move(*live));
+}
+
+sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settings) {
+    if (settings.paths.empty() && settings.bootstrap_server.empty()) {
+        return sim::Failure("audit needs files, such as server.properties, or --bootstrap-server");
+    }
+    if (settings.budget.empty() && settings.runs.empty()) settings.budget = "60s";
+    if (settings.seed.empty()) settings.seed = "1";
+    HuntOptions hunt;
+    if (const auto wrong = take_limits(settings, hunt)) return sim::Failure(wrong->why);
+    if (hunt.limits.runs == 0) return sim::Failure("--runs is '0'; it is a number from 1");
+    audit::AuditOptions options{.seed = hunt.seed,
+                                .runs = hunt.limits.runs,
+                                .budget_seconds = hunt.limits.budget_seconds,
+                                .workers = hunt.workers,
+                                .folder = settings.out,
+                                .program = "/proc/self/exe",
+                                .command = "assize audit"};
+    const auto add = [&](const char* option, const std::string& value) {
+        if (!value.empty()) options.command += option + for_shell(value);
+    };
+    for (const std::string& path : settings.paths) add(" ", path);
+    add(" --bootstrap-server ", settings.bootstrap_server);
+    add(" --command-config ", settings.command_config);
+    if (settings.out.empty()) {
+        const std::filesystem::path first = settings.paths.empty() ? "cluster" : settings.paths[0];
+        options.folder = "out/audit-" + first.stem().string();
+    }
+    return options;
+}
+
+/// Writes audit.json, audit.html and the JUnit file.
+sim::Result<void, std::string> write_audit(const audit::AuditResult& result,
+                                           const std::filesystem::path& folder,
+                                           const std::string& junit,
+                                           const std::set<audit::Harm>& fail_on) {
+    std::map<std::string, std::string> timelines;
+    for (const audit::Row& row : result.rows) {
+        for (const audit::Cell& cell : row.cells) {
+            std::ifstream file(cell.timeline);
+            if (file) timelines[cell.timeline].assign(std::istreambuf_iterator<char>(file), {});
+        }
+    }
+    const std::string git(build_info().git_revision);
+    auto written = write_whole_file(folder / "audit.json", audit_json(result, git));
+    if (written) {
+        written = write_whole_file(folder / "audit.html", audit_html(result, timelines, folder));
+    }
+    if (!written || junit.empty()) return written;
+    return write_whole_file(junit, audit_junit(result, fail_on, git));
+}
+
+ExitCode exit_code_of_audit(const audit::AuditResult& result,
+                            const std::set<audit::Harm>& fail_on) {
+    if (InterruptGuard::is_interrupt_requested()) return ExitCode::kInterrupted;
+    ExitCode code = ExitCode::kHeld;
+    for (const audit::Row& row : result.rows) {
+        if (has_harm(row, fail_on)) return ExitCode::kViolated;
+        // A check of a repository must not pass for lack of runs.
+        const bool is_untried = row.runs == 0 && row.not_applicable.empty();
+        if (is_untried && !fail_on.empty()) code = ExitCode::kUndecided;
+    }
+    return code;
+}
+
+ExitCode audit_and_report(const audit::Deployment& deployment, const audit::SmallCluster& cluster,
+                          audit::AuditOptions options, const std::string& junit,
+                          const std::set<audit::Harm>& fail_on, const CommonOptions& common) {
+    const reports::Color color = color_for(common);
+    const auto print = [&](const std::string& text) {
+        if (!common.quiet && !common.json) fmt::print("{}", text);
+        std::fflush(stdout);
+    };
+    const InterruptGuard interrupt_guard;
+    const audit::AuditResult before = result_before_runs(deployment, cluster);
+    // Also replaces the files of an earlier audit, and finds a wrong path before the long work.
+    auto written = write_audit(before, options.folder, junit, fail_on);
+    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+    print(understood_text(before, color));
+
+    std::optional<ProgressLine> progress(std::in_place, common, "auditing");
+    std::string table;
+    options.interrupted = InterruptGuard::is_interrupt_requested;
+    options.on_progress = [&](const std::string& step, std::size_t runs) {
+        progress->show([&] { return fmt::format("{}; {} runs so far", step, runs); });
+    };
+    options.on_first_table = [&](const audit::AuditResult& so_far) {
+        progress.emplace(common, "auditing");
+        table = table_text(so_far, color);
+        print("\n" + table);
+        written = write_audit(so_far, options.folder, junit, fail_on);
+    };
+    const auto result = run_audit(deployment, cluster, options);
+    progress.reset();
+    if (!result) return print_error(ExitCode::kCannotWrite, result.error());
+
+    if (const std::string last = table_text(*result, color); last != table) {
+        print("\nAfter more runs:\n\n" + last);
+    }
+    print("\n" + details_text(*result, color));
+    if (common.json) fmt::print("{}", audit_json(*result, std::string(build_info().git_revision)));
+    written = write_audit(*result, options.folder, junit, fail_on);
+    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+    print(fmt::format("{0}.html\n{0}.json\n", (options.folder / "audit").string()));
+    return exit_code_of_audit(*result, fail_on);
+}
+
+ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& common) {
+    const auto options = audit_options(settings);
+    if (!options) return print_error(ExitCode::kUsage, options.error());
+    sim::Result<std::set<audit::Harm>, std::string> fail_on;
+    if (!settings.fail_on.empty()) fail_on = audit::parse_harms(settings.fail_on);
+    if (!fail_on) return print_error(ExitCode::kUsage, "--fail-on: " + fail_on.error());
+
+    const auto deployment = read_sources(settings);
+    if (!deployment) return print_error_lines(ExitCode::kBadInput, to_string(deployment.error()));
+    const auto cluster = small_cluster_of(*deployment);
+    if (!cluster) return print_error_lines(ExitCode::kBadInput, to_string(cluster.error()));
+    if (!settings.emit_scenario.empty()) {
+        const auto written = write_whole_file(settings.emit_scenario, cluster->file);
+        if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+    }
+    return audit_and_report(*deployment, *cluster, *options, settings.junit, *fail_on, common);
+}
+
+}  // namespace
+
+Command add_audit(CLI::App& line, const CommonOptions& common) {
+    CLI::App* parser = line.add_subcommand(
+        "audit",
+        "Find the faults that lose data in your cluster, and the settings that prevent it");
+    const auto settings = std::make_shared<AuditSettings>();
+    const auto add = [&](const char* name, std::string& value, const char* meaning,
+                         const char* type) {
+        return parser->add_option(name, value, meaning)->type_name(type)->take_last();
+    };
+    parser
+        ->add_option(
+            "file", settings->paths,
+            "server.properties, Compose, Strimzi, Helm values, topics, settings of clients")
+        ->type_name("FILE...");
+    CLI::Option* servers =
+        add("--bootstrap-server", settings->bootstrap_server, "Read a running cluster", "HOSTS");
+    add("--command-config", settings->command_config, "The settings of TLS and SASL for it", "FILE")
+        ->needs(servers);
+    add("--budget", settings->budget, "Real time for everything; default without --runs: 60s",
+        "TIME");
+    add("--runs", settings->runs, "Runs of each fault; without --budget exactly repeatable", "N");
+    add("--seed", settings->seed, "The first seed, or 'commit': of the git revision; default: 1",
+        "N");
+    add("-j,--jobs", settings->workers, "Processes; default: all cores", "N");
+    add("--fail-on", settings->fail_on, "Exit with 1 at such harm: lost,duplicated,... or any",
+        "LIST");
+    add("--out", settings->out, "The folder for the results; default: out/audit-FILE", "DIR");
+    add("--junit", settings->junit, "Write a JUnit file", "FILE");
+    add("--emit-scenario", settings->emit_scenario, "Write the cluster as a scenario", "FILE");
+    return Command{.parser = parser,
+                   .run = [settings, &common] { return run_audit_command(*settings, common); }};
+}
+
+}  // namespace assize::scenarios

@@ -2,6 +2,7 @@
 assize_program(
   assize-bench
   SOURCES
+  audit_report.cpp
   checkers_report.cpp
   cluster_bench.cpp
   cluster_report.cpp

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 #include <iterator>
 #include <optional>
 #include <string_view>
@@ -28,9 +29,15 @@ constexpr Benchmark kBenchmarks[]{
     {"timeline", measure_timeline, print_timeline},
     {"hunt", measure_hunt, print_hunt},
     {"serve", measure_serve, print_serve},
+    {"audit", measure_audit, print_audit},
 };
 
 }  // namespace
+
+std::string assize::bench::assize_program() {
+    const auto here = std::filesystem::read_symlink("/proc/self/exe").parent_path();
+    return here / (std::filesystem::exists(here / "assize") ? "assize" : "../../bin/assize");
+}
 
 int main(int argc, char** argv) {
     const std::vector<std::string_view> arguments(argv + 1, argv + argc);
@@ -39,7 +46,7 @@ int main(int argc, char** argv) {
         kBenchmarks, arguments.empty() ? std::string_view() : arguments[0], &Benchmark::name);
     if (benchmark == std::end(kBenchmarks)) {
         fmt::print(stderr,
-                   "usage: assize-bench kernel|cluster|checkers|timeline|hunt|serve [--json]\n");
+                   "usage: assize-bench kernel|cluster|checkers|timeline|hunt|serve|audit [--json]\n");
         return 64;
     }
     const std::optional<Figures> figures = benchmark->measure();

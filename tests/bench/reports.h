@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -27,6 +28,13 @@ void print_hunt(const Figures& figures);
 
 std::optional<Figures> measure_serve();
 void print_serve(const Figures& figures);
+
+std::optional<Figures> measure_audit();
+void print_audit(const Figures& figures);
+
+/// Returns the path of `assize`: beside this program in a build tree, and in bin/ after an
+/// installation.
+std::string assize_program();
 
 /// Pairs of a description and the key of a figure.
 using Rates = std::vector<std::pair<const char*, const char*>>;

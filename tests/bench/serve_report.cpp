@@ -36,10 +36,7 @@ class ServeProcess {
 public:
     explicit ServeProcess(std::string_view options)
         : out_(std::filesystem::temp_directory_path() / fmt::format("assize-bench-{}", getpid())) {
-        // The program is beside this one in a build tree, and in bin/ after an installation.
-        const auto here = std::filesystem::read_symlink("/proc/self/exe").parent_path();
-        const bool is_beside = std::filesystem::exists(here / "assize");
-        setenv("ASSIZE", (here / (is_beside ? "assize" : "../../bin/assize")).c_str(), 1);
+        setenv("ASSIZE", assize_program().c_str(), 1);
         setenv("ASSIZE_OUT", out_.c_str(), 1);
         const std::string command = fmt::format(
             R"(echo pid=$$; exec "$ASSIZE" serve --port 0 --out "$ASSIZE_OUT" {})", options);

@@ -20,7 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 
 const std::vector<std::string> kBenchmarks{"kernel",   "cluster", "checkers",
-                                           "timeline", "hunt",    "serve"};
+                                           "timeline", "hunt",    "serve", "audit"};
 
 struct BenchOptions {
     std::string benchmark = kBenchmarks.front();
@@ -73,7 +73,7 @@ Command add_bench(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser = line.add_subcommand("bench", "Measure the speed of Assize itself");
     const auto options = std::make_shared<BenchOptions>();
     parser->add_option("benchmark", options->benchmark,
-                       "What to measure: kernel, cluster, checkers, timeline, hunt or serve");
+                       "What to measure: kernel, cluster, checkers, timeline, hunt, serve or audit");
     parser->add_option("--out", options->out, "Write to FILE instead of standard output")
         ->type_name("FILE");
     return Command{.parser = parser,

@@ -125,29 +125,25 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
     print(understood_text(before, color));
 
     std::optional<ProgressLine> progress(std::in_place, common, "auditing");
-    std::string table;
     options.interrupted = InterruptGuard::is_interrupt_requested;
     options.on_progress = [&](const std::string& step, std::size_t runs) {
         progress->show([&] { return fmt::format("{}; {} runs so far", step, runs); });
     };
     options.on_first_table = [&](const audit::AuditResult& so_far) {
+        if (!options.budget_seconds || options.interrupted()) return;
         progress.emplace(common, "auditing");
-        table = table_text(so_far, color);
-        print("\n" + table);
+        print("\n" + table_text(so_far, color) + "\nMore runs and the search for fixes follow.\n");
         written = write_audit(so_far, options.folder, junit, fail_on);
     };
     const auto result = run_audit(deployment, cluster, options);
     progress.reset();
     if (!result) return print_error(ExitCode::kCannotWrite, result.error());
 
-    if (const std::string last = table_text(*result, color); last != table) {
-        print("\nAfter more runs:\n\n" + last);
-    }
-    print("\n" + details_text(*result, color));
+    print("\n" + table_text(*result, color) + details_text(*result, color));
     if (common.json) fmt::print("{}", audit_json(*result, std::string(build_info().git_revision)));
     written = write_audit(*result, options.folder, junit, fail_on);
     if (!written) return print_error(ExitCode::kCannotWrite, written.error());
-    print(fmt::format("{0}.html\n{0}.json\n", (options.folder / "audit").string()));
+    print(fmt::format("written   {0}.html, {0}.json\n", (options.folder / "audit").string()));
     return exit_code_of_audit(*result, fail_on);
 }
 

@@ -1,0 +1,183 @@
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <fstream>
+#include <iterator>
+#include <string>
+#include <vector>
+
+#include "scenarios/audit/cluster/changes.h"
+#include "scenarios/audit/cluster/fault_rows.h"
+#include "scenarios/audit/read/read_files.h"
+#include "scenarios/audit/search/examples.h"
+#include "scenarios/audit/search/fix_search.h"
+#include "scenarios/audit/search/price.h"
+#include "scenarios/audit/search/run_audit.h"
+#include "scenarios/format/plan_file.h"
+#include "scenarios/os/private_folder.h"
+
+namespace assize::scenarios::audit {
+namespace {
+
+Outcome clean_outcome() {
+    return {.ending = Outcome::Ending::kHeld, .run_impact = {.sent = 10, .acknowledged = 10}};
+}
+
+Outcome outcome_with_loss() {
+    Outcome outcome = clean_outcome();
+    outcome.run_impact.impacts = {
+        {checkers::Impact::kLost, 2, 10, "acknowledged records", "", "they are in no log"}};
+    outcome.run_impact.topics = {{.topic = "orders", .lost = 2}};
+    return outcome;
+}
+
+TEST(HarmOfRun, ALossHasItsTopicAndItsCause) {
+    const RunHarm run = harm_of(outcome_with_loss(), {});
+    EXPECT_EQ(run.of(Harm::kLost).cause, "2 of 10 acknowledged records were lost: they are in no log");
+    EXPECT_EQ(run.of(Harm::kLost).topics, std::set<std::string>{"orders"});
+    EXPECT_FALSE(run.has(Harm::kDuplicated));
+}
+
+TEST(HarmOfRun, AnOutageIsHarmOnlyIfItIsLongerThanAFailover) {
+    const auto with_outage = [](sim::Duration length) {
+        Outcome outcome = clean_outcome();
+        const sim::Instant from = sim::Instant::origin();
+        outcome.run_impact.longest_read_outage = {{from, from + length}, "g", "t", "t-0", "a crash"};
+        return harm_of(outcome, {});
+    };
+    EXPECT_FALSE(with_outage(kLongestFailover).has(Harm::kReadOutage));
+    EXPECT_EQ(with_outage(kLongestFailover).of(Harm::kReadOutage).longest, kLongestFailover);
+    EXPECT_TRUE(with_outage(kLongestFailover + sim::Duration::seconds(1)).has(Harm::kReadOutage));
+}
+
+TEST(HarmOfRun, ARunThatProvesNothingIsNotClean) {
+    EXPECT_TRUE(harm_of(clean_outcome(), {}).has_verdict);
+    std::vector<Outcome> outcomes(3, clean_outcome());
+    outcomes[0].ending = Outcome::Ending::kOverLimit;
+    outcomes[1].why = "fault 1 hit nothing";
+    outcomes[2].run_impact.acknowledged = 0;
+    for (const Outcome& each : outcomes) EXPECT_FALSE(harm_of(each, {}).has_verdict);
+}
+
+TEST(HarmOfRun, ABugOfKafkaCountsOnlyInTheReleasesThatHaveIt) {
+    Outcome outcome = outcome_with_loss();
+    outcome.caveats = {"marker-compacted-before-copy"};  // 3.9 to 4.2
+    const RunHarm affected = harm_of(outcome, {4, 0});
+    ASSERT_EQ(affected.bugs.size(), 1U);
+    EXPECT_EQ(affected.bugs[0].caveat, outcome.caveats[0]);
+    EXPECT_TRUE(affected.has(Harm::kLost));
+    const RunHarm later = harm_of(outcome, {4, 4});
+    EXPECT_TRUE(later.bugs.empty());
+    EXPECT_FALSE(later.has_verdict);
+}
+
+TEST(HarmOfRun, ABrokenPromiseWithoutAKnownCauseIsListed) {
+    Outcome outcome = outcome_with_loss();
+    outcome.failures = {{.property = "a", .signature = "a-1", .unpromised = "acks=1"}};
+    EXPECT_TRUE(harm_of(outcome, {}).bugs.empty());
+    outcome.failures.push_back({.property = "b", .signature = "b-1", .summary = "it broke"});
+    const RunHarm run = harm_of(outcome, {});
+    ASSERT_EQ(run.bugs.size(), 1U);
+    EXPECT_EQ(run.bugs[0].summary, "it broke");
+}
+
+TEST(PriceOfFix, NamesFailedSendsAndNewHarm) {
+    const RunHarm before{.sent = 1000, .latency = sim::Duration::microseconds(1'500)};
+    RunHarm after{.sent = 1000, .unacknowledged = 1, .latency = sim::Duration::microseconds(4'000)};
+    after.columns[static_cast<std::size_t>(Harm::kDuplicated)].cause = "a retry";
+    EXPECT_EQ(price_of(std::vector{&before}, std::vector<const RunHarm*>{&after}),
+              "median latency of a send 4.0 ms instead of 1.5 ms; failed sends 1% instead of 0%; "
+              "longest write outage 0 s as before; longest read outage 0 s as before; "
+              "records duplicated in 1 of the runs instead of none");
+}
+
+/// Three brokers whose topics have one replica, and three runs of the row of lost disks.
+class SearchOnLostDisk : public ::testing::Test {
+protected:
+    static constexpr std::size_t kRuns = 3;
+
+    SearchOnLostDisk() {
+        while (result.rows.at(row).fault != "disk-loss") ++row;
+    }
+
+    /// Runs the row, and counts only its losses.
+    void run_row(RowRuns& runs) {
+        for (std::size_t run = 0; run < kRuns; ++run) {
+            runs.run({{RowRuns::kUnchanged, row, run}}, never);
+        }
+        lost() = {.runs = std::ranges::count_if(
+                      runs.unchanged(row), [](const RunHarm* run) { return run->has(Harm::kLost); })};
+        ASSERT_GT(lost().runs, 0);
+    }
+    Cell& lost() { return result.rows[row].cells[static_cast<std::size_t>(Harm::kLost)]; }
+
+    const Deployment deployment =
+        read_texts({{"server.properties",
+                     "process.roles=broker,controller\nnode.id=1\n"
+                     "controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093\n"}})
+            .value();
+    const SmallCluster cluster = small_cluster_of(deployment).value();
+    const RowRuns::Stop never = [] { return false; };
+    AuditResult result = result_before_runs(deployment, cluster);
+    std::size_t row = 0;
+};
+
+TEST_F(SearchOnLostDisk, TheFixClearsTheSameRunsWithAnyNumberOfWorkers) {
+    std::vector<std::vector<Change>> found;
+    for (const int workers : {1, 3}) {
+        RowRuns runs(deployment, cluster, 1, workers);
+        run_row(runs);
+        ASSERT_TRUE(FixSearch(runs).search(result, never));
+        ASSERT_EQ(lost().remedy, Cell::Remedy::kFound);
+        EXPECT_EQ(lost().fix->runs, std::int64_t{kRuns});
+        EXPECT_FALSE(lost().fix->edits.empty());
+        ASSERT_TRUE(result.all_fixes);
+        found.push_back(result.all_fixes->changes);
+    }
+    EXPECT_EQ(found[0], found[1]);
+    const SmallCluster fixed = small_cluster_of(with_changes(deployment, found[0])).value();
+    for (std::uint64_t seed = 1; seed <= kRuns; ++seed) {
+        const Outcome outcome = attempt(plan_of(fixed, "disk-loss", seed));
+        EXPECT_GT(outcome.run_impact.acknowledged, 0);
+        EXPECT_EQ(outcome.run_impact.lost, 0);
+    }
+}
+
+TEST_F(SearchOnLostDisk, AStoppedSearchIsOutOfTimeAndCanContinue) {
+    RowRuns runs(deployment, cluster, 1, 1);
+    run_row(runs);
+    FixSearch search(runs);
+    EXPECT_FALSE(search.search(result, [] { return true; }));
+    EXPECT_EQ(lost().remedy, Cell::Remedy::kOutOfTime);
+    EXPECT_FALSE(result.all_fixes);
+    EXPECT_TRUE(search.search(result, never));
+    EXPECT_EQ(lost().remedy, Cell::Remedy::kFound);
+}
+
+TEST_F(SearchOnLostDisk, TheExampleIsSmallerAndHasTheSameHarmOnTheSameCluster) {
+    RowRuns runs(deployment, cluster, 1, 1);
+    run_row(runs);
+    const PrivateFolder folder = make_private_folder().value();
+    Examples examples(runs, result, *folder, "", 1);
+    ASSERT_EQ(examples.left(), 1U);
+    ASSERT_TRUE(examples.write_next(12, never, never));
+
+    std::ifstream file(lost().plan);
+    const std::string text(std::istreambuf_iterator<char>(file), {});
+    const Plan plan = read_plan(text, lost().plan).value();
+    const Plan whole = plan_of(cluster, "disk-loss", plan.seed);
+    EXPECT_EQ(plan.cluster, whole.cluster);
+    const Outcome outcome = attempt(plan, RowRuns::kLimits);
+    EXPECT_LT(outcome.stats.events, attempt(whole).stats.events);
+    EXPECT_EQ(harm_of(outcome, {}).of(Harm::kLost).cause, lost().cause);
+}
+
+TEST_F(SearchOnLostDisk, AnInterruptedAuditReturnsRowsWithoutRuns) {
+    const auto interrupted = run_audit(deployment, cluster, {.runs = 20, .interrupted = [] { return true; }});
+    ASSERT_TRUE(interrupted);
+    EXPECT_EQ(interrupted->rows.size(), result.rows.size());
+    EXPECT_EQ(interrupted->rows[row].runs, 0);
+}
+
+}  // namespace
+}  // namespace assize::scenarios::audit

@@ -17,8 +17,8 @@ namespace assize::bench {
 
 namespace {
 
-/// Returns the output of `kafka-topics --describe` for topics with six partitions on three replicas.
-/// They have four kinds of settings.
+/// Returns the output of `kafka-topics --describe` for topics with six partitions on three
+/// replicas. They have four kinds of settings.
 std::string described_topics(int brokers, int topics) {
     std::string text;
     for (int topic = 0; topic < topics; ++topic) {
@@ -29,7 +29,8 @@ std::string described_topics(int brokers, int topics) {
         for (int partition = 0; partition < 6; ++partition) {
             const int first = 6 * topic + partition;
             text += fmt::format(
-                "\tTopic: t{0}\tPartition: {1}\tLeader: {2}\tReplicas: {2},{3},{4}\tIsr: {2},{3},{4}\n",
+                "\tTopic: t{0}\tPartition: {1}\tLeader: {2}\tReplicas: {2},{3},{4}\tIsr: "
+                "{2},{3},{4}\n",
                 topic, partition, 1 + first % brokers, 1 + (first + 1) % brokers,
                 1 + (first + 2) % brokers);
         }

@@ -45,8 +45,9 @@ int main(int argc, char** argv) {
     const auto* const benchmark = std::ranges::find(
         kBenchmarks, arguments.empty() ? std::string_view() : arguments[0], &Benchmark::name);
     if (benchmark == std::end(kBenchmarks)) {
-        fmt::print(stderr,
-                   "usage: assize-bench kernel|cluster|checkers|timeline|hunt|serve|audit [--json]\n");
+        fmt::print(
+            stderr,
+            "usage: assize-bench kernel|cluster|checkers|timeline|hunt|serve|audit [--json]\n");
         return 64;
     }
     const std::optional<Figures> figures = benchmark->measure();

@@ -19,8 +19,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-const std::vector<std::string> kBenchmarks{"kernel",   "cluster", "checkers",
-                                           "timeline", "hunt",    "serve", "audit"};
+const std::vector<std::string> kBenchmarks{"kernel", "cluster", "checkers", "timeline",
+                                           "hunt",   "serve",   "audit"};
 
 struct BenchOptions {
     std::string benchmark = kBenchmarks.front();
@@ -72,8 +72,9 @@ ExitCode run_bench(const BenchOptions& options, const CommonOptions& common) {
 Command add_bench(CLI::App& line, const CommonOptions& common) {
     CLI::App* parser = line.add_subcommand("bench", "Measure the speed of Assize itself");
     const auto options = std::make_shared<BenchOptions>();
-    parser->add_option("benchmark", options->benchmark,
-                       "What to measure: kernel, cluster, checkers, timeline, hunt, serve or audit");
+    parser->add_option(
+        "benchmark", options->benchmark,
+        "What to measure: kernel, cluster, checkers, timeline, hunt, serve or audit");
     parser->add_option("--out", options->out, "Write to FILE instead of standard output")
         ->type_name("FILE");
     return Command{.parser = parser,

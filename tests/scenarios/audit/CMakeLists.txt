@@ -7,6 +7,7 @@ assize_test(
   cluster/fault_rows_test.cpp
   cluster/small_cluster_test.cpp
   read/clients_test.cpp
+  search_test.cpp
   DEPENDS
   assize::scenarios)
 

@@ -33,7 +33,8 @@ Outcome outcome_with_loss() {
 
 TEST(HarmOfRun, ALossHasItsTopicAndItsCause) {
     const RunHarm run = harm_of(outcome_with_loss(), {});
-    EXPECT_EQ(run.of(Harm::kLost).cause, "2 of 10 acknowledged records were lost: they are in no log");
+    EXPECT_EQ(run.of(Harm::kLost).cause,
+              "2 of 10 acknowledged records were lost: they are in no log");
     EXPECT_EQ(run.of(Harm::kLost).topics, std::set<std::string>{"orders"});
     EXPECT_FALSE(run.has(Harm::kDuplicated));
 }
@@ -42,7 +43,8 @@ TEST(HarmOfRun, AnOutageIsHarmOnlyIfItIsLongerThanAFailover) {
     const auto with_outage = [](sim::Duration length) {
         Outcome outcome = clean_outcome();
         const sim::Instant from = sim::Instant::origin();
-        outcome.run_impact.longest_read_outage = {{from, from + length}, "g", "t", "t-0", "a crash"};
+        outcome.run_impact.longest_read_outage = {
+            {from, from + length}, "g", "t", "t-0", "a crash"};
         return harm_of(outcome, {});
     };
     EXPECT_FALSE(with_outage(kLongestFailover).has(Harm::kReadOutage));
@@ -105,8 +107,9 @@ protected:
         for (std::size_t run = 0; run < kRuns; ++run) {
             runs.run({{RowRuns::kUnchanged, row, run}}, never);
         }
-        lost() = {.runs = std::ranges::count_if(
-                      runs.unchanged(row), [](const RunHarm* run) { return run->has(Harm::kLost); })};
+        lost() = {.runs = std::ranges::count_if(runs.unchanged(row), [](const RunHarm* run) {
+                      return run->has(Harm::kLost);
+                  })};
         ASSERT_GT(lost().runs, 0);
     }
     Cell& lost() { return result.rows[row].cells[static_cast<std::size_t>(Harm::kLost)]; }
@@ -173,7 +176,8 @@ TEST_F(SearchOnLostDisk, TheExampleIsSmallerAndHasTheSameHarmOnTheSameCluster) {
 }
 
 TEST_F(SearchOnLostDisk, AnInterruptedAuditReturnsRowsWithoutRuns) {
-    const auto interrupted = run_audit(deployment, cluster, {.runs = 20, .interrupted = [] { return true; }});
+    const auto interrupted =
+        run_audit(deployment, cluster, {.runs = 20, .interrupted = [] { return true; }});
     ASSERT_TRUE(interrupted);
     EXPECT_EQ(interrupted->rows.size(), result.rows.size());
     EXPECT_EQ(interrupted->rows[row].runs, 0);
